@@ -35,7 +35,7 @@ services:
     <<: *node
     extends: {file: docker-compose.yml, service: rabbitmq}
     hostname: rabbitmq-2
-    ports: !override ["${SAMTAL_PUBLISH_ADDRESS:-127.0.0.1}:5673:5672"]
+    ports: !override ["${SAMTAL_PUBLISH_ADDRESS:-127.0.0.1}:5673:5670"]
     volumes:
       - rabbitmq-2:/var/lib/rabbitmq
       - ./infra/deploy/rabbitmq/start-node:/etc/samtal/start-node:ro
@@ -46,7 +46,7 @@ services:
     <<: *node
     extends: {file: docker-compose.yml, service: rabbitmq}
     hostname: rabbitmq-3
-    ports: !override ["${SAMTAL_PUBLISH_ADDRESS:-127.0.0.1}:5674:5672"]
+    ports: !override ["${SAMTAL_PUBLISH_ADDRESS:-127.0.0.1}:5674:5670"]
     volumes:
       - rabbitmq-3:/var/lib/rabbitmq
       - ./infra/deploy/rabbitmq/start-node:/etc/samtal/start-node:ro

@@ -3,6 +3,7 @@
 #   scripts/secrets          # once; makes ./secrets
 #   docker compose up --build
 #   docker compose up --scale campaign=2 --scale metrics=2
+#   SAMTAL_TLS=on docker compose up    # docs/operating/install.md#tls
 #
 # Three broker nodes, Prometheus and Grafana come with docker-compose.cluster.yml.
 # `docker compose up` shows one line for each stage, and ends with the address to open. The log of a service:
@@ -83,12 +84,18 @@ services:
       - ./infra/deploy/rabbitmq/rabbitmq.conf:/etc/rabbitmq/conf.d/30-samtal.conf:ro
       - ./infra/deploy/rabbitmq/enabled_plugins:/etc/rabbitmq/enabled_plugins:ro
       - ./infra/deploy/rabbitmq/definitions.json:/etc/rabbitmq/definitions/20-topology.json:ro
+      - type: bind
+        source: ./infra/deploy/rabbitmq/tls-${SAMTAL_TLS:-off}.conf
+        target: /etc/rabbitmq/conf.d/35-listeners.conf
+        read_only: true
+        bind: {create_host_path: false}
     secrets:
+      - tls_certificate
+      - tls_key
       - source: broker_users.json
         target: /etc/rabbitmq/definitions/10-users.json
-    # For other systems that read events; the services do not need it. Neither this port nor the
-    # gateway's has TLS, so they are open to this machine alone unless you set another address.
-    ports: ["${SAMTAL_PUBLISH_ADDRESS:-127.0.0.1}:5672:5672"]
+    # For other systems that read events; the services do not need it.
+    ports: ["${SAMTAL_PUBLISH_ADDRESS:-127.0.0.1}:5672:5670"]
     stop_grace_period: 60s
     healthcheck:
       <<: *health
@@ -143,8 +150,9 @@ services:
       - >-
         samtal import units --first services/membership/units/data/organisation.csv
         && samtal import wheel --first
-        && echo "Samtal is ready at http://127.0.0.1:8080. To sign in, open the address that this command prints:"
-        && echo "docker compose run --rm --no-deps migrate samtal goals --link http://127.0.0.1:8080"
+        && if [ ${SAMTAL_TLS:-off} = on ]; then scheme=https; else scheme=http; fi
+        && echo "Samtal is ready at $$scheme://127.0.0.1:8080. To sign in, open the address that this command prints:"
+        && echo "docker compose run --rm --no-deps migrate samtal goals --link $$scheme://127.0.0.1:8080"
     restart: on-failure:5
     depends_on:
       membership: {condition: service_healthy}
@@ -252,10 +260,16 @@ services:
     # Not through the image's own entrypoint, which rewrites files of a read-only system.
     entrypoint: [nginx]
     command: [-e, stderr, -p, /tmp/, -c, /etc/samtal/nginx.conf, -g, "daemon off;"]
-    # Uploads wait here, in memory. When it is full, large ones are refused and all others go on.
-    tmpfs: ["/tmp:size=128m"]
+    secrets: [tls_certificate, tls_key]
     volumes:
+      # On disk, so that unfinished uploads cost no memory.
+      - uploads:/tmp
       - ./infra/deploy/gateway/nginx.conf:/etc/samtal/nginx.conf:ro
+      - type: bind
+        source: ./infra/deploy/gateway/tls-${SAMTAL_TLS:-off}.conf
+        target: /etc/samtal/listen.conf
+        read_only: true
+        bind: {create_host_path: false}
     ports:
       - "${SAMTAL_PUBLISH_ADDRESS:-127.0.0.1}:8080:8080"
       # Each service at its own address, for the command line of this machine.
@@ -271,6 +285,7 @@ services:
 volumes:
   rabbitmq:
   postgres:
+  uploads:
 
 secrets:
   # The operator's. Each service has its own user of the broker, role of the database, and token.
@@ -297,6 +312,8 @@ secrets:
   signing_key: {file: ./secrets/signing_key}
   oidc_client_secret: {file: ./secrets/oidc_client_secret}
   token_jwks.json: {file: ./secrets/token_jwks.json}
+  tls_certificate: {file: ./secrets/tls_certificate}
+  tls_key: {file: ./secrets/tls_key}
   data_key: {file: ./secrets/data_key}
   broker_users.json: {file: ./secrets/broker_users.json}
   databases.sql: {file: ./secrets/databases.sql}

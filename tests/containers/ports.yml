@@ -6,7 +6,7 @@ x-patient: &patient
 services:
   rabbitmq:
     <<: *patient
-    ports: !override ["127.0.0.1:${BROKER_PORT}:5672"]
+    ports: !override ["127.0.0.1:${BROKER_PORT}:5670"]
   gateway:
     <<: *patient
     ports: !override ["127.0.0.1:${GATEWAY_PORT}:8080"]

@@ -1,6 +1,7 @@
 """docker-compose.yml, brought up by Docker, used through the gateway, and broken."""
 
 import os
+import ssl
 import subprocess
 from collections.abc import Iterator
 from uuid import uuid4
@@ -128,6 +129,11 @@ def test_a_body_above_the_limit_is_a_problem(caller: Caller) -> None:
     assert response.json()["status"] == 413
 
 
+def test_a_large_upload_reaches_its_service(caller: Caller) -> None:
+    items = [{**report(), "unit": "0180"} for _ in range(1000)]
+    assert caller.post("/campaign/conversations/batch", {"items": items}).json()["created"] == 1000
+
+
 def test_a_caller_with_too_many_requests_is_refused_and_others_are_served(
     site: Site, caller: Caller
 ) -> None:
@@ -236,3 +242,22 @@ def test_a_change_of_the_code_keeps_the_layer_of_the_packages(site: Site) -> Non
         code.write("# Changed.\n")
     site.compose("build")
     assert len(before - set(layers())) == 1
+
+
+def test_one_setting_turns_on_tls_for_the_gateway_and_the_broker(site: Site) -> None:
+    """Last in this file, since TLS stays on."""
+    (site.folder / ".env").write_text("SAMTAL_TLS=on\n", encoding="utf-8")
+    site.up("--no-deps", "gateway", "rabbitmq")
+    trusted = str(site.folder / "secrets/tls_certificate")
+    goals = f"{site.url()}/metrics/goals?unit=SE"
+    assert site.http.get(goals, timeout=60).status_code == 400
+    assert site.http.get(goals.replace("http:", "https:"), verify=trusted, timeout=60).ok
+
+    broker = pika.URLParameters(site.secret("amqp_uri"))
+    broker.host, broker.port = "127.0.0.1", site.ports["broker"]
+    with pytest.raises(pika.exceptions.AMQPConnectionError):
+        pika.BlockingConnection(broker)
+    broker.ssl_options = pika.SSLOptions(ssl.create_default_context(cafile=trusted))
+    broker.connection_attempts = 30
+    with pika.BlockingConnection(broker) as connection:
+        connection.channel().exchange_declare("campaign.events", passive=True)

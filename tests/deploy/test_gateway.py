@@ -11,22 +11,26 @@ import requests
 
 from tests.process import eventually
 from tests.servers import free_ports
+from tests.slow_clients import crowd
 
 PROJECT = Path(__file__).parents[2]
-CONFIGURATION = (PROJECT / "infra/deploy/gateway/nginx.conf").read_text(encoding="utf-8")
+GATEWAY = PROJECT / "infra/deploy/gateway"
+CONFIGURATION = (GATEWAY / "nginx.conf").read_text(encoding="utf-8")
 COMPOSE_FILES = sorted(PROJECT.glob("docker-compose*.yml"))
 
 
 @contextmanager
 def gateway(
-    folder: Path, change: Callable[[str], str] = lambda text: text
+    folder: Path, change: Callable[[str], str] = lambda text: text, tls: str = "off"
 ) -> Iterator[tuple[str, Path]]:
     """Yields its address and its log."""
     port, closed, *others = free_ports(7)
     text = change(CONFIGURATION).replace("/tmp/", f"{folder}/")
+    listen = (GATEWAY / f"tls-{tls}.conf").read_text(encoding="utf-8")
+    text = text.replace("include /etc/samtal/listen.conf;", listen.replace("/run/", f"{folder}/"))
     text = re.sub(r"http://[a-z]+:\d+", f"http://127.0.0.1:{closed}", text)
     for old, new in zip((8080, *range(8000, 8005)), (port, *others), strict=True):
-        text = text.replace(f"listen {old};", f"listen 127.0.0.1:{new};")
+        text = text.replace(f"listen {old}", f"listen 127.0.0.1:{new}")
     path, log = folder / "nginx.conf", folder / "log"
     path.write_text(text, encoding="utf-8")
     command = ["nginx", "-e", "stderr", "-p", str(folder), "-c", str(path), "-g", "daemon off;"]
@@ -71,6 +75,42 @@ def test_another_header_in_each_request_does_not_lift_the_limit(tmp_path: Path) 
             for n in range(10)
         ]
     assert {answer.status_code for answer in answers} == {503, 429}
+
+
+def test_with_tls_only_the_health_check_is_answered_without_it(tmp_path: Path) -> None:
+    subprocess.run([PROJECT / "scripts/secrets", tmp_path / "secrets"], check=True)
+    with gateway(tmp_path, tls="on") as (url, _):
+        goals, trusted = f"{url}/metrics/goals", str(tmp_path / "secrets/tls_certificate")
+        refused = requests.get(goals, timeout=60)
+        forwarded = requests.get(goals.replace("http:", "https:"), verify=trusted, timeout=60)
+    assert refused.status_code == 400
+    assert "https://" in refused.json()["detail"]
+    assert forwarded.status_code == 503
+    assert forwarded.headers["Strict-Transport-Security"] == "max-age=31536000"
+
+
+def test_the_gateways_own_responses_have_security_headers(tmp_path: Path) -> None:
+    with gateway(tmp_path) as (url, _):
+        responses = [requests.get(url + p, timeout=60) for p in ("/health", "/prometheus", "/")]
+    assert [each.headers.get("Retry-After") for each in responses] == [None, None, "1"]
+    for response in responses:
+        assert response.headers["X-Content-Type-Options"] == "nosniff"
+        assert response.headers["X-Frame-Options"] == "DENY"
+        assert "Strict-Transport-Security" not in response.headers
+
+
+@pytest.mark.parametrize("size", [b"Content-Length: 5000000", b"Transfer-Encoding: chunked"])
+def test_unfinished_uploads_are_limited_and_small_requests_go_on(
+    tmp_path: Path, size: bytes
+) -> None:
+    beginning = b"POST /campaign/conversations HTTP/1.1\r\nHost: slow\r\n%s\r\n\r\n" % size
+    with gateway(tmp_path) as (url, _), crowd(url, 40, beginning):
+
+        def status(length: int) -> int:
+            return requests.post(f"{url}/campaign/visits", b"x" * length, timeout=60).status_code
+
+        eventually(lambda: status(100_000) == 429, "one more upload is refused")
+        assert status(100) == 503
 
 
 @pytest.mark.parametrize("path", COMPOSE_FILES, ids=lambda path: path.name)

@@ -117,6 +117,18 @@ def test_keys_and_passwords_stay_and_the_folder_is_closed_to_others(folder: Path
     assert folder.stat().st_mode & 0o777 == 0o700
 
 
+@pytest.mark.parametrize("name", ["tls_key", "tls_certificate"])
+def test_a_certificate_without_its_key_is_refused(folder: Path, tmp_path: Path, name: str) -> None:
+    make(tmp_path / "other")
+    for content in ((tmp_path / "other" / name).read_bytes(), b"\x30\x82\xff", b""):
+        (folder / name).unlink()
+        (folder / name).write_bytes(content)
+        with pytest.raises(subprocess.CalledProcessError) as refusal:
+            make(folder)
+        assert "Copy both in PEM format" in refusal.value.stderr
+        assert (folder / name).read_bytes() == content
+
+
 def test_no_role_can_take_all_connections(folder: Path, server: PostgresServer) -> None:
     create_roles(server, folder)
     limits = f"SELECT rolconnlimit FROM pg_roles WHERE rolname IN {DATABASES}"

@@ -226,7 +226,9 @@ function changeLanguage() {
 }
 
 // A new version of the page begins at once: nothing is lost, since every report is stored.
-if (navigator.serviceWorker?.controller) navigator.serviceWorker.addEventListener("controllerchange", () => location.reload());
+// A withdrawn phone loses its worker too, but must not load while the browser deletes its storage.
+const workers = navigator.serviceWorker;
+if (workers?.controller) workers.addEventListener("controllerchange", () => workers.controller && location.reload());
 document.body.replaceChildren();
 const [stored, session] = await Promise.all([readToday(), readState("session")]);
 today = stored ?? today;

@@ -1,20 +1,23 @@
 """The machine's own Chromium, driven by Playwright: its own build would have to be downloaded."""
 
 import shutil
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 from contextlib import contextmanager
 
 from playwright.sync_api import Browser, sync_playwright
 
-NAMES = ("chromium", "chromium-browser", "google-chrome", "google-chrome-stable")
+HEADLESS_SHELL = "chromium-headless-shell"
+"""The same engine without a user interface. A new page takes half the processor time."""
+
+WHOLE_BROWSERS = ("chromium", "chromium-browser", "google-chrome", "google-chrome-stable")
 
 OPTIONS = ["--disable-features=WebUIOmniboxPopup,WebUIOmniboxAimPopup,PaintHolding"]
 """Without them, each new window loads 700 modules for the address bar, while a test measures."""
 
 
-def installed() -> str | None:
+def installed(names: Sequence[str] = (HEADLESS_SHELL, *WHOLE_BROWSERS)) -> str | None:
     """Where the browser is; `scripts/servers-install` sees to that on Debian."""
-    return next(filter(None, map(shutil.which, NAMES)), None)
+    return next(filter(None, map(shutil.which, names)), None)
 
 
 @contextmanager

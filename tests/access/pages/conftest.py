@@ -1,6 +1,8 @@
 """A volunteer's phone: a real browser whose network can fail, and the goal that its taps move."""
 
 import json
+import os
+import signal
 import subprocess
 from collections.abc import Callable, Iterator
 from contextlib import ExitStack
@@ -12,7 +14,7 @@ from axe_playwright_python.sync_playwright import Axe  # type: ignore[import-unt
 from playwright.sync_api import Browser, Page, Playwright, expect, sync_playwright
 
 from infra.clock import today
-from tests.browser import installed
+from tests.browser import OPTIONS, installed
 from tests.chaos.proxy import Network, Proxy
 from tests.conftest import System
 from tests.process import eventually
@@ -43,7 +45,9 @@ class Phone:
         options = ["--headless=new", "--no-sandbox", "--remote-debugging-port=0", "--lang=sv-SE"]
         options += ["--no-first-run", "--disable-gpu", f"--user-data-dir={self._profile}"]
         self._process = subprocess.Popen(
-            [str(installed()), *options, "about:blank"], stderr=subprocess.DEVNULL
+            [str(installed()), *options, *OPTIONS, "about:blank"],
+            stderr=subprocess.DEVNULL,
+            process_group=0,
         )
         port = eventually(lambda: port_file.exists() and port_file.read_text(), "the browser runs")
         address = f"http://127.0.0.1:{port.splitlines()[0]}"
@@ -59,7 +63,8 @@ class Phone:
 
     def kill(self) -> None:
         """End the browser at this very instruction."""
-        self._process.kill()
+        if self._process.poll() is None:
+            os.killpg(self._process.pid, signal.SIGKILL)
         self._process.wait()
 
     def begin(self, link: dict[str, Any]) -> None:
@@ -132,7 +137,7 @@ def phone(
 
 @pytest.fixture(scope="module")
 def browser(playwright: Playwright) -> Iterator[Browser]:
-    browser = playwright.chromium.launch(executable_path=installed())
+    browser = playwright.chromium.launch(executable_path=installed(), args=OPTIONS)
     yield browser
     browser.close()
 

@@ -1,14 +1,18 @@
 """The pages for officers and curious people, used as they use them, and checked for everybody."""
 
+import random
 from collections.abc import Callable
+from pathlib import Path
 from typing import Any
 from uuid import uuid4
 
 import pytest
-from playwright.sync_api import Browser, Page, expect
+from playwright.sync_api import Browser, Page, Playwright, expect
 
 from infra.clock import today
 from tests.access.pages.conftest import check
+from tests.attacks.marks import Person, Search, word
+from tests.browser import OPTIONS, WHOLE_BROWSERS, installed
 from tests.conftest import System
 from tests.process import eventually
 
@@ -89,6 +93,30 @@ def test_a_curious_person_is_called_and_becomes_a_member(
     page.get_by_label("Namn, telefon eller e-post").fill("070-1740605")
     page.get_by_role("button", name="Sök").click()
     expect(page.get_by_role("listitem").filter(has_text="medlem ·")).to_contain_text(name)
+
+
+def test_an_officers_browser_stores_nothing_about_a_member(
+    playwright: Playwright, embedded: System, new_link: NewLink, tmp_path: Path
+) -> None:
+    chance = random.Random()
+    person, control = Person(chance), word(chance)
+    embedded.call("POST", "membership", "/members", person.joining(UNIT)).raise_for_status()
+    # A whole browser also stores its history, and what was typed into forms.
+    with playwright.chromium.launch_persistent_context(
+        tmp_path, executable_path=installed(WHOLE_BROWSERS), args=OPTIONS, locale="sv-SE"
+    ) as context:
+        page = context.pages[0]
+        page.set_default_timeout(60_000)
+        sign_in(page, embedded, new_link(role="leader", unit=UNIT))
+        page.goto(f"{embedded.url('access')}/folk")
+        page.get_by_label("Namn, telefon eller e-post").fill(person.family)
+        page.get_by_role("button", name="Sök").click()
+        expect(page.get_by_role("listitem").filter(has_text="medlem ·")).to_contain_text(
+            person.name
+        )
+        page.evaluate("word => localStorage.control = word", control)
+    by_file = Search([control, *person.marks()]).in_files(tmp_path)
+    assert set().union(*by_file.values()) == {control}, by_file
 
 
 def test_curious_people_can_delete_their_details(page: Page, embedded: System) -> None:

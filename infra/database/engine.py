@@ -1,9 +1,11 @@
 """Connections and transactions on SQLite and PostgreSQL."""
 
+import os
 import sqlite3
 from collections import defaultdict
 from collections.abc import Callable, Iterator
 from contextlib import contextmanager, nullcontext
+from pathlib import Path
 from typing import Any
 
 from sqlalchemy import Engine, create_engine, event, make_url
@@ -133,9 +135,18 @@ def _options(url: str) -> str:
 
 def _sqlite_engine(url: str) -> Engine:
     engine = create_engine(url, hide_parameters=True)
+    event.listen(engine, "connect", _restrict_sqlite_file)
     event.listen(engine, "connect", _prepare_sqlite)
     event.listen(engine, "begin", _begin_sqlite)
     return engine
+
+
+def _restrict_sqlite_file(connection: sqlite3.Connection, _record: object) -> None:
+    """Let only its owner read the file. SQLite creates its write-ahead log with the same mode."""
+    [(_, _, file)] = connection.execute("PRAGMA database_list")
+    # Only the owner can change the mode, and a database in memory has no file.
+    if file and os.access(file, os.W_OK) and Path(file).stat().st_uid == os.getuid():
+        Path(file).chmod(0o600)
 
 
 def _prepare_sqlite(connection: DBAPIConnection, _record: object) -> None:

@@ -94,3 +94,13 @@ def test_a_new_file_that_cannot_be_written_is_not_waited_for(tmp_path: Path) -> 
     opened = Database(f"sqlite:///file:{tmp_path}/new.db?mode=ro&uri=true", "tests")
     with pytest.raises(OperationalError, match="readonly"):
         opened.engine.connect()
+
+
+@pytest.mark.parametrize("is_new", [True, False])
+def test_only_their_owner_can_read_the_files_of_sqlite(tmp_path: Path, is_new: bool) -> None:
+    if not is_new:
+        (tmp_path / "tests.db").touch(0o644)
+    with closing(Database(f"sqlite:///{tmp_path}/tests.db", "tests")) as database:
+        with database.transaction() as session:
+            session.execute(text("CREATE TABLE answer (member_id)"))
+        assert [file.stat().st_mode & 0o777 for file in tmp_path.iterdir()] == [0o600] * 3

@@ -26,6 +26,16 @@ class Subscriber:
         return self.waiting >= self.max_events
 
 
+def check_creatable(management: ManagementApi, name: str, max_events: int) -> None:
+    """Raise ClickException if the user is of another kind, or its queue has another limit."""
+    _check_kind(management, name)
+    existing = management.get("queues", management.vhost, name)
+    if existing is not None and existing["arguments"].get("x-max-length") != max_events:
+        raise click.ClickException(
+            f"The queue {name} has another limit, which cannot change. Remove {name} first."
+        )
+
+
 def create(
     management: ManagementApi,
     name: str,
@@ -35,16 +45,9 @@ def create(
 ) -> None:
     """Create the user, its queue and the bindings, unless they exist.
 
-    An existing user keeps its password if there is no new one. Raises ClickException if the user
-    is of another kind, or the queue has another limit.
+    An existing user keeps its password if there is no new one.
     """
-    _check_kind(management, name)
     vhost, queue = management.vhost, topology.subscriber_queue(name, max_events)
-    existing = management.get("queues", vhost, name)
-    if existing is not None and existing["arguments"].get("x-max-length") != max_events:
-        raise click.ClickException(
-            f"The queue {name} has another limit, which cannot change. Remove {name} first."
-        )
     passwords = {} if password is None else {name: password}
     definitions = users.definitions(vhost, [users.reader(name)], passwords)
     definitions["queues"] = [

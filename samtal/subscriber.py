@@ -1,6 +1,7 @@
 import secrets
 import sys
 from collections.abc import Sequence
+from datetime import UTC, datetime
 from urllib.parse import quote, urlsplit
 
 import click
@@ -15,6 +16,7 @@ from infra.security.auth import Tokens
 from samtal import rabbitmq_subscribers
 from samtal.amqp import connect
 from samtal.catalogue import facts
+from samtal.client import Client
 from samtal.management_api import ManagementApi
 from samtal.terminal import stdout_console
 from samtal.token import parse_duration
@@ -73,7 +75,7 @@ def command() -> None:
 @NAME
 @EVENTS
 @click.option("--most", default=MAX_EVENTS, type=click.IntRange(1), help="Queue limit, in events.")
-@click.option("--new-password", is_flag=True, help="Replace the password of an existing user.")
+@click.option("--new-password", is_flag=True, help="Replace the password and the token.")
 @click.option("--ttl", default="365d", callback=parse_duration, help="Lifetime of the token.")
 @click.option(
     "--broker",
@@ -107,6 +109,9 @@ def add(
         password = secrets.token_urlsafe(24)
     if name in settings.secrets.revoked_subjects:
         raise click.ClickException(f"{name} is in SAMTAL_REVOKED_SUBJECTS. Use another name.")
+    rabbitmq_subscribers.check_creatable(management, name, most)
+    if new_password:
+        _revoke_tokens(settings, management, name)
     rabbitmq_subscribers.create(management, name, events, most, password)
     if password is None:
         click.echo(
@@ -131,17 +136,14 @@ def add(
 @NAME
 @click.option("--yes", is_flag=True, help="Do not ask for confirmation.")
 def remove(name: str, yes: bool) -> None:
-    """Delete the user and its queue. The events remain in the feeds."""
+    """Revoke the token, and delete the user and its queue. The events remain in the feeds."""
     settings, management = _connect()
     if not yes and sys.stdin.isatty():
         click.confirm(f"Delete {name} and its queue?", abort=True)
+    # First, so that the command can be repeated if a service does not answer.
+    _revoke_tokens(settings, management, name)
     rabbitmq_subscribers.remove(management, name)
     click.echo(f"{name} was removed.")
-    if settings.secrets.can_sign:
-        click.echo(
-            f"Its token can read the feeds until it expires. To end that now, add {name} to "
-            "SAMTAL_REVOKED_SUBJECTS and restart the services."
-        )
 
 
 @command.command("list")
@@ -159,6 +161,16 @@ def list_subscribers() -> None:
             waiting += ": full, drops the oldest"
         table.add_row(each.name, waiting, str(each.consumers), "\n".join(each.events))
     stdout_console().print(table)
+
+
+def _revoke_tokens(settings: Config, management: ManagementApi, name: str) -> None:
+    if not settings.secrets.can_sign:
+        click.echo(f"If {name} has a token from another issuer, revoke it there.", err=True)
+        return
+    client = Client(settings, ["ops"])
+    tokens = {"subscriber": name, "issued_before": datetime.now(UTC)}
+    for source in rabbitmq_subscribers.sources(management, name):
+        client.post(source, "/events/revoke", tokens)
 
 
 def _connect() -> tuple[Config, ManagementApi]:

@@ -72,6 +72,7 @@ class Caller:
     sources: frozenset[str] | None = None
     before: datetime | None = None
     resource: str | None = None
+    issued: float = 0
 
     def require(self, scope: str) -> None:
         """Raise Forbidden unless the token has the scope."""
@@ -139,14 +140,15 @@ class Tokens:
             raise ConfigError(
                 "This process cannot sign tokens. Run the command where SAMTAL_SIGNING_KEY is set."
             )
-        now = int(time.time())
+        now = time.time()
         claims = {
             "aud": AUDIENCE,
             "sub": subject,
             "scope": scopes,
             "unit": unit,
+            # Not rounded: a subscriber's token may be replaced within a second.
             "iat": now,
-            "exp": now + seconds,
+            "exp": int(now) + seconds,
             **({} if sources is None else {"sources": " ".join(sorted(sources))}),
             **({} if before is None else {"before": int(before.timestamp())}),
             **({} if resource is None else {"resource": resource}),
@@ -175,7 +177,7 @@ class Tokens:
         try:
             claims = self._claims(token)
             unit, scope, sources = claims["unit"], claims["scope"], claims.get("sources")
-            resource = claims.get("resource")
+            resource, issued = claims.get("resource"), float(claims.get("iat", 0))
             before = datetime.fromtimestamp(claims["before"], UTC) if "before" in claims else None
         except (jwt.PyJWTError, OSError, ValueError, KeyError, TypeError) as error:
             raise Unauthorized("The token is not valid.") from error
@@ -190,6 +192,7 @@ class Tokens:
             None if sources is None else frozenset(sources.split()),
             before,
             resource,
+            issued,
         )
 
     def _claims(self, token: str) -> dict[str, Any]:

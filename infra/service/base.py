@@ -21,6 +21,7 @@ from infra.service.dependencies import (
     RelayProvider,
     SubscriptionProvider,
 )
+from infra.service.feed_revocations import FeedRevocationRoutes, check_not_revoked
 from infra.service.unit_access import UnitAccess
 
 
@@ -38,7 +39,7 @@ class EventsQuery(FeedQuery):
     names: Annotated[list[str] | None, QueryNames(load_default=None)]
 
 
-class Service(DeadLetters, UnitAccess):
+class Service(DeadLetters, FeedRevocationRoutes, UnitAccess):
     """The routes and dependencies that all services share."""
 
     name: ClassVar[str]
@@ -141,6 +142,7 @@ class Service(DeadLetters, UnitAccess):
     def _start_position(self, query: FeedQuery) -> int:
         if self.caller.unit != ROOT:
             raise Forbidden("The feed needs a token whose unit is the whole organisation.")
+        check_not_revoked(self.database, self.caller)
         if query.epoch is None:
             return int(query.after)
         with self.database.read_only() as session:

@@ -106,6 +106,7 @@ FROM_THE_ROOT = {
     "GET /dead-letters/{letter_id}",
     "POST /dead-letters/retry",
     "POST /dead-letters/discard",
+    "POST /events/revoke",
 }
 """What is of the whole organisation."""
 

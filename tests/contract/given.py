@@ -765,6 +765,13 @@ BODIES: dict[str, Callable[[Given], Body]] = {
         for service in SERVICES
         for verb in ("retry", "discard")
     },
+    **{
+        f"{service} POST /events/revoke": lambda _: {
+            "subscriber": "former",
+            "issued_before": "2024-05-06T10:00:00Z",
+        }
+        for service in SERVICES
+    },
     "membership POST /units": _unit,
     "membership PATCH /units/{code}": lambda given: {
         "on": str(RECENT),

@@ -128,7 +128,7 @@ def test_an_old_name_still_works_and_names_the_new_one(old: str) -> None:
 def test_every_row_is_answered_and_again_changes_nothing(running: Running, tmp_path: Path) -> None:
     rows = [f"{uuid4()};0114;door;2026-03-0{n % 9 + 1};2;vård|skola" for n in range(1500)]
     rows[700] = f"{uuid4()};0114;door;2026-02-30;2;"
-    rows[1200] = "1;0114;door;2026-03-01;two;"
+    rows[1200] = "=1;0114;door;2026-03-01;two;"
     file, rejects = conversations(tmp_path, *rows), tmp_path / "rejects.csv"
     for summary in ("1498 created, 0 exists", "0 created, 1498 exists"):
         arguments = ("import", "conversations", file, "--rejects", str(rejects))
@@ -136,7 +136,7 @@ def test_every_row_is_answered_and_again_changes_nothing(running: Running, tmp_p
         assert f"{summary}, 2 rejected" in done.stdout
         with rejects.open(encoding="utf-8", newline="") as kept:
             found = list(csv.DictReader(kept))
-        assert [row["id"] for row in found] == [rows[700].split(";")[0], "1"]
+        assert [row["id"] for row in found] == [rows[700].split(";")[0], "'=1"]
         assert found[0]["problem"] == "held_on: There is no such day."
         assert found[1]["problem"] == "count: Not a whole number."
     eventually(lambda: count(running, "0114") == 2996, "all are counted, once")

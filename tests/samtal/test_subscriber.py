@@ -14,18 +14,24 @@ from infra.errors import Forbidden
 from infra.security.auth import Tokens
 from infra.security.secrets import Secrets
 from samtal.subscriber import command
+from tests.conftest import IN_BOTH_MODES, System
 from tests.process import DATA_KEY, TOKEN_KEY, eventually
 from tests.samtal.broker_admin import manage, virtual_host
-from tests.servers import RabbitServer
+from tests.servers import RabbitServer, free_ports
 
 LOGGED = "campaign.conversation_logged"
 VHOST = "subscribers"
 
 
+def addresses_of(system: System) -> dict[str, str]:
+    env = system.running["campaign"].env
+    return {name: value for name, value in env.items() if re.fullmatch("SAMTAL_.*_ADDRESS", name)}
+
+
 class Operator:
     """Who adds subscribers, in a virtual host without services."""
 
-    def __init__(self, home: Path, broker: RabbitServer) -> None:
+    def __init__(self, home: Path, broker: RabbitServer, feeds: System) -> None:
         self.uri = f"{broker.uri}{VHOST}"
         self._env = {
             "SAMTAL_HOME": str(home),
@@ -34,6 +40,7 @@ class Operator:
             "SAMTAL_AMQP_URI": self.uri,
             "SAMTAL_DATABASE_URL": "postgresql://nowhere/{service}",
             "SAMTAL_BROKER_API": broker.api,
+            **addresses_of(feeds),
         }
 
     def says(self, *arguments: str, ok: bool = True, **env: str) -> Result:
@@ -56,9 +63,11 @@ class Operator:
 
 
 @pytest.fixture(scope="module")
-def operator(tmp_path_factory: pytest.TempPathFactory, broker: RabbitServer) -> Iterator[Operator]:
+def operator(
+    tmp_path_factory: pytest.TempPathFactory, broker: RabbitServer, embedded: System
+) -> Iterator[Operator]:
     with virtual_host(broker, VHOST):
-        yield Operator(tmp_path_factory.mktemp("subscribers"), broker)
+        yield Operator(tmp_path_factory.mktemp("subscribers"), broker, embedded)
 
 
 def taken(uri: str, queue: str, count: int) -> list[bytes]:
@@ -116,9 +125,9 @@ def test_added_again_it_gets_more_events_and_keeps_its_password(operator: Operat
     assert "has another limit" in said
 
 
-def test_it_is_told_where_it_reaches_us_from_outside(operator: Operator) -> None:
+def test_it_is_told_where_it_reaches_us_from_outside(operator: Operator, embedded: System) -> None:
     ours = operator.add("delta")
-    assert ours["CAMPAIGN_URL"] == "http://127.0.0.1:8002"
+    assert ours["CAMPAIGN_URL"] == embedded.url("campaign")
     outside = ["--broker", "amqps://broker.example", "--gateway", "https://samtal.example/"]
     given = operator.add("delta", "--new-password", *outside)
     assert re.fullmatch(rf"amqps://delta:[\w-]+@broker\.example/{VHOST}", given["AMQP_URI"])
@@ -144,9 +153,34 @@ def test_a_token_for_more_than_a_year_or_for_a_revoked_name_is_refused(operator:
     assert "Use another name" in revoked.stderr
 
 
+@IN_BOTH_MODES
+def test_a_token_ends_when_it_is_replaced_or_its_subscriber_is_removed(
+    operator: Operator, system: System, broker: RabbitServer, tmp_path: Path
+) -> None:
+    def status(settings: dict[str, str], path: str = "/events?limit=1") -> int:
+        return system.call("GET", "campaign", path, token=settings["FEED_TOKEN"]).status_code
+
+    operator, name = Operator(tmp_path, broker, system), f"gale_{system.mode}"
+    first, other = operator.add(name), operator.add(f"other_{name}")
+    assert status(first) == 200
+    second = operator.add(name, "--new-password")
+    assert (status(first), status(second)) == (401, 200)
+    operator.says("remove", name)
+    assert (status(second), status(second, "/events.jsonl"), status(other)) == (401, 401, 200)
+    assert (status(operator.add(name)), status(second)) == (200, 401)
+
+
+def test_a_subscriber_stays_until_its_token_can_be_revoked(operator: Operator) -> None:
+    operator.add("haze")
+    closed = f"127.0.0.1:{free_ports(1)[0]}"
+    refusal = operator.says("remove", "haze", ok=False, SAMTAL_CAMPAIGN_ADDRESS=closed)
+    assert "campaign does not answer" in refusal.stderr
+    operator.says("remove", "haze")
+
+
 def test_one_that_is_removed_leaves_nothing(operator: Operator, broker: RabbitServer) -> None:
     operator.add("comet")
-    assert "SAMTAL_REVOKED_SUBJECTS" in operator.says("remove", "comet").stdout
+    assert operator.says("remove", "comet").stdout == "comet was removed.\n"
     assert "comet" not in operator.says("list").stdout
     assert "comet" not in broker.ctl("list_users")
     assert "comet" not in broker.ctl("list_queues", "-p", VHOST, "name")

@@ -181,4 +181,4 @@ def test_sqlite_keeps_one_table(database: Database) -> None:
     published(database, *range(1, 101))
     with database.read_only() as session:
         names = session.scalars(text("SELECT name FROM sqlite_master WHERE name LIKE 'feed%'"))
-        assert set(names) == {"feed", "feed_head", "feed_epoch"}
+        assert set(names) == {"feed", "feed_head", "feed_epoch", "feed_revocation"}

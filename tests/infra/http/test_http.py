@@ -6,6 +6,7 @@ import socket
 import time
 from collections.abc import Iterator
 from http.client import HTTPResponse
+from select import select
 from typing import Any
 from uuid import uuid4
 
@@ -15,8 +16,10 @@ import requests
 
 from infra.config import SERVICES
 from infra.http.requests import SMALL_BODY
+from infra.http.server import MAX_BODY_MEMORY
 from tests.conftest import System
-from tests.process import TOKEN_KEY
+from tests.process import TOKEN_KEY, eventually
+from tests.slow_clients import crowd
 
 PROBLEM = "application/problem+json"
 REPORT = {"unit": "1280", "arena": "door", "held_on": "2026-05-04"}
@@ -104,6 +107,18 @@ def test_a_body_of_50_megabytes_is_413_and_the_service_goes_on(system: System) -
 
 def test_a_chunked_body_without_end_is_413(system: System) -> None:
     problem(post(system, (b" " * 100_000 for _ in range(60))), 413)
+
+
+def test_unfinished_uploads_take_limited_memory_and_give_it_back(system: System) -> None:
+    size = 5_000_000
+    beginning = (
+        "POST /conversations/batch HTTP/1.1\r\nHost: slow\r\nContent-Type: application/json\r\n"
+        f"Authorization: Bearer {system.token()}\r\nContent-Length: {size}\r\n\r\n"
+    )
+    with crowd(system.url("campaign"), MAX_BODY_MEMORY // size + 5, beginning.encode()) as clients:
+        answered, _, _ = select(clients, [], [], 90)
+        assert answered[0].recv(12) == b"HTTP/1.1 503"
+    eventually(lambda: post(system, b"{}").status_code == 422, "bodies are read again")
 
 
 def test_another_content_type_or_a_compressed_body_is_415(system: System) -> None:

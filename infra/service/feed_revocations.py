@@ -1,0 +1,58 @@
+"""Revokes subscribers' tokens for the feed, in all replicas and without a restart."""
+
+from dataclasses import asdict, dataclass
+from datetime import datetime
+from typing import Annotated, Any
+
+import structlog
+from sqlalchemy import String
+from sqlalchemy.orm import Mapped, mapped_column
+
+from infra.database import Base, Database, Instant, upsert_all
+from infra.errors import Forbidden, Unauthorized
+from infra.fields import Moment, Text
+from infra.http import route
+from infra.organisation.tree import ROOT
+from infra.security.auth import Caller
+
+log = structlog.get_logger(__name__)
+
+
+class FeedRevocation(Base):
+    __tablename__ = "feed_revocation"
+
+    subscriber: Mapped[str] = mapped_column(String(64), primary_key=True)
+    issued_before: Mapped[datetime] = mapped_column(Instant)
+
+
+@dataclass(frozen=True, kw_only=True)
+class RevokedTokens:
+    """The tokens of a subscriber from before an instant, by the clock of their signer."""
+
+    subscriber: Annotated[str, Text(1, 64, required=True)]
+    issued_before: Annotated[datetime, Moment(required=True)]
+
+
+class FeedRevocationRoutes:
+    database: Any
+    caller: Any
+
+    @route("POST", "/events/revoke", "ops")
+    def revoke_feed_tokens(self, body: RevokedTokens) -> RevokedTokens:
+        """Close the feed to a subscriber's earlier tokens. Replaces its previous revocation."""
+        if self.caller.unit != ROOT:
+            raise Forbidden("Revoking needs a token whose unit is the whole organisation.")
+        with self.database.transaction() as session:
+            upsert_all(session, FeedRevocation, [asdict(body)], "issued_before")
+        log.info("feed_tokens_revoked", subscriber=body.subscriber, caller=self.caller.subject)
+        return body
+
+
+def check_not_revoked(database: Database, caller: Caller) -> None:
+    """Raise Unauthorized for a revoked token. Only subscribers' tokens name their sources."""
+    if caller.sources is None:
+        return
+    with database.read_only() as session:
+        revocation = session.get(FeedRevocation, caller.subject)
+        if revocation and caller.issued < revocation.issued_before.timestamp():
+            raise Unauthorized("The token was revoked. Ask the operator for a new one.")

@@ -65,7 +65,7 @@ def document(service_cls: type) -> dict[str, Any]:
     bearer = {"type": "http", "scheme": "bearer", "bearerFormat": "JWT"}
     spec.components.security_scheme("token", bearer)
     spec.components.schema("Problem", _problem_schema())
-    for method, route in _routes(service_cls):
+    for method, route in list_routes(service_cls):
         spec.path(PATH_VARIABLE.sub(r"{\2}", route.url), operations=_operation(route, method))
     return spec.to_dict()
 
@@ -84,7 +84,7 @@ def asset(name: str) -> tuple[bytes, str]:
     return (folder / name).read_bytes(), mimetypes.guess_type(name)[0] or "text/plain"
 
 
-def _routes(service_cls: type) -> list[tuple[Any, Route]]:
+def list_routes(service_cls: type) -> list[tuple[Any, Route]]:
     """The methods that answer requests, each with its route."""
     routes = []
     for name in dir(service_cls):

@@ -13,6 +13,7 @@ from infra.fields import Id, QueryCount, QueryNames
 from infra.http import Raw, openapi, route
 from infra.organisation.tree import ROOT
 from infra.service import gauges
+from infra.service.conflicts import check_overrides, check_routes
 from infra.service.dead_letters import DeadLetters
 from infra.service.dependencies import (
     CallerProvider,
@@ -23,6 +24,16 @@ from infra.service.dependencies import (
 )
 from infra.service.feed_revocations import FeedRevocationRoutes, check_not_revoked
 from infra.service.unit_access import UnitAccess
+
+OVERRIDABLE = (
+    "batch_size",
+    "hosts_others",
+    "invalidate_caches",
+    "prepare",
+    "read_gauges",
+    "unit_tree",
+)
+"""The attributes of `Service` that one feature of a service may override."""
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -59,16 +70,9 @@ class Service(DeadLetters, FeedRevocationRoutes, UnitAccess):
     gauges = ContainerProvider("gauges")
 
     def __init_subclass__(cls) -> None:
-        """Refuse features that define the same name, since one would replace the other."""
         super().__init_subclass__()
-        defined: dict[str, type] = {}
-        for feature in cls.__mro__[1:]:
-            if not issubclass(feature, Service) or feature is Service:
-                continue
-            for name in vars(feature):
-                other = defined.setdefault(name, feature)
-                if not (name.startswith("__") or issubclass(other, feature)):
-                    raise TypeError(f"{other.__name__} and {feature.__name__} define {name}.")
+        check_overrides(cls, OVERRIDABLE)
+        check_routes(cls)
 
     @classmethod
     def prepare(cls, database: Database) -> None:
@@ -121,7 +125,12 @@ class Service(DeadLetters, FeedRevocationRoutes, UnitAccess):
     def freshness(self) -> Lag:
         """How far this service is behind each service whose events it handles."""
         lag: Lag = self.subscription.freshness().report()
+        # A caller who reads here that an event is handled must find it in the next response.
+        self.invalidate_caches()
         return replace(lag, token_expires_at=self.tokens.service_token_expires_at())
+
+    def invalidate_caches(self) -> None:
+        """Drop cached responses, in a service that has any."""
 
     @route("GET", "/events", "events:read")
     def events(self, query: EventsQuery) -> Raw:

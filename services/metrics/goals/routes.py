@@ -4,7 +4,6 @@ from typing import Any
 
 from infra.database.paging import Page
 from infra.errors import invalid
-from infra.events.lag_report import Lag
 from infra.http import Raw, exports, route
 from infra.organisation.tree import ROOT
 from infra.schema import dump, from_attributes, load
@@ -25,13 +24,8 @@ UNITS_PER_TRANSACTION = 20
 class GoalRoutes(WithLag):
     boards = BoardCacheProvider()
 
-    @route("GET", "/freshness", "events:read")
-    def freshness(self) -> Lag:
-        """How far this service lags behind each service that it subscribes to."""
-        lag = super().freshness()
-        # A caller who reads here that an event is counted must find it on the next board.
+    def invalidate_caches(self) -> None:
         self.boards.invalidate()
-        return lag
 
     @route("GET", "/goals", "metrics:read")
     def board(self, query: schemas.BoardQuery) -> schemas.BoardResponse:

@@ -1,0 +1,29 @@
+"""Refuses a service class in which one feature would silently replace a part of another."""
+
+from collections.abc import Collection
+
+from infra.http.openapi import PATH_VARIABLE, list_routes
+
+
+def check_overrides(service_cls: type, overridable: Collection[str]) -> None:
+    """Raise TypeError if two classes define one name, unless a subclass may override it."""
+    owners: dict[str, type] = {}
+    for feature in service_cls.__mro__:
+        for name in vars(feature):
+            other, owners[name] = owners.get(name), feature
+            if other is None or name.startswith("__"):
+                continue
+            if not (name in overridable and issubclass(other, feature)):
+                raise TypeError(f"{other.__name__} and {feature.__name__} both define {name}.")
+
+
+def check_routes(service_cls: type) -> None:
+    """Raise TypeError if two routes have one method and URL, whatever their variables are named."""
+    names: dict[tuple[str, str], str] = {}
+    for method, route in list_routes(service_cls):
+        key = route.method, PATH_VARIABLE.sub(r"<\g<kind>>", route.url)
+        if key in names:
+            raise TypeError(
+                f"{names[key]} and {method.__name__} both answer {route.method} {route.url}."
+            )
+        names[key] = method.__name__

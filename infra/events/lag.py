@@ -14,7 +14,7 @@ STALE_AFTER_SECONDS = 10.0
 
 
 @dataclass(frozen=True)
-class Lag:
+class LagSummary:
     """`behind_seconds` is None until every source has answered once."""
 
     current: bool = False
@@ -25,13 +25,13 @@ class LagWatch:
     """`lag` is the result of the last `look`."""
 
     def __init__(self, subscription: Subscription, feeds: Mapping[str, Feed]) -> None:
-        self.lag = Lag()
+        self.lag = LagSummary()
         self._sources = subscription.sources
         self._reader = FeedReader(subscription, feeds)
         self._report = LagReport(subscription, feeds)
         self._seconds: dict[str, float] = {}
 
-    def look(self) -> Lag:
+    def look(self) -> LagSummary:
         """Measure the lag. A source that does not answer keeps its last value."""
         has_unread_feeds = bool(self._reader.behind())
         for source in self._sources:
@@ -40,5 +40,5 @@ class LagWatch:
         if len(self._seconds) == len(self._sources):
             seconds = max(self._seconds.values(), default=0.0)
             current = not has_unread_feeds and seconds <= STALE_AFTER_SECONDS
-            self.lag = Lag(current, int(seconds))
+            self.lag = LagSummary(current, int(seconds))
         return self.lag

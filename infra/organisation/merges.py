@@ -1,9 +1,10 @@
 """What other services store of members whom membership merged, from events in any order."""
 
-from collections.abc import Sequence
-from typing import Any
+from collections.abc import Collection, Mapping, Sequence
+from typing import Any, NamedTuple
 from uuid import UUID
 
+from sqlalchemy import select
 from sqlalchemy.orm import Mapped, Session, mapped_column
 
 from infra.events.event import Event
@@ -34,3 +35,39 @@ def store_merges(session: Session, model: Any, merges: Sequence[Event]) -> None:
             known.into_id = member_id if is_void else merge.data["into_id"]
             known.revision = revision
     session.flush()
+
+
+class ChainEnd(NamedTuple):
+    """Where a member's chain of merges ends."""
+
+    last_id: UUID
+    """The last id before the chain ends or repeats."""
+    cycle: Sequence[UUID] = ()
+    """The ids that repeat, in the order of the chain. A voided merge is a cycle of one."""
+    has_null_target: bool = False
+    """`last_id` has a row without an `into_id`."""
+
+
+def follow_merges(session: Session, model: Any, members: Collection[UUID]) -> dict[UUID, ChainEnd]:
+    """The end of each member's chain, in a table with the columns of `Merge`.
+
+    Several members form a cycle while a void is late, and the opposite merge has arrived. Decision
+    0063 says which of them each service takes.
+    """
+    query = select(model.member_id, model.into_id)
+    into_ids: dict[UUID, UUID | None] = {}
+    unread = set(members)
+    while unread:
+        rows = session.execute(query.where(model.member_id.in_(unread))).all()
+        into_ids |= {row.member_id: row.into_id for row in rows}
+        unread = {row.into_id for row in rows if row.into_id is not None} - into_ids.keys()
+    return {member_id: _end_of_chain(into_ids, member_id) for member_id in members}
+
+
+def _end_of_chain(into_ids: Mapping[UUID, UUID | None], member_id: UUID) -> ChainEnd:
+    chain = [member_id]
+    while (into_id := into_ids.get(chain[-1])) is not None:
+        if into_id in chain:
+            return ChainEnd(chain[-1], cycle=chain[chain.index(into_id) :])
+        chain.append(into_id)
+    return ChainEnd(chain[-1], has_null_target=chain[-1] in into_ids)

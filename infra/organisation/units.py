@@ -54,14 +54,16 @@ LOCK_VERSION = VERSION.with_for_update(read=True)
 
 
 class Units:
+    """The tree for requests: mostly without a query, and so up to a second old."""
+
     def __init__(self) -> None:
         self._tree = Tree(())
         self._version = -1
         self._checked_at = 0.0
         self._invalidations = 0
 
-    def forget(self) -> None:
-        """Invalidate the cache, since this process has changed the tree."""
+    def invalidate(self) -> None:
+        """Make the next call read the version, since this process has changed the tree."""
         self._checked_at = 0.0
         self._invalidations += 1
 
@@ -84,7 +86,10 @@ class Units:
 
 
 class VersionCache(Generic[T]):
-    """Caches what `load` computes from the unit tree, for each database, until the tree changes."""
+    """Caches what `load` computes from the unit tree, for each database, until the tree changes.
+
+    Unlike `Units`, it reads the version on every call, so it is never out of date (decision 0063).
+    """
 
     def __init__(self, load: Callable[[Session], T]) -> None:
         self._load = load

@@ -32,7 +32,7 @@ class Container(ServiceContainer):
         self.units = Units()
         self.gauges = Gauges(self.about)
         self.store = Database(config.database(name), name)
-        self.store.after_commit(TREE_CHANGED, self.units.forget)
+        self.store.after_commit(TREE_CHANGED, self.units.invalidate)
 
     def new_service(self, entrypoint: Any, caller: Caller | None = None) -> Any:
         """An instance of the service with its dependencies, for one request, call or batch."""

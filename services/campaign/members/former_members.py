@@ -1,12 +1,12 @@
 """Ids of erased and merged members, which phones may send long afterwards."""
 
-from collections.abc import Collection, Mapping
+from collections.abc import Collection
 from uuid import UUID
 
-from sqlalchemy import select
 from sqlalchemy.orm import Mapped, Session, mapped_column
 
 from infra.database import Base, advisory_lock, upsert_all
+from infra.organisation.merges import ChainEnd, follow_merges
 
 MERGES_LOCK_ID = 20190906
 
@@ -71,21 +71,12 @@ def lock_merges(session: Session) -> None:
 
 def resolve_member_ids(session: Session, ids: Collection[UUID]) -> dict[UUID, UUID | None]:
     """The current id of each member after any merges, or None for those who were erased."""
-    query = select(FormerMember.member_id, FormerMember.into_id)
-    into_ids: dict[UUID, UUID | None] = {}
-    unread = set(ids)
-    while unread:
-        rows = session.execute(query.where(FormerMember.member_id.in_(unread))).all()
-        into_ids.update(rows)
-        unread = {row.into_id for row in rows if row.into_id is not None} - into_ids.keys()
-    return {member_id: _end_of_chain(into_ids, member_id) for member_id in ids}
+    ends = follow_merges(session, FormerMember, ids)
+    return {member_id: _current_id(end) for member_id, end in ends.items()}
 
 
-def _end_of_chain(into_ids: Mapping[UUID, UUID | None], member_id: UUID) -> UUID | None:
-    """A cycle of merges, which should not occur, is followed once."""
-    current_id: UUID | None = member_id
-    followed: set[UUID] = set()
-    while current_id is not None and current_id in into_ids and current_id not in followed:
-        followed.add(current_id)
-        current_id = into_ids[current_id]
-    return current_id
+def _current_id(end: ChainEnd) -> UUID | None:
+    if end.has_null_target:
+        return None
+    # The target of a merge that closes a cycle keeps its id, and so gets the records.
+    return end.cycle[0] if end.cycle else end.last_id

@@ -2,12 +2,12 @@
 
 from collections.abc import Iterable, Sequence
 from datetime import date
-from typing import NamedTuple
 
 from sqlalchemy import ForeignKey, String, select
 from sqlalchemy.orm import Mapped, Session, mapped_column
 
 from infra.database import Base, insert_ignore
+from infra.organisation.unit_history import Place, resolve_places
 from infra.organisation.units import Unit
 
 
@@ -22,13 +22,6 @@ class UnitVersion(Base):
     valid_from: Mapped[date]
 
 
-class Placement(NamedTuple):
-    """The unit is below `parent` from `valid_from` until its next placement."""
-
-    valid_from: date
-    parent: str | None
-
-
 def store_versions(session: Session, units: Iterable[Unit]) -> None:
     versions = [
         UnitVersion(
@@ -39,20 +32,14 @@ def store_versions(session: Session, units: Iterable[Unit]) -> None:
     insert_ignore(session, UnitVersion, versions, "unit")
 
 
-def placements_of(session: Session, unit: str) -> list[Placement]:
+def placements_of(session: Session, unit: str) -> list[Place]:
     """The unit's placements in order of their days. A later version replaces what follows it."""
     query = select(UnitVersion.valid_from, UnitVersion.parent).where(UnitVersion.unit == unit)
-    placements: list[Placement] = []
-    previous: str | None = ""
-    for valid_from, parent in session.execute(query.order_by(UnitVersion.version)):
-        if parent != previous:
-            placements = [each for each in placements if each.valid_from < valid_from]
-            placements.append(Placement(valid_from, parent))
-        previous = parent
-    return placements
+    rows = session.execute(query.order_by(UnitVersion.version))
+    return resolve_places(Place(*row) for row in rows)
 
 
-def versions_after_move(placements: Sequence[Placement], on: date, parent: str) -> list[Placement]:
+def versions_after_move(placements: Sequence[Place], on: date, parent: str) -> list[Place]:
     """The versions to publish so that the unit is below `parent` from the day `on`.
 
     The move holds until the next placement. Returns nothing if the unit is there already.
@@ -64,8 +51,8 @@ def versions_after_move(placements: Sequence[Placement], on: date, parent: str) 
     if later and later[0].parent == parent:
         # The unit moved there earlier than was known.
         later = later[1:]
-    versions = [Placement(on, parent), *later]
+    versions = [Place(on, parent), *later]
     if placements[-1].parent == parent:
         # A version with the same parent as the one before is no move: publish the old parent first.
-        versions.insert(0, Placement(on, earlier[-1].parent))
+        versions.insert(0, Place(on, earlier[-1].parent))
     return versions

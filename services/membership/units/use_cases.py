@@ -12,6 +12,7 @@ from infra.database.paging import Page, page
 from infra.errors import Conflict, Invalid, NotFound, invalid
 from infra.events import outbox
 from infra.organisation.tree import KINDS, Tree
+from infra.organisation.unit_history import Place
 from infra.organisation.units import TreeVersion, Unit, changed, load_tree
 from infra.queries import matches
 from infra.schema import from_attributes
@@ -21,7 +22,6 @@ from services.membership.members.models import Member
 from services.membership.units import schemas
 from services.membership.units.events import UnitChanged, UnitRegistered
 from services.membership.units.history import (
-    Placement,
     placements_of,
     store_versions,
     versions_after_move,
@@ -132,7 +132,7 @@ def change_unit(
             raise Conflict("The party cannot be closed.")
         _check_empty(session, tree, {unit.code})
     latest = on if closing else max(on, unit.valid_from)
-    for valid_from, parent in moves or [Placement(latest, unit.parent)]:
+    for valid_from, parent in moves or [Place(latest, unit.parent)]:
         _update(unit, valid_from, name=name, parent=parent, open=unit.open and not closing)
         store_versions(session, [unit])
         outbox.append(session, from_attributes(UnitChanged, unit))

@@ -3,13 +3,13 @@
 from collections import defaultdict
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from datetime import date
-from typing import NamedTuple
 
 from sqlalchemy import select
 from sqlalchemy.orm import Session
 
 from infra.database import increment_all, insert_ignore
 from infra.events.event import Event
+from infra.organisation.unit_history import Place, resolve_places
 from services.metrics.counters.models import STOCKS, DayCounter, Increment, Placement, YearCounter
 
 UNITS_PER_BATCH = 300
@@ -81,13 +81,6 @@ def _own_sums(session: Session, units: Sequence[str]) -> CounterSums:
     return {(unit, measure, day): own for unit, measure, day, own in session.execute(query)}
 
 
-class Place(NamedTuple):
-    """Below `parent` from `since` on, until the next place."""
-
-    since: date
-    parent: str | None
-
-
 class UnitHistory:
     """All places of all units. Never changes, so threads may share it."""
 
@@ -127,7 +120,7 @@ class UnitHistory:
     def _parent(self, unit: str, day: date) -> str | None:
         parent = None
         for place in self._places.get(unit, ()):
-            if place.since > day:
+            if place.valid_from > day:
                 break
             parent = place.parent
         return parent
@@ -137,13 +130,15 @@ class UnitHistory:
         if unit not in self._fixed_paths:
             path = self.path(unit, date.max)
             places = [self._places.get(code, ()) for code in path]
-            is_fixed = all(not each or [p.since for p in each] == [date.min] for each in places)
+            is_fixed = all(
+                not each or [p.valid_from for p in each] == [date.min] for each in places
+            )
             self._fixed_paths[unit] = path if is_fixed else None
         return self._fixed_paths[unit]
 
     def _moves(self, unit: str, day: date, amount: int, path: set[str]) -> Iterator[Share]:
         ancestors = _reachable(unit, self._parents)
-        days = {place.since for code in ancestors for place in self._places.get(code, ())}
+        days = {place.valid_from for code in ancestors for place in self._places.get(code, ())}
         for change in sorted(change for change in days if change > day):
             after = set(self.path(unit, change))
             yield from ((ancestor, change, -amount) for ancestor in path - after)
@@ -182,17 +177,8 @@ def _reachable(unit: str, neighbours: Mapping[str, set[str]]) -> set[str]:
 
 
 def _places(versions: list[tuple[int, str | None, date]]) -> list[Place]:
-    """The places in order of day. A later move replaces all places from its day on.
-
-    A version with the same parent as the one before (a new name, say) is no move.
-    """
-    places: list[Place] = []
-    previous: str | None = ""
-    for version, parent, valid_from in sorted(versions, key=lambda row: row[0]):
-        # A unit has always been where it was first registered.
-        since = date.min if version == 1 else valid_from
-        if parent != previous:
-            places = [place for place in places if place.since < since]
-            places.append(Place(since, parent))
-        previous = parent
-    return places
+    # A unit has always been where it was first registered.
+    return resolve_places(
+        Place(date.min if version == 1 else valid_from, parent)
+        for version, parent, valid_from in sorted(versions, key=lambda row: row[0])
+    )

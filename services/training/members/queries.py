@@ -7,6 +7,7 @@ from uuid import UUID
 from sqlalchemy import ColumnElement, exists, select
 from sqlalchemy.orm import Session
 
+from infra.organisation.merges import follow_merges
 from services.training.members.models import KnownMember, Leave, MergedMember, Transfer
 
 
@@ -51,20 +52,6 @@ def merged_ids(session: Session, members: Collection[UUID]) -> dict[UUID, UUID |
 
 
 def resolve_merged_ids(session: Session, members: Collection[UUID]) -> dict[UUID, UUID]:
-    """By member, the id that the same person has now, after any number of merges.
-
-    A cycle of merges, which should not occur, is followed once.
-    """
-    current_ids = {member_id: member_id for member_id in members}
-    seen = {member_id: {member_id} for member_id in members}
-    unresolved = set(members)
-    while unresolved:
-        targets = merged_ids(session, {current_ids[member_id] for member_id in unresolved})
-        for member_id in list(unresolved):
-            target = targets.get(current_ids[member_id])
-            if target is None or target in seen[member_id]:
-                unresolved.remove(member_id)
-            else:
-                current_ids[member_id] = target
-                seen[member_id].add(target)
-    return current_ids
+    """The current id of each member. A cycle of merges is followed once."""
+    ends = follow_merges(session, MergedMember, members)
+    return {member_id: end.last_id for member_id, end in ends.items()}

@@ -2,7 +2,7 @@
 
 from collections.abc import Iterator
 from datetime import date
-from uuid import uuid4
+from uuid import UUID, uuid4
 
 import pytest
 from sqlalchemy import select
@@ -13,7 +13,7 @@ from infra.database import Database
 from infra.errors import Invalid
 from infra.events.event import Event
 from services.campaign.activities.attendance import Attendance
-from services.campaign.members.former_members import void_merge
+from services.campaign.members.former_members import store_merge, void_merge
 from services.campaign.members.known_members import store_units, units_of_members
 from services.campaign.members.member_events import erase_members, merge_members
 from tests.campaign.activities.sample_activities import (
@@ -191,3 +191,12 @@ def test_a_corrected_unit_replaces_a_later_wrong_one(session: Session) -> None:
         store_units(session, [event], "joined_on", "unit")
 
     assert units_of_members(session, [member_id]) == {member_id: "1281"}
+
+
+@pytest.mark.parametrize(("first", "second"), [(ANNA, BO), (BO, ANNA)])
+def test_an_opposite_merge_keeps_its_target_while_the_void_is_late(
+    session: Session, first: UUID, second: UUID
+) -> None:
+    store_merge(session, first, second)
+
+    assert store_merge(session, second, first) == first

@@ -62,7 +62,7 @@ def test_no_request_goes_by_the_tree_from_before_a_change_in_its_own_process(
     with database.read_only() as session:
         known.tree(session)
     add(database, "skane", "district", "SE")
-    known.forget()
+    known.invalidate()
     assert look_while_looking(database, known) == [2, 2]
 
 
@@ -70,7 +70,7 @@ def test_a_change_during_a_look_is_seen_by_the_next(database: Database) -> None:
     known = Units()
     add(database, "SE", "party", None)
     with database.read_only() as session:
-        slow: Any = Slow(session, known.forget)
+        slow: Any = Slow(session, known.invalidate)
         known.tree(slow)
     add(database, "skane", "district", "SE")
     with database.read_only() as session:

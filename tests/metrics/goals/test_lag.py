@@ -7,7 +7,7 @@ import pytest
 from infra import clock
 from infra.events.feed_reader import FeedReader
 from infra.events.feed_table import Page
-from infra.events.lag import STALE_AFTER_SECONDS, Lag, LagWatch
+from infra.events.lag import STALE_AFTER_SECONDS, LagSummary, LagWatch
 from tests.metrics.feeds import Metrics
 from tests.metrics.sample_events import registered
 
@@ -34,8 +34,8 @@ def rename(metrics: Metrics, version: int) -> None:
 
 
 def test_who_has_handled_everything_is_current(watch: LagWatch) -> None:
-    assert watch.lag == Lag(current=False, behind_seconds=None)
-    assert watch.look() == watch.lag == Lag(current=True, behind_seconds=0)
+    assert watch.lag == LagSummary(current=False, behind_seconds=None)
+    assert watch.look() == watch.lag == LagSummary(current=True, behind_seconds=0)
 
 
 def test_an_event_that_waits_too_long_makes_it_stale_until_it_is_handled(
@@ -77,7 +77,7 @@ def test_a_source_that_is_away_counts_as_when_it_last_answered(
     metrics: Metrics, watch: LagWatch
 ) -> None:
     metrics.feeds["campaign"].before_read = away
-    assert watch.look() == Lag(current=False, behind_seconds=None)
+    assert watch.look() == LagSummary(current=False, behind_seconds=None)
     metrics.feeds["campaign"].before_read = lambda _: None
     watch.look()
     metrics.feeds["campaign"].before_read = away

@@ -10,7 +10,7 @@ import pytest
 from sqlalchemy import delete, func, select
 
 from infra.database import Database
-from infra.events.lag import Lag
+from infra.events.lag import LagSummary
 from infra.events.outbox import OutboxRow
 from infra.organisation.tree import Node, Tree
 from infra.organisation.units import Units
@@ -198,7 +198,7 @@ def test_nothing_is_told_on_the_way_to_the_board_as_it_is(database: Database) ->
     service.database, service.units = database, Units()
     seen = []
     for current in (False, True):
-        service.lag_watch = SimpleNamespace(lag=Lag(current=current))
+        service.lag_watch = SimpleNamespace(lag=LagSummary(current=current))
         service.watch_statuses()
         with database.read_only() as session:
             seen.append(session.scalar(select(func.count()).select_from(GoalStatus)))

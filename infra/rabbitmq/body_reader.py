@@ -73,6 +73,15 @@ class BodyTransport(pyamqp.Transport):
     Connection = BufferedConnection
 
 
+def read_frames(connection: amqp.Connection) -> None:
+    """Handle frames until the connection fails."""
+    # `drain_events` does the same, but sets a timeout for each frame.
+    read_frame = connection.transport.read_frame
+    handle = connection.on_inbound_frame
+    while True:
+        handle(read_frame())
+
+
 def body_handler(
     on_body: OnBody, connection: amqp.Connection, callback: Callable[..., None]
 ) -> Callable[[Frame], bool]:

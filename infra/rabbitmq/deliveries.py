@@ -7,7 +7,7 @@ from threading import Event as Signal
 import eventlet
 
 from infra.events.subscription import Message
-from infra.rabbitmq.body_reader import Address, BodyTransport, body_handler
+from infra.rabbitmq.body_reader import Address, BodyTransport, body_handler, read_frames
 from infra.rabbitmq.connections import connect, time_limit
 from infra.rabbitmq.topology import event_type_of
 
@@ -93,11 +93,7 @@ class Deliveries:
             self._arrived.set()
 
     def _read(self) -> None:
-        # `drain_events` does the same, and sets a timeout for each frame.
-        read_frame = self._connection.transport.read_frame
-        handle = self._connection.on_inbound_frame
-        while True:
-            handle(read_frame())
+        read_frames(self._connection)
 
     def _beat(self) -> None:
         while True:

@@ -29,6 +29,7 @@ def metrics() -> Iterator[Metric]:
         for value in vars(module).values():
             if isinstance(value, MetricWrapperBase):
                 (about,) = value.describe()
+                # The public `collect` names labels only in samples, and an unused metric has none.
                 labels = tuple(value._labelnames)  # noqa: SLF001
                 yield Metric(about.name, about.type, labels, about.documentation)
 

@@ -29,7 +29,7 @@ MAX_ERRORS = 100
 MAX_UNKNOWN_FIELDS = 10
 """Unknown fields of one object that a response names."""
 
-LOADS_AT_A_TIME = 5
+LOADS_PER_YIELD = 5
 """Objects and list items that are validated before other requests run: a millisecond of work."""
 
 _loads = count(1)
@@ -72,7 +72,7 @@ def _build_schema(cls: type[Any]) -> Schema:
 
 
 def _let_others_run() -> None:
-    if next(_loads) % LOADS_AT_A_TIME == 0:
+    if next(_loads) % LOADS_PER_YIELD == 0:
         # In a service, eventlet's `sleep` switches to another green thread.
         time.sleep(0)
 

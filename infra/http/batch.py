@@ -20,7 +20,7 @@ MAX_ITEMS = 1000
 PART_ITEMS = 200
 """Items that one transaction stores."""
 
-ITEMS_AT_A_TIME = 50
+ITEMS_PER_YIELD = 50
 """Items that are validated before other requests get their turn."""
 
 Item = TypeVar("Item")
@@ -107,7 +107,7 @@ def load_items(cls: type[Item], items: Sequence[Any], max_errors: int) -> Loaded
     loaded: LoadedItems[Item] = LoadedItems(items, {}, {})
     schema = schema_of(cls)
     for index, item in enumerate(items):
-        if index % ITEMS_AT_A_TIME == 0:
+        if index % ITEMS_PER_YIELD == 0:
             sleep(0)
         try:
             loaded.valid[index] = schema.load(item)

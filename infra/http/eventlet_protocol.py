@@ -33,7 +33,7 @@ READ_LIMIT_BYTES = 2**17
 """eventlet answers longer request lines itself: 414 without a body."""
 
 MAX_CHUNK_LINE_BYTES = 1000
-READS_AT_A_TIME = 100
+READS_PER_YIELD = 100
 
 REQUEST_RECEIVED = "samtal.request_received"
 """The key in the WSGI environment of a function to call when the whole request was read."""
@@ -126,7 +126,7 @@ class BodyReader:
         if self._is_broken:
             raise OSError("The body is broken.")
         self._reads += 1
-        if self._reads % READS_AT_A_TIME == 0:
+        if self._reads % READS_PER_YIELD == 0:
             sleep(0)
 
 

@@ -8,6 +8,7 @@ from samtal.demo import (
     activities,
     areas,
     assignments,
+    commitments,
     consultations,
     conversations,
     members,
@@ -17,7 +18,6 @@ from samtal.demo import (
     policy_inputs,
     prospects,
     tasks,
-    undertakings,
     wheel,
 )
 from samtal.demo.expected import Expected
@@ -50,7 +50,7 @@ class Story:
         self.mentorships = list(assignments.mentorships(plan, self.members, self.assignments))
         self.activities = [
             *(assignment.fact() for assignment in self.assignments),
-            *undertakings.generate(plan),
+            *commitments.generate(plan),
             # Long facts come first, so that they run beside the others.
             *areas.generate(plan),
             *activities.conferences(plan),
@@ -87,5 +87,5 @@ class Story:
                 *(obligation.counts() for obligation in self.obligations),
             )
         )
-        counts += undertakings.fulfilled_by_facts(self.plan, self.assignments, counts)
+        counts += commitments.fulfilled_by_facts(self.plan, self.assignments, counts)
         return Expected(self.plan, counts, self.waves[-1])

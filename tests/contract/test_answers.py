@@ -153,7 +153,7 @@ REPEATABLE = {
 IF_ASKED = {"personal", "contact"}
 """What is answered to those alone who say why."""
 
-TOLD_ONCE = {
+RETURNING_SECRETS = {
     "access POST /links",
     "access POST /sessions",
     "access POST /consultation-links",
@@ -187,7 +187,7 @@ MORE_SCOPES = {
 }
 """What a request needs besides: links give only what their creator has, and posts give access."""
 
-ONE_AT_A_TIME = {"metrics POST /rebuild"}
+EXCLUSIVE = {"metrics POST /rebuild"}
 """What has an id and nothing else: another one is refused while the first is not done."""
 
 
@@ -291,7 +291,7 @@ def test_a_list_in_small_pages_is_the_list(given: Given, api: Api) -> None:
 
 def test_every_create_and_action_is_either_compared_or_repeatable(api: Api) -> None:
     writing = {str(op) for op in api.operations if op.method != "GET"}
-    assert writing == set(OTHERS) | REPEATABLE | TOLD_ONCE | ONE_AT_A_TIME
+    assert writing == set(OTHERS) | REPEATABLE | RETURNING_SECRETS | EXCLUSIVE
 
 
 @pytest.mark.parametrize("name", OTHERS)

@@ -38,6 +38,11 @@ MISTAKES = [
     ("docs/architecture.md", "test_kill.py::test_", "test_kill.py::test_no_", "::test_no_"),
     ("docs/subscribing.md", "import pika", "import picka", "the listing is not"),
     ("docs/index.md", "# Samtal\n", f"# Samtal\n\nOne.\n{LONG}\n", "index.md:4: 36 words"),
+    ("tests/mutants.toml", "events/inbox.py", "gone.py", "toml: there is no infra/gone.py"),
+    ("tests/mutants.toml", "events/test_marks.py", "near.py", "there is no tests/infra/near.py"),
+    ("tests/mutants.toml", "e2e/test_outages.py", "far.py", "there is no tests/far.py"),
+    ("tests/e2e/test_load.py", "CLIENTS", "AT_ONCE", ": AT_ONCE: not at_once"),
+    ("bench/embedded.py", "import SERVICES", "import SERVICES\nA, TURN = 1, 2", ": TURN: not turn"),
     ("infra/clock.py", "def now()", "def tell_time()", ": tell_time: not tell, but publish"),
     ("infra/context.py", "class Context", "class ToldContext", ": ToldContext: not told, but"),
     (
@@ -62,10 +67,10 @@ def problems(tmp_path_factory: pytest.TempPathFactory) -> str:
     """The output for a copy of the project that contains all `MISTAKES`."""
     root = tmp_path_factory.mktemp("project")
     for path in PROJECT.iterdir():
-        if path.name not in ("docs", "infra", "README.md"):
+        if path.name not in ("bench", "docs", "infra", "tests", "README.md"):
             (root / path.name).symlink_to(path)
-    for name in ("docs", "infra"):
-        shutil.copytree(PROJECT / name, root / name)
+    for name in ("bench", "docs", "infra", "tests"):
+        shutil.copytree(PROJECT / name, root / name, ignore=shutil.ignore_patterns("__pycache__"))
     shutil.copy(PROJECT / "README.md", root)
     for file, old, new, _ in MISTAKES:
         text = (root / file).read_text(encoding="utf-8")

@@ -26,7 +26,7 @@ pytestmark = pytest.mark.long
 VHOST = "restore"
 PEOPLE = ("users", "vhosts", "permissions", "topic_permissions", "parameters", "policies")
 """The definitions that are kept: a queue made by an import would hide what it missed."""
-TOLD, HEARING = ("membership", "campaign"), ("training", "metrics", "access")
+PUBLISHERS, SUBSCRIBERS = ("membership", "campaign"), ("training", "metrics", "access")
 BRANCH, YEAR = "1280", 2025
 
 
@@ -44,7 +44,7 @@ class Site:
         self.env["SAMTAL_DATABASE_URL"] = databases.url_template
         with ExitStack() as stack:
             found: dict[str, Running] = {}
-            for group in TOLD, HEARING:
+            for group in PUBLISHERS, SUBSCRIBERS:
                 one = process.start(group, self.home, self.env, ports=self.ports)
                 stack.callback(one.close)
                 found |= dict.fromkeys(group, one)

@@ -8,7 +8,7 @@ import pytest
 from tests.conftest import System
 
 pytestmark = pytest.mark.long
-AT_ONCE = 300
+CLIENTS = 300
 
 
 def test_more_writers_than_workers_are_all_answered_and_counted(system: System) -> None:
@@ -20,10 +20,10 @@ def test_more_writers_than_workers_are_all_answered_and_counted(system: System) 
         body = {"id": str(uuid4()), "unit": "0114", "arena": "phone", "held_on": "2026-02-02"}
         return system.call("POST", "campaign", "/conversations", body, token).status_code
 
-    with ThreadPoolExecutor(AT_ONCE) as pool:
-        assert set(pool.map(report, range(4 * AT_ONCE))) == {201}
+    with ThreadPoolExecutor(CLIENTS) as pool:
+        assert set(pool.map(report, range(4 * CLIENTS))) == {201}
     system.settle()
-    assert conversations(system) == before + 4 * AT_ONCE
+    assert conversations(system) == before + 4 * CLIENTS
 
 
 def conversations(system: System) -> int:

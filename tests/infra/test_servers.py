@@ -115,5 +115,5 @@ def test_a_test_process_that_is_killed_leaves_nothing_behind(tmp_path: Path) -> 
         assert len(pids) == 3
         assert all(map(running, pids))
         holder.send_signal(signal.SIGKILL)
-    wait_until(lambda: not any(map(running, pids)), patience=30)
-    wait_until(lambda: not list(temporary.iterdir()), patience=30)
+    wait_until(lambda: not any(map(running, pids)), timeout=30)
+    wait_until(lambda: not list(temporary.iterdir()), timeout=30)

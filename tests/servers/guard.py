@@ -43,9 +43,9 @@ def send(pids: list[int], number: signal.Signals) -> None:
             os.kill(pid, number)
 
 
-def gone(pids: list[int], patience: float) -> bool:
-    """Whether they have all ended, at once or within `patience` seconds."""
-    deadline = time.monotonic() + patience
+def gone(pids: list[int], timeout: float) -> bool:
+    """Whether they have all ended, at once or within `timeout` seconds."""
+    deadline = time.monotonic() + timeout
     while not parents().keys().isdisjoint(pids):
         if time.monotonic() > deadline:
             return False

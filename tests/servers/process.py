@@ -16,7 +16,7 @@ from typing import Any
 from tests.servers.guard import Guard, discard_tree, kill_tree, send, tree
 
 LOCALHOST = "127.0.0.1"
-PATIENCE = 180.0  # seconds: three broker nodes on a busy machine take a minute
+TIMEOUT_SECONDS = 180.0  # three broker nodes on a busy machine take a minute
 
 _guard = Guard()
 
@@ -25,12 +25,14 @@ class ServerFailed(Exception):
     """A server did not do what it was told; the message ends with the last lines of its log."""
 
 
-def wait_until(true: Callable[[], bool], *, patience: float = PATIENCE, what: str = "") -> None:
-    """Return as soon as `true()`; raise TimeoutError after `patience` seconds."""
-    deadline = time.monotonic() + patience
+def wait_until(
+    true: Callable[[], bool], *, timeout: float = TIMEOUT_SECONDS, what: str = ""
+) -> None:
+    """Return as soon as `true()`; raise TimeoutError after `timeout` seconds."""
+    deadline = time.monotonic() + timeout
     while not true():
         if time.monotonic() > deadline:
-            raise TimeoutError(what or f"not within {patience:g} s")
+            raise TimeoutError(what or f"not within {timeout:g} s")
         time.sleep(0.05)
 
 
@@ -145,7 +147,7 @@ class Process:
         """Ask it to end in good order, and wait for that."""
         if self.running:
             send([self.pid], self._gently)
-            self._started().wait(PATIENCE)
+            self._started().wait(TIMEOUT_SECONDS)
         self.kill()
 
     def kill(self) -> None:

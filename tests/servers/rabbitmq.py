@@ -11,7 +11,7 @@ from pathlib import Path
 from tests.servers.images import command_in, image_of
 from tests.servers.process import (
     LOCALHOST,
-    PATIENCE,
+    TIMEOUT_SECONDS,
     Process,
     ServerFailed,
     clean_env,
@@ -126,7 +126,7 @@ class RabbitNode(Process):
             capture_output=True,
             text=True,
             check=False,
-            timeout=PATIENCE,
+            timeout=TIMEOUT_SECONDS,
         )
         if done.returncode:
             raise ServerFailed(f"rabbitmqctl {' '.join(arguments)}: {done.stdout}{done.stderr}")

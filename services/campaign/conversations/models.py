@@ -49,7 +49,7 @@ class Conversation(Replayable):
     def online(self) -> bool:
         return self.arena == "online"
 
-    def same_as(self, report: object) -> bool:
+    def is_replay(self, report: object) -> bool:
         """Whether `report` created this one."""
         # A phone goes on sending the volunteer's old reference.
         names = REQUEST_FIELDS if self.logger_changed else (*REQUEST_FIELDS, "logged_by")

@@ -115,7 +115,7 @@ class _ReportBatch:
 
     def is_replay(self, stored: Conversation, report: ConversationRequest) -> bool:
         # The campaign's topics may have changed since the first request.
-        return stored.same_as(report) or stored.same_as(self._drop_topics(report))
+        return stored.is_replay(report) or stored.is_replay(self._drop_topics(report))
 
     def _drop_topics(self, report: ConversationRequest) -> ConversationRequest:
         campaign = self._campaigns.get(report.campaign_id) if report.campaign_id else None

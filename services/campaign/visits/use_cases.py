@@ -28,11 +28,11 @@ from services.campaign.areas.progress import RoundProgress, add_progress
 from services.campaign.conversations.use_cases import allowed_topics, log_conversations
 from services.campaign.households.use_cases import OUTCOMES, AreaSummary, household_id
 from services.campaign.topics.use_cases import known_topics
-from services.campaign.visits.doors import Doors
 from services.campaign.visits.events import VisitsLogged
 from services.campaign.visits.models import Visit
 from services.campaign.visits.retention import closed_rounds
 from services.campaign.visits.schemas import VisitRequest
+from services.campaign.visits.visit_rules import Doors
 
 
 def log_visits(

@@ -24,10 +24,10 @@ from services.campaign.households.use_cases import (
     AreaSummary,
     area_summaries,
 )
-from services.campaign.visits.doors import Doors
 from services.campaign.visits.events import VisitsVoided
 from services.campaign.visits.models import Tally, Visit
 from services.campaign.visits.schemas import DeviceVoidRequest
+from services.campaign.visits.visit_rules import Doors
 
 DoorReport = TypeVar("DoorReport", Visit, Tally)
 

@@ -16,7 +16,7 @@ from services.campaign.wheel.copies import copy_wheel
 from services.campaign.wheel.entries import add_entry, withdraw_entry
 from services.campaign.wheel.models import Wheel, WheelAdaptation, WheelEntry
 from services.campaign.wheel.progress import wheel_progress
-from services.campaign.wheel.unit_plans import entry_for_unit, plan_for_unit
+from services.campaign.wheel.resolved_plans import entry_for_unit, plan_for_unit
 
 
 class WheelRoutes(Service):

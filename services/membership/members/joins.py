@@ -36,7 +36,7 @@ from services.membership.vocabulary.use_cases import check_known_words, known_wo
 NEW_FIELDS = ("member_number", "left_on", "reason", "protected")
 
 
-MEMBERS_AT_A_TIME = 50
+MEMBERS_PER_YIELD = 50
 """Members that are encrypted before other requests get their turn."""
 
 
@@ -149,7 +149,7 @@ def _insert(session: Session, joins: list[Join], vault: Vault) -> dict[UUID, Mem
     members = {}
     for join in joins:
         members[join.id] = _new_member(join, vault)
-        if len(members) % MEMBERS_AT_A_TIME == 0:
+        if len(members) % MEMBERS_PER_YIELD == 0:
             time.sleep(0)
     indexes = {
         member.id: {name: getattr(member, name) for name in UNIQUE_INDEXES}

@@ -77,8 +77,8 @@ def test_a_report_that_says_something_else_is_another_one(
     sent = report()
     conversation, _ = log_conversation(session, tree, sent)
 
-    assert conversation.same_as(sent)
-    assert not conversation.same_as(replace(sent, **{name: value}))
+    assert conversation.is_replay(sent)
+    assert not conversation.is_replay(replace(sent, **{name: value}))
 
 
 def test_another_report_with_the_same_id_is_refused(session: Session, tree: Tree) -> None:

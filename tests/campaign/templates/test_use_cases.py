@@ -24,7 +24,7 @@ from services.campaign.templates.use_cases import (
     share_template,
     unshare_template,
 )
-from services.campaign.wheel.unit_plans import entry_for_unit
+from services.campaign.wheel.resolved_plans import entry_for_unit
 from tests.campaign.wheel.sample_wheel import (
     entry,
     improving,

@@ -15,7 +15,7 @@ from services.campaign.wheel.entries import withdraw_entry
 from services.campaign.wheel.models import Wheel, WheelEntry
 from services.campaign.wheel.progress import wheel_progress
 from services.campaign.wheel.queries import entries_of_wheel
-from services.campaign.wheel.unit_plans import entry_for_unit, plan_for_unit
+from services.campaign.wheel.resolved_plans import entry_for_unit, plan_for_unit
 from tests.campaign.wheel.sample_wheel import (
     activity,
     adapting,

@@ -24,7 +24,7 @@ from services.campaign.wheel.entries import add_entry, withdraw_entry
 from services.campaign.wheel.models import Wheel
 from services.campaign.wheel.progress import wheel_progress
 from services.campaign.wheel.queries import entries_of_wheel, list_wheels
-from services.campaign.wheel.unit_plans import plan_for_unit
+from services.campaign.wheel.resolved_plans import plan_for_unit
 from services.campaign.wheel.use_cases import publish_wheel
 from tests.campaign.wheel.sample_wheel import (
     activity,

@@ -17,7 +17,7 @@ from tests.servers import RabbitNode
 
 SOURCES = ("membership", "campaign")
 QUEUE = "metrics.subscription"
-MOST = 2000
+MAX_EVENTS = 2000
 TEN_MEGABYTES = 10 * 1024 * 1024
 
 
@@ -64,8 +64,10 @@ def _confirmed(connection: amqp.Connection, messages: Sequence[Offered]) -> None
 def feed(stage: Stage, source: str, chance: Random) -> list[dict[str, Any]]:
     """A stretch of a producer's feed, anywhere in it."""
     head = stage.get(source, "/events?limit=1")["head"]
-    after = chance.randint(0, max(0, head - MOST))
-    items: list[dict[str, Any]] = stage.get(source, f"/events?after={after}&limit={MOST}")["items"]
+    after = chance.randint(0, max(0, head - MAX_EVENTS))
+    items: list[dict[str, Any]] = stage.get(source, f"/events?after={after}&limit={MAX_EVENTS}")[
+        "items"
+    ]
     return items
 
 

@@ -33,7 +33,7 @@ ALL = Paging(limit=100, cursor=None)
 READING = "membership:read"
 SEEING = "membership:read membership:personal"
 WHY = "Välkomstsamtal"
-TOLD = {
+PERSONAL_DATA = {
     "name": "Åsa Öberg",
     "birth_date": "1980-01-02",
     "union": {"organisation": "Kommunal", "official": True, "consent_at": "2024-05-06T10:00:00Z"},
@@ -53,7 +53,7 @@ def ask(
 
 def joined(membership: Running, unit: str = "1280", **told: Any) -> str:
     """The id of a new member."""
-    person = {**people.somebody(), **TOLD, **told}
+    person = {**people.somebody(), **PERSONAL_DATA, **told}
     body = {"unit": unit, "joined_on": "2024-05-06", "source": "digital", **person}
     answer = membership.call("POST", "membership", "/members", body)
     assert answer.status_code == 201, answer.text

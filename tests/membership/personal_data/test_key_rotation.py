@@ -27,7 +27,7 @@ from tests.membership.sample_members import joining
 OLD, NEW, LOST = (Fernet.generate_key().decode() for _ in range(3))
 KEYS = Cipher([NEW, OLD])
 
-NOT_SEALED = {
+NOT_ENCRYPTED = {
     "interest_key.digest",
     "interest_key.person_mark",
     "follow_up.digest",
@@ -144,4 +144,4 @@ def test_no_sealed_column_is_forgotten() -> None:
         if isinstance(column.type, LargeBinary) and column.name != "sender"
     }
     listed = {f"{column.class_.__tablename__}.{column.key}" for column in ENCRYPTED_COLUMNS}
-    assert of_bytes - NOT_SEALED == listed
+    assert of_bytes - NOT_ENCRYPTED == listed

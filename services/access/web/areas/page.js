@@ -61,7 +61,7 @@ const startForm = () => html`<section>
   </form>
 </section>`;
 
-const MOST_PHONES = 50;
+const MAX_PHONES = 50;
 
 function startEvening({ until, devices }) {
   const [hours, minutes] = until.split(":");
@@ -72,7 +72,7 @@ function startEvening({ until, devices }) {
 }
 
 /** A code can be shown only while this page is open: nobody stores it. */
-async function addCode(until, devices = MOST_PHONES) {
+async function addCode(until, devices = MAX_PHONES) {
   const link = { id: newId(), role: "volunteer", unit: office.session.unit, until, devices };
   state.key = (await call("/access/links", { ...link, label: text("evening") })).key;
 }

@@ -1,4 +1,4 @@
-"""Undertakings that the party, districts and branches have fulfilled."""
+"""Commitments that the party, districts and branches have fulfilled."""
 
 from collections import defaultdict
 from collections.abc import Iterable, Iterator
@@ -22,7 +22,7 @@ KEYS_OF_COUNTS = {
     "local_activities": ("planning.open_activity", "planning.conference"),
     "conference_attendance": ("planning.attend_conference",),
 }
-"""Undertakings that the facts behind these numbers fulfil."""
+"""Commitments that the facts behind these numbers fulfil."""
 
 KEY_OF_ROLE = {
     "programme_officer": "planning.programme_officer",
@@ -32,7 +32,7 @@ KEY_OF_ROLE = {
 
 
 def generate(plan: Plan) -> Iterator[Fact]:
-    """The undertakings that no fact fulfils, so units record them."""
+    """The commitments that no fact fulfils, so units record them."""
     paths: dict[str, list[tuple[str, ...]]] = {
         "party": [(ROOT,)],
         "district": [(district, ROOT) for district in plan.districts],
@@ -85,5 +85,5 @@ def _fulfil(path: tuple[str, ...], key: str, day: date) -> Fact:
 
 
 def _expiry(key: str, day: date) -> date | None:
-    """A yearly undertaking counts until the end of its year."""
+    """A yearly commitment counts until the end of its year."""
     return date(day.year + 1, 1, 1) if CATALOGUE[key].yearly else None

@@ -1,4 +1,4 @@
-"""The embedded mode: all four services in one process, on SQLite."""
+"""The embedded mode: all services in one process, on SQLite."""
 
 import time
 from collections import Counter
@@ -38,7 +38,7 @@ def measure(home: Path) -> dict[str, Any]:
 
 
 def start(home: Path) -> tuple[float, Running]:
-    """Start `samtal run`; returns the seconds until all four services are ready."""
+    """Start `samtal run`; returns the seconds until all services are ready."""
     began = time.perf_counter()
     running = process.start(SERVICES, home)
     return round(time.perf_counter() - began, 2), running
@@ -96,7 +96,7 @@ def rows(results: dict[str, Any]) -> Iterator[Row]:
     answer, on_board = results["answer_seconds"], results["board_seconds"]
     yield table.slowest_run("Batch of 1,000, embedded: answered", answer, 0.5)
     yield table.slowest_run("Batch of 1,000, embedded: on the board at all levels", on_board, 1)
-    yield table.memory("Four services embedded, after the batches", results["resident_mb"])
-    yield table.memory("Four services embedded, after a demo", results["resident_after_demo_mb"])
+    yield table.memory("All services embedded, after the batches", results["resident_mb"])
+    yield table.memory("All services embedded, after a demo", results["resident_after_demo_mb"])
     yield Row("samtal run until ready, first time", f"{results['start_first_seconds']} s")
     yield Row("samtal run until ready, again", f"{results['start_again_seconds']} s")

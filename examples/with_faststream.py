@@ -1,4 +1,4 @@
-"""Keeps every conversation that is reported, once, whatever stops when: with FastStream."""
+"""Stores each reported conversation once, even after a crash. Uses FastStream."""
 
 import asyncio
 import json
@@ -18,13 +18,13 @@ db.execute("CREATE TABLE IF NOT EXISTS feed (id PRIMARY KEY, place)")
 
 
 @broker.subscriber(queue, ack_policy=AckPolicy.NACK_ON_ERROR)
-def keep(event: dict) -> str:  # One that comes again has the same id, and changes nothing.
+def keep(event: dict) -> str:  # A duplicate has the same id, and changes nothing.
     if event["type"] == "campaign.conversation_logged.v1":
         db.execute("REPLACE INTO conversation VALUES (:conversation_id, :count)", event["data"])
     return f"after={event['position']}&epoch={event['epoch']}"
 
 
-# What nobody took from the queue is in the feed, on from the place that was kept.
+# The queue may lack older events, so read the feed first, from the stored position.
 (place,) = db.execute("SELECT place FROM feed").fetchone() or ["after=0"]
 url = f"{os.environ['CAMPAIGN_URL']}/events.jsonl?{place}"
 token = {"Authorization": f"Bearer {os.environ['FEED_TOKEN']}"}

@@ -1,4 +1,4 @@
-"""Keeps every conversation that is reported, once, whatever stops when: with plain nameko."""
+"""Stores each reported conversation once, even after a crash. Uses plain nameko."""
 
 import eventlet
 
@@ -22,7 +22,7 @@ class Conversations:
     name = "conversations"
 
     @consume(Queue(os.environ["AMQP_QUEUE"], no_declare=True), requeue_on_error=True)
-    def keep(self, event):  # One that comes again has the same id, and changes nothing.
+    def keep(self, event):  # A duplicate has the same id, and changes nothing.
         if event["type"] == "campaign.conversation_logged.v1":
             db.execute("REPLACE INTO conversation VALUES (:conversation_id, :count)", event["data"])
         return f"after={event['position']}&epoch={event['epoch']}"
@@ -31,7 +31,7 @@ class Conversations:
 (place,) = db.execute("SELECT place FROM feed").fetchone() or ["after=0"]
 url = f"{os.environ['CAMPAIGN_URL']}/events.jsonl?{place}"
 token = {"Authorization": f"Bearer {os.environ['FEED_TOKEN']}"}
-db.execute("BEGIN")  # What nobody took from the queue is in the feed.
+db.execute("BEGIN")  # The queue may lack older events, so read the feed first.
 for line in urlopen(Request(url, headers=token), timeout=60):
     place = Conversations().keep(json.loads(line))
 db.execute("REPLACE INTO feed VALUES (1, ?)", [place])

@@ -210,7 +210,9 @@ class QueryNames(fields.String):
     def _deserialize(self, value: Any, attr: str | None, data: Any, **kwargs: Any) -> str:
         text = super()._deserialize(value, attr, data, **kwargs)
         if len(text) > MAX_NAMES_LENGTH or not NAMES.match(text):
-            raise ValidationError("Not names of events, such as unit_registered,unit_changed.")
+            raise ValidationError(
+                "Not a list of event names. Separate them by commas: unit_registered,unit_changed."
+            )
         return text
 
 

@@ -30,7 +30,7 @@ def copied(server: PostgresServer, name: str, service: str) -> str:
 
 
 def copied_for_all(server: PostgresServer, prefix: str) -> dict[str, str]:
-    """Migrated databases for the four services, and what makes a process use them."""
+    """Migrated databases for the services, and what makes a process use them."""
     for service in SERVICES:
         copied(server, f"{prefix}_{service}", service)
     template = server.url_template.replace("{service}", f"{prefix}_{{service}}")

@@ -1,4 +1,4 @@
-// Keeps every conversation that is reported, once, whatever stops when: with amqplib.
+// Stores each reported conversation once, even after a crash. Uses amqplib.
 const fs = require("node:fs");
 const readline = require("node:readline");
 const { Readable } = require("node:stream");
@@ -20,7 +20,7 @@ function keep({ type, data, position, epoch }) {
 }
 
 async function main() {
-  // What nobody took from the queue is in the feed, on from the place that was kept.
+  // The queue may lack older events, so read the feed first, from the stored position.
   let place = written.findLast((line) => line.place)?.place ?? "after=0";
   const headers = { Authorization: `Bearer ${FEED_TOKEN}` };
   const feed = await fetch(`${CAMPAIGN_URL}/events.jsonl?${place}`, { headers });

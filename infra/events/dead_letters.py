@@ -3,6 +3,8 @@
 They are stored in the subscriber's database, so a retry's effect, its handled mark and the deletion
 of the letter are one transaction. After the last retry a letter is set aside until an operator
 retries or discards it.
+
+This module stores and schedules the letters. `Subscription.retry` in subscription.py retries them.
 """
 
 import re

@@ -1,4 +1,4 @@
-"""Events: the envelope and the data that the contract promises, the feed, and nobody's secrets."""
+"""Events and feeds are as docs/events.md and docs/subscribing.md say, without personal data."""
 
 import json
 import re

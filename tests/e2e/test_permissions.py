@@ -45,7 +45,7 @@ def unbind(queue: str) -> dict[str, Any]:
 
 
 class Site:
-    """Four services, each as its own user, in a virtual host that the definitions made."""
+    """All services, each as its own user, in a virtual host that the definitions made."""
 
     def __init__(self, home: Path, broker: RabbitServer, env: dict[str, str]) -> None:
         self.home, self.broker, self.env = home, broker, env

@@ -1,4 +1,4 @@
-"""One POST is one trace, through all four services."""
+"""One POST is one trace, through all services."""
 
 import json
 import sys
@@ -72,7 +72,7 @@ def real_traced(
 
 
 def register_club(system: System) -> None:
-    """A unit that all four services hear of, by a caller who is traced himself."""
+    """A unit that all services hear of, by a caller who is traced himself."""
     membership = system.running["membership"]
     if system.mode == "real":
         organisation = ["import", "units", str(process.ORGANISATION)]

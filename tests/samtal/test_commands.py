@@ -27,7 +27,7 @@ from tests.servers import free_ports
 
 @pytest.fixture(scope="module")
 def running(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Running]:
-    """All four services, embedded."""
+    """All services, embedded."""
     running = fork_server.start(SERVICES, tmp_path_factory.mktemp("commands"))
     yield running
     running.close()

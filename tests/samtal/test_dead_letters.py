@@ -24,7 +24,7 @@ WRONG = {"unit": "2584", "held_on": "2026-03-03", "count": "many", "note": "\x1b
 
 @pytest.fixture(scope="module")
 def service(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Running]:
-    """All four services, embedded."""
+    """All services, embedded."""
     running = fork_server.start(SERVICES, tmp_path_factory.mktemp("dead"))
     yield running
     running.close()

@@ -18,12 +18,12 @@ from tests.process import PROJECT, eventually
 
 
 def logs(system: System) -> list[str]:
-    """The files that the four services log to."""
+    """The files that the services log to."""
     return sorted({str(running.log) for running in system.running.values()})
 
 
 def register_club(system: System) -> tuple[str, str]:
-    """A unit more, which all four services hear of: its code, and the id of the request."""
+    """A unit more, which all services hear of: its code, and the id of the request."""
     code = f"1280-{uuid4().hex[:8]}"
     body = {"code": code, "name": "Klubb", "kind": "club", "parent": "1280"}
     answer = system.call("POST", "membership", "/units", body)

@@ -35,7 +35,7 @@ def find_link(session: Session, key: str) -> tuple[ConsultationLink, UUID]:
     if link is None or link.created_at + LIFETIME <= clock.now():
         raise NotFound("The link is incomplete, or older than a year. Copy all of it.")
     if link.member_id is None:
-        raise Forbidden("The link belongs to nobody who is a member now.")
+        raise Forbidden("The owner of this link is no longer a member.")
     return link, link.member_id
 
 

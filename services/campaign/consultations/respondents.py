@@ -69,7 +69,7 @@ def _find_member(session: Session, tree: Tree, member_id: UUID, unit: str) -> tu
     """
     current_id = resolve_known_members(session, {"member_id": member_id})[member_id]
     if current_id is None:
-        raise Forbidden("The link belongs to nobody who is a member now.")
+        raise Forbidden("The owner of this link is no longer a member.")
     current_unit = units_of_members(session, [current_id]).get(current_id, unit)
     if not tree.within(current_unit, unit):
         raise Forbidden("The member is in a unit that the link does not reach.")

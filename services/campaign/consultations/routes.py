@@ -109,7 +109,7 @@ class ConsultationRoutes(Service):
     def _get_consultation(self, session: Session, consultation_id: UUID) -> Consultation:
         consultation = get_row(session, Consultation, consultation_id)
         if not consultation.concerns(self.units.tree(session), self.caller.unit):
-            raise Forbidden("The consultation asks no one in the token's part.")
+            raise Forbidden("The consultation does not include the token's unit or any below it.")
         return consultation
 
 

@@ -38,7 +38,7 @@ def sign_report(caller: Caller, report: Report) -> Report:
 def check_reference(caller: Caller, field: str, reference: str | None) -> None:
     """Invalid, naming `field`, if a volunteer names somebody else."""
     if is_volunteer(caller) and reference not in (None, caller.subject):
-        raise invalid(field, "Name yourself only: with the subject of your token.")
+        raise invalid(field, "Volunteers can only name themselves. Use your token's subject.")
 
 
 def check_own(caller: Caller, reference: str | None) -> None:

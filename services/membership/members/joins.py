@@ -34,7 +34,10 @@ from services.membership.search.name_index import index_names
 from services.membership.vocabulary.use_cases import check_known_words, known_words
 
 NEW_FIELDS = ("member_number", "left_on", "reason", "protected")
+"""Fields that are part of a request's digest only if they are set. Add every new field here.
 
+Otherwise the digest ignores the field, or no longer matches requests from before the upgrade.
+"""
 
 MEMBERS_PER_YIELD = 50
 """Members that are encrypted before other requests get their turn."""

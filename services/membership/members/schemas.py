@@ -49,7 +49,7 @@ class UnionResponse:
 
 @dataclass(frozen=True, kw_only=True)
 class MemberRequest:
-    # If left out, it derives from the personal number.
+    # If left out, it derives from the whole request, or is random: see `joins._assign_ids`.
     id: Annotated[UUID | None, Id(load_default=None)]
     unit: Annotated[str, Code(required=True)]
     joined_on: Annotated[date, Day(required=True)]

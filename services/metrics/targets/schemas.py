@@ -21,7 +21,7 @@ def _check_amount(value: object) -> None:
     if isinstance(value, bool) or not isinstance(value, int | float):
         raise ValidationError("Not a number.")
     if not 0 <= value <= MAX_AMOUNT:
-        raise ValidationError("Out of range.")
+        raise ValidationError(f"Out of range. Use a number from 0 to {MAX_AMOUNT}.")
 
 
 AMOUNT_SHAPE = {"type": "number", "minimum": 0, "maximum": MAX_AMOUNT}

@@ -15,7 +15,7 @@ class Listener:
     name = "plain_nameko"
 
     @event_handler("campaign", "conversation_logged")
-    def heard(self, event):
+    def handle(self, event):
         print(json.dumps(event), flush=True)
 
 

@@ -15,7 +15,7 @@ ROWS = 4000
 
 @pytest.fixture(scope="module")
 def running(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Running]:
-    """All four services, embedded."""
+    """All services, embedded."""
     running = fork_server.start(SERVICES, tmp_path_factory.mktemp("imports"))
     yield running
     running.close()

@@ -38,7 +38,7 @@ const text = textsOf({
   incomplete: ["Länken är ofullständig, eller äldre än ett år. Kopiera hela länken på nytt.", "The link is incomplete, or older than a year. Copy all of it again."],
   former: [
     "Länken gäller inte längre: den hör inte till någon som är medlem nu. Har du fått en annan länk, så använd den.",
-    "The link no longer works: it belongs to nobody who is a member now. If you got another link, use that one.",
+    "The link no longer works: its owner is no longer a member. If you got another link, use that one.",
   ],
   not_asked: ["Frågan är inte till dig, kanske för att du har flyttat. Fråga den som skickade länken.", "The question is not for you, perhaps because you have moved. Ask whoever sent the link."],
 });

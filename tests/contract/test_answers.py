@@ -153,7 +153,7 @@ REPEATABLE = {
 IF_ASKED = {"personal", "contact"}
 """What is answered to those alone who say why."""
 
-RETURNING_SECRETS = {
+NOT_REPLAYED = {
     "access POST /links",
     "access POST /sessions",
     "access POST /consultation-links",
@@ -291,7 +291,7 @@ def test_a_list_in_small_pages_is_the_list(given: Given, api: Api) -> None:
 
 def test_every_create_and_action_is_either_compared_or_repeatable(api: Api) -> None:
     writing = {str(op) for op in api.operations if op.method != "GET"}
-    assert writing == set(OTHERS) | REPEATABLE | RETURNING_SECRETS | EXCLUSIVE
+    assert writing == set(OTHERS) | REPEATABLE | NOT_REPLAYED | EXCLUSIVE
 
 
 @pytest.mark.parametrize("name", OTHERS)

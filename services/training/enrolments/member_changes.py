@@ -36,12 +36,15 @@ def erase_participants(session: Session, members: Collection[UUID]) -> None:
 
 
 def doubt_grades(session: Session, members: Collection[UUID]) -> None:
-    """Members turn out to be registered locally, so their grades no longer count as independent."""
+    """Stop counting the grades of merged or locally registered members as independent.
+
+    The sessions of all these locked members are locked together, to keep the order of ids.
+    """
     known = select(LocallyRegisteredMember.member_id)
     query = known.where(LocallyRegisteredMember.member_id.in_(members))
     new = set(members).difference(session.scalars(query))
     if new:
-        forget_independent_grades(session, _lock_sessions(session, new, date.min), new)
+        forget_independent_grades(session, _lock_sessions(session, members, date.min), new)
 
 
 def reassign_enrolments(session: Session, current_ids: Mapping[UUID, UUID]) -> None:

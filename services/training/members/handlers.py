@@ -9,6 +9,7 @@ from services.training.calendars.use_cases import delete_calendars
 from services.training.enrolments.member_changes import doubt_grades, erase_participants
 from services.training.members import schemas
 from services.training.members.elected_posts import store_posts
+from services.training.members.locks import lock_members
 from services.training.members.member_events import (
     apply_leaves,
     apply_merges,
@@ -16,6 +17,7 @@ from services.training.members.member_events import (
     void_merges,
 )
 from services.training.members.models import LocallyRegisteredMember
+from services.training.members.queries import resolve_merged_ids
 from services.training.members.restorations import restore_places
 from services.training.obligations.use_cases import open_obligations, settle_leader_education
 from services.training.offers.use_cases import erase_offer_details
@@ -42,6 +44,12 @@ class MemberHandlers(Service):
 
     @subscribe("membership.member_merged.v1", schemas.MergedData)
     def merge_members(self, session: Session, events: list[Event]) -> None:
+        members = {each.data[name] for each in events for name in ("member_id", "into_id")}
+        # Lock every member that the merges change before `doubt_grades` locks their sessions.
+        lock_members(session, members)
+        current_ids = set(resolve_merged_ids(session, members).values())
+        lock_members(session, current_ids - members)
+        doubt_grades(session, members | current_ids)
         store_merged_members(session, LocallyRegisteredMember, events)
         apply_merges(session, events)
 

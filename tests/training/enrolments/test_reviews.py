@@ -137,6 +137,20 @@ def test_grades_of_members_who_were_merged_show_no_mean(
     assert grade_of_session(held) == SUPPRESSED
 
 
+def test_grades_stop_counting_when_their_members_are_merged(
+    session: Session, held: CourseSession
+) -> None:
+    person, *duplicates = people(4)
+    graded(session, held, people(4), 5)
+    merges = [merged(each, person) for each in duplicates]
+    deliver(session, merges)
+    graded(session, held, people(8)[4:], 2)
+    assert grade_of_session(held) == SUPPRESSED
+    deliver(session, merges)
+    graded(session, held, people(9)[8:], 2)
+    assert grade_of_session(held) == Grade(3.33, 9)
+
+
 def test_a_member_who_was_erased_and_joined_again_does_not_grade_for_two(
     session: Session, held: CourseSession
 ) -> None:

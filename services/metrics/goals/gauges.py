@@ -3,10 +3,10 @@
 from prometheus_client import Gauge
 
 from infra import clock
+from infra.organisation.tree import ROOT
 from infra.service import Service
-from services.metrics.goals.leavers import is_open
+from services.metrics.goals import leavers
 from services.metrics.goals.period import Period
-from services.metrics.goals.programme import GOALS
 from services.metrics.goals.reader import GoalReader
 
 VALUE = Gauge("samtal_goal_value", "This year's value of a goal", ["goal", "unit"])
@@ -23,7 +23,7 @@ class GoalGauges(Service):
             goals = GoalReader(session, tree, Period(today.year, today)).goals(units)
         for unit in units:
             for goal in goals[unit]:
-                if is_open(GOALS[goal.key], unit):
+                if goal.key != leavers.GOAL_KEY or unit == ROOT:
                     _set(VALUE, goal.key, unit, goal.value)
                     _set(TARGET, goal.key, unit, goal.target)
 

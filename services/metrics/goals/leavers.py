@@ -1,8 +1,8 @@
 """Who may read how many members left a unit.
 
 Deaths and exclusions lower the number of members, but do not count as members who left. So where
-one member left on a day, the two numbers tell why. Only callers who may read the members of the
-unit get both. In the whole party, too many leave each day for that.
+one member left on a day, the two numbers tell why. The party's number tells it too: it changes at
+the same moment as the branch's number of members.
 """
 
 from collections.abc import Collection
@@ -10,29 +10,42 @@ from collections.abc import Collection
 from infra.errors import Forbidden
 from infra.organisation.tree import ROOT
 from infra.security.auth import Caller
-from services.metrics.goals.programme import Goal, Kind
+
+GOAL_KEY = "members_left"
 
 
-def is_open(goal: Goal, unit: str) -> bool:
-    """Whether every caller may read the goal of the unit."""
-    return goal.kind is not Kind.CEILING or unit == ROOT
+def may_read(caller: Caller, key: str, path: Collection[str]) -> bool:
+    """Whether the caller may read a goal in a unit and below; `path` is from `Tree.path`."""
+    if key != GOAL_KEY:
+        return True
+    if caller.unit == ROOT and not _is_volunteer(caller):
+        return True
+    return caller.unit in path and "membership:read" in caller.scopes
 
 
-def may_read(caller: Caller, goal: Goal, path: Collection[str]) -> bool:
-    """Whether the caller may read the goal of a unit; `path` has the unit and those above it."""
-    return tuple(path) == (ROOT,) or may_read_below(caller, goal, path)
+def may_compare(caller: Caller, key: str) -> bool:
+    """Whether the caller may read a goal of peer groups, which span the whole party."""
+    return may_read(caller, key, [ROOT])
 
 
-def may_read_below(caller: Caller, goal: Goal, path: Collection[str]) -> bool:
-    """Whether the caller may also read the goal of the units below."""
-    reads_members = caller.unit in path and "membership:read" in caller.scopes
-    return goal.kind is not Kind.CEILING or caller.unit == ROOT or reads_members
-
-
-def check(allowed: bool) -> None:
-    """Raise Forbidden, with the remedy, unless `allowed`."""
-    if not allowed:
+def check_read(caller: Caller, key: str, path: Collection[str]) -> None:
+    """Raise Forbidden unless `may_read`."""
+    if not may_read(caller, key, path):
         raise Forbidden(
-            "How many members left a unit is shown to those who may read its members. "
-            "Use a token with membership:read for the unit, or a token for the whole party."
+            "How many members left a unit is shown to callers who may read its members. "
+            "Use a token with membership:read for this unit or one above it."
         )
+
+
+def check_compare(caller: Caller, key: str) -> None:
+    """Raise Forbidden unless `may_compare`."""
+    if not may_compare(caller, key):
+        raise Forbidden(
+            "The comparison tells how many members left units all over the party. "
+            "Use a token for the whole party that is not a volunteer's."
+        )
+
+
+def _is_volunteer(caller: Caller) -> bool:
+    """A volunteer's link can be for the whole party, and many people share it."""
+    return "campaign:report" in caller.scopes and "campaign:write" not in caller.scopes

@@ -13,7 +13,7 @@ from services.metrics.goals import leavers, schemas
 from services.metrics.goals.board_cache import FAST_CHANGING, SLOW_CHANGING, BoardCacheProvider
 from services.metrics.goals.forecasts import forecast_goal
 from services.metrics.goals.period import Period, requested_period
-from services.metrics.goals.programme import GOALS, get_goal
+from services.metrics.goals.programme import get_goal
 from services.metrics.goals.reader import GoalReader, SlowInputs
 
 EXPORTED_GOAL = ("key", "value", "target", "local_target", "status", "expected", "baseline")
@@ -46,7 +46,7 @@ class GoalRoutes(WithLag):
         goal, period = get_goal(key), requested_period(query.year, query.as_of)
         with self.database.read_only() as session:
             path = self.units.tree(session).path(query.unit)
-        leavers.check(leavers.may_read(self.caller, goal, path))
+        leavers.check_read(self.caller, key, path)
         board = self._board(query.unit, period)
         shown = next((each for each in board.goals if each.key == key), None)
         if shown is None:
@@ -75,7 +75,7 @@ class GoalRoutes(WithLag):
         goal, period = get_goal(key), requested_period(query.year, query.as_of)
         with self.database.read_only() as session:
             tree = self.units.tree(session)
-            leavers.check(leavers.may_read_below(self.caller, goal, tree.path(query.unit)))
+            leavers.check_read(self.caller, key, tree.path(query.unit))
             return GoalReader(session, tree, period).breakdown(goal, query.unit, query.level)
 
     @route("GET", "/goals.csv", "metrics:read")
@@ -103,7 +103,7 @@ class GoalRoutes(WithLag):
         return from_attributes(
             schemas.BoardResponse,
             board,
-            goals=[g for g in board.goals if leavers.may_read(self.caller, GOALS[g.key], path)],
+            goals=[g for g in board.goals if leavers.may_read(self.caller, g.key, path)],
             current=lag.current,
             behind_seconds=lag.behind_seconds,
         )
@@ -125,7 +125,7 @@ class GoalRoutes(WithLag):
                 + [getattr(goal, name) for name in EXPORTED_GOAL]
                 for unit, goals_of_unit in goals.items()
                 for goal in goals_of_unit
-                if leavers.may_read(caller, GOALS[goal.key], tree.path(unit))
+                if leavers.may_read(caller, goal.key, tree.path(unit))
             ]
             return Page(rows, str(last) if last < len(units) else None)
 

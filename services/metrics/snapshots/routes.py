@@ -6,13 +6,12 @@ from infra.service import Service
 from services.metrics.goals.period import requested_period
 from services.metrics.goals.reader import GoalReader
 from services.metrics.snapshots import use_cases
-from services.metrics.snapshots.models import Snapshot
 from services.metrics.snapshots.schemas import SnapshotRequest, SnapshotResponse
 
 
 class SnapshotRoutes(Service):
-    @route("POST", "/snapshots", "metrics:targets", answer=SnapshotResponse)
-    def take_snapshot(self, body: SnapshotRequest) -> Created[Snapshot]:
+    @route("POST", "/snapshots", "metrics:targets")
+    def take_snapshot(self, body: SnapshotRequest) -> Created[SnapshotResponse]:
         """Freeze the goals of a unit and of all districts and branches below it."""
         period = requested_period(body.year, body.as_of)
         with self.database.read_only() as session:
@@ -21,13 +20,15 @@ class SnapshotRoutes(Service):
             self.caller.must_reach(tree, body.unit)
             stored = use_cases.find_snapshot(session, body)
             if stored is not None:
-                return Created(stored, new=False)
+                return Created(use_cases.redact_snapshot(stored, self.caller, tree), new=False)
             content = use_cases.freeze_goals(GoalReader(session, tree, period), body.unit)
         with self.database.transaction() as session:
-            return Created(*use_cases.store_snapshot(session, body, content, self.caller.subject))
+            stored, new = use_cases.store_snapshot(session, body, content, self.caller.subject)
+            return Created(use_cases.redact_snapshot(stored, self.caller, tree), new)
 
-    @route("GET", "/snapshots/<name>", "metrics:read", answer=SnapshotResponse)
-    def snapshot(self, name: str) -> Snapshot:
-        """A snapshot by its name."""
+    @route("GET", "/snapshots/<name>", "metrics:read")
+    def snapshot(self, name: str) -> SnapshotResponse:
+        """A snapshot by its name, without the goals that the caller may not read."""
         with self.database.read_only() as session:
-            return use_cases.get_snapshot(session, name)
+            stored = use_cases.get_snapshot(session, name)
+            return use_cases.redact_snapshot(stored, self.caller, self.units.tree(session))

@@ -9,8 +9,10 @@ from sqlalchemy.orm import Session
 from infra import clock
 from infra.database import insert_ignore
 from infra.errors import Conflict, NotFound
-from services.metrics.goals.leavers import is_open
-from services.metrics.goals.programme import GOALS
+from infra.organisation.tree import ROOT, Tree
+from infra.schema import from_attributes
+from infra.security.auth import Caller
+from services.metrics.goals import leavers
 from services.metrics.goals.reader import GoalReader
 from services.metrics.snapshots import schemas
 from services.metrics.snapshots.models import Snapshot
@@ -35,6 +37,23 @@ def get_snapshot(session: Session, name: str) -> Snapshot:
     return snapshot
 
 
+def redact_snapshot(snapshot: Snapshot, caller: Caller, tree: Tree) -> schemas.SnapshotResponse:
+    """The snapshot without the goals that the caller may not read, with the checksum of the rest.
+
+    With the stored checksum, the caller could try numbers until one matches.
+    """
+    if leavers.may_read(caller, leavers.GOAL_KEY, [ROOT]):
+        return from_attributes(schemas.SnapshotResponse, snapshot)
+    content = orjson.loads(snapshot.content)
+    for unit in content["units"]:
+        path = tree.path(unit["unit"])
+        unit["goals"] = [g for g in unit["goals"] if leavers.may_read(caller, g["key"], path)]
+    body = orjson.dumps(content, option=orjson.OPT_SORT_KEYS)
+    return from_attributes(
+        schemas.SnapshotResponse, snapshot, checksum=sha256(body).hexdigest(), content=body.decode()
+    )
+
+
 def store_snapshot(
     session: Session, request: schemas.SnapshotRequest, content: schemas.FrozenResponse, by: str
 ) -> tuple[Snapshot, bool]:
@@ -54,7 +73,6 @@ def store_snapshot(
 
 
 def freeze_goals(reader: GoalReader, unit: str) -> schemas.FrozenResponse:
-    """What every caller may read: a snapshot is for all."""
     nodes = [reader.tree.check_known(code) for code in sorted(reader.tree.subtree(unit))]
     names = {n.code: n.name for n in nodes if n.kind in FROZEN_KINDS or n.code == unit}
     goals = reader.goals(list(names))
@@ -63,11 +81,7 @@ def freeze_goals(reader: GoalReader, unit: str) -> schemas.FrozenResponse:
         year=reader.period.year,
         as_of=reader.period.as_of,
         units=[
-            schemas.FrozenUnitResponse(
-                unit=code,
-                name=name,
-                goals=[goal for goal in goals[code] if is_open(GOALS[goal.key], code)],
-            )
+            schemas.FrozenUnitResponse(unit=code, name=name, goals=goals[code])
             for code, name in names.items()
         ],
     )

@@ -4,7 +4,6 @@ from datetime import date
 
 from infra import clock, csv
 from infra.http import Raw, route
-from infra.organisation.tree import ROOT
 from infra.service import Service
 from services.metrics.goals import leavers
 from services.metrics.goals.period import requested_period
@@ -27,7 +26,7 @@ class TrendRoutes(Service):
         span = (query.first or date(last.year, 1, 1), last, query.step)
         with self.database.read_only() as session:
             tree = self.units.tree(session)
-            leavers.check(leavers.may_read(self.caller, goal, tree.path(query.unit)))
+            leavers.check_read(self.caller, key, tree.path(query.unit))
             series = goal_series(session, tree, goal, query.unit, span, today)
         if query.format == "csv":
             return Raw(series_as_csv(series), csv.CONTENT_TYPE)
@@ -37,7 +36,7 @@ class TrendRoutes(Service):
     def compare_unit(self, key: str, query: GoalsQuery) -> schemas.ComparisonResponse:
         """One goal of a unit beside units of its size, and beside its own year before."""
         goal, period = get_goal(key), requested_period(query.year)
-        leavers.check(leavers.may_read_below(self.caller, goal, [ROOT]))
+        leavers.check_compare(self.caller, key)
         with self.database.read_only() as session:
             reader = GoalReader(session, self.units.tree(session), period)
             return compare_with_peers(reader, goal, query.unit)
@@ -53,7 +52,8 @@ class TrendRoutes(Service):
     def weak_units(self, query: schemas.WeakUnitsQuery) -> schemas.WeakUnitsResponse:
         """The units furthest behind with a goal."""
         goal, period = get_goal(query.goal), requested_period(query.year)
-        leavers.check(leavers.may_read_below(self.caller, goal, [ROOT]))
+        with_peers = leavers.may_compare(self.caller, goal.key)
         with self.database.read_only() as session:
             reader = GoalReader(session, self.units.tree(session), period)
-            return units_behind_target(reader, goal, query)
+            leavers.check_read(self.caller, goal.key, reader.tree.path(query.unit))
+            return units_behind_target(reader, goal, query, with_peers=with_peers)

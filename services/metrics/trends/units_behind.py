@@ -11,15 +11,15 @@ from services.metrics.trends.series import check_counted
 
 
 def units_behind_target(
-    reader: GoalReader, goal: Goal, query: schemas.WeakUnitsQuery
+    reader: GoalReader, goal: Goal, query: schemas.WeakUnitsQuery, *, with_peers: bool = True
 ) -> schemas.WeakUnitsResponse:
-    """The furthest behind come first. A unit without a target is compared with its peers."""
+    """The furthest behind come first. `with_peers` compares units without a target with peers."""
     check_counted(goal)
     kind = None if query.level is None else schemas.KIND_OF_LEVEL[query.level]
     nodes = [node for node in reader.units_below(query.unit, kind) if node.open]
     goals = {unit: found for unit, (found,) in reader.goals([n.code for n in nodes], goal).items()}
     without_target = [node for node in nodes if goals[node.code].target is None]
-    expected = _expected_by_peers(reader, goal, without_target)
+    expected = _expected_by_peers(reader, goal, without_target) if with_peers else {}
     compared = [_compare(goal, node, goals[node.code], expected.get(node.code)) for node in nodes]
     behind = [unit for unit in compared if unit is not None]
     behind.sort(key=lambda unit: (-unit.behind_by, unit.unit))

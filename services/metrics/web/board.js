@@ -60,7 +60,7 @@ function drawBoard() {
   showSignIn(false);
   $("#own-page").hidden = !hasOwnPage();
   drawHeader(board);
-  drawGoals(board.goals);
+  drawGoals(board.goals, selectedGoal(board));
   const figures = Object.entries(board.counters).filter(([, value]) => value);
   $("#other-figures").hidden = figures.length === 0;
   const rows = figures.map(([name, value]) => [nameOf("parts", name), formatCount(value), meaningOf(name)]);

@@ -2,7 +2,7 @@
 
 import { $, cloneTemplate, renderList, setAttribute, setFields, setText } from "./dom.js";
 import { describeState, formatValue, meaningOf, nameOf, stateOf, text } from "./i18n.js";
-import { linkTo, urlState } from "./url_state.js";
+import { linkTo } from "./url_state.js";
 
 /** The groups in order. Goals that are in no group come last. */
 const GROUPS = {
@@ -28,7 +28,7 @@ export function goalFields(goal) {
   return { value: formatValue(goal, goal.value), target, status: describeState(stateOf(goal)) };
 }
 
-export function drawGoals(goals) {
+export function drawGoals(goals, selected) {
   const groupOf = (goal) => Object.keys(GROUPS).find((name) => GROUPS[name].includes(goal.key)) ?? "others";
   const groups = Object.keys(GROUPS)
     .map((name) => ({ name, goals: goals.filter((goal) => groupOf(goal) === name) }))
@@ -45,18 +45,18 @@ export function drawGoals(goals) {
         group.goals,
         (goal) => goal.key,
         () => cloneTemplate("goal"),
-        drawGoal,
+        (item, goal) => drawGoal(item, goal, goal === selected),
       );
     },
   );
 }
 
-function drawGoal(node, goal) {
+function drawGoal(node, goal, isSelected) {
   const link = $("a", node);
   setFields(node, { name: nameOf("goals", goal.key), ...goalFields(goal) });
   setAttribute(link, "href", linkTo({ goal: goal.key }));
   setAttribute(link, "title", meaningOf(goal.key) || null);
-  setAttribute(link, "aria-current", goal.key === urlState().goal ? "true" : null);
+  setAttribute(link, "aria-current", isSelected ? "true" : null);
   setAttribute(node, "data-state", stateOf(goal));
   drawBar($(".bar", node), goal);
 }

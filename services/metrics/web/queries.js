@@ -25,7 +25,17 @@ export async function loadDetails(board) {
   const details = Object.entries(queries).map(async ([name, [path, maxAge]]) => {
     return [name, await query(name, path, version, maxAge)];
   });
-  return Object.fromEntries(await Promise.all(details));
+  const responses = Object.fromEntries(await Promise.all(details));
+  if (goal.kind === "ceiling") responses.map ??= await loadOwnMap(board, goal, version);
+  return responses;
+}
+
+/** The map for a reader who has the goal in a part of the party only: a district, or one branch. */
+async function loadOwnMap(board, goal, version) {
+  const { unit } = board.above[1] ?? board;
+  const path = `goals/${goal.key}/breakdown?${apiQuery({ unit, level: "branch" })}`;
+  const district = await query("ownMap", path, version, SHORT_MS);
+  return district ?? { children: [{ ...goal, unit: board.unit, name: board.name }] };
 }
 
 /** The panel only has figures for the party and the districts. */

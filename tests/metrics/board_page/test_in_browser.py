@@ -13,6 +13,7 @@ import pytest
 from axe_playwright_python.sync_playwright import Axe  # type: ignore[import-untyped]
 from playwright.sync_api import Browser, Dialog, Page, ViewportSize, expect
 
+from services.access.roles import LEADER, VOLUNTEER
 from tests.browser import installed, launched
 from tests.conftest import System
 from tests.metrics.sample_events import last_wave
@@ -94,6 +95,30 @@ def test_down_to_a_branch_by_table_and_map_and_up_again(page: Page, embedded: Sy
     expect(unit).to_have_text("Partiet")
     page.reload()
     expect(unit).to_have_text("Partiet")
+
+
+@pytest.mark.parametrize(
+    ("own", "unit", "coloured"),
+    [("skane", "skane", 33), ("skane", "1280", 33), ("1280", "1280", 1)],
+)
+def test_the_map_of_leavers_has_the_readers_own_branches(
+    page: Page, embedded: System, own: str, unit: str, coloured: int
+) -> None:
+    token = embedded.token(LEADER, own)
+    page.goto(f"{embedded.url('metrics')}/?unit={unit}&goal=members_left#token={token}")
+    expect(page.locator("#goal-name")).to_have_text("Utträden")
+    expect(page.locator("#map path[data-state]")).to_have_count(coloured)
+
+
+def test_a_link_to_the_leavers_shows_a_volunteer_the_first_goal(
+    page: Page, embedded: System
+) -> None:
+    token = embedded.token(VOLUNTEER, "1280")
+    page.goto(f"{embedded.url('metrics')}/?goal=members_left#token={token}")
+    expect(page.locator("#map path[data-state]").first).to_be_visible()
+    expect(page.locator(".goal[data-key=members_recruited] [aria-current]")).to_be_visible()
+    expect(page.locator(".goal[data-key=members_left]")).to_have_count(0)
+    expect(page.get_by_role("alert")).to_be_empty()
 
 
 def test_the_keyboard_reaches_every_branch_and_goal(page: Page, embedded: System) -> None:

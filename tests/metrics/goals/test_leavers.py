@@ -1,21 +1,20 @@
 """The members who left a small unit, next to all its members, would tell why somebody left."""
 
 import csv
+import json
 from typing import Any
 
 import pytest
 
 from infra.organisation.tree import ROOT
-from services.metrics.goals.leavers import is_open
-from services.metrics.goals.programme import GOALS
+from services.access.roles import VOLUNTEER
 from tests.conftest import System
+from tests.process import PROJECT
 
-VOLUNTEER = "campaign:report metrics:read"
 OFFICER = "membership:read metrics:read"
 LEFT = "/goals/members_left"
 ONE_UNIT = (f"{LEFT}?unit={{}}", f"{LEFT}/series?unit={{}}")
-UNITS_BELOW = (f"{LEFT}/breakdown?unit={{}}",)
-COMPARISONS = (f"{LEFT}/comparison?unit={{}}", "/weak-units?goal=members_left&unit={}")
+UNITS_BELOW = (f"{LEFT}/breakdown?unit={{}}", "/weak-units?goal=members_left&unit={}")
 
 
 def get(system: System, path: str, scopes: str, of: str) -> Any:
@@ -30,10 +29,11 @@ def goals(system: System, unit: str, scopes: str, of: str) -> set[str]:
 @pytest.mark.parametrize(
     ("scopes", "of", "read"),
     [
-        (VOLUNTEER, "1280", {"SE"}),
-        (OFFICER, "1280", {"SE", "1280"}),
-        (OFFICER, "skane", {"SE", "skane", "1280", "1281"}),
-        (VOLUNTEER, "SE", {"SE", "skane", "1280", "1281"}),
+        (VOLUNTEER, "1280", set()),
+        (VOLUNTEER, "SE", set()),
+        (OFFICER, "1280", {"1280"}),
+        (OFFICER, "skane", {"skane", "1280", "1281"}),
+        ("metrics:read", "SE", {"SE", "skane", "1280", "1281"}),
     ],
 )
 def test_only_who_may_read_members_reads_how_many_left(
@@ -42,7 +42,7 @@ def test_only_who_may_read_members_reads_how_many_left(
     units = ("SE", "skane", "1280", "1281")
     assert {u for u in units if "members_left" in goals(system, u, scopes, of)} == read
     for unit in units:
-        for path in ONE_UNIT:
+        for path in (*ONE_UNIT, *UNITS_BELOW):
             expected = 200 if unit in read else 403
             assert get(system, path.format(unit), scopes, of).status_code == expected
         everything = goals(system, unit, "metrics:read", ROOT)
@@ -53,17 +53,27 @@ def test_only_who_may_read_members_reads_how_many_left(
 
 
 def test_units_are_not_compared_for_who_may_not_read_them(system: System) -> None:
-    for path in (*UNITS_BELOW, *COMPARISONS):
-        assert get(system, path.format("SE"), VOLUNTEER, "SE").status_code == 200
+    for path in UNITS_BELOW:
         refused = get(system, path.format("SE"), OFFICER, "skane")
         assert refused.status_code == 403
         assert "membership:read" in refused.json()["detail"]
-    assert get(system, UNITS_BELOW[0].format("skane"), OFFICER, "skane").status_code == 200
-    assert get(system, UNITS_BELOW[0].format("skane"), VOLUNTEER, "skane").status_code == 403
+        assert get(system, path.format("skane"), VOLUNTEER, "skane").status_code == 403
+    comparison = f"{LEFT}/comparison?unit=skane"
+    assert get(system, comparison, "metrics:read", "SE").status_code == 200
+    for scopes, of in ((OFFICER, "skane"), (VOLUNTEER, "SE")):
+        refused = get(system, comparison, scopes, of)
+        assert refused.status_code == 403
+        assert "whole party" in refused.json()["detail"]
+        assert "membership:read" not in refused.json()["detail"]
 
 
-def test_what_everybody_reads_has_the_number_of_the_party_alone(system: System) -> None:
-    assert is_open(GOALS["members_left"], ROOT)
+def test_grafana_offers_only_the_goals_that_districts_have() -> None:
+    dashboard = json.loads((PROJECT / "infra/deploy/grafana/dashboards/goals.json").read_bytes())
+    queries = {each["name"]: each["query"] for each in dashboard["templating"]["list"]}
+    assert 'unit!="SE"' in queries["goal"]
+
+
+def test_prometheus_has_the_number_of_the_party_alone(system: System) -> None:
     gauges = system.call("GET", "metrics", "/prometheus").text.splitlines()
     values = [line for line in gauges if line.startswith("samtal_goal_value")]
     assert {'unit="SE"' in line for line in values if "members_left" in line} == {True}

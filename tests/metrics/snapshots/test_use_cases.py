@@ -42,7 +42,7 @@ def test_a_snapshot_stays_as_the_board_was(system: System) -> None:
     assert len(frozen) == 317
     assert {"SE", "skane", "1280"} <= set(frozen)
     shown = system.call("GET", "metrics", "/goals?unit=1280&year=2023").json()["goals"]
-    assert frozen["1280"] == [goal for goal in shown if goal["key"] != "members_left"]
+    assert frozen["1280"] == shown
 
     before = one(system, "conversations", "1280", 2023)["value"]
     report = {"id": str(uuid4()), "unit": "1280", "arena": "door", "held_on": "2023-05-01"}
@@ -60,6 +60,41 @@ def test_whoever_has_a_copy_can_check_it(system: System) -> None:
         found["content"], sort_keys=True, separators=(",", ":"), ensure_ascii=False
     ).encode()
     assert found["checksum"] == sha256(plain).hexdigest()
+
+
+@pytest.mark.parametrize(
+    ("scopes", "unit", "readable"),
+    [("", "skane", set()), ("membership:read", "1280", {"1280"})],
+)
+def test_a_snapshot_has_only_the_leavers_that_the_caller_may_read(
+    system: System, scopes: str, unit: str, readable: set[str]
+) -> None:
+    name = f"kongress-{uuid4().hex}"
+    content = taken(system, name, unit="skane")["content"]
+    for each in content["units"]:
+        (left,) = (goal for goal in each["goals"] if goal["key"] == "members_left")
+        if each["unit"] not in readable:
+            each["goals"].remove(left)
+    token = system.token(f"metrics:read {scopes}", unit)
+    snapshot = system.call("GET", "metrics", f"/snapshots/{name}", token=token).json()
+    assert snapshot["content"] == content
+    plain = json.dumps(content, sort_keys=True, separators=(",", ":"), ensure_ascii=False)
+    assert snapshot["checksum"] == sha256(plain.encode()).hexdigest()
+
+
+def test_a_snapshot_stores_the_leavers_that_its_creator_may_not_read(system: System) -> None:
+    body = {"name": f"kongress-{uuid4().hex}", "year": 2023, "unit": "1280"}
+    token = system.token("metrics:targets", "1280")
+    first, replay = (system.call("POST", "metrics", "/snapshots", body, token) for _ in range(2))
+    assert (first.status_code, replay.status_code) == (201, 200)
+    assert first.json() == replay.json()
+    assert "members_left" not in first.text
+    path = f"/snapshots/{body['name']}"
+    whole = system.call("GET", "metrics", path)
+    assert "members_left" in whole.text
+    assert whole.json()["checksum"] != first.json()["checksum"]
+    officer = system.token("metrics:read membership:read", "1280")
+    assert system.call("GET", "metrics", path, token=officer).json() == whole.json()
 
 
 def test_a_name_is_taken_once(system: System) -> None:
@@ -128,7 +163,7 @@ def test_the_same_goals_have_the_same_checksum_in_every_release(database: Databa
         reader = GoalReader(session, tree, Period(2023, date(2023, 12, 31)))
         content = freeze_goals(reader, "1280")
         snapshot, _ = store_snapshot(session, request, content, "anna")
-    assert snapshot.checksum == "dcda5a7269c772f256c419b1fbdcf2104c81dba3235dbb1f132c8827dd15ac2d"
+    assert snapshot.checksum == "ac1f1d8de2056698053ed97a9b33575f6439406d58d8469d6b5220767973e060"
 
 
 def test_the_database_itself_refuses_a_change(metrics: Metrics, postgresql: Metrics) -> None:

@@ -1,0 +1,104 @@
+"""Two worlds differ only in why one member left. Outsiders must not tell them apart."""
+
+import json
+from collections.abc import Iterator
+from contextlib import ExitStack
+from itertools import product
+from typing import Any
+from urllib.parse import urlencode
+from uuid import uuid4
+
+import pytest
+
+from infra.config import SERVICES
+from services.access.roles import LEADER, VOLUNTEER
+from tests import process
+from tests.conftest import System
+
+YEAR, DAY = 2025, "2025-04-04"
+BRANCH, OTHER_BRANCH, DISTRICT = "1280", "1281", "skane"
+CHANGING_FIELDS = ("taken_at", "current", "behind_seconds")
+
+
+@pytest.fixture(scope="module")
+def worlds(tmp_path_factory: pytest.TempPathFactory) -> Iterator[list[System]]:
+    with ExitStack() as stack:
+        systems = []
+        for reason in ("own_request", "exclusion"):
+            running = process.start(SERVICES, tmp_path_factory.mktemp(reason))
+            stack.callback(running.close)
+            systems.append(System(dict.fromkeys(SERVICES, running), "embedded"))
+            populate(systems[-1], reason)
+        yield systems
+
+
+def populate(system: System, reason: str) -> None:
+    member = {"joined_on": f"{YEAR}-02-03", "source": "digital", "name": "Ali Öz"}
+    leaver = uuid4()
+    for member_id, unit in ((leaver, BRANCH), (uuid4(), BRANCH), (uuid4(), OTHER_BRANCH)):
+        body = {**member, "id": str(member_id), "unit": unit}
+        assert system.call("POST", "membership", "/members", body).ok
+    leave = {"left_on": DAY, "reason": reason}
+    assert system.call("POST", "membership", f"/members/{leaver}/leave", leave).ok
+    system.settle()
+    assert system.call("POST", "metrics", "/snapshots", {"name": "kongress", "year": YEAR}).ok
+
+
+def list_paths(system: System) -> list[str]:
+    """Requests for every documented GET route that takes `metrics:read`."""
+    routes = system.call("GET", "metrics", "/openapi.json").json()["paths"]
+    keys, units = ("members_left", "members_total"), ("SE", DISTRICT, BRANCH, OTHER_BRANCH)
+    paths = set()
+    for route, key, unit in product(routes, keys, units):
+        operation = routes[route].get("get", {})
+        if "metrics:read" in json.dumps(operation):
+            values = {"key": key, "goal": key, "unit": unit, "year": YEAR, "name": "kongress"}
+            values |= {"as_of": DAY, "from": f"{YEAR}-04-01", "to": DAY}
+            names = [each["name"] for each in operation["parameters"] if each["in"] == "query"]
+            query = urlencode({name: values[name] for name in names if name in values})
+            paths.add(f"{route.format(**values)}?{query}")
+    return sorted(paths)
+
+
+def read(system: System, path: str, scopes: str, unit: str) -> Any:
+    response = system.call("GET", "metrics", path, token=system.token(scopes, unit))
+    assert response.status_code in (200, 403, 422), (path, response.text)
+    if not response.ok:
+        return response.status_code, response.json()["detail"]
+    if response.headers["Content-Type"] != "application/json":
+        return response.text
+    return {name: value for name, value in response.json().items() if name not in CHANGING_FIELDS}
+
+
+def find_differences(worlds: list[System], scopes: str, unit: str) -> set[str]:
+    one, other = worlds
+    return {
+        path.partition("?")[0]
+        for path in list_paths(one)
+        if read(one, path, scopes, unit) != read(other, path, scopes, unit)
+    }
+
+
+@pytest.mark.parametrize(
+    ("scopes", "unit"),
+    [(VOLUNTEER, BRANCH), (VOLUNTEER, "SE"), (LEADER, OTHER_BRANCH)],
+    ids=["volunteer", "volunteer of the party", "officer of another branch"],
+)
+def test_outsiders_cannot_tell_why_a_member_left(
+    worlds: list[System], scopes: str, unit: str
+) -> None:
+    assert find_differences(worlds, scopes, unit) == set()
+
+
+def test_a_caller_for_the_whole_party_tells_the_worlds_apart(worlds: list[System]) -> None:
+    assert find_differences(worlds, "metrics:read", "SE") == {
+        *("/goals", "/goals.csv", "/goals.jsonl", "/snapshots/kongress", "/weak-units"),
+        *(f"/goals/members_left{end}" for end in ("", "/breakdown", "/comparison", "/series")),
+    }
+
+
+def test_a_district_does_not_learn_what_its_peers_lost(worlds: list[System]) -> None:
+    path = f"/weak-units?goal=members_left&unit={DISTRICT}&year={YEAR}"
+    (behind,) = read(worlds[0], path, LEADER, "SE")["units"]
+    assert (behind["unit"], behind["compared_with"]) == (BRANCH, "like")
+    assert read(worlds[0], path, LEADER, DISTRICT)["units"] == []

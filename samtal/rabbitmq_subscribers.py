@@ -84,11 +84,15 @@ def exists(management: ManagementApi, name: str) -> bool:
     return management.get("users", name) is not None
 
 
-def remove(management: ManagementApi, name: str) -> None:
-    """Delete the user and its queue. Raises ClickException if it is not a subscriber."""
+def check_removable(management: ManagementApi, name: str) -> None:
+    """Raise ClickException unless the user is a subscriber."""
     if not exists(management, name):
         raise click.ClickException(f"There is no subscriber {name}.")
     _check_kind(management, name)
+
+
+def remove(management: ManagementApi, name: str) -> None:
+    """Delete the user and its queue."""
     # The user goes last: the queue is found through it.
     management.delete("queues", management.vhost, name)
     management.delete("users", name)

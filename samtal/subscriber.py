@@ -111,7 +111,7 @@ def add(
         raise click.ClickException(f"{name} is in SAMTAL_REVOKED_SUBJECTS. Use another name.")
     rabbitmq_subscribers.check_creatable(management, name, most)
     if new_password:
-        _revoke_tokens(settings, management, name)
+        _revoke_tokens(settings, name)
     rabbitmq_subscribers.create(management, name, events, most, password)
     if password is None:
         click.echo(
@@ -140,8 +140,9 @@ def remove(name: str, yes: bool) -> None:
     settings, management = _connect()
     if not yes and sys.stdin.isatty():
         click.confirm(f"Delete {name} and its queue?", abort=True)
+    rabbitmq_subscribers.check_removable(management, name)
     # First, so that the command can be repeated if a service does not answer.
-    _revoke_tokens(settings, management, name)
+    _revoke_tokens(settings, name)
     rabbitmq_subscribers.remove(management, name)
     click.echo(f"{name} was removed.")
 
@@ -163,14 +164,15 @@ def list_subscribers() -> None:
     stdout_console().print(table)
 
 
-def _revoke_tokens(settings: Config, management: ManagementApi, name: str) -> None:
+def _revoke_tokens(settings: Config, name: str) -> None:
+    """In every service: an earlier token may open more feeds than the queue is bound to now."""
     if not settings.secrets.can_sign:
         click.echo(f"If {name} has a token from another issuer, revoke it there.", err=True)
         return
     client = Client(settings, ["ops"])
     tokens = {"subscriber": name, "issued_before": datetime.now(UTC)}
-    for source in rabbitmq_subscribers.sources(management, name):
-        client.post(source, "/events/revoke", tokens)
+    for service in config.SERVICES:
+        client.post(service, "/events/revoke", tokens)
 
 
 def _connect() -> tuple[Config, ManagementApi]:

@@ -13,6 +13,7 @@ from infra.errors import Forbidden, Unauthorized
 from infra.fields import Moment, Text
 from infra.http import route
 from infra.organisation.tree import ROOT
+from infra.rabbitmq import users
 from infra.security.auth import Caller
 
 log = structlog.get_logger(__name__)
@@ -49,8 +50,8 @@ class FeedRevocationRoutes:
 
 
 def check_not_revoked(database: Database, caller: Caller) -> None:
-    """Raise Unauthorized for a revoked token. Only subscribers' tokens name their sources."""
-    if caller.sources is None:
+    """Raise Unauthorized for a revoked token. Only subscribers' tokens are looked up."""
+    if caller.scopes != {"events:read"} or not users.NAME.fullmatch(caller.subject):
         return
     with database.read_only() as session:
         revocation = session.get(FeedRevocation, caller.subject)

@@ -81,6 +81,7 @@ OTHERS: dict[str, dict[str, Any]] = {
 """What makes the body of a create or of an action another one."""
 
 REPEATABLE = {
+    *(f"{name} POST /events/revoke" for name in SERVICES),
     "access POST /links/preview",
     "access POST /links/{link_id}/revoke",
     "access POST /leave",

@@ -187,7 +187,7 @@ def test_dead_letters_that_grow_are_found(site: Site, channel: BlockingChannel) 
 
 
 def test_a_subscriber_that_does_not_read_is_found(site: Site, channel: BlockingChannel) -> None:
-    env = {**site.env, **site.addresses, "SAMTAL_BROKER_API": site.api}
+    env = {**site.env, "SAMTAL_BROKER_API": site.api}
     add = ["subscriber", "add", "sleeper", "--events", "campaign.area_assigned", "--most", "4"]
     fork_server.samtal(add, site.home, env)
     assert "0 of 4 waiting, 0 consumers" in site.says("subscriber sleeper", ok=True)
@@ -196,7 +196,8 @@ def test_a_subscriber_that_does_not_read_is_found(site: Site, channel: BlockingC
     assert "2 of 4 waiting, 0 consumers. Check that the subscriber is running" in site.says(
         "subscriber sleeper", ok=False
     )
-    fork_server.samtal(["subscriber", "remove", "sleeper"], site.home, env)
+    channel.queue_delete("sleeper")
+    site.broker.ctl("delete_user", "sleeper")
 
 
 def test_a_user_that_may_not_compare_says_so(site: Site) -> None:

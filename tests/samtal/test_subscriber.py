@@ -170,6 +170,16 @@ def test_a_token_ends_when_it_is_replaced_or_its_subscriber_is_removed(
     assert (status(operator.add(name)), status(second)) == (200, 401)
 
 
+def test_a_token_of_an_earlier_release_ends_for_every_feed(
+    operator: Operator, embedded: System
+) -> None:
+    operator.add("iris")
+    token = embedded.token("events:read", subject="iris")
+    assert embedded.call("GET", "membership", "/events?limit=1", token=token).status_code == 200
+    operator.says("remove", "iris")
+    assert embedded.call("GET", "membership", "/events?limit=1", token=token).status_code == 401
+
+
 def test_a_subscriber_stays_until_its_token_can_be_revoked(operator: Operator) -> None:
     operator.add("haze")
     closed = f"127.0.0.1:{free_ports(1)[0]}"

@@ -5,15 +5,20 @@ processor time that the service spends meanwhile, which is the delay on a machin
 """
 
 import json
-import threading
 from collections.abc import Iterator
+from concurrent.futures import ThreadPoolExecutor
 from datetime import UTC, datetime
+from functools import partial
 from http.client import HTTPConnection
 from pathlib import Path
 from typing import Any
 from uuid import uuid4
 
+import orjson
+
+from bench.heavy_requests import Request, heavy_requests
 from bench.table import Row
+from infra.config import SERVICES
 from infra.http.batch import MAX_ITEMS
 from infra.http.requests import MAX_BODY, SMALL_BODY
 from tests import process
@@ -28,6 +33,32 @@ LAST_CHUNK = b"0\r\n\r\n"
 
 
 def measure(home: Path) -> dict[str, Any]:
+    return {"delay_ms": measure_unusual(home) | measure_heavy(home / "all")}
+
+
+def measure_heavy(home: Path) -> dict[str, float]:
+    """All services share one process, so handlers and jobs count until the response arrives."""
+    delays: dict[str, float] = {}
+    running = process.start(SERVICES, home)
+    try:
+        for request in heavy_requests():
+            for service in SERVICES:
+                process.eventually(partial(is_current, running, service), f"{service} is current")
+            delay, status, body = longest_delay(running, request)
+            if status not in (200, 201) or b'"status":"rejected"' in body:
+                raise AssertionError(f"{request.path}: {status} {body[:500]!r}")
+            if request.name is not None:
+                delays[request.name] = max(delay, delays.get(request.name, 0))
+    finally:
+        running.close()
+    return delays
+
+
+def is_current(running: Running, service: str) -> bool:
+    return bool(running.call("GET", service, "/freshness").json()["current"])
+
+
+def measure_unusual(home: Path) -> dict[str, float]:
     delays: dict[str, float] = {}
     # Campaign gets the organisation from membership.
     for service, services in (
@@ -38,12 +69,13 @@ def measure(home: Path) -> dict[str, Any]:
         try:
             for name, (owner, path, body) in requests().items():
                 if owner == service:
+                    request = Request(name, service, "POST", path, body)
                     # The first request of a kind also compiles statements and reads files.
-                    post(running, service, path, body)
-                    delays[name] = longest_delay(running, service, path, body)
+                    send(running, request)
+                    delays[name] = longest_delay(running, request)[0]
         finally:
             running.close()
-    return {"delay_ms": delays}
+    return delays
 
 
 def requests() -> dict[str, tuple[str, str, bytes]]:
@@ -88,28 +120,32 @@ def dumps(value: Any) -> bytes:
     return json.dumps(value).encode()
 
 
-def longest_delay(running: Running, service: str, path: str, body: bytes) -> float:
-    """The most milliseconds that `/health/live` waits while a request is answered."""
-    poster = threading.Thread(target=post, args=(running, service, path, body))
-    connection = HTTPConnection("127.0.0.1", running.ports[service], timeout=60)
+def longest_delay(running: Running, request: Request) -> tuple[float, int, bytes]:
+    """The most milliseconds that `/health/live` waits during a request, and the response."""
+    connection = HTTPConnection("127.0.0.1", running.ports[request.service], timeout=60)
     delays = [time_health(running, connection)]
-    poster.start()
-    while poster.is_alive():
-        delays.append(time_health(running, connection))
+    with ThreadPoolExecutor(1) as pool:
+        response = pool.submit(send, running, request)
+        while not response.done():
+            delays.append(time_health(running, connection))
     connection.close()
-    return round(max(delays), 1)
+    return round(max(delays), 1), *response.result()
 
 
-def post(running: Running, service: str, path: str, body: bytes) -> int:
-    headers = {"Authorization": f"Bearer {running.token()}", "Content-Type": "application/json"}
-    if body.endswith(LAST_CHUNK):
+def send(running: Running, request: Request) -> tuple[int, bytes]:
+    """The status and body of the response. A request's body is sent as JSON unless it is bytes."""
+    body = request.body if isinstance(request.body, bytes | None) else orjson.dumps(request.body)
+    headers = {"Content-Type": "application/json"}
+    if request.has_token:
+        headers["Authorization"] = f"Bearer {running.token()}"
+    if body and body.endswith(LAST_CHUNK):
         headers["Transfer-Encoding"] = "chunked"
-    connection = HTTPConnection("127.0.0.1", running.ports[service], timeout=300)
-    connection.request("POST", path, body, headers)
+    connection = HTTPConnection("127.0.0.1", running.ports[request.service], timeout=300)
+    connection.request(request.method, request.path, body, headers)
     response = connection.getresponse()
-    response.read()
+    content = response.read()
     connection.close()
-    return response.status
+    return response.status, content
 
 
 def time_health(running: Running, connection: HTTPConnection) -> float:

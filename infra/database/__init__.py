@@ -1,7 +1,7 @@
 """Database access with SQLAlchemy: SQLite in WAL mode, or PostgreSQL.
 
-Neither blocks the event loop for long. psycopg2 waits through eventlet, and SQLite runs one short
-write transaction at a time, in which nothing may yield.
+Neither blocks the event loop for long. psycopg2 waits through eventlet, and SQLite runs one write
+transaction at a time. A long one yields between its parts, while other writers wait at a semaphore.
 """
 
 from infra.database.bulk import (

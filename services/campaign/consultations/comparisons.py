@@ -11,11 +11,14 @@ from sqlalchemy import ColumnElement, exists, func, select
 from sqlalchemy.orm import Session, aliased
 
 from infra.organisation.tree import ROOT
+from infra.parts import in_parts
 from services.campaign.consultations.models import Answer, Consultation
 from services.campaign.members.known_members import LocallyRegisteredMember
 
 Origin = tuple[str, bool]
 """The unit of an answer, and whether the answer is independent."""
+
+ANSWERS_PER_PART = 200
 
 
 def is_independent(answer: type[Answer] = Answer) -> ColumnElement[bool]:
@@ -53,15 +56,18 @@ def _count_answered_both(
     query = (
         select(*columns, func.count(), *independents)
         .join(earlier_answer, earlier_answer.member_id == Answer.member_id)
-        .where(Answer.consultation_id == consultation.id)
         .where(earlier_answer.consultation_id != consultation.id)
         .group_by(*columns)
     )
     both: dict[UUID, Counter[Origin]] = defaultdict(Counter)
-    for earlier, *units, count, now, before in session.execute(query):
-        for unit, independent in zip(units, (now, before), strict=True):
-            both[earlier][unit, True] += independent
-            both[earlier][unit, False] += count - independent
+    answers = select(Answer.id).where(Answer.consultation_id == consultation.id)
+    # In the order of units, a part has few groups. The connection converts rows one by one.
+    answer_ids = session.connection().scalars(answers.order_by(Answer.unit))
+    for ids in in_parts(answer_ids, ANSWERS_PER_PART):
+        for earlier, *units, count, now, before in session.execute(query.where(Answer.id.in_(ids))):
+            for unit, independent in zip(units, (now, before), strict=True):
+                both[earlier][unit, True] += independent
+                both[earlier][unit, False] += count - independent
     return {earlier: both[earlier] for earlier in _with_results(session, both)}
 
 
@@ -80,9 +86,10 @@ def _count_answers(
     columns = (Answer.consultation_id, Answer.unit)
     query = select(*columns, func.count(), func.count().filter(is_independent()))
     counts: dict[UUID, Counter[Origin]] = defaultdict(Counter)
-    for each, unit, count, independent in session.execute(
-        query.where(Answer.consultation_id.in_(consultation_ids)).group_by(*columns)
-    ):
-        counts[each][unit, True] = independent
-        counts[each][unit, False] = count - independent
+    for ids in in_parts(consultation_ids, 1):
+        for each, unit, count, independent in session.execute(
+            query.where(Answer.consultation_id.in_(ids)).group_by(*columns)
+        ):
+            counts[each][unit, True] = independent
+            counts[each][unit, False] = count - independent
     return counts

@@ -1,4 +1,4 @@
-from collections import defaultdict
+from collections import Counter, defaultdict
 from collections.abc import Mapping, Sequence
 
 from sqlalchemy import exists, func, select
@@ -63,8 +63,8 @@ def show_results(
     suppressed = [None] * len(consultation.options)
     results = consultation.results
     if results is None:
-        counts = _count_answers(session, tree, consultation)
-        results = {code: [sum(total(of_unit)), *suppressed] for code, of_unit in counts.items()}
+        totals = _count_by_unit(session, tree, consultation)
+        results = {code: [answers, *suppressed] for code, answers in totals.items()}
     own, *children = [
         _unit_result(node, *results.get(node.code, [0, *suppressed])) for node in nodes
     ]
@@ -78,6 +78,16 @@ def show_results(
         options=consultation.options,
         children=children,
     )
+
+
+def _count_by_unit(session: Session, tree: Tree, consultation: Consultation) -> Counter[str]:
+    """The number of answers of each unit with all below it. An index has all that this reads."""
+    query = select(Answer.unit, func.count()).where(Answer.consultation_id == consultation.id)
+    totals: Counter[str] = Counter()
+    for unit, count in session.execute(query.group_by(Answer.unit)):
+        for ancestor in {*tree.path(unit), ROOT}:
+            totals[ancestor] += count
+    return totals
 
 
 def _count_answers(

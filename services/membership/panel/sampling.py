@@ -15,6 +15,7 @@ from infra.database import Base, insert_ignore
 from infra.errors import Conflict, invalid
 from infra.few_people import MIN_PANEL_ANSWERS
 from infra.organisation.tree import ROOT, Tree
+from infra.parts import in_parts
 from infra.queries import get_row
 from services.membership.members.models import Member
 from services.membership.panel.models import Drawn, Invitation, Tally, Wave
@@ -24,6 +25,8 @@ from services.membership.panel.use_cases import hash_token
 
 MembersByDistrict = Mapping[str, Sequence[UUID]]
 MemberTokens = list[tuple[UUID, str]]
+
+MEMBERS_PER_PART = 500
 
 
 class Draw(Base):
@@ -56,7 +59,7 @@ def invite_sample(
     tokens = _invite(session, wave, members)
     draw = Draw(wave_id=wave.id, **vars(request), invited=len(tokens))
     session.add(draw)
-    return draw, sorted(tokens)
+    return draw, tokens
 
 
 def draw_members(seed: int, size: int, members: MembersByDistrict) -> MembersByDistrict:
@@ -69,7 +72,8 @@ def draw_members(seed: int, size: int, members: MembersByDistrict) -> MembersByD
         return blake2b(member_id.bytes, key=key, digest_size=16).digest()
 
     return {
-        district: sorted(ids, key=order)[: sizes[district]] for district, ids in members.items()
+        district: sorted(ids, key=order)[: sizes[district]]
+        for [(district, ids)] in in_parts(members.items(), 1)
     }
 
 
@@ -85,9 +89,11 @@ def _members_to_draw(session: Session, tree: Tree, wave: Wave) -> MembersByDistr
     is_drawn = exists().where(Drawn.wave_id == wave.id, Drawn.member_id == Member.id)
     query = select(Member.id, Member.unit).where(Member.status == "member", ~is_drawn)
     by_district: dict[str, list[UUID]] = defaultdict(list)
-    for member_id, unit in session.execute(query):
-        district = tree.path(unit)[-2]
-        by_district[district].append(member_id)
+    # The session would convert all rows before it returns the first.
+    for rows in in_parts(session.connection().execute(query), MEMBERS_PER_PART):
+        for member_id, unit in rows:
+            district = tree.path(unit)[-2]
+            by_district[district].append(member_id)
     return by_district
 
 
@@ -101,7 +107,7 @@ def _invite(session: Session, wave: Wave, members: MembersByDistrict) -> MemberT
     tokens: MemberTokens = []
     invitations = []
     local = _locally_registered(session)
-    for district, ids in members.items():
+    for [(district, ids)] in in_parts(members.items(), 1):
         # An answer from a small group could reveal its member, so it counts for the party.
         unit_of_district = district if len(set(ids) - local) >= MIN_PANEL_ANSWERS else ROOT
         for member_id in ids:
@@ -111,9 +117,12 @@ def _invite(session: Session, wave: Wave, members: MembersByDistrict) -> MemberT
             invitation = Invitation(token=hash_token(token), wave_id=wave.id, unit=unit, used=False)
             invitations.append(invitation)
     # Both tables are filled in order of their own keys, so that no row's place links the two.
-    drawn = [Drawn(wave_id=wave.id, member_id=member_id) for member_id, _ in tokens]
-    insert_ignore(session, Drawn, drawn, "member_id")
-    insert_ignore(session, Invitation, invitations, "token")
+    tokens.sort()
+    for invited in in_parts(tokens, MEMBERS_PER_PART):
+        drawn = [Drawn(wave_id=wave.id, member_id=member_id) for member_id, _ in invited]
+        insert_ignore(session, Drawn, drawn, "member_id")
+    for part in in_parts(sorted(invitations, key=lambda each: each.token), MEMBERS_PER_PART):
+        insert_ignore(session, Invitation, part, "token")
     for unit, count in Counter(invitation.unit for invitation in invitations).items():
         tally = session.get(Tally, (wave.id, unit))
         if tally is None:

@@ -3,10 +3,10 @@ from datetime import date
 from typing import Annotated, Any
 from uuid import UUID
 
-from marshmallow import ValidationError, fields
+from marshmallow import ValidationError
 
 from infra.fields import Count, Day, Flag, Id, NewId, Text
-from infra.schema import nested
+from infra.schema import ListOf
 
 MAX_DRAW_SIZE = 10_000
 """Limits one draw, so that other requests do not wait long."""
@@ -59,7 +59,7 @@ class InvitationsResponse(InvitationsRequest):
 
     wave_id: Annotated[UUID, Id()]
     invited: Annotated[int, Count()]
-    invitations: Annotated[list[InvitedResponse], fields.List(nested(InvitedResponse))]
+    invitations: Annotated[list[InvitedResponse], ListOf(InvitedResponse)]
 
 
 @dataclass(frozen=True, kw_only=True)

@@ -14,6 +14,7 @@ from infra.events import outbox
 from infra.organisation.tree import KINDS, Tree
 from infra.organisation.unit_history import Place
 from infra.organisation.units import TreeVersion, Unit, changed, load_tree
+from infra.parts import in_parts
 from infra.queries import matches
 from infra.schema import from_attributes
 from services.membership.assignments.use_cases import end_assignments_of_unit
@@ -36,6 +37,8 @@ EDITION_FIELDS = ("name", "kind", "parent", "population")
 CLOSED_WHEN_MISSING = ("district", "branch")
 """An edition closes units of these kinds if it does not list them."""
 
+UNITS_PER_PART = 100
+
 
 def lock_tree(session: Session) -> Tree:
     """The unit tree, locked until the commit. Call it first in a transaction."""
@@ -52,7 +55,11 @@ def load_edition(
     """
     check_organisation(units, national=national)
     tree = lock_tree(session)
-    known = {unit.code: unit for unit in session.scalars(select(Unit))}
+    known = {
+        unit.code: unit
+        for codes in in_parts((node.code for node in tree), UNITS_PER_PART)
+        for unit in session.scalars(select(Unit).where(Unit.code.in_(codes)))
+    }
     errors = {
         f"units.{index}.kind": ["The unit exists with another kind."]
         for index, unit in enumerate(units)
@@ -64,17 +71,16 @@ def load_edition(
     # Parents first, since subscribers apply the events in this order.
     ordered = sorted(units, key=lambda unit: (KINDS.index(unit.kind), unit.code))
     new = [unit for unit in ordered if unit.code not in known]
-    _insert(session, new, today)
-    updated = []
-    for request in ordered:
-        unit = known.get(request.code)
-        if unit is not None and _differs(unit, request):
+    for part in in_parts(new, UNITS_PER_PART):
+        _insert(session, part, today)
+    updated = [unit for unit in ordered if unit.code in known and _differs(known[unit.code], unit)]
+    for part in in_parts(updated, UNITS_PER_PART):
+        for request in part:
             values = {name: getattr(request, name) for name in EDITION_FIELDS}
-            _update(unit, today, open=True, **values)
-            updated.append(unit)
+            _update(known[request.code], today, open=True, **values)
+        _publish_changes(session, [known[request.code] for request in part])
     closed = _close_missing(session, tree, known, {unit.code for unit in units}, today)
-    store_versions(session, updated + closed)
-    outbox.append(session, *(from_attributes(UnitChanged, unit) for unit in updated + closed))
+    _publish_changes(session, closed)
     if new or updated or closed:
         changed(session)
     return schemas.EditionResponse(
@@ -134,8 +140,7 @@ def change_unit(
     latest = on if closing else max(on, unit.valid_from)
     for valid_from, parent in moves or [Place(latest, unit.parent)]:
         _update(unit, valid_from, name=name, parent=parent, open=unit.open and not closing)
-        store_versions(session, [unit])
-        outbox.append(session, from_attributes(UnitChanged, unit))
+        _publish_changes(session, [unit])
     if closing:
         end_assignments_of_unit(session, unit.code, on)
     changed(session)
@@ -208,6 +213,11 @@ def _insert(session: Session, requests: Sequence[schemas.EditionUnit], day: date
     session.flush()
     store_versions(session, units)
     outbox.append(session, *(from_attributes(UnitRegistered, unit) for unit in units))
+
+
+def _publish_changes(session: Session, units: Sequence[Unit]) -> None:
+    store_versions(session, units)
+    outbox.append(session, *(from_attributes(UnitChanged, unit) for unit in units))
 
 
 def _update(unit: Unit, day: date, **values: object) -> None:

@@ -1,6 +1,5 @@
 """Takes and reads snapshots."""
 
-from dataclasses import asdict
 from hashlib import sha256
 
 import orjson
@@ -10,14 +9,18 @@ from infra import clock
 from infra.database import insert_ignore
 from infra.errors import Conflict, NotFound
 from infra.organisation.tree import ROOT, Tree
+from infra.parts import in_parts
 from infra.schema import from_attributes
 from infra.security.auth import Caller
 from services.metrics.goals import leavers
 from services.metrics.goals.reader import GoalReader
+from services.metrics.goals.schemas import GoalResponse
 from services.metrics.snapshots import schemas
 from services.metrics.snapshots.models import Snapshot
 
 FROZEN_KINDS = ("party", "district", "branch")
+
+UNITS_PER_PART = 40
 
 
 def find_snapshot(session: Session, request: schemas.SnapshotRequest) -> Snapshot | None:
@@ -57,7 +60,8 @@ def redact_snapshot(snapshot: Snapshot, caller: Caller, tree: Tree) -> schemas.S
 def store_snapshot(
     session: Session, request: schemas.SnapshotRequest, content: schemas.FrozenResponse, by: str
 ) -> tuple[Snapshot, bool]:
-    body = orjson.dumps(asdict(content), option=orjson.OPT_SORT_KEYS)
+    # orjson sorts only the keys of dictionaries, and `asdict` is slow.
+    body = orjson.dumps(orjson.loads(orjson.dumps(content)), option=orjson.OPT_SORT_KEYS)
     snapshot = Snapshot(
         name=request.name,
         unit=request.unit,
@@ -75,7 +79,9 @@ def store_snapshot(
 def freeze_goals(reader: GoalReader, unit: str) -> schemas.FrozenResponse:
     nodes = [reader.tree.check_known(code) for code in sorted(reader.tree.subtree(unit))]
     names = {n.code: n.name for n in nodes if n.kind in FROZEN_KINDS or n.code == unit}
-    goals = reader.goals(list(names))
+    goals: dict[str, list[GoalResponse]] = {}
+    for codes in in_parts(names, UNITS_PER_PART):
+        goals.update(reader.goals(codes))
     return schemas.FrozenResponse(
         unit=unit,
         year=reader.period.year,

@@ -1,7 +1,7 @@
 """A goal by day, week or month."""
 
 from collections.abc import Collection, Mapping, Sequence
-from dataclasses import astuple, dataclass
+from dataclasses import dataclass
 from datetime import date, timedelta
 from typing import NamedTuple
 
@@ -71,7 +71,7 @@ def goal_series(
 
 
 def series_as_csv(series: SeriesResponse) -> bytes:
-    return csv.lines([COLUMNS, *(astuple(point) for point in series.points)])
+    return csv.lines([COLUMNS, *(tuple(vars(point).values()) for point in series.points)])
 
 
 def check_counted(goal: Goal) -> None:

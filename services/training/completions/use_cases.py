@@ -14,6 +14,7 @@ from infra.errors import Conflict, Forbidden, Problem, invalid
 from infra.events import outbox
 from infra.idempotent_create import Outcome, is_of_caller
 from infra.ids import new_id
+from infra.parts import in_parts
 from infra.queries import get_row
 from infra.schema import from_attributes
 from services.training.completions.events import CourseCompleted, CourseCompletionVoided
@@ -27,6 +28,9 @@ from services.training.members.queries import resolve_merged_ids
 from services.training.obligations.queries import Reaches, units_of_members
 from services.training.obligations.settle import settle_members
 from services.training.sessions.models import CourseSession
+
+COMPLETIONS_PER_PART = 2
+"""Few, because each completion takes many statements."""
 
 
 def complete_course(
@@ -87,7 +91,7 @@ def complete_courses(
             return Outcome(request.id or new_id(), problem=problem)
         return Outcome(completion.id, completion, created=new)
 
-    return [complete(request) for request in requests]
+    return [complete(each) for part in in_parts(requests, COMPLETIONS_PER_PART) for each in part]
 
 
 def void_completion(session: Session, reaches: Reaches, completion_id: UUID) -> Completion:

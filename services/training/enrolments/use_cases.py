@@ -10,6 +10,7 @@ from sqlalchemy.orm import Session
 from infra import clock
 from infra.errors import Conflict, NotFound, invalid
 from infra.ids import new_id
+from infra.parts import in_parts
 from infra.queries import get_row
 from services.training.completions.queries import completed_courses, has_completions
 from services.training.courses.models import Course
@@ -23,6 +24,8 @@ from services.training.offers.use_cases import offer_owed
 from services.training.sessions.models import CourseSession
 
 COMPLETED = "A member has completed the course in this session."
+
+ENROLMENTS_PER_PART = 200
 
 
 def enrol_members(
@@ -47,15 +50,16 @@ def enrol_members(
     free = _free_places(session, course_session)
     numbers = select(func.max(Enrolment.number)).where(Enrolment.session_id == course_session.id)
     last_number = session.scalar(numbers) or 0
-    for index, member_id in enumerate(new):
-        enrolment = enrolments.setdefault(
-            member_id, Enrolment(id=new_id(), session_id=course_session.id, member_id=member_id)
-        )
-        enrolment.number = last_number + index + 1
-        enrolment.state = "enrolled" if free is None or index < free else "waiting"
-        enrolment.enrolled_at = clock.now()
-        session.add(enrolment)
-    session.flush()
+    for part in in_parts(enumerate(new), ENROLMENTS_PER_PART):
+        for index, member_id in part:
+            enrolment = enrolments.setdefault(
+                member_id, Enrolment(id=new_id(), session_id=course_session.id, member_id=member_id)
+            )
+            enrolment.number = last_number + index + 1
+            enrolment.state = "enrolled" if free is None or index < free else "waiting"
+            enrolment.enrolled_at = clock.now()
+            session.add(enrolment)
+        session.flush()
     _offer_places(session, course_session, [enrolments[member_id] for member_id in new])
     return [enrolments[member_id] for member_id in members]
 
@@ -152,8 +156,10 @@ def _offer_places(
     if places and not course_session.is_over:
         kind = get_row(session, Course, course_session.course_id).kind
         fields = OfferFields(kind=kind, offered_on=clock.today(), via="enrolment")
-        for offer in offer_owed(session, places, fields):
-            places[offer.member_id].offer_id = offer.id
+        for offers in in_parts(offer_owed(session, places, fields), ENROLMENTS_PER_PART):
+            for offer in offers:
+                places[offer.member_id].offer_id = offer.id
+            session.flush()
     session.flush()
 
 

@@ -11,7 +11,7 @@ from infra.service import Service
 from services.training.offers import schemas, use_cases
 from services.training.offers.models import Offer
 
-BATCH_SIZE = 500
+BATCH_SIZE = 200
 """Members per transaction: short transactions keep other requests waiting less."""
 
 

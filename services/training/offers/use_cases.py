@@ -16,6 +16,7 @@ from infra.errors import Conflict, invalid
 from infra.idempotent_create import Outcome, create_all
 from infra.ids import new_id
 from infra.organisation.tree import Tree
+from infra.parts import in_parts
 from infra.queries import get_row, is_within, rows_by_id
 from services.training.members.locks import lock_known_members
 from services.training.obligations.deadlines import LEADERS
@@ -25,6 +26,8 @@ from services.training.obligations.queries import Reaches, check_reach
 from services.training.obligations.settle import BatchResult, lock_obligations, settle_obligations
 from services.training.offers.models import Offer
 from services.training.offers.schemas import OfferFields, OfferRequest, UnitOfferRequest
+
+OFFERS_PER_PART = 100
 
 
 def record_offer(session: Session, reaches: Reaches, request: OfferRequest) -> tuple[Offer, bool]:
@@ -103,8 +106,11 @@ def offer_owed(
         .order_by(*LOCK_ORDER)
     )
     obligations = session.scalars(for_update(session, owed)).all()
-    offers = [_new_offer(new_id(), obligation, fields) for obligation in obligations]
-    return _insert(session, offers, obligations).values()
+    stored: list[Offer] = []
+    for part in in_parts(obligations, OFFERS_PER_PART):
+        offers = [_new_offer(new_id(), obligation, fields) for obligation in part]
+        stored += _insert(session, offers, part).values()
+    return stored
 
 
 def withdraw_offer(session: Session, reaches: Reaches, offer_id: UUID) -> tuple[Offer, bool]:

@@ -10,6 +10,7 @@ from typing import Any
 from uuid import UUID, uuid4
 
 import pytest
+from sqlalchemy import text
 from sqlalchemy.orm import Session
 
 from infra import clock
@@ -17,7 +18,9 @@ from infra.context import Context, working_on
 from infra.database import insert_ignore
 from infra.events.event import Event
 from infra.organisation import units
+from services.campaign.consultations import comparisons
 from services.campaign.consultations.models import Consultation
+from services.campaign.consultations.results import show_results
 from services.campaign.consultations.schedule import open_or_close_one
 from services.campaign.members.former_members import void_merge
 from services.campaign.members.known_members import LocallyRegisteredMember, MemberUnit
@@ -32,6 +35,7 @@ from tests.campaign.consultations.sample_consultations import (
     someone,
     sqlite,
 )
+from tests.switches import count_switches
 
 
 @pytest.fixture
@@ -165,3 +169,25 @@ def move(session: Session, members: list[UUID], unit: str) -> None:
     since: dict[str, Any] = {"since": date(2026, 1, 1), "unit": unit}
     rows = [{"member_id": each, "event_id": uuid4(), **since} for each in members]
     insert_ignore(session, MemberUnit, rows, "event_id")
+
+
+def test_other_requests_run_during_a_comparison(
+    session: Session, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    first, again = ask_twice(session)
+    members = [someone() for _ in range(23)]
+    answer_as_before(session, first, members[:21])
+    answer_as_before(session, again, members[1:])
+    close(session, first, monkeypatch)
+    monkeypatch.setattr(comparisons, "ANSWERS_PER_PART", 5)
+    with count_switches() as switches:
+        assert comparisons.count_others(session, again) == {("0001", True): 3, ("0001", False): 0}
+    # Between five parts of answers, and between two consultations.
+    assert switches.call_count == 4 + 1
+
+
+def test_an_open_consultation_is_counted_without_looking_up_members(session: Session) -> None:
+    asked = ask(session)
+    answer_as_before(session, asked, [someone() for _ in range(3)])
+    session.execute(text(f"DROP TABLE {LocallyRegisteredMember.__tablename__}"))
+    assert show_results(session, units.load_tree(session), asked, "SE").answers == 3

@@ -11,7 +11,7 @@ from infra.database import Database
 from infra.errors import Conflict, Invalid, NotFound
 from services.membership.members.schemas import LeaveRequest
 from services.membership.members.use_cases import end_membership
-from services.membership.panel.models import Invitation, Tally
+from services.membership.panel.models import Drawn, Invitation, Tally
 from services.membership.panel.sampling import draw_members
 from services.membership.panel.use_cases import hash_token
 from services.membership.personal_data.vault import Vault
@@ -24,6 +24,7 @@ from tests.membership.panel.sample_waves import (
     tokens,
     wave,
 )
+from tests.switches import count_switches
 
 
 def test_a_seed_draws_the_same_of_the_same_members_in_whatever_order() -> None:
@@ -183,3 +184,20 @@ def test_members_whom_a_district_may_have_invented_do_not_answer_for_it(
     with database.read_only() as session:
         invited = session.execute(select(Tally.unit, Tally.invited)).all()
     assert dict(invited) == {"skane": 12, "local": 8}
+
+
+def test_a_draw_in_parts_stores_rows_in_the_order_of_their_keys(
+    database: Database, vault: Vault, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.setattr("services.membership.panel.sampling.MEMBERS_PER_PART", 10)
+    people(database, vault, 30, "1280")
+    with count_switches() as switches:
+        invite(database, wave(database).id, 30)
+
+    # Three parts each of members, drawn members and invitations.
+    assert switches.call_count == 3 * 2
+    with database.read_only() as session:
+        members = session.scalars(select(Drawn.member_id).order_by(text("rowid"))).all()
+        hashes = session.scalars(select(Invitation.token).order_by(text("rowid"))).all()
+    assert len(members) == len(hashes) == 30
+    assert (members, hashes) == (sorted(members), sorted(hashes))

@@ -37,6 +37,7 @@ from tests.membership.sample_members import (
     small_edition,
     unit,
 )
+from tests.switches import count_switches
 
 DAY = date(2025, 3, 1)
 
@@ -491,3 +492,15 @@ def test_who_carries_something_in_a_unit_does_so_until_it_is_closed(
     with database.read_only() as session:
         assert get_row(session, Assignment, ended.id).ended_on == clock.today()
         assert get_row(session, Assignment, kept.id).ended_on is None
+
+
+def test_other_requests_run_during_a_large_edition(small: Database) -> None:
+    new = [unit(f"f-{n}", "association", "0001") for n in range(201)]
+    renamed = [replace(each, name="Nyare") for each in new]
+    with count_switches() as switches:
+        assert load(small, [*small_edition(), *new]).registered == 201
+        assert switches.call_count == 2
+        assert load(small, [*small_edition(), *renamed]).changed == 201
+        # The stored units are read in three parts too.
+        assert switches.call_count == 2 + 2 + 2
+    assert {found(small, each.code).name for each in new} == {"Nyare"}

@@ -24,6 +24,7 @@ from services.metrics.targets.use_cases import set_target
 from tests.conftest import System
 from tests.metrics.feeds import Metrics
 from tests.metrics.goals.test_board import one
+from tests.switches import count_switches
 
 
 def taken(system: System, name: str, status: int = 201, **changes: Any) -> dict[str, Any]:
@@ -174,3 +175,12 @@ def test_the_database_itself_refuses_a_change(metrics: Metrics, postgresql: Metr
         postgresql.database.transaction() as session,
     ):
         session.execute(text("TRUNCATE snapshot"))
+
+
+def test_other_requests_run_during_a_snapshot_of_many_units(database: Database) -> None:
+    since = date(1900, 1, 1)
+    districts = [Node(f"d-{n}", "Norr", "district", "SE", None, True, since) for n in range(40)]
+    tree = Tree([Node("SE", "Partiet", "party", None, None, True, since), *districts])
+    with database.read_only() as session, count_switches() as switches:
+        content = freeze_goals(GoalReader(session, tree, Period(2023, date(2023, 12, 31))), "SE")
+    assert (len(content.units), switches.call_count) == (41, 1)

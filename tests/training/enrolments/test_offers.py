@@ -3,14 +3,17 @@
 from datetime import timedelta
 
 import pytest
+from sqlalchemy import select
 from sqlalchemy.orm import Session
 
 from infra import clock
 from infra.organisation.tree import Tree
+from services.training.enrolments.models import Enrolment
 from services.training.enrolments.use_cases import enrol_members, withdraw_enrolment
 from services.training.offers.use_cases import withdraw_offer
 from services.training.sessions.models import CourseSession
-from tests.training.sample_courses import NOW, course, enrol, plan, plan_day
+from tests.switches import count_switches
+from tests.training.sample_courses import NOW, course, enrol, people, plan, plan_day
 from tests.training.sample_events import EDUCATION, MEMBER, OTHER, deliver, joined, one, states
 
 TODAY = NOW.date()
@@ -52,3 +55,15 @@ def test_after_the_session_a_place_is_no_offer(
     (enrolment,) = enrol_members(session, past, [MEMBER])
     assert enrolment.offer_id is None
     assert states(session)[EDUCATION] == "open"
+
+
+@pytest.mark.usefixtures("held")
+def test_other_requests_run_during_many_enrolments(session: Session, tree: Tree) -> None:
+    members = people(202)
+    deliver(session, [joined(TODAY - timedelta(days=10), each) for each in members])
+    planned = plan(session, tree, course(session, tree), capacity=201)
+    with count_switches() as switches:
+        assert enrol(session, planned, *members) == [*["enrolled"] * 201, "waiting"]
+    # Two parts of enrolments, before and after three parts of offers.
+    assert switches.call_count == 1 + 2 + 1
+    assert len(set(session.scalars(select(Enrolment.offer_id))) - {None}) == 201

@@ -1,0 +1,22 @@
+"""Splits long work, so that it does not block the event loop."""
+
+import time
+from collections.abc import Iterable, Iterator
+from itertools import islice
+from typing import TypeVar
+
+Item = TypeVar("Item")
+
+
+def in_parts(items: Iterable[Item], size: int) -> Iterator[list[Item]]:
+    """The items in order, in lists of at most `size`. Other requests run between two lists.
+
+    A transaction keeps its locks meanwhile. On SQLite, the service's other writers wait for it.
+    """
+    remaining = iter(items)
+    part = list(islice(remaining, size))
+    while part:
+        yield part
+        if part := list(islice(remaining, size)):
+            # In a service, eventlet's `sleep` switches to another green thread.
+            time.sleep(0)

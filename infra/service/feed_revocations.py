@@ -1,15 +1,16 @@
 """Revokes subscribers' tokens for the feed, in all replicas and without a restart."""
 
 from dataclasses import asdict, dataclass
-from datetime import datetime
+from datetime import datetime, timedelta
 from typing import Annotated, Any
 
 import structlog
 from sqlalchemy import String
 from sqlalchemy.orm import Mapped, mapped_column
 
+from infra import clock
 from infra.database import Base, Database, Instant, upsert_all
-from infra.errors import Forbidden, Unauthorized
+from infra.errors import Forbidden, Unauthorized, invalid
 from infra.fields import Moment, Text
 from infra.http import route
 from infra.organisation.tree import ROOT
@@ -17,6 +18,8 @@ from infra.rabbitmq import users
 from infra.security.auth import Caller
 
 log = structlog.get_logger(__name__)
+
+MAX_CLOCK_SKEW = timedelta(minutes=5)
 
 
 class FeedRevocation(Base):
@@ -43,6 +46,8 @@ class FeedRevocationRoutes:
         """Close the feed to a subscriber's earlier tokens. Replaces its previous revocation."""
         if self.caller.unit != ROOT:
             raise Forbidden("Revoking needs a token whose unit is the whole organisation.")
+        if body.issued_before > clock.now() + MAX_CLOCK_SKEW:
+            raise invalid("issued_before", "The time is in the future. Check your machine's clock.")
         with self.database.transaction() as session:
             upsert_all(session, FeedRevocation, [asdict(body)], "issued_before")
         log.info("feed_tokens_revoked", subscriber=body.subscriber, caller=self.caller.subject)

@@ -7,8 +7,8 @@ processor time that the service spends meanwhile, which is the delay on a machin
 import json
 from collections.abc import Iterator
 from concurrent.futures import ThreadPoolExecutor
+from contextlib import closing
 from datetime import UTC, datetime
-from functools import partial
 from http.client import HTTPConnection
 from pathlib import Path
 from typing import Any
@@ -16,12 +16,14 @@ from uuid import uuid4
 
 import orjson
 
+from bench import real
 from bench.heavy_requests import Request, heavy_requests
 from bench.table import Row
 from infra.config import SERVICES
 from infra.http.batch import MAX_ITEMS
 from infra.http.requests import MAX_BODY, SMALL_BODY
 from tests import process
+from tests.conftest import System
 from tests.process import Running
 
 LIMIT_MS = 100
@@ -33,29 +35,25 @@ LAST_CHUNK = b"0\r\n\r\n"
 
 
 def measure(home: Path) -> dict[str, Any]:
-    return {"delay_ms": measure_unusual(home) | measure_heavy(home / "all")}
+    delays = measure_unusual(home)
+    with real.real(home / "real", hosted=SERVICES) as system:
+        delays |= measure_heavy(system.services)
+    with closing(process.start(SERVICES, home / "embedded")) as running:
+        embedded = measure_heavy(System(dict.fromkeys(SERVICES, running), "embedded"))
+    return {"delay_ms": delays, "embedded_delay_ms": embedded}
 
 
-def measure_heavy(home: Path) -> dict[str, float]:
-    """All services share one process, so handlers and jobs count until the response arrives."""
+def measure_heavy(system: System) -> dict[str, float]:
+    """Handlers and jobs in the same process count too, until the response arrives."""
     delays: dict[str, float] = {}
-    running = process.start(SERVICES, home)
-    try:
-        for request in heavy_requests():
-            for service in SERVICES:
-                process.eventually(partial(is_current, running, service), f"{service} is current")
-            delay, status, body = longest_delay(running, request)
-            if status not in (200, 201) or b'"status":"rejected"' in body:
-                raise AssertionError(f"{request.path}: {status} {body[:500]!r}")
-            if request.name is not None:
-                delays[request.name] = max(delay, delays.get(request.name, 0))
-    finally:
-        running.close()
+    for request in heavy_requests():
+        system.settle()
+        delay, status, body = longest_delay(system.running[request.service], request)
+        if status not in (200, 201) or b'"status":"rejected"' in body:
+            raise AssertionError(f"{request.path}: {status} {body[:500]!r}")
+        if request.name is not None:
+            delays[request.name] = max(delay, delays.get(request.name, 0))
     return delays
-
-
-def is_current(running: Running, service: str) -> bool:
-    return bool(running.call("GET", service, "/freshness").json()["current"])
 
 
 def measure_unusual(home: Path) -> dict[str, float]:
@@ -165,3 +163,5 @@ def rows(results: dict[str, Any]) -> Iterator[Row]:
     name, delay = max(results["delay_ms"].items(), key=lambda item: float(item[1]))
     label = "One large request delays the others"
     yield Row(label, f"at most {delay:g} ms ({name})", f"under {LIMIT_MS} ms", delay < LIMIT_MS)
+    measured = f"at most {max(results['embedded_delay_ms'].values()):g} ms"
+    yield Row("… embedded, with the handlers of all five services", measured)

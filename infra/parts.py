@@ -2,7 +2,7 @@
 
 import time
 from collections.abc import Iterable, Iterator
-from itertools import islice
+from itertools import chain, islice
 from typing import TypeVar
 
 Item = TypeVar("Item")
@@ -20,3 +20,8 @@ def in_parts(items: Iterable[Item], size: int) -> Iterator[list[Item]]:
         if part := list(islice(remaining, size)):
             # In a service, eventlet's `sleep` switches to another green thread.
             time.sleep(0)
+
+
+def one_by_one(items: Iterable[Item]) -> Iterator[Item]:
+    """The items in order. Other requests run between two of them."""
+    return chain.from_iterable(in_parts(items, 1))

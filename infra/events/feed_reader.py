@@ -4,6 +4,7 @@ This is how events travel in embedded mode, and how a new subscription gets the 
 its queue existed.
 """
 
+import time
 from collections.abc import Callable, Mapping
 from threading import Lock
 
@@ -59,7 +60,10 @@ def cursor_of(session: Session, subscription: Subscription, source: str) -> Curs
 class FeedReader:
     """Moves a subscription along the feeds of its sources."""
 
-    def __init__(self, subscription: Subscription, feeds: Mapping[str, Feed]) -> None:
+    def __init__(
+        self, subscription: Subscription, feeds: Mapping[str, Feed], batch_size: int = BATCH_SIZE
+    ) -> None:
+        self._batch_size = batch_size
         self._subscription = subscription
         self._feeds = feeds
         self._lock = Lock()
@@ -82,7 +86,7 @@ class FeedReader:
         The feed stays behind if `should_continue` returns False in the end.
         """
         cursor, head = self._cursor(source), None
-        limit = min(BATCH_SIZE, self._subscription.batch_size)
+        limit = min(self._batch_size, self._subscription.batch_size)
         routing_keys = self._subscription.routing_keys(source)
         while should_continue():
             page = self._feeds[source].read(cursor.position, limit, routing_keys)
@@ -99,6 +103,8 @@ class FeedReader:
                 self._save(cursor)
             if cursor.position >= head:
                 break
+            # Lets requests run. With a local feed and SQLite, nothing else here does.
+            time.sleep(0)
         with self._lock:
             if cursor.behind and should_continue():
                 cursor.behind = False

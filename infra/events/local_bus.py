@@ -19,6 +19,9 @@ log = structlog.get_logger(__name__)
 POLL_INTERVAL_SECONDS = 2.0
 """Seconds between two reads of every feed, even without a signal from its producer."""
 
+BATCH_SIZE = 200
+"""Events per transaction. Few, because the requests of all services wait meanwhile."""
+
 
 class Bus:
     """The feeds of the producers in this process, and who is woken by new events."""
@@ -48,7 +51,7 @@ class Consumer:
     def __init__(self, subscription: Subscription, bus: Bus = BUS) -> None:
         self._subscription = subscription
         self._bus = bus
-        self._reader = FeedReader(subscription, bus.feeds)
+        self._reader = FeedReader(subscription, bus.feeds, BATCH_SIZE)
         self._signal = Signal()
         self._stopping = False
         self._published: set[str] = set()

@@ -10,11 +10,13 @@ from typing import Any
 
 from apispec import APISpec
 from apispec.ext.marshmallow import MarshmallowPlugin
+from eventlet.semaphore import Semaphore
 from nameko.extensions import ENTRYPOINT_EXTENSIONS_ATTR
 
 from infra.errors import NotFound
 from infra.fields import Code, Day, Id, Word
 from infra.http.route import HttpEntrypoint, Route
+from infra.parts import one_by_one
 from infra.schema import schema_of
 
 PATH_VARIABLE = re.compile(r"<(?:(?P<kind>\w+):)?(?P<name>\w+)>")
@@ -46,9 +48,17 @@ PAGE_HEADERS = {
 }
 
 
-@cache
+_building = Semaphore()
+
+
 def document(service_cls: type) -> dict[str, Any]:
-    """The OpenAPI 3.1 document of a service class."""
+    """The OpenAPI 3.1 document of a service class. It is built once, while other callers wait."""
+    with _building:
+        return _build_document(service_cls)
+
+
+@cache
+def _build_document(service_cls: type) -> dict[str, Any]:
     plugin = MarshmallowPlugin(schema_name_resolver=_schema_name)
     spec = APISpec(
         title=f"Samtal {service_cls.name}",  # type: ignore[attr-defined]
@@ -65,7 +75,7 @@ def document(service_cls: type) -> dict[str, Any]:
     bearer = {"type": "http", "scheme": "bearer", "bearerFormat": "JWT"}
     spec.components.security_scheme("token", bearer)
     spec.components.schema("Problem", _problem_schema())
-    for method, route in list_routes(service_cls):
+    for method, route in one_by_one(list_routes(service_cls)):
         spec.path(PATH_VARIABLE.sub(r"{\2}", route.url), operations=_operation(route, method))
     return spec.to_dict()
 

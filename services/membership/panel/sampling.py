@@ -15,7 +15,7 @@ from infra.database import Base, insert_ignore
 from infra.errors import Conflict, invalid
 from infra.few_people import MIN_PANEL_ANSWERS
 from infra.organisation.tree import ROOT, Tree
-from infra.parts import in_parts
+from infra.parts import in_parts, one_by_one
 from infra.queries import get_row
 from services.membership.members.models import Member
 from services.membership.panel.models import Drawn, Invitation, Tally, Wave
@@ -73,7 +73,7 @@ def draw_members(seed: int, size: int, members: MembersByDistrict) -> MembersByD
 
     return {
         district: sorted(ids, key=order)[: sizes[district]]
-        for [(district, ids)] in in_parts(members.items(), 1)
+        for district, ids in one_by_one(members.items())
     }
 
 
@@ -107,7 +107,7 @@ def _invite(session: Session, wave: Wave, members: MembersByDistrict) -> MemberT
     tokens: MemberTokens = []
     invitations = []
     local = _locally_registered(session)
-    for [(district, ids)] in in_parts(members.items(), 1):
+    for district, ids in one_by_one(members.items()):
         # An answer from a small group could reveal its member, so it counts for the party.
         unit_of_district = district if len(set(ids) - local) >= MIN_PANEL_ANSWERS else ROOT
         for member_id in ids:

@@ -9,7 +9,7 @@ from infra import clock
 from infra.database import insert_ignore
 from infra.errors import Conflict, NotFound
 from infra.organisation.tree import ROOT, Tree
-from infra.parts import in_parts
+from infra.parts import in_parts, one_by_one
 from infra.schema import from_attributes
 from infra.security.auth import Caller
 from services.metrics.goals import leavers
@@ -48,7 +48,7 @@ def redact_snapshot(snapshot: Snapshot, caller: Caller, tree: Tree) -> schemas.S
     if leavers.may_read(caller, leavers.GOAL_KEY, [ROOT]):
         return from_attributes(schemas.SnapshotResponse, snapshot)
     content = orjson.loads(snapshot.content)
-    for unit in content["units"]:
+    for unit in one_by_one(content["units"]):
         path = tree.path(unit["unit"])
         unit["goals"] = [g for g in unit["goals"] if leavers.may_read(caller, g["key"], path)]
     body = orjson.dumps(content, option=orjson.OPT_SORT_KEYS)
@@ -60,8 +60,8 @@ def redact_snapshot(snapshot: Snapshot, caller: Caller, tree: Tree) -> schemas.S
 def store_snapshot(
     session: Session, request: schemas.SnapshotRequest, content: schemas.FrozenResponse, by: str
 ) -> tuple[Snapshot, bool]:
-    # orjson sorts only the keys of dictionaries, and `asdict` is slow.
-    body = orjson.dumps(orjson.loads(orjson.dumps(content)), option=orjson.OPT_SORT_KEYS)
+    units = [orjson.Fragment(_sorted_json(unit)) for unit in one_by_one(content.units)]
+    body = orjson.dumps({**vars(content), "units": units}, option=orjson.OPT_SORT_KEYS)
     snapshot = Snapshot(
         name=request.name,
         unit=request.unit,
@@ -74,6 +74,11 @@ def store_snapshot(
     )
     new = insert_ignore(session, Snapshot, [snapshot], "name")
     return find_snapshot(session, request) or snapshot, bool(new)
+
+
+def _sorted_json(unit: schemas.FrozenUnitResponse) -> bytes:
+    # orjson sorts only the keys of dictionaries, and `asdict` is slow.
+    return orjson.dumps(orjson.loads(orjson.dumps(unit)), option=orjson.OPT_SORT_KEYS)
 
 
 def freeze_goals(reader: GoalReader, unit: str) -> schemas.FrozenResponse:

@@ -7,7 +7,7 @@ from infra.service.job import job
 from services.metrics.dependencies import WithLag
 from services.metrics.statuses import use_cases
 
-UNITS_PER_BATCH = 80  # requests are served between two batches
+UNITS_PER_BATCH = 20  # requests are served between two batches
 
 
 class StatusJob(WithLag):

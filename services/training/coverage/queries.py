@@ -10,6 +10,7 @@ from infra import clock
 from infra.database.paging import Page, page
 from infra.organisation.tree import Tree
 from infra.organisation.units import Unit
+from infra.parts import one_by_one
 from infra.queries import matches
 from infra.schema import from_attributes
 from services.training.courses.models import Course
@@ -39,7 +40,7 @@ def find_coverage(session: Session, tree: Tree, query: CoverageQuery) -> Page[Co
     )
     local, remote = _next_sessions(session, tree, query)
     items = []
-    for branch in branches.items:
+    for branch in one_by_one(branches.items):
         distances = municipalities_within(branch.code, query.within)
         items.append(
             CoverageResponse(unit=branch.code, offers=list(_offers(distances, local, remote)))

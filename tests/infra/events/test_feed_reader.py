@@ -1,6 +1,7 @@
 """A subscription that is new to a feed, or to events of one more name, reads it from the start."""
 
 from dataclasses import dataclass
+from unittest.mock import patch
 
 import pytest
 
@@ -47,6 +48,15 @@ def pump_of(takes: Takes, database: Database) -> FeedReader:
 def read_all(pump: FeedReader) -> None:
     pump.run("sample", lambda: True)
     assert pump.behind() == []
+
+
+def test_requests_run_between_two_batches(database: Database) -> None:
+    takes, steps = Takes(database), list[str]()
+    takes.subscription.add(Handler(TYPE, ThingData(), lambda *_: steps.append("batch")))
+    published(database, 1, 2, 3)
+    with patch("infra.events.feed_reader.time", sleep=lambda _: steps.append("requests")):
+        read_all(FeedReader(takes.subscription, {"sample": LocalFeed(database)}, batch_size=2))
+    assert steps == ["batch", "requests", "batch"]
 
 
 def test_no_more_is_handled_at_once_than_the_subscription_takes(database: Database) -> None:

@@ -32,7 +32,9 @@ def logged_levels() -> dict[str, set[str]]:
     levels: dict[str, set[str]] = {}
     for folder in FOLDERS:
         for path in (ROOT / folder).rglob("*.py"):
-            for level, event in _log_calls(ast.parse(path.read_text(encoding="utf-8"))):
+            source = path.read_text(encoding="utf-8")
+            # Few modules log, and parsing all of them takes seconds.
+            for level, event in _log_calls(ast.parse(source)) if "log." in source else ():
                 levels.setdefault(event, set()).add(level)
     return levels
 

@@ -14,7 +14,7 @@ import pika
 import requests
 
 from infra.config import SERVICES
-from tests import poison, process
+from tests import fork_server, poison, process
 from tests.attacks.marks import word
 from tests.conftest import System, migrate, real_environment
 from tests.servers import free_ports, postgres, rabbitmq
@@ -65,7 +65,7 @@ class Site:
 
     def run(self, *arguments: str, ok: bool = True) -> None:
         """One command to its end."""
-        done = process.samtal(arguments, self.home, self.env, ok=ok)
+        done = fork_server.samtal(arguments, self.home, self.env, ok=ok)
         self.said += [done.stdout, done.stderr]
 
     @property
@@ -78,7 +78,7 @@ class Site:
 def embedded(tmp_path: Path) -> Iterator[Site]:
     """One process, SQLite and the in-process bus."""
     home = tmp_path / "home"
-    running = process.start(SERVICES, home)
+    running = fork_server.start(SERVICES, home)
     try:
         yield Site(
             System(dict.fromkeys(SERVICES, running), "embedded"),
@@ -112,7 +112,7 @@ def real(tmp_path: Path) -> Iterator[Site]:
             each.wait_ready()
         subscribe(broker.uri)
         env |= running["membership"].env
-        process.samtal(["import", "units", str(process.ORGANISATION)], home, env)
+        fork_server.samtal(["import", "units", str(process.ORGANISATION)], home, env)
 
         @contextmanager
         def without_database() -> Iterator[None]:

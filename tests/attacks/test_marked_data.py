@@ -25,7 +25,7 @@ import pytest
 
 from infra import clock
 from infra.config import SERVICES
-from tests import process
+from tests import fork_server, process
 from tests.attacks.marks import Person, Search, word
 from tests.attacks.sites import Site, embedded, real
 from tests.process import eventually
@@ -176,7 +176,9 @@ def use_secrets(site: Site) -> list[str]:
     site.tell("POST", "membership", f"{path}/close", {})
 
     webhook = ("webhook", "add", "atlas", "https://atlas.example/", "--events", "campaign")
-    webhook_secret = process.samtal(webhook, site.home, site.env).stdout.strip().partition("_")[2]
+    webhook_secret = (
+        fork_server.samtal(webhook, site.home, site.env).stdout.strip().partition("_")[2]
+    )
     keys = [process.TOKEN_KEY, process.DATA_KEY, token.rpartition(".")[2]]
     return [*keys, calendar_key, invitation, webhook_secret]
 

@@ -12,7 +12,7 @@ import pytest
 
 from infra.config import SERVICES
 from services.access.roles import LEADER, VOLUNTEER
-from tests import process
+from tests import fork_server
 from tests.conftest import System
 
 YEAR, DAY = 2025, "2025-04-04"
@@ -25,7 +25,7 @@ def worlds(tmp_path_factory: pytest.TempPathFactory) -> Iterator[list[System]]:
     with ExitStack() as stack:
         systems = []
         for reason in ("own_request", "exclusion"):
-            running = process.start(SERVICES, tmp_path_factory.mktemp(reason))
+            running = fork_server.start(SERVICES, tmp_path_factory.mktemp(reason))
             stack.callback(running.close)
             systems.append(System(dict.fromkeys(SERVICES, running), "embedded"))
             populate(systems[-1], reason)

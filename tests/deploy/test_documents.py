@@ -69,8 +69,9 @@ def problems(tmp_path_factory: pytest.TempPathFactory) -> str:
     for path in PROJECT.iterdir():
         if path.name not in ("bench", "docs", "infra", "tests", "README.md"):
             (root / path.name).symlink_to(path)
+    ignored = shutil.ignore_patterns("__pycache__", ".env*", "node_modules")
     for name in ("bench", "docs", "infra", "tests"):
-        shutil.copytree(PROJECT / name, root / name, ignore=shutil.ignore_patterns("__pycache__"))
+        shutil.copytree(PROJECT / name, root / name, ignore=ignored)
     shutil.copy(PROJECT / "README.md", root)
     for file, old, new, _ in MISTAKES:
         text = (root / file).read_text(encoding="utf-8")

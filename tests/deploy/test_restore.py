@@ -16,7 +16,7 @@ import pytest
 import requests
 
 from infra.config import SERVICES
-from tests import process
+from tests import fork_server
 from tests.conftest import System, migrate
 from tests.process import ORGANISATION, Running, eventually
 from tests.servers import PostgresServer, RabbitServer, free_ports, postgres
@@ -45,7 +45,7 @@ class Site:
         with ExitStack() as stack:
             found: dict[str, Running] = {}
             for group in PUBLISHERS, SUBSCRIBERS:
-                one = process.start(group, self.home, self.env, ports=self.ports)
+                one = fork_server.start(group, self.home, self.env, ports=self.ports)
                 stack.callback(one.close)
                 found |= dict.fromkeys(group, one)
             yield System(found, "real")
@@ -53,7 +53,7 @@ class Site:
     def samtal(self, *arguments: str) -> None:
         """A command of an operator."""
         addresses = {f"SAMTAL_{s.upper()}_ADDRESS": f"127.0.0.1:{p}" for s, p in self.ports.items()}
-        process.samtal(arguments, self.home, self.env | addresses)
+        fork_server.samtal(arguments, self.home, self.env | addresses)
 
     def lose_broker(self) -> None:
         """All it held is gone; who may do what comes back from the definitions."""

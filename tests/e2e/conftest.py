@@ -5,7 +5,7 @@ from collections.abc import Iterator
 import pytest
 
 from infra.config import SERVICES
-from tests import process
+from tests import fork_server, process
 from tests.conftest import migrate
 from tests.e2e.shared import Platform
 from tests.servers import postgres, rabbitmq
@@ -21,7 +21,7 @@ def platform(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Platform]:
             migrate(home, found.env)
             found.start(*SERVICES)
             organisation = ["import", "units", str(process.ORGANISATION)]
-            process.samtal(organisation, home, found.running["membership"].env)
+            fork_server.samtal(organisation, home, found.running["membership"].env)
             found.settle()
             yield found
         finally:

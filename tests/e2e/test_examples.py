@@ -12,7 +12,7 @@ from uuid import uuid4
 import pika
 import pytest
 
-from tests import process
+from tests import fork_server
 from tests.conftest import System, real_environment
 from tests.process import PROJECT, eventually
 from tests.servers import PostgresServer, RabbitServer
@@ -76,12 +76,12 @@ def example(
     operator = real_environment(broker, databases) | {"SAMTAL_BROKER_API": broker.api}
     operator |= {f"SAMTAL_{s.upper()}_ADDRESS": real.url(s)[7:] for s in real.running}
     arguments = ["subscriber", "add", name, "--events", "campaign.conversation_logged"]
-    given = process.samtal(arguments, tmp_path, operator).stdout.splitlines()
+    given = fork_server.samtal(arguments, tmp_path, operator).stdout.splitlines()
     env = dict(line.split("=", 1) for line in given)
     found = Example(request.param, tmp_path, {"PATH": os.environ["PATH"], **env})
     yield found
     found.kill()
-    process.samtal(["subscriber", "remove", name], tmp_path, operator)
+    fork_server.samtal(["subscriber", "remove", name], tmp_path, operator)
 
 
 def report(real: System, count: int) -> str:

@@ -13,7 +13,7 @@ import pytest
 from pika.exceptions import ChannelClosedByBroker
 
 from infra.config import SERVICES
-from tests import process
+from tests import fork_server, process
 from tests.conftest import System, migrate, own_databases
 from tests.e2e.test_subscribers import Subscriber
 from tests.process import eventually
@@ -61,13 +61,13 @@ class Site:
         others = [f"--subscriber={name}" for name in SUBSCRIBERS] + [f"--caller={CALLER}"]
         arguments = ["broker-definitions", "--vhost", VHOST, "--passwords", str(passwords), *others]
         file = self.home / "definitions.json"
-        file.write_text(process.samtal(arguments, self.home, {}).stdout, encoding="utf-8")
+        file.write_text(fork_server.samtal(arguments, self.home, {}).stdout, encoding="utf-8")
         for _ in range(2):  # Again changes nothing.
             self.broker.ctl("import_definitions", str(file))
 
     def start(self, name: str) -> None:
         env = {**self.env, "SAMTAL_AMQP_URI": self.uri(name)}
-        self.system.running[name] = process.start([name], self.home, env, ports=self.ports)
+        self.system.running[name] = fork_server.start([name], self.home, env, ports=self.ports)
 
     def uri(self, user: str) -> str:
         port = self.broker.nodes[0].port
@@ -101,7 +101,7 @@ def site(
         for name in SERVICES:
             found.start(name)
         organisation = ["import", "units", str(process.ORGANISATION)]
-        process.samtal(organisation, home, found.system.running["membership"].env)
+        fork_server.samtal(organisation, home, found.system.running["membership"].env)
         found.system.settle()
         yield found
     finally:

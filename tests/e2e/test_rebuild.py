@@ -13,7 +13,7 @@ import pytest
 import requests
 
 from infra.config import SERVICES
-from tests import process
+from tests import fork_server
 from tests.conftest import System, real_environment
 from tests.contract.conftest import TIMERS
 from tests.process import Running, eventually
@@ -185,12 +185,12 @@ def mortal(
     """Samtal, a process of it that hosts metrics and may be killed, and that one's ports."""
     ports = dict(zip(SERVICES, free_ports(len(SERVICES)), strict=True))
     if request.param == "embedded":
-        running = process.start(SERVICES, tmp_path, ports=ports)
+        running = fork_server.start(SERVICES, tmp_path, ports=ports)
         system = System(dict.fromkeys(SERVICES, running), "embedded")
     else:
         system = request.getfixturevalue("real")
         ports = {**system.running["metrics"].ports, "metrics": ports["metrics"]}
-        running = process.start(["metrics"], tmp_path, replica_env(request), ports=ports)
+        running = fork_server.start(["metrics"], tmp_path, replica_env(request), ports=ports)
     yield system, running, ports
     running.close()
 
@@ -215,7 +215,7 @@ def test_a_kill_while_a_rebuild_runs_leaves_the_old_counters_and_the_next_is_cle
     assert status(running)["state"] == "running"
     running.kill()
     env = {name: value for name, value in running.env.items() if name.startswith("SAMTAL_")}
-    again = process.start(running.services, tmp_path, env, ports=ports)
+    again = fork_server.start(running.services, tmp_path, env, ports=ports)
     try:
         if system.mode == "embedded":
             system.running = dict.fromkeys(SERVICES, again)
@@ -237,7 +237,7 @@ def test_the_command_ends_with_the_rebuild_and_says_what_it_read(system: System)
     system.settle()
     metrics = system.running["metrics"]
     before = counted_heads(system)
-    done = process.samtal(["rebuild"], Path(metrics.env["SAMTAL_HOME"]), metrics.env)
+    done = fork_server.samtal(["rebuild"], Path(metrics.env["SAMTAL_HOME"]), metrics.env)
     said = re.search(r"Rebuilt from (\d+) events\.", done.stdout)
     assert said
     assert before <= int(said[1]) <= counted_heads(system)
@@ -253,7 +253,7 @@ def test_a_rebuild_after_a_restore_counts_what_was_kept_and_what_came_after(
     tmp_path: Path,
 ) -> None:
     home, backup = tmp_path / "home", tmp_path / "campaign.db"
-    running = process.start(SERVICES, home)
+    running = fork_server.start(SERVICES, home)
     try:
         system = System(dict.fromkeys(SERVICES, running), "embedded")
         load(system, 1)
@@ -261,7 +261,7 @@ def test_a_rebuild_after_a_restore_counts_what_was_kept_and_what_came_after(
         kept = conversations(system)
         running.stop()
         copy_database(home / "campaign.db", backup)
-        running = process.start(SERVICES, home, ports=running.ports)
+        running = fork_server.start(SERVICES, home, ports=running.ports)
         system.running = dict.fromkeys(SERVICES, running)
         load(system, 2)  # What the restore loses.
         system.settle()
@@ -269,14 +269,14 @@ def test_a_rebuild_after_a_restore_counts_what_was_kept_and_what_came_after(
         assert counted == 3 * kept
         running.stop()
         copy_database(backup, home / "campaign.db")
-        process.samtal(["begin-epoch", "campaign"], home, {})
-        running = process.start(SERVICES, home, ports=running.ports)
+        fork_server.samtal(["begin-epoch", "campaign"], home, {})
+        running = fork_server.start(SERVICES, home, ports=running.ports)
         system.running = dict.fromkeys(SERVICES, running)
         answer = system.call("POST", "campaign", "/conversations/batch", report(1))
         assert answer.json()["created"] == 1000
         system.settle()
         assert conversations(system) == counted + 1000, "none is taken for a lost one"
-        process.samtal(["rebuild"], home, running.env)
+        fork_server.samtal(["rebuild"], home, running.env)
         assert conversations(system) == kept + 1000
     finally:
         running.close()

@@ -17,7 +17,7 @@ from rich.console import Console
 
 from samtal.board import GOAL_NAMES, bar, board
 from services.metrics.goals.programme import GOALS
-from tests import process
+from tests import fork_server, process
 from tests.conftest import System
 from tests.process import Running, eventually
 
@@ -82,7 +82,7 @@ def test_a_bar_ends_at_the_target(change: dict[str, Any], expected: str) -> None
 
 
 def samtal(running: Running, *arguments: str, ok: bool = True) -> subprocess.CompletedProcess[str]:
-    return process.samtal(arguments, Path(running.env["SAMTAL_HOME"]), running.env, ok=ok)
+    return fork_server.samtal(arguments, Path(running.env["SAMTAL_HOME"]), running.env, ok=ok)
 
 
 def test_as_csv_the_numbers_are_the_servers_own(running: Running) -> None:

@@ -121,7 +121,7 @@ def late(tmp_path: Path) -> Iterator[Running]:
     """Services that live an hour ago."""
     ours = Clock(tmp_path)
     with ours.moved(-1):
-        running = process.start(SERVICES, tmp_path / "home", ours.env)
+        running = fork_server.start(SERVICES, tmp_path / "home", ours.env)
         yield running
         running.close()
 

@@ -23,7 +23,7 @@ from werkzeug.wrappers import Request, Response
 
 from infra.clock import today
 from infra.config import SERVICES
-from tests import process
+from tests import fork_server, process
 from tests.access.conftest import Device
 from tests.conftest import System
 from tests.servers import free_ports
@@ -195,6 +195,6 @@ def running_site(home: Path, **settings: str) -> Iterator[Site]:
         **settings,
     }
     with provider.running():
-        running = process.start(["membership", "access"], home, env, ports=ports)
+        running = fork_server.start(["membership", "access"], home, env, ports=ports)
         yield Site(provider, running)
         running.close()

@@ -111,6 +111,7 @@ def test_unfinished_uploads_are_limited_and_small_requests_go_on(
 
         eventually(lambda: status(100_000) == 429, "one more upload is refused")
         assert status(100) == 503
+        assert requests.get(f"{url}/metrics/goals", timeout=60).status_code == 503
 
 
 @pytest.mark.parametrize("path", COMPOSE_FILES, ids=lambda path: path.name)

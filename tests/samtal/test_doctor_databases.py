@@ -121,7 +121,7 @@ def late(tmp_path: Path) -> Iterator[Running]:
     """Services that live an hour ago."""
     ours = Clock(tmp_path)
     with ours.moved(-1):
-        running = fork_server.start(SERVICES, tmp_path / "home", ours.env)
+        running = process.start(SERVICES, tmp_path / "home", ours.env)  # A fork keeps its clock.
         yield running
         running.close()
 

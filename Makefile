@@ -11,21 +11,21 @@ export PYTHONDONTWRITEBYTECODE =
 .PHONY: help setup run test test-all containers mutants chaos check format bench docs picture lock clean
 .DEFAULT_GOAL := help
 
-help: ## list what there is to make
+help: ## list the targets
 	@sed -n 's/^\([a-z-]*\):.*## /\1\t/p' $(MAKEFILE_LIST) | expand -t 10
 
-setup: ## make .venv with everything for development
+setup: ## create .venv with the development dependencies
 	@scripts/setup
 
-run: ## start everything embedded, play the demo, show the goal board, keep serving
+run: ## start all services in one process, play the demo and serve the goal board
 	@scripts/setup run
 	@.venv/bin/samtal demo
 
-test: setup ## check a change in minutes; RabbitMQ and PostgreSQL are started for it
+test: setup ## run the short tests; starts RabbitMQ and PostgreSQL
 	@scripts/servers-install
 	@TMPDIR=$(TMPDIR) $(PYTEST) -m "not long" $(PYTEST_ARGS)
 
-test-all: setup ## run every test, with Docker on the servers of the Compose files: also upgrades, faults and containers
+test-all: setup ## run all tests, including upgrades and faults; with Docker, also the containers
 	@scripts/servers-install
 	@scripts/tag-releases
 	@failed=0; \
@@ -35,23 +35,23 @@ test-all: setup ## run every test, with Docker on the servers of the Compose fil
 	TMPDIR=$(TMPDIR) SERVERS=$$servers EXAMPLES=all $(PYTEST) --ignore tests/containers $(PYTEST_ARGS) || failed=1; \
 	exit $$failed
 
-containers: setup ## start the compose files with Docker, use them, break them, and take them down
+containers: setup ## test the Compose files with Docker
 	@scripts/tag-releases
 	@docker compose version
 	@TMPDIR=$(TMPDIR) .venv/bin/pytest tests/containers $(PYTEST_ARGS)
 
-mutants: setup ## change risky modules in one place at a time, and count what the tests catch; MUTANTS_ARGS="--far"
+mutants: setup ## run mutation tests on the risky modules; MUTANTS_ARGS="--far"
 	@scripts/servers-install
 	@TMPDIR=$(TMPDIR) .venv/bin/python scripts/mutants $(MUTANTS_ARGS)
 
-chaos: setup ## every fault we can cause, at random times; CHAOS_ARGS="--seed 1 --only NAME"
+chaos: setup ## inject faults at random times; CHAOS_ARGS="--seed 1 --only NAME"
 	@scripts/servers-install
 	@EXAMPLES=all .venv/bin/pytest --quiet -m tried
 	@GENERATED_CASES=10000 .venv/bin/pytest --quiet tests/contract/test_generated.py
 	@.venv/bin/python -m tests.chaos $(CHAOS_ARGS)
 
 # All of it runs, so that one call shows everything that is wrong.
-check: setup ## format, lint, types, import doors, documents, published events, migrations
+check: setup ## check format, lint, types, imports, documents, published events and migrations
 	@scripts/tag-releases
 	@failed=0; \
 	.venv/bin/ruff format --check --quiet --output-format concise . || { echo "Mended by: make format"; failed=1; }; \
@@ -63,15 +63,15 @@ check: setup ## format, lint, types, import doors, documents, published events, 
 	.venv/bin/python scripts/check-migrations || failed=1; \
 	exit $$failed
 
-format: setup ## format, and mend what lint can mend
+format: setup ## format the code and apply lint fixes
 	@.venv/bin/ruff check --quiet --fix . || true
 	@.venv/bin/ruff format --quiet .
 
-bench: setup ## measure ourselves beside the peers
+bench: setup ## benchmark Samtal against comparable systems
 	@scripts/servers-install
 	@.venv/bin/python -m bench
 
-docs: setup ## the documentation as a site, in build/site
+docs: setup ## build the documentation site in build/site
 	@scripts/servers-install
 	@NO_MKDOCS_2_WARNING=1 .venv/bin/mkdocs build --quiet
 	@echo "build/site/index.html"
@@ -79,7 +79,7 @@ docs: setup ## the documentation as a site, in build/site
 picture: setup ## draw the README's picture of the board; BOARD="the address of the goals that make run prints"
 	@.venv/bin/python -m tests.metrics.picture "$(BOARD)"
 
-lock: ## resolve the dependencies anew
+lock: ## upgrade the locked dependencies
 	@scripts/lock --upgrade
 
 clean: ## remove .venv, var and caches

@@ -19,7 +19,7 @@ class Context:
 
     @property
     def sender(self) -> str | None:
-        """Who can repeat a request: the subject and the unit of the caller's token."""
+        """The caller who can replay a request: the subject and the unit of the token."""
         return None if self.caller is None else f"{self.caller}@{self.unit}"
 
     def of(self, caller: str, unit: str) -> "Context":

@@ -62,7 +62,7 @@ def exists() -> Exists:
 
 
 def clear(session: Session, names: Collection[str]) -> None:
-    """Forget the events of names that are routable again."""
+    """Delete the records of names that are routable again."""
     if names:
         session.execute(delete(Returned).where(Returned.name.in_(names)))
 

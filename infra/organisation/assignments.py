@@ -1,4 +1,4 @@
-"""What other services store of membership's assignments, from events in any order."""
+"""Other services' copies of membership's assignments, from events in any order."""
 
 from datetime import date
 

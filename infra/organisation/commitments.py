@@ -19,7 +19,7 @@ LEVEL_OF_KIND = {
 
 @dataclass(frozen=True, slots=True)
 class CommitmentKind:
-    """What all units of some levels have undertaken to do, once or `yearly`.
+    """A commitment that all units of some levels must fulfil, once or `yearly`.
 
     Each text is in English and in Swedish. The `fact` that `fulfilled_by` describes fulfils the
     commitment by itself. Without one, somebody must record the fulfilment.

@@ -1,4 +1,4 @@
-"""What other services store of members whom membership merged, from events in any order."""
+"""Other services' records of merged members, from events in any order."""
 
 from collections.abc import Collection, Mapping, Sequence
 from typing import Any, NamedTuple

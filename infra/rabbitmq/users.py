@@ -90,7 +90,7 @@ def caller(name: str) -> User:
 
 
 def definitions(vhost: str, users: Sequence[User], passwords: Mapping[str, str]) -> dict[str, Any]:
-    """What `rabbitmqctl import_definitions` and `load_definitions` read.
+    """The document that `rabbitmqctl import_definitions` and `load_definitions` read.
 
     It creates the users that have a password in `passwords`; the others must exist. It creates the
     exchanges, so that a subscriber can start before its producers, but no queues.

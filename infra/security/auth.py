@@ -108,7 +108,7 @@ class Tokens:
         scheme, _, token = (header or "").partition(" ")
         if scheme.lower() != "bearer" or not token:
             raise Unauthorized("Send Authorization: Bearer <token>.")
-        # The period makes the cache forget tokens whose key was withdrawn.
+        # The period makes the cache drop tokens whose key was withdrawn.
         caller = self._decode(token.strip(), time.monotonic() // MAX_AGE_SECONDS)
         if caller.expires <= time.time():
             raise Unauthorized("The token has expired. Use a new one.")

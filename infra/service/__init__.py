@@ -1,4 +1,4 @@
-"""What every service is made of: its dependencies, its common routes, and its nameko container.
+"""The parts of every service: its dependencies, its common routes, and its nameko container.
 
 A service class derives from `Service`, names itself, and adds routes, RPC methods, subscriptions
 and jobs. Its transactions are `self.database.transaction()` and `.read_only()`.

@@ -49,7 +49,7 @@ def generate(plan: Plan) -> Iterator[Fact]:
 def fulfilled_by_facts(
     plan: Plan, assignments: Iterable[Assignment], counts: Iterable[Count]
 ) -> Iterator[Count]:
-    """What the assignments, the broken down targets, and the facts behind `counts` fulfil."""
+    """The commitments fulfilled by assignments, target breakdowns and the facts in `counts`."""
     intervals: dict[tuple[tuple[str, ...], str], list[Interval]] = defaultdict(list)
     for count in counts:
         for key in KEYS_OF_COUNTS.get(count.name, ()):

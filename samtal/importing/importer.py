@@ -161,7 +161,7 @@ class Importer:
         return Item(row, body)
 
     def _code_of_unit(self, text: str) -> str:
-        """The code of a unit that is given by its name. Of two with one name, it is the branch."""
+        """The code of the unit with this name. If two units share the name, the branch wins."""
         return text if UNIT_CODE.fullmatch(text) else self._unit_codes.get(text.casefold(), text)
 
     def _id_of_member(self, number: str) -> str:

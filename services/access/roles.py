@@ -1,4 +1,4 @@
-"""What a link can make its holder, and the scopes of the tokens that follow."""
+"""The roles that a link can grant, and the scopes of each role."""
 
 from infra.errors import Forbidden
 from infra.security.auth import Caller
@@ -21,11 +21,11 @@ ROLES = {
 }
 
 POSTS = ("welcome_officer", "programme_officer")
-"""Roles that a post in the register gives. They end with it."""
+"""Roles that come with a post in the register, and end when the post ends."""
 
 
 RESPONDENT = "campaign:answer"
-"""What a member can do who is asked by a link."""
+"""The scope of a member who opens a consultation link."""
 
 
 def require_role(caller: Caller, role: str) -> None:
@@ -34,7 +34,7 @@ def require_role(caller: Caller, role: str) -> None:
 
 
 def require_scopes(caller: Caller, scopes: str) -> None:
-    """Raise Forbidden unless the caller has all these scopes: nobody gives more than that."""
+    """Raise Forbidden unless the caller has all these scopes, and so may grant them."""
     for scope in scopes.split():
         caller.require(scope)
     if caller.sources is not None:

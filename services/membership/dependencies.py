@@ -1,4 +1,4 @@
-"""What membership's routes need beyond the dependencies of every service."""
+"""The dependencies that only membership's routes need."""
 
 from typing import Any
 

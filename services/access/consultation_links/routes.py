@@ -10,7 +10,7 @@ class ConsultationLinkRoutes(Service):
     def create_consultation_links(
         self, body: schemas.ConsultationLinksRequest
     ) -> schemas.ConsultationLinksResponse:
-        """Create a link for each member who is asked. Whoever has it can answer for the member.
+        """Create a link for each member who is asked. Its holder can answer for the member.
 
         Only this response has the keys. A repeated request creates other links.
         """

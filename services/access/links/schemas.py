@@ -60,7 +60,7 @@ class DeviceRequest:
 
 @dataclass(frozen=True, kw_only=True)
 class LinkPreview:
-    """What a link gives, and its state: `open`, `used` by other devices, `ended` or `revoked`."""
+    """A link's access and state: `open`, `used` by other devices, `ended` or `revoked`."""
 
     role: Annotated[str, Text()]
     unit: Annotated[str, Text()]

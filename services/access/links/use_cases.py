@@ -52,7 +52,7 @@ def create_link(
 
 
 def new_request(role: str, unit: str, until: datetime, post: UUID | None = None) -> LinkRequest:
-    """What access itself asks for: a role on one device, by the assignment `post` if it is one."""
+    """A request by access itself: a role on one device, tied to the assignment `post` if any."""
     return LinkRequest(
         id=new_id(),
         role=role,

@@ -8,7 +8,7 @@ from services.access.party_accounts.models import PartyAccount, SignIn
 
 
 def disconnect(session: Session, member_ids: Collection[UUID]) -> None:
-    """Forget the party accounts of these members, and end their sign-ins.
+    """Disconnect the party accounts of these members, and end their sign-ins.
 
     An account may have been connected with a stolen link. It must not outlive that.
     """

@@ -1,6 +1,6 @@
 """Codes that a person types to continue on another device: short, so they work for ten minutes.
 
-There are 10^12 of them. Whoever tries 1,000 a second for ten minutes hits one in two million times.
+There are 10^12 of them. Ten minutes of 1,000 guesses a second succeed once in two million times.
 """
 
 import secrets

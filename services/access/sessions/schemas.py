@@ -14,7 +14,7 @@ from services.access.sessions.cookies import SESSION
 
 @dataclass(frozen=True, kw_only=True)
 class BrowserHeaders:
-    """What a browser says about itself. Other sites cannot change these headers."""
+    """Headers that the browser sets itself. Other sites cannot change them."""
 
     cookie: Annotated[str, Text(0, 16_000, data_key="Cookie", load_default="")]
     site: Annotated[str, Text(data_key="Sec-Fetch-Site", load_default="same-origin")]
@@ -45,7 +45,7 @@ class SessionRequest(DeviceRequest):
 
 @dataclass(frozen=True, kw_only=True)
 class SessionResponse:
-    """Whose session it is. `subject` stays the same while the device is known."""
+    """The user of a session. `subject` stays the same while the device is known."""
 
     role: Annotated[str, Text()]
     unit: Annotated[str, Text()]

@@ -83,7 +83,7 @@ def _subject_of(session: Session, link: Link, device_id: UUID) -> str:
 
 
 def describe(tree: Tree, device: DeviceSession, link: Link) -> SessionResponse:
-    """Whose session it is."""
+    """The user of the session."""
     unit = tree.check_known(link.unit)
     return SessionResponse(
         role=link.role,
@@ -108,7 +108,7 @@ def get_session(session: Session, secret: str | None) -> tuple[DeviceSession, Li
     )
     row = session.execute(query).tuples().one_or_none()
     if row is None or _is_over(*row):
-        raise Unauthorized("Nobody is signed in on this device. Open a new link.")
+        raise Unauthorized("This device is not signed in. Open a new link.")
     device, link = row
     if device.revoked_at is not None or link.is_revoked:
         refusal = Forbidden("The access of this device was withdrawn.")
@@ -125,7 +125,7 @@ def _is_over(device: DeviceSession, link: Link) -> bool:
 
 
 def list_devices(session: Session, tree: Tree, query: DevicesQuery) -> Page[DeviceResponse]:
-    """The devices that have access in a unit and all below it, the last to open a link first."""
+    """The devices that have access in a unit and all below it, latest sign-in first."""
     device = DeviceSession
     columns = (device.id, device.subject, device.opened_at, device.used_at)
     of_link = (Link.id.label("link_id"), Link.role, Link.unit, Link.label, Link.until)
@@ -156,7 +156,7 @@ def revoke_device(session: Session, device: DeviceSession, link: Link) -> None:
 
 
 def close_session(session: Session, secret: str | None) -> None:
-    """Forget the cookie. The session stays: the access log names its subject."""
+    """Invalidate the cookie. The session stays: the access log names its subject."""
     if secret is not None:
         device = update(DeviceSession).where(DeviceSession.digest == digest(secret))
         session.execute(device.values(digest=digest(new_key())))

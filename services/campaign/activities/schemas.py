@@ -35,7 +35,7 @@ class Link(ImpersonalText):
 
 
 class Description(ImpersonalText):
-    """What happens, and who speaks about what."""
+    """The activity's programme, with its speakers and their subjects."""
 
     def __init__(self, **kwargs: Any) -> None:
         super().__init__(high=5000, **kwargs)
@@ -116,7 +116,7 @@ class ListedActivity(ActivityResponse):
 
 @dataclass(frozen=True, kw_only=True)
 class OpenActivity:
-    """What anybody can know about an open activity. Those who sign up get its link."""
+    """The public details of an open activity. Participants get its link when they sign up."""
 
     id: Annotated[UUID, Id()]
     unit: Annotated[str, Code()]

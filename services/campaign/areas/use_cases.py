@@ -65,7 +65,7 @@ def _check_mode(mode: str, entrances: Sequence[object]) -> None:
 
 
 def _map_columns(geojson: GeoPolygon | None, polygon: Polygon | None) -> dict[str, Any]:
-    """What an area stores of its polygon: the GeoJSON and the bounding box."""
+    """The columns that store an area's polygon: the GeoJSON and the bounding box."""
     if geojson is None or polygon is None:
         return {"polygon": {}, "west": 0.0, "south": 0.0, "east": 0.0, "north": 0.0}
     box = dict(zip(("west", "south", "east", "north"), polygon.bounds, strict=True))

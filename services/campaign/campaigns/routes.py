@@ -20,7 +20,7 @@ class CampaignRoutes(Service):
 
     @route("GET", "/campaigns", "campaign:read", answer=schemas.CampaignResponse)
     def list_campaigns(self, query: schemas.CampaignsQuery) -> Page[Campaign]:
-        """List the campaigns of a unit, of those above and below it, the last to start first."""
+        """List the campaigns of a unit and the units above and below it, latest start first."""
         return self.list_page(use_cases.list_campaigns, query)
 
     @route("GET", "/campaigns/<uuid:campaign_id>", "campaign:read", answer=schemas.CampaignResponse)

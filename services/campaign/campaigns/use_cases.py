@@ -71,7 +71,7 @@ def check_campaign(session: Session, tree: Tree, campaign_id: UUID, unit: str) -
 
 
 def list_campaigns(session: Session, tree: Tree, query: CampaignsQuery) -> Page[Campaign]:
-    """The campaigns of a unit, of those above it and of all below it, the last to start first."""
+    """The campaigns of a unit and the units above and below it, latest start first."""
     statement = select(Campaign).where(
         is_related(Campaign.unit, tree, query.unit), *matches(Campaign, query, "method")
     )

@@ -1,6 +1,6 @@
 """Compares who answered a consultation with who answered earlier ones.
 
-Whoever subtracts two results learns how a few people answered, if all others answered as before.
+Subtracting two results reveals how a few people answered, if all others answered as before.
 """
 
 from collections import Counter, defaultdict

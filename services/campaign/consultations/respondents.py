@@ -1,4 +1,4 @@
-"""What members do with the link of a consultation: read the question, and answer it once."""
+"""Members use a consultation's link to read the question and answer it once."""
 
 from dataclasses import replace
 from uuid import UUID

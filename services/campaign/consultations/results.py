@@ -19,7 +19,7 @@ from services.campaign.consultations.suppression import CountsBySource, suppress
 def list_consultations(
     session: Session, tree: Tree, query: ConsultationsQuery
 ) -> Page[Consultation]:
-    """The consultations that ask members of a unit, above or below it, the last to open first."""
+    """The consultations that ask members of a unit, above or below it, latest opening first."""
     is_asked = is_related(AskedUnit.unit, tree, query.unit)
     asks = exists().where(AskedUnit.consultation_id == Consultation.id, is_asked)
     statement = select(Consultation).where(asks)

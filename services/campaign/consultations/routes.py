@@ -24,7 +24,7 @@ class ConsultationRoutes(Service):
 
     @route("GET", "/consultations", "campaign:read", answer=schemas.ConsultationReply)
     def list_consultations(self, query: schemas.ConsultationsQuery) -> Page[Consultation]:
-        """List the consultations that ask members of a unit, the last to open first."""
+        """List the consultations that ask members of a unit, latest opening first."""
         return self.list_page(list_consultations, query)
 
     @route(

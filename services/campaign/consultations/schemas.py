@@ -67,7 +67,7 @@ class ConsultationAnswerReply(ConsultationAnswerRequest):
 
 @dataclass(frozen=True, kw_only=True)
 class QuestionReply:
-    """What a member reads of a consultation, which the unit with `unit_name` asks.
+    """A consultation as a member sees it. `unit_name` is the unit that asks.
 
     `answers` and `counts` are the results of all who were asked. They are null until the results
     are published, and a count also where it is suppressed.

@@ -31,7 +31,7 @@ class ConversationRequest:
 
 @dataclass(frozen=True, kw_only=True)
 class DoorConversations(ConversationRequest):
-    """What a visit or a tally reports. Requests can't: these fields have no schema."""
+    """Conversations from a visit or a tally. Requests cannot set these fields."""
 
     area_id: UUID
     round: int

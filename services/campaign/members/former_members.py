@@ -56,7 +56,7 @@ def is_merge_void(session: Session, member_id: UUID, revision: int) -> bool:
 
 
 def void_merge(session: Session, member_id: UUID, revision: int) -> None:
-    """Let a member have their own id again. What others got from them stays with those."""
+    """Restore a merged member's own id. Records that the merge moved stay with the target."""
     advisory_lock(session, MERGES_LOCK_ID)
     member = session.get(FormerMember, member_id, populate_existing=True)
     if member is None or (member.into_id is not None and member.revision < revision):

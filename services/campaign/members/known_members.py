@@ -15,7 +15,7 @@ from services.campaign.members.former_members import resolve_member_ids
 
 
 class MemberUnit(Base):
-    """The unit of a member from a day on. Of two on one day, the higher event id is later.
+    """The unit of a member from a day on. Within a day, the higher event id is later.
 
     A row with a higher revision corrects those with a lower one.
     """

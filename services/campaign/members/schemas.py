@@ -10,7 +10,7 @@ class WithdrawnData(Data):
 
 
 class VoidedMergeData(Data):
-    """Of a member's events, only those with the highest revision count."""
+    """Only a member's events with the highest revision count."""
 
     member_id = Id(required=True)
     revision = Count(load_default=0)

@@ -16,7 +16,7 @@ from services.campaign.wheel.models import Wheel, WheelEntry
 def list_wheels(
     session: Session, tree: Tree, query: UnitPageQuery, drafts_of: Sequence[str] | None
 ) -> Page[Wheel]:
-    """The wheels of a unit, of those above it and of those below it, the last to begin first.
+    """The wheels of a unit and the units above and below it, latest start first.
 
     Drafts are listed only of the units `drafts_of`; None means all units.
     """

@@ -27,7 +27,7 @@ class WheelRoutes(Service):
 
     @route("GET", "/wheels", "campaign:read", answer=schemas.WheelResponse)
     def list_wheels(self, query: UnitPageQuery) -> Page[Wheel]:
-        """List the wheels of a unit, of those above and below it, the last to begin first."""
+        """List the wheels of a unit and the units above and below it, latest start first."""
         with self.read_only_in(query.unit) as (session, tree):
             own = self.caller.unit
             # The units one level below take part in planning.

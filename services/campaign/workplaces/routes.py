@@ -16,7 +16,7 @@ class WorkplaceRoutes(Service):
 
     @route("GET", "/workplaces", "campaign:read", answer=WorkplaceRequest)
     def list_workplaces(self, query: UnitPageQuery) -> Page[Workplace]:
-        """List the workplaces of a unit, of those above it and of all below it, by name."""
+        """List the workplaces of a unit and the units above and below it, by name."""
         return self.list_page(use_cases.list_workplaces, query)
 
     @route("GET", "/workplaces/reached", "campaign:read")

@@ -45,7 +45,7 @@ def add_workplace(
 
 
 def list_workplaces(session: Session, tree: Tree, query: UnitPageQuery) -> Page[Workplace]:
-    """The workplaces of a unit, of those above it and of all below it, by name."""
+    """The workplaces of a unit and the units above and below it, by name."""
     statement = select(Workplace).where(is_related(Workplace.unit, tree, query.unit))
     return page(session, statement, (Workplace.name,), query, ascending=True)
 

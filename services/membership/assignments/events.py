@@ -74,7 +74,7 @@ class AssignmentEnded(MembershipFact, subject="assignment/{assignment_id}"):
 
 @dataclass(frozen=True)
 class AssignmentVoided(MembershipFact, subject="assignment/{assignment_id}"):
-    """What was published about an assignment was wrong: subscribers undo its start and its end.
+    """The earlier events about an assignment were wrong. Subscribers undo its start and its end.
 
     If there was an assignment after all, it is published again, with this `revision`.
     """

@@ -1,1 +1,1 @@
-"""What units have committed to under the reform programme."""
+"""The units' commitments under the reform programme."""

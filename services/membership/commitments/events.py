@@ -21,10 +21,10 @@ class CommitmentFulfilled(MembershipFact, subject="unit/{unit}"):
 
 @dataclass(frozen=True)
 class CommitmentReopened(MembershipFact, subject="unit/{unit}"):
-    """What fulfilled a commitment was undone, or ended on the day `reopened_on`.
+    """A commitment is open again: the fact that fulfilled it was undone, or ended on `reopened_on`.
 
-    It takes back one `commitment_fulfilled`. The commitment is fulfilled as long as there are more
-    of those up to a day than of these; for a yearly one, within the year.
+    This event cancels one `commitment_fulfilled`. A commitment is fulfilled on a day if it has more
+    fulfilments than reopenings until then. A yearly commitment counts only that year's events.
     """
 
     unit: UnitCode

@@ -42,7 +42,7 @@ ERASED_VALUES: Mapping[str, object] = {
     "prospect_id": None,
     "paid_until": None,
 }
-"""What remains of a merged member. The digest stays, so that a replay of the join is recognised."""
+"""A merged member's values. The digest stays, so that a replay of the join is recognised."""
 
 REASSIGN_FUNCTIONS: tuple[Callable[[Session, UUID, UUID], None], ...] = (
     reassign_prospect,
@@ -129,7 +129,7 @@ def _move_details(
 
 
 def merged_values(target: Mapping[str, Any], member: Mapping[str, Any]) -> dict[str, Any]:
-    """What the target has after the merge, of the values of both without personal data."""
+    """The target's values after the merge, combined from both members, without personal data."""
     values = {name: combine(target[name], member[name]) for name in MOVED_FIELDS}
     paid_days = [day for day in (target["paid_until"], member["paid_until"]) if day is not None]
     values["paid_until"] = max(paid_days, default=None)

@@ -1,4 +1,4 @@
-"""What two members had before a merge, stored for a month in case it was a mistake."""
+"""Both members' data from before a merge, stored for a month in case it was a mistake."""
 
 from collections.abc import Mapping
 from datetime import date, timedelta
@@ -23,7 +23,7 @@ REFERENCES = {
     "mentors": Mentorship.mentor_id,
     "mentees": Mentorship.mentee_id,
 }
-"""What goes from the merged member to the other, by name."""
+"""The references that move from the merged member to the target, by name."""
 
 
 class MergeDetails(Base):
@@ -64,7 +64,7 @@ def delete_old_details(session: Session) -> None:
 
 
 def export_details(session: Session, vault: Vault, member_id: UUID) -> list[Mapping[str, object]]:
-    """What the merged member had, without what belongs to the other."""
+    """The merged member's earlier data, without the target's."""
     merge = session.get(MergeDetails, member_id)
     if merge is None:
         return []

@@ -5,7 +5,7 @@ from sqlalchemy.orm import Mapped, mapped_column
 from infra.database import Base
 
 REASONS = ("email", "phone", "name_and_birth_date")
-"""What two members who may be the same person have in common."""
+"""The details that two possible duplicates can have in common."""
 
 
 class DifferentMembers(Base):

@@ -27,7 +27,7 @@ NO_DAY = cast(null(), Date)
 
 @dataclass
 class UnitActivity:
-    """What happened in a unit and all below it in the past year.
+    """The activity of a unit and all below it in the past year.
 
     `active_on` is the last day with a sign of life, such as a join or a conversation.
     """
@@ -45,7 +45,7 @@ class UnitActivity:
 def list_support_needs(session: Session, tree: Tree, unit: str, today: date) -> list[NeedResponse]:
     """The units one level below `unit`, those with the greatest need of support first.
 
-    The need counts vacancies, inactivity and a falling membership. Of units with equal needs, the
+    The need counts vacancies, inactivity and a falling membership. If needs are equal, the
     one that lost the largest share of its members comes first.
     """
     tree.check_known(unit)

@@ -1,1 +1,1 @@
-"""What curious people tell about themselves, on the party's public page."""
+"""People register their interest on the party's public page."""

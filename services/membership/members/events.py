@@ -90,11 +90,11 @@ class MemberMerged(MembershipFact, subject="member/{member_id}"):
 
 @dataclass(frozen=True)
 class MembershipVoided(MembershipFact, subject="member/{member_id}"):
-    """What was published about a membership was wrong: subscribers undo all of it.
+    """The earlier events about a membership were wrong. Subscribers undo all of them.
 
     They undo the join in `unit`, each transfer, and the leave from `left_unit` if there is a
-    `left_on`. There is one event for each membership that the member had. What is right is
-    published after it, with this `revision`.
+    `left_on`. There is one event for each membership that the member had. The corrected events
+    follow, with this `revision`.
     """
 
     member_id: UUID

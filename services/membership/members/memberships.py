@@ -1,4 +1,4 @@
-"""What is published about a member's memberships, and how a mistake in it is taken back."""
+"""Publishes a member's memberships, and voids them after a mistake."""
 
 from collections.abc import Iterator
 from contextlib import contextmanager

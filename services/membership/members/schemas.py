@@ -131,7 +131,7 @@ class RestoredMemberResponse(MemberResponse):
 
 @dataclass(frozen=True, kw_only=True)
 class CorrectionRequest:
-    """What is right about the latest membership; a field that is left out stays as it is.
+    """The correct values of the latest membership; a field that is left out stays as it is.
 
     `unit` is the unit that the member joined.
     """

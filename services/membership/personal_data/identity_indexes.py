@@ -49,7 +49,7 @@ class Duplicate(Conflict):
     """The person is or was the member `member_id` of `unit`; not every caller may know the id.
 
     `same` has the member by the index that is the same. The texts don't tell present members from
-    former ones. Whoever raises this to a caller logs it in the access logs of `member_ids`.
+    former ones. Code that raises this to a caller logs it in the access logs of `member_ids`.
     """
 
     def __init__(self, same: Mapping[str, Row[Any]]) -> None:

@@ -19,7 +19,7 @@ SIMPLE_EMAIL = re.compile(r"(?=.{1,64}@)[a-z0-9]+(?:[._+-][a-z0-9]+)*@(?P<domain
 
 PERSONAL_NUMBER = re.compile(r"([0-9]{2})?([0-9]{6})([-+]?)([0-9]{4})")
 DASHES = re.compile("[\u2010-\u2015\u2212]")
-"""What word processors make of a hyphen."""
+"""The characters that word processors put in place of a hyphen."""
 
 COORDINATION_DAY_OFFSET = 60
 """A coordination number has the day of birth plus 60."""

@@ -25,7 +25,7 @@ class UnionQuery(Paging):
 
     @property
     def scope(self) -> str:
-        """What the list needs with a purpose: a selection by union tells who is in it."""
+        """The scope that the list needs with a purpose: a filter by union reveals its members."""
         return PERSONAL_SCOPE if self.filters_by_union else CONTACTS_SCOPE
 
 

@@ -22,7 +22,7 @@ class BlindKey(Base):
 
 
 class UnionData(TypedDict):
-    """What is encrypted of a member's union, as JSON."""
+    """The encrypted data about a member's union, as JSON."""
 
     organisation: str
     official: bool
@@ -30,7 +30,7 @@ class UnionData(TypedDict):
 
 
 class PersonalData(TypedDict, total=False):
-    """What is encrypted of a member, as JSON; empty once the member is erased."""
+    """A member's encrypted data, as JSON; empty once the member is erased."""
 
     name: str
     email: str | None

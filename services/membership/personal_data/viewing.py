@@ -22,7 +22,7 @@ from services.membership.personal_data.scopes import PERSONAL_SCOPE
 from services.membership.personal_data.vault import Vault
 
 HIDDEN_VALUES: Mapping[str, Any] = {"interests": [], "competences": [], "recruited_by": None}
-"""What others than the member's own unit read of a protected identity."""
+"""The values that callers outside the member's own unit get for a protected identity."""
 
 
 @dataclass(frozen=True)

@@ -1,4 +1,4 @@
-"""Who asked which prospect to join, when, and the answer."""
+"""Contacts in which a member asked a prospect to join, with the day and the answer."""
 
 from datetime import date
 from uuid import UUID

@@ -15,7 +15,7 @@ DELETED = "deleted"
 
 ANSWERS = ("joined", "declined", "later")
 WISHES = ("know_more", "come", "join")
-"""What a curious person asked for on the public page: to know more, to come along, or to join."""
+"""The choices on the public page: to know more, to come along, or to join."""
 
 PUBLIC_FIELDS = ("unit", "source", "interests", "conversation_id", "activity_id")
 PERSONAL_FIELDS = ("name", "email", "phone", "union", "birth_year")

@@ -78,7 +78,7 @@ def delete_same_person(session: Session, member_id: UUID, reaches: Reaches) -> N
 
 
 def export_prospects(session: Session, _: Vault, member_id: UUID) -> list[Mapping[str, object]]:
-    """What is stored about a member from before the join; nothing of it is encrypted any more."""
+    """A member's records from before the join. They no longer contain encrypted data."""
     rows: list[Mapping[str, object]] = []
     for prospect in session.scalars(select(Prospect).where(Prospect.member_id == member_id)).all():
         query = select(RecruitmentContact).where(RecruitmentContact.prospect_id == prospect.id)

@@ -58,7 +58,7 @@ Comparison = Callable[[Mapping[Place, Numbers], Mapping[Place, Numbers]], bool]
 
 
 class PublishedNumbers(Base):
-    """What a place adds to the published numbers; `alone` if its district has numbers of its own.
+    """A place's share of the published numbers; `alone` if its district has its own numbers.
 
     These rows never leave the database.
     """

@@ -11,7 +11,7 @@ from services.membership.segments.genders import GENDERS
 
 @dataclass(frozen=True, kw_only=True)
 class GenderRequest:
-    """What a member chose to tell. Null removes it."""
+    """The gender that a member chose to state. Null removes it."""
 
     gender: Annotated[str | None, Word(*GENDERS, required=True, allow_none=True)]
 

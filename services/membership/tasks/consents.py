@@ -22,7 +22,7 @@ ConsentingMember = Row[UUID, str, list[str], list[str]]
 
 
 class TaskConsent(Base):
-    """What a member agrees to since `consent_at`; without a row, to nothing."""
+    """A member's consent since `consent_at`. A member without a row has not consented."""
 
     __tablename__ = "willingness"
 

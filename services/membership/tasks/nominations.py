@@ -1,4 +1,4 @@
-"""What a nominating committee needs: ending mandates, candidates, and who holds office."""
+"""Lists for a nominating committee: ending mandates, candidates, and office holders."""
 
 from collections import defaultdict
 from uuid import UUID

@@ -63,7 +63,7 @@ class OpenTaskResponse:
 
 @dataclass(frozen=True, kw_only=True)
 class WillingnessRequest:
-    """What a member agrees to be considered for."""
+    """The tasks that a member agrees to be considered for."""
 
     tasks: Annotated[bool, Flag(required=True)]
     posts: Annotated[bool, Flag(required=True)]

@@ -1,1 +1,1 @@
-"""What a unit has undertaken and not yet done."""
+"""A unit's open commitments."""

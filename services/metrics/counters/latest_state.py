@@ -24,7 +24,7 @@ class LatestState(Base):
         raise NotImplementedError
 
     def increments(self, sign: int) -> Iterator[Increment]:
-        """What the state adds to the counters, or with sign −1, what taking it back subtracts."""
+        """The state's increments to the counters. With sign −1, they undo the state."""
         raise NotImplementedError
 
 

@@ -38,7 +38,7 @@ def values_in_year(
 def changes_after(
     session: Session, units: Sequence[str], measures: Collection[str], day: date
 ) -> list[tuple[str, str, int]]:
-    """What each unit's `measures` add after `day`, until the end of its year."""
+    """The change in each unit's `measures` after `day`, until the end of its year."""
     parameters = {"units": units, "measures": sorted(measures), "day": day}
     rows = session.execute(_changes_after(), parameters | {"last": date(day.year, 12, 31)})
     return [(unit, measure, int(value)) for unit, measure, value in rows]

@@ -108,7 +108,7 @@ class UnitHistory:
         return tuple(path)
 
     def spread(self, unit: str, day: date, amount: int, *, stock: bool) -> Iterator[Share]:
-        """What `amount` adds to the unit and its ancestors. Stocks move along with the unit."""
+        """The increments of `amount` for the unit and its ancestors. Stocks move with the unit."""
         path = self._fixed_path(unit) or self.path(unit, day)
         yield from ((ancestor, day, amount) for ancestor in path)
         if stock and self._fixed_path(unit) is None:

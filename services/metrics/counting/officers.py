@@ -33,7 +33,7 @@ def apply_officers(session: Session, events: Sequence[Event]) -> list[Increment]
 
 
 def units_with_officers(session: Session, units: UnitStates) -> list[Increment]:
-    """What these units add to the counters while at least one member holds each office."""
+    """The increments for these units while at least one member holds each office."""
     intervals: dict[tuple[str, str], list[Interval]] = defaultdict(list)
     query = select(
         Assignment.unit, Assignment.role, Assignment.started_on, Assignment.ended_on

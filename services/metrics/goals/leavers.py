@@ -1,4 +1,4 @@
-"""Who may read how many members left a unit.
+"""Decides which callers may read how many members left a unit.
 
 Deaths and exclusions lower the number of members, but do not count as members who left. So where
 one member left on a day, the two numbers tell why. The party's number tells it too: it changes at

@@ -120,7 +120,7 @@ class ChildResponse(UnitResponse):
 
 @dataclass(frozen=True, kw_only=True)
 class RemainderResponse:
-    """What belongs to none of the units of a breakdown."""
+    """The part that belongs to none of the units of a breakdown."""
 
     value: Number
     target: Number

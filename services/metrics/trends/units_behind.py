@@ -29,7 +29,7 @@ def units_behind_target(
 
 
 def _expected_by_peers(reader: GoalReader, goal: Goal, nodes: list[Node]) -> dict[str, float]:
-    """What each unit would have at the median rate of its size class."""
+    """Each unit's expected value at the median rate of its size class."""
     expected: dict[str, float] = {}
     if goal.kind in SUMS:
         for node in {node.kind: node for node in nodes}.values():

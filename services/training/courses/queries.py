@@ -21,7 +21,7 @@ def required_courses(session: Session, course_ids: Collection[UUID]) -> dict[UUI
 
 
 def list_courses(session: Session, tree: Tree, query: CoursesQuery) -> Page[Course]:
-    """The courses of a unit, of all below it, and of those above, which are for it as well."""
+    """The courses of a unit and the units above and below it."""
     courses = select(Course).where(
         is_related(Course.unit, tree, query.unit), *matches(Course, query, "kind")
     )

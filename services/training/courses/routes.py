@@ -44,7 +44,7 @@ class CourseRoutes(Service):
 
     @route("GET", "/courses", "training:read")
     def list_courses(self, query: schemas.CoursesQuery) -> Page[schemas.CourseResponse]:
-        """List the courses of a unit, of all below it, and of those above it."""
+        """List the courses of a unit and the units above and below it."""
         with self.read_only_in(query.unit) as (session, tree):
             page = queries.list_courses(session, tree, query)
             return Page(_responses(session, page.items), page.next)

@@ -22,7 +22,7 @@ class Required(Items):
 
 
 class Description(Text):
-    """What the course is about, with its material."""
+    """The course's content and material."""
 
     def __init__(self, **kwargs: Any) -> None:
         super().__init__(high=20_000, **kwargs)

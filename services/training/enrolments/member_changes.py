@@ -1,4 +1,4 @@
-"""What happens to enrolments when members leave, are merged or are erased."""
+"""Updates enrolments when members leave, are merged or are erased."""
 
 from collections import defaultdict
 from collections.abc import Collection, Iterable, Mapping, Sequence

@@ -68,7 +68,7 @@ def grade_session(
 def forget_independent_grades(
     session: Session, course_sessions: Sequence[CourseSession], members: Collection[UUID]
 ) -> None:
-    """Call it before members are erased: whoever joins again could grade a session again."""
+    """Call it before members are erased: a member who rejoins could grade a session twice."""
     by_id = {each.id: each for each in course_sessions}
     for enrolment in queries.enrolments_of_members(session, course_sessions, members):
         if enrolment.grade is not None:

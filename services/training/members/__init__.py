@@ -1,1 +1,1 @@
-"""What training knows of members from membership's events."""
+"""Training's records of members, built from membership's events."""

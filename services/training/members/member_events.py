@@ -1,4 +1,4 @@
-"""What a leave, a transfer or a merge changes. The events may arrive before the member's join."""
+"""Applies leaves, transfers and merges. The events may arrive before the member's join."""
 
 from collections.abc import Sequence
 

@@ -1,4 +1,4 @@
-"""What membership's events say about members, stored because events may arrive in any order.
+"""Member data from membership's events, stored because events may arrive in any order.
 
 A higher revision voids what earlier ones said about a member.
 """
@@ -45,7 +45,7 @@ class MergedMember(Merge, Base):
 
 
 class Transfer(Base):
-    """A transfer to another unit. Of two on one day, the one with the higher event id is later.
+    """A transfer to another unit. Within a day, the one with the higher event id is later.
 
     Event ids grow with time and are unique. Feed positions are reused after a restore.
     """

@@ -1,4 +1,4 @@
-"""What a leave or a merge took from a member, so that it can be given back after a mistake."""
+"""Records that a leave or a merge removed, stored so that a correction can restore them."""
 
 from collections.abc import Collection, Mapping
 from uuid import UUID

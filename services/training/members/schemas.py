@@ -4,7 +4,7 @@ from infra.fields import Code, Count, Data, Day, Flag, Id, Text
 
 
 class MemberData(Data):
-    """Of a member's events, only those with the highest revision count."""
+    """Only a member's events with the highest revision count."""
 
     member_id = Id(required=True)
     revision = Count(load_default=0)

@@ -1,1 +1,1 @@
-"""What a member must be offered, and by when."""
+"""The training that a member must be offered, with its deadline."""

@@ -17,7 +17,7 @@ Days = Annotated[int, between(7, 30)]
 class ObligationFact(TrainingFact):
     """An obligation after a change.
 
-    Each change of its state raises `version` by one. Of two events, the one with the higher version
+    Each change of its state raises `version` by one. The event with the higher version
     is newer, in whatever order they arrive.
     """
 

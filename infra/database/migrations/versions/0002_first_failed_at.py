@@ -1,4 +1,4 @@
-"""When a dead letter first failed: what they are listed by, since it never changes."""
+"""The time of a dead letter's first failure. Lists sort by it, since it never changes."""
 
 import sqlalchemy as sa
 from alembic import op

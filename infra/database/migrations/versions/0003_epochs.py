@@ -1,4 +1,4 @@
-"""From which position on each epoch of the feed gave the positions."""
+"""The first position of each epoch of the feed."""
 
 import sqlalchemy as sa
 from alembic import op

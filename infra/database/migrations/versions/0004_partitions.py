@@ -1,4 +1,4 @@
-"""The feed in partitions, on PostgreSQL: what is there becomes the first of them."""
+"""Partitions the feed on PostgreSQL. The existing table becomes the first partition."""
 
 import sqlalchemy as sa
 from alembic import op

@@ -1,4 +1,4 @@
-"""The events that no queue took."""
+"""Unroutable events."""
 
 import sqlalchemy as sa
 from alembic import op

@@ -1,4 +1,4 @@
-"""Which events were wanted of a feed when it was read."""
+"""The event names that a subscriber asked for when it read a feed."""
 
 import sqlalchemy as sa
 from alembic import op

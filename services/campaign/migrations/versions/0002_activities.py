@@ -1,4 +1,4 @@
-"""Activities, their kinds, who signed up and who came, and ids that are nobody's any more."""
+"""Activities, their kinds, sign-ups, attendance, and the ids of former members."""
 
 import sqlalchemy as sa
 from alembic import op

@@ -1,4 +1,4 @@
-"""Templates and what units thought of them, wheels with their entries, keys to calendars."""
+"""Templates and their reviews, wheels with their entries, and calendar keys."""
 
 import sqlalchemy as sa
 from alembic import op

@@ -1,4 +1,4 @@
-"""The party's topics with the words they begin with, and what a correction leaves."""
+"""The party's topics with their initial words, and corrections of conversations."""
 
 from datetime import UTC, datetime
 

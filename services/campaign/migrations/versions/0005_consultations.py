@@ -1,4 +1,4 @@
-"""Consultations, policy inputs, what conversations are about, and the yearly conference."""
+"""Consultations, policy inputs, topics of conversations, and the yearly conference."""
 
 import sqlalchemy as sa
 from alembic import op

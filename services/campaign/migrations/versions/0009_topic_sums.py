@@ -1,4 +1,4 @@
-"""Sums of topics that follow the feed from its beginning; those kept with each report go."""
+"""Sums of topics, counted from the start of the feed, replace the sums that reports updated."""
 
 import sqlalchemy as sa
 from alembic import op

@@ -1,4 +1,4 @@
-"""What was told last of a year's volunteers and workplaces."""
+"""The last published counts of a year's volunteers and workplaces."""
 
 import sqlalchemy as sa
 from alembic import op

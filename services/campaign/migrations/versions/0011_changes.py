@@ -1,4 +1,4 @@
-"""Activities, campaigns and wheels that can be changed: a digest tells what each was made from.
+"""Activities, campaigns and wheels can be changed. A digest identifies the original request.
 
 Activities have a place, and an area the evening at whose door it was handed out.
 """

@@ -1,4 +1,4 @@
-"""What a member's states need, and the key of the blind indexes."""
+"""Columns for a member's states, and the key of the blind indexes."""
 
 import sqlalchemy as sa
 from alembic import op

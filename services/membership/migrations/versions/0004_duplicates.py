@@ -1,4 +1,4 @@
-"""The marks by which members are found to be one person, and who was told apart.
+"""Blind indexes that find duplicates, and pairs confirmed to be different people.
 
 Who joined before has none until their data is changed or merged: marking takes the data keys, which
 a migration has not.

@@ -1,4 +1,4 @@
-"""The access log, which the database itself lets nobody change, and who was merged into whom."""
+"""The access log, which the database protects against changes, and the targets of merges."""
 
 import sqlalchemy as sa
 from alembic import op

@@ -1,4 +1,4 @@
-"""Prospects, who asked them, and the counts of segments."""
+"""Prospects, contacts with them, and the counts of segments."""
 
 import sqlalchemy as sa
 from alembic import op

@@ -1,4 +1,4 @@
-"""Who carries what and who would: assignments, mentorships, tasks of units, willingness."""
+"""Assignments, mentorships, tasks of units, and members' consent to tasks."""
 
 import sqlalchemy as sa
 from alembic import op

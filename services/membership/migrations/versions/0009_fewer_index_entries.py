@@ -1,4 +1,4 @@
-"""Of what most members have none of, the indexes hold those who have: a join enters fewer."""
+"""Indexes leave out empty values, so that a join writes fewer entries."""
 
 import sqlalchemy as sa
 from alembic import op

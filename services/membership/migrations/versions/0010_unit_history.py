@@ -1,4 +1,4 @@
-"""Where units have stood; of those that were changed before this, from their last change on."""
+"""The history of units' parents. For existing units, it starts at their last change."""
 
 import sqlalchemy as sa
 from alembic import op

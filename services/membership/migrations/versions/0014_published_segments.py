@@ -1,4 +1,4 @@
-"""What is published of the segments, by branch, so that new numbers are compared with it."""
+"""The published numbers of segments, by branch, for comparison with new numbers."""
 
 import sqlalchemy as sa
 from alembic import op

@@ -1,4 +1,4 @@
-"""What a correction of a membership or an assignment needs."""
+"""Memberships and assignments can be corrected."""
 
 import sqlalchemy as sa
 from alembic import op

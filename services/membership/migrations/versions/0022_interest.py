@@ -1,4 +1,4 @@
-"""What curious people ask for, and the keys with which they withdraw it."""
+"""Interest from the public page, and the keys that withdraw it."""
 
 import sqlalchemy as sa
 from alembic import op

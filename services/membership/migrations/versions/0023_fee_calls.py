@@ -1,4 +1,4 @@
-"""What members answered when somebody called about their fee."""
+"""Members' answers to calls about their fee."""
 
 import sqlalchemy as sa
 from alembic import op

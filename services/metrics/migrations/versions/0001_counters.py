@@ -1,4 +1,4 @@
-"""Counters, placements, counted obligations, targets, baselines."""
+"""Counters, unit history, counted obligations, targets, baselines."""
 
 import sqlalchemy as sa
 from alembic import op

@@ -1,4 +1,4 @@
-"""The goals' statuses as they were last told."""
+"""The last published status of each goal."""
 
 import sqlalchemy as sa
 from alembic import op

@@ -1,4 +1,4 @@
-"""Assignments, commitments and leaders' education as they were last heard of."""
+"""The latest known state of assignments, commitments and leader education."""
 
 import sqlalchemy as sa
 from alembic import op

@@ -1,4 +1,4 @@
-"""What the member panel answered, by wave."""
+"""The member panel's answers, by wave."""
 
 import sqlalchemy as sa
 from alembic import op

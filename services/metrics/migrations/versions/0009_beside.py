@@ -1,4 +1,4 @@
-"""What is counted beside the goals: prospects asked, and numbers that others tell."""
+"""Figures without a goal: prospects asked, and totals that other services report."""
 
 import sqlalchemy as sa
 from alembic import op

@@ -1,4 +1,4 @@
-"""Snapshots, which the database itself lets nobody change."""
+"""Snapshots, which the database protects against changes."""
 
 import sqlalchemy as sa
 from alembic import op

@@ -1,4 +1,4 @@
-"""How often what is known of assignments and merges was voided."""
+"""Revisions of assignments and merges."""
 
 import sqlalchemy as sa
 from alembic import op

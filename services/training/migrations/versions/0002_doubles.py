@@ -1,4 +1,4 @@
-"""Who turned out to be another member."""
+"""Merged members."""
 
 import sqlalchemy as sa
 from alembic import op

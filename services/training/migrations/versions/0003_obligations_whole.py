@@ -1,4 +1,4 @@
-"""Obligations that move, are reopened and reminded of; elected posts; withdrawn offers."""
+"""Transfers, reopening and reminders of obligations; elected posts; withdrawn offers."""
 
 from datetime import timedelta
 

@@ -1,4 +1,4 @@
-"""Courses that require others; sessions with hours, places and a line; enrolments."""
+"""Courses that require others; sessions with hours, places and a waiting list; enrolments."""
 
 import sqlalchemy as sa
 from alembic import op

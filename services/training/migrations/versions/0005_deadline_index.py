@@ -1,4 +1,4 @@
-"""What is still owed, in the order of its last day."""
+"""An index of open obligations by deadline."""
 
 import sqlalchemy as sa
 from alembic import op

@@ -1,4 +1,4 @@
-"""Transfers by their events: after a restore a position is another event's."""
+"""Transfers are identified by event id, since a restore reuses positions."""
 
 import sqlalchemy as sa
 from alembic import op

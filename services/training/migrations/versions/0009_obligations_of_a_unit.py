@@ -1,4 +1,4 @@
-"""A unit's obligations in the order of what is due next, whatever their status."""
+"""An index of a unit's obligations by deadline, for all statuses."""
 
 from alembic import op
 

@@ -1,4 +1,4 @@
-"""Offers are looked for by their member, whoever they were made to."""
+"""An index of all offers by member."""
 
 from alembic import op
 

@@ -1,4 +1,4 @@
-"""How often what is known of members was voided, and what can be given back to them."""
+"""Revisions of members, and the records that a correction can restore."""
 
 import sqlalchemy as sa
 from alembic import op

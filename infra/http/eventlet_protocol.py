@@ -144,8 +144,12 @@ class Protocol(wsgi.HttpProtocol):
         super().handle_one_request()
 
     def get_environ(self) -> WSGIEnvironment:
-        environ: WSGIEnvironment = super().get_environ()
-        environ["wsgi.input"].rfile = BodyReader(self.rfile)
+        # The base class builds `wsgi.input` on the handler's `rfile`.
+        file, self.rfile = self.rfile, BodyReader(self.rfile)
+        try:
+            environ: WSGIEnvironment = super().get_environ()
+        finally:
+            self.rfile = file
         environ[REQUEST_RECEIVED] = partial(self._pending.remove, self)
         return environ
 

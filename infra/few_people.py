@@ -67,18 +67,18 @@ def total(numbers: Mapping[Branch, Numbers]) -> Numbers:
 def parts_to_show(
     whole: Mapping[Branch, Numbers],
     parts: Mapping[str, Mapping[Branch, Numbers]],
-    may_be_shown: Callable[[Mapping[Branch, Numbers]], bool],
+    is_publishable: Callable[[Mapping[Branch, Numbers]], bool],
 ) -> list[str]:
     """The parts of a whole that can be published, the largest first. The numbers must be final.
 
     Subtracting them from the whole reveals the remainder. So further parts are suppressed, the
     smallest first, until the remainder may be shown or is empty.
     """
-    shown = sorted(part for part, numbers in parts.items() if may_be_shown(numbers))
-    shown.sort(key=lambda part: sum(total(parts[part])), reverse=True)
+    published = sorted(part for part, numbers in parts.items() if is_publishable(numbers))
+    published.sort(key=lambda part: sum(total(parts[part])), reverse=True)
     remainder = whole
-    for part in shown:
+    for part in published:
         remainder = add(remainder, parts[part], times=-1)
-    while any(map(any, remainder.values())) and not may_be_shown(remainder):
-        remainder = add(remainder, parts[shown.pop()])
-    return shown
+    while any(map(any, remainder.values())) and not is_publishable(remainder):
+        remainder = add(remainder, parts[published.pop()])
+    return published

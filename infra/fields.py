@@ -235,6 +235,6 @@ def check_distinct(values: Collection[object]) -> None:
         raise ValidationError("Contains a value twice.")
 
 
-def shown(key: Any) -> str:
+def safe_field_name(key: Any) -> str:
     """A field's name, unless it may be personal data that the caller sent in its place."""
     return str(key) if NAME.match(str(key)) else "(unknown)"

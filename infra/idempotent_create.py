@@ -16,7 +16,7 @@ from infra.database import Base, insert_ignore
 from infra.errors import Conflict, Problem
 
 LONG_LIST = 50
-TAKEN = "The id is taken by something else."
+ID_IN_USE = "The id is taken by something else."
 
 
 class Replayable(Base):
@@ -77,7 +77,7 @@ class Outcome(Generic[Item]):
     def answer(self) -> tuple[Item, bool]:
         """The thing, and whether it is new; raises the problem."""
         if self.thing is None:
-            raise self.problem or Conflict(TAKEN)
+            raise self.problem or Conflict(ID_IN_USE)
         return self.thing, self.created
 
 
@@ -96,7 +96,7 @@ def digest_of(values: Mapping[str, object], names: Sequence[str]) -> bytes:
     return sha256(orjson.dumps(ordered, option=orjson.OPT_SORT_KEYS)).digest()
 
 
-def is_replay(row: object, request: object) -> bool:
+def matches_request(row: object, request: object) -> bool:
     """Whether the row still has all values of the request."""
     return all(getattr(row, name) == value for name, value in vars(request).items())
 
@@ -106,14 +106,14 @@ def create_one(
     item: Row,
     *,
     check: Callable[[], None] = lambda: None,
-    same: Callable[[Row], bool],
+    is_replay: Callable[[Row], bool],
 ) -> tuple[Row, bool]:
     """Insert `item` once; returns the stored row, and whether it is new.
 
     A new row does not belong to the session: later changes to it are not stored.
-    `check` raises the problem of a new item; a replay is not checked. `same` says whether the same
-    request created the stored row. Another request with the same id raises Conflict. So does the
-    same request of another caller.
+    `check` raises the problem of a new item; a replay is not checked. `is_replay` says whether
+    this request created the stored row. Another request with the same id raises Conflict. So does
+    the same request of another caller.
     """
     model, key = type(item), cast("Any", item).id
     stored = session.get(model, key)
@@ -123,8 +123,8 @@ def create_one(
             return item, True
         # Another transaction inserted it first, and has committed by now.
         stored = session.get(model, key)
-    if stored is None or not is_of_caller(stored) or not same(stored):
-        raise Conflict(TAKEN)
+    if stored is None or not is_of_caller(stored) or not is_replay(stored):
+        raise Conflict(ID_IN_USE)
     return stored, False
 
 
@@ -134,13 +134,13 @@ def create_all(
     check: Callable[[Request], None] = lambda _: None,
     insert: Callable[[list[Request]], Mapping[UUID, Item | Problem]],
     stored: Callable[[set[UUID]], Mapping[UUID, Item]],
-    same: Callable[[Item, Request], bool],
+    is_replay: Callable[[Item, Request], bool],
 ) -> list[Outcome[Item]]:
     """Create what is new; returns an outcome for each request, in order.
 
     `check` raises the problem of a bad request. `insert` returns the new things, or their problems;
-    `stored` returns the things that exist. `same` says whether a request created a thing. A replay
-    gets it. Another request with its id, or the same one of another caller, gets a Conflict.
+    `stored` returns the things that exist. `is_replay` says whether a request created a thing. A
+    replay gets it. Another request with its id, or another caller's replay, gets a Conflict.
     """
     problems = [_find_problem(check, request) for request in requests]
     valid: dict[UUID, Request] = {}
@@ -162,11 +162,11 @@ def create_all(
         if problem is None and key in new:
             new.remove(key)
             outcomes.append(Outcome(key, thing, created=True))
-        elif thing is not None and is_of_caller(thing) and same(thing, request):
+        elif thing is not None and is_of_caller(thing) and is_replay(thing, request):
             outcomes.append(Outcome(key, thing))
         else:
             reason = problem or (refused.get(key) if request == valid[key] else None)
-            outcomes.append(Outcome(key, problem=reason or Conflict(TAKEN)))
+            outcomes.append(Outcome(key, problem=reason or Conflict(ID_IN_USE)))
     return outcomes
 
 

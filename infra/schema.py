@@ -14,7 +14,7 @@ from typing import Any, TypeVar, get_args, get_type_hints
 from marshmallow import RAISE, Schema, ValidationError, fields, missing, post_load, validate
 
 from infra.errors import Invalid
-from infra.fields import shown
+from infra.fields import safe_field_name
 
 Loaded = TypeVar("Loaded")
 
@@ -157,7 +157,7 @@ def first_errors(messages: Any, limit: int = MAX_ERRORS) -> dict[str, list[str]]
 def _flatten(messages: Any, prefix: str) -> Iterator[tuple[str, list[str]]]:
     if isinstance(messages, Mapping):
         for key, value in messages.items():
-            name = prefix if key == "_schema" else f"{prefix}.{shown(key)}".lstrip(".")
+            name = prefix if key == "_schema" else f"{prefix}.{safe_field_name(key)}".lstrip(".")
             yield from _flatten(value, name)
     else:
         texts = messages if isinstance(messages, list) else [messages]

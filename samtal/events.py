@@ -13,7 +13,7 @@ from samtal.terminal import stdout_console
 
 POLL_SECONDS = 0.5
 PAGE_SIZE = 1000
-FIELDS_SHOWN = ("position", "type", "subject", "data")
+PRINTED_FIELDS = ("position", "type", "subject", "data")
 
 
 @click.group("events")
@@ -40,7 +40,7 @@ def tail(types: tuple[str, ...], source: tuple[str, ...], from_start: bool) -> N
             events = [event for feed in feeds for event in feed.read()]
             for event in events:
                 if not types or {event["type"], event["type"].split(".")[1]} & {*types}:
-                    click.echo(orjson.dumps({name: event.get(name) for name in FIELDS_SHOWN}))
+                    click.echo(orjson.dumps({name: event.get(name) for name in PRINTED_FIELDS}))
             if not events:
                 time.sleep(POLL_SECONDS)
     except KeyboardInterrupt:

@@ -1,8 +1,8 @@
 """Dead letters: events that a handler failed on. They are retried with a growing delay.
 
 They are stored in the subscriber's database, so a retry's effect, its handled mark and the deletion
-of the letter are one transaction. After the last retry a letter is set aside until an operator
-retries or discards it.
+of the letter are one transaction. After the last retry a letter is exhausted: it stays until
+an operator retries or discards it.
 
 This module stores and schedules the letters. `Subscription.retry` in subscription.py retries them.
 """
@@ -29,7 +29,7 @@ from infra.fields import UNSTORABLE
 from infra.query_strings import Paging
 
 RETRY_DELAYS = tuple(timedelta(seconds=s) for s in (1, 5, 30, 120, 600))
-"""The delay before each retry. After the last one the letter is set aside."""
+"""The delay before each retry. After the last one the letter is exhausted."""
 
 BATCH_SIZE = 100
 """Letters whose bodies are read together, since bodies may be large."""
@@ -44,7 +44,7 @@ class DeadLetter(Base):
     """A message that failed, as it was received, with its last error.
 
     `type` is None if the message has no valid one, or was not sent by the source that it names.
-    `attempts` counts the calls of the handlers. `retry_at` is None once the letter is set aside.
+    `attempts` counts the calls of the handlers. `retry_at` is None once the letter is exhausted.
     """
 
     __tablename__ = "dead_letter"
@@ -82,7 +82,7 @@ def store(
 ) -> None:
     """Store a message that failed for the first time; again changes nothing.
 
-    An undecodable message is set aside at once.
+    An undecodable message is not retried.
     """
     now = clock.now()
     letter = DeadLetter(
@@ -189,20 +189,20 @@ def list_letters(
     subscription: str,
     paging: Paging,
     event_type: str | None = None,
-    set_aside: bool | None = None,
+    exhausted: bool | None = None,
 ) -> Page[DeadLetter]:
     query = select(DeadLetter).where(*_conditions(subscription, Selection(type=event_type)))
-    if set_aside is not None:
-        query = query.where(DeadLetter.retry_at.is_(None) == set_aside)
+    if exhausted is not None:
+        query = query.where(DeadLetter.retry_at.is_(None) == exhausted)
     unread = (defer(column, raiseload=True) for column in (DeadLetter.body, DeadLetter.traceback))
     key = (DeadLetter.first_failed_at, DeadLetter.id)
     return page(session, query.options(*unread), key, paging)
 
 
 def count(session: Session, subscription: str) -> tuple[int, int]:
-    """How many letters there are, and how many of them are set aside."""
-    set_aside = func.count().filter(DeadLetter.retry_at.is_(None))
-    query = select(func.count(), set_aside).where(DeadLetter.subscription == subscription)
+    """How many letters there are, and how many of them are exhausted."""
+    exhausted = func.count().filter(DeadLetter.retry_at.is_(None))
+    query = select(func.count(), exhausted).where(DeadLetter.subscription == subscription)
     total, aside = session.execute(query).one()
     return total, aside
 

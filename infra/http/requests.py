@@ -9,7 +9,7 @@ from werkzeug.wrappers import Request
 from infra import json
 from infra.context import Context
 from infra.errors import Invalid, Malformed, TooLarge, Unsupported, invalid
-from infra.fields import shown
+from infra.fields import safe_field_name
 from infra.ids import new_id
 from infra.schema import load, schema_of
 
@@ -75,7 +75,7 @@ def single_values(request: Request) -> dict[str, str]:
     """The parameters of the query string; Invalid if one is repeated."""
     for name, values in request.args.lists():
         if len(values) > 1:
-            raise invalid(shown(name), "Send it once.")
+            raise invalid(safe_field_name(name), "Send it once.")
     return request.args.to_dict()
 
 

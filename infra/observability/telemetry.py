@@ -37,7 +37,7 @@ OUTBOX_AGE = Gauge("samtal_outbox_age_seconds", "Age of the oldest of them", ["s
 LAG = Gauge("samtal_feed_lag_events", "Events not yet handled", ["subscription", "source"])
 LAG_AGE = Gauge("samtal_feed_lag_seconds", "Age of the oldest of them", ["subscription", "source"])
 LETTERS = Gauge(
-    "samtal_dead_letters", "Failed events, to be retried or set aside", ["subscription", "state"]
+    "samtal_dead_letters", "Failed events, with or without retries left", ["subscription", "state"]
 )
 DATABASE_UP = Gauge("samtal_database_up", "1 while the service's database answers", ["service"])
 CONNECTIONS = Gauge(

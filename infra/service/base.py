@@ -101,7 +101,7 @@ class Service(DeadLetters, FeedRevocationRoutes, UnitAccess):
 
     def read_gauges(self) -> None:
         """Set the gauges that are read for each scrape; services add their own."""
-        lag_report = self.subscription.freshness()
+        lag_report = self.subscription.lag_report()
         gauges.read(self.database, lag_report, publishing=not self.settings.embedded)
 
     @route("GET", "/openapi.json", None)
@@ -124,7 +124,7 @@ class Service(DeadLetters, FeedRevocationRoutes, UnitAccess):
     @route("GET", "/freshness", "events:read")
     def freshness(self) -> Lag:
         """How far this service is behind each service whose events it handles."""
-        lag: Lag = self.subscription.freshness().report()
+        lag: Lag = self.subscription.lag_report().report()
         # A caller who reads here that an event is handled must find it in the next response.
         self.invalidate_caches()
         return replace(lag, token_expires_at=self.tokens.service_token_expires_at())

@@ -62,12 +62,12 @@ def read(database: Database, lag_report: LagReport, *, publishing: bool) -> None
     _reset(service, lag_report.subscription)
     with database.read_only() as session:
         events, age = unpublished(session, publishing=publishing)
-        letters, set_aside = dead_letters.count(session, subscription)
+        letters, exhausted = dead_letters.count(session, subscription)
     telemetry.DATABASE_UP.labels(service).set(1)
     telemetry.OUTBOX.labels(service).set(events)
     telemetry.OUTBOX_AGE.labels(service).set(age)
-    telemetry.LETTERS.labels(subscription, "retried").set(letters - set_aside)
-    telemetry.LETTERS.labels(subscription, "set_aside").set(set_aside)
+    telemetry.LETTERS.labels(subscription, "retried").set(letters - exhausted)
+    telemetry.LETTERS.labels(subscription, "set_aside").set(exhausted)
     for lag in lag_report.report().sources:
         labels = (subscription, lag.source)
         telemetry.LAG.labels(*labels).set(_or_unknown(lag.behind_events))

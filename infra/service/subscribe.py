@@ -45,7 +45,7 @@ class SubscriptionRunner(SharedExtension):
         self._consumer.stop()
         self._thread.wait()
 
-    def freshness(self) -> LagReport:
+    def lag_report(self) -> LagReport:
         """Measures how far the subscription is behind."""
         return LagReport(self.subscription, self.feeds())
 

@@ -20,7 +20,7 @@ SCOPES = (
     *("membership:read", "membership:write", "campaign:write", "training:read", "training:write"),
     *("metrics:read", "metrics:targets", "events:read"),
 )
-MAX_DIFFERENCES_SHOWN = 20
+MAX_PRINTED_DIFFERENCES = 20
 INTERRUPTED = 130
 UNAUTHORIZED = 401
 NOT_FOUND = 404
@@ -123,7 +123,7 @@ def _print_differences(wrong: list[Difference]) -> None:
         "anything else was recorded here:",
         err=True,
     )
-    for difference in wrong[:MAX_DIFFERENCES_SHOWN]:
+    for difference in wrong[:MAX_PRINTED_DIFFERENCES]:
         click.echo(f"  {difference}", err=True)
 
 

@@ -22,7 +22,7 @@ GRADES = {True: (4, 4, 5), False: (1, 2, 3, 3)}
 ANSWERS = 3_600
 REPLY_SHARE = 0.6
 OPEN_DAYS = 14
-MIN_ANSWERS_SHOWN = 10
+MIN_PUBLISHED_ANSWERS = 10
 GOALS = {
     "local_participation": "participated",
     "rewarding_conversation": "rewarding",
@@ -42,7 +42,7 @@ class Wave:
         answers = [answer[question] for answer in self.answers]
         grades = [grade for grade in answers if grade is not None]
         good = sum(grade is True or grade >= MIN_GOOD_GRADE for grade in grades)
-        return good / len(grades) if len(grades) >= MIN_ANSWERS_SHOWN else None
+        return good / len(grades) if len(grades) >= MIN_PUBLISHED_ANSWERS else None
 
 
 def generate(plan: Plan) -> list[Wave]:

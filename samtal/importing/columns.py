@@ -8,7 +8,7 @@ from pathlib import Path
 
 import click
 import orjson
-from rich.table import Table as ShownTable
+from rich.table import Table as RichTable
 
 from samtal.importing.tables import Row, Table
 from samtal.terminal import stdout_console
@@ -152,11 +152,11 @@ def _ask(unknown: list[str], fields: Collection[str]) -> dict[str, str]:
 def _confirm(table: Table, columns: Columns) -> None:
     """Show the first rows as they would be stored, and end the command unless that is right."""
     rows = [fields_of_row(row, columns) for row in islice(table.rows(), PREVIEW_ROWS)]
-    shown = ShownTable(*dict.fromkeys(field for row in rows for field in row))
-    names = [str(column.header) for column in shown.columns]
+    preview = RichTable(*dict.fromkeys(field for row in rows for field in row))
+    names = [str(column.header) for column in preview.columns]
     for row in rows:
-        shown.add_row(*(row.get(name, "") for name in names))
-    stdout_console().print(shown)
+        preview.add_row(*(row.get(name, "") for name in names))
+    stdout_console().print(preview)
     click.confirm("Import the file like this?", abort=True)
 
 

@@ -17,7 +17,7 @@ SWEDISH_LETTERS = frozenset("åäöÅÄÖéÉèÈüÜøØæÆ")
 MIN_SHARE = 0.9
 CHUNK_BYTES = 1 << 20
 SAMPLE_BYTES = 1 << 16
-NAMES_SHOWN = 3
+MAX_PRINTED_NAMES = 3
 
 
 def detect_encoding(path: Path) -> str:
@@ -55,7 +55,7 @@ def _choose_old_encoding(path: Path) -> str:
     if best is not None and likely == [best.encoding]:
         return best.encoding
     examples = "\n".join(
-        f"  --encoding {name}: {', '.join(text.splitlines()[:NAMES_SHOWN])}"
+        f"  --encoding {name}: {', '.join(text.splitlines()[:MAX_PRINTED_NAMES])}"
         for name, text in readings.items()
     )
     raise click.ClickException(

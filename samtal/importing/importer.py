@@ -23,7 +23,7 @@ from samtal.terminal import progress
 MAX_BATCH_BYTES = 4_000_000
 """The services accept five million."""
 
-MAX_REJECTIONS_SHOWN = 10
+MAX_PRINTED_REJECTIONS = 10
 
 PROBLEM_COLUMN = "problem"
 """The last column of a file of rejected rows. It is left out when the file is imported."""
@@ -99,8 +99,8 @@ class Importer:
                 self._send_all(
                     table, lambda row, problem: output.write(_rejected_line(row, problem)), options
                 )
-        shown = ("created", *(["changed"] if update else []), "exists", "rejected")
-        counts = ", ".join(f"{self._counts[status]} {status}" for status in shown)
+        statuses = ("created", *(["changed"] if update else []), "exists", "rejected")
+        counts = ", ".join(f"{self._counts[status]} {status}" for status in statuses)
         click.echo(f"{table.path.name}: {counts}")
         if self._counts["rejected"]:
             sys.exit(1)
@@ -141,7 +141,7 @@ class Importer:
                 reject(item.row, item.error or errors)
 
     def _print_rejected(self, row: Row, problem: str) -> None:
-        if self._counts["rejected"] <= MAX_REJECTIONS_SHOWN:
+        if self._counts["rejected"] <= MAX_PRINTED_REJECTIONS:
             click.echo(f"row {row.number}: {problem}", err=True)
 
     def _item(self, row: Row) -> Item:

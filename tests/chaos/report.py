@@ -7,7 +7,7 @@ from tests.chaos.run import Outcome, Strike
 
 COLUMNS = ("lasted", "publishing", "counting", "after_publishing", "after_counting")
 HEADINGS = ("fault", "times", "lasted", "unpublished", "uncounted", "after, pub.", "after, count.")
-SHOWN = 20
+MAX_PRINTED_DIFFERENCES = 20
 
 
 def line(done: Strike) -> str:
@@ -59,7 +59,7 @@ def _wrong(outcome: Outcome) -> Iterator[str]:
         yield ""
     for complaint in outcome.complaints:
         yield f"WRONG  {complaint}"
-    for difference in outcome.differences[:SHOWN]:
+    for difference in outcome.differences[:MAX_PRINTED_DIFFERENCES]:
         yield f"WRONG  {difference}"
-    if len(outcome.differences) > SHOWN:
-        yield f"WRONG  and {len(outcome.differences) - SHOWN} counters more"
+    if len(outcome.differences) > MAX_PRINTED_DIFFERENCES:
+        yield f"WRONG  and {len(outcome.differences) - MAX_PRINTED_DIFFERENCES} counters more"

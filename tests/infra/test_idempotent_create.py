@@ -10,7 +10,7 @@ from infra import clock
 from infra.database import Database
 from infra.errors import Conflict, Invalid, Problem
 from infra.events.dead_letters import DeadLetter
-from infra.idempotent_create import TAKEN, Outcome, create_all, create_one
+from infra.idempotent_create import ID_IN_USE, Outcome, create_all, create_one
 
 ONE, TWO, THREE = (UUID(int=n) for n in (1, 2, 3))
 
@@ -37,7 +37,7 @@ class Shelf:
             check=self._check,
             insert=self._insert,
             stored=lambda ids: {key: self.things[key] for key in ids & self.things.keys()},
-            same=lambda thing, row: thing == row,
+            is_replay=lambda thing, row: thing == row,
         )
 
     def _check(self, thing: Thing) -> None:
@@ -108,7 +108,7 @@ def test_what_cannot_be_inserted_says_why_each_time_that_it_is_sent() -> None:
     outcomes = shelf.create((ONE, "a"), (TWO, "b"), (ONE, "a"), (ONE, "c"))
     assert words(outcomes) == ["Conflict", "created", "Conflict", "Conflict"]
     details = [outcome.problem.detail for outcome in outcomes if outcome.problem]
-    assert details == ["Unwanted", "Unwanted", TAKEN]
+    assert details == ["Unwanted", "Unwanted", ID_IN_USE]
     assert words(shelf.create((ONE, "c"))) == ["created"]
 
 
@@ -133,7 +133,7 @@ def test_one_row_is_created_once_and_its_replay_returns_it(database: Database) -
         item = letter(text)
         with database.transaction() as session:
             stored, new = create_one(
-                session, item, check=check, same=lambda stored: stored.body == item.body
+                session, item, check=check, is_replay=lambda stored: stored.body == item.body
             )
             return stored.body, new
 

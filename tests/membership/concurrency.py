@@ -14,7 +14,7 @@ from infra.organisation.tree import Tree
 from infra.organisation.units import VersionCache, load_tree
 from services.membership.units.use_cases import load_edition
 from tests.databases import copied, new_database
-from tests.membership.sample_members import forget_published, small_edition
+from tests.membership.sample_members import clear_published, small_edition
 from tests.process import eventually
 from tests.servers import PostgresServer
 
@@ -34,7 +34,7 @@ def emptied(database: Database, *tables: str) -> Database:
             text(f"TRUNCATE {', '.join(('member', 'unit', 'outbox', *tables))} CASCADE")
         )
         load_edition(session, small_edition(), national=False)
-        forget_published(session)
+        clear_published(session)
     return database
 
 

@@ -14,7 +14,7 @@ from services.membership.units.organisation_file import reference_units
 from services.membership.units.use_cases import load_edition
 from tests import fork_server
 from tests.databases import new_database
-from tests.membership.sample_members import forget_published
+from tests.membership.sample_members import clear_published
 from tests.process import Running
 from tests.servers import PostgresServer
 
@@ -34,7 +34,7 @@ def national(tmp_path_factory: pytest.TempPathFactory) -> Path:
     made = new_database(f"sqlite:///{file}", "membership")
     with made.transaction() as session:
         load_edition(session, reference_units(), national=True)
-        forget_published(session)
+        clear_published(session)
     made.close()
     return file
 
@@ -55,7 +55,7 @@ def postgresql(databases: PostgresServer) -> Iterator[Database]:
     made = new_database(url, "membership")
     with made.transaction() as session:
         load_edition(session, reference_units(), national=True)
-        forget_published(session)
+        clear_published(session)
     yield made
     made.close()
 

@@ -26,7 +26,7 @@ def published(database: Database) -> list[tuple[str, Row]]:
         return [(row.name, json.loads(row.body)["data"]) for row in rows]
 
 
-def forget_published(session: Session) -> None:
+def clear_published(session: Session) -> None:
     """What follows is seen alone."""
     session.execute(delete(OutboxRow))
 

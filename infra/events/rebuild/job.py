@@ -152,7 +152,7 @@ class RebuildJob:
                     page = source.feed.read(source.position, BATCH_SIZE)
                     self._process(subscription, source, page, goal)
             self._check_dead_letters(session, shadow)
-            shadow.take_over(session, self._plan.models)
+            shadow.replace_live_tables(session, self._plan.models)
             with shadow.database.read_only() as rebuilt:
                 marks = rebuilt.scalars(select(Handled).execution_options(yield_per=BATCH_SIZE))
                 for batch in marks.partitions():

@@ -41,7 +41,7 @@ class ShadowDatabase:
         with suppress(*DATABASE_ERRORS):
             self._drop_all(self._name)
 
-    def take_over(self, session: Session, models: Sequence[type[Base]]) -> None:
+    def replace_live_tables(self, session: Session, models: Sequence[type[Base]]) -> None:
         """Make the live tables of `models` equal to the rebuilt ones, writing only what differs.
 
         `session` is a transaction on the live database.
@@ -54,9 +54,9 @@ class ShadowDatabase:
             connection.execute(text(f"ATTACH :path AS {self._name}"), path)
         with statement_timeout(TABLE_TIMEOUT_SECONDS):
             for model in models:
-                self._take_over(session, cast("Table", inspect(model).local_table))
+                self._replace_live_table(session, cast("Table", inspect(model).local_table))
 
-    def _take_over(self, session: Session, live: Table) -> None:
+    def _replace_live_table(self, session: Session, live: Table) -> None:
         # Joining by key takes a sixth of the time that comparing the rows as sets does.
         if not self._live.is_sqlite:
             session.execute(text(f"ANALYZE {self._name}.{live.name}"))

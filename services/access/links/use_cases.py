@@ -9,7 +9,7 @@ from infra import clock
 from infra.database import for_update
 from infra.database.paging import Page, page
 from infra.errors import NotFound, invalid
-from infra.idempotent_create import create_one, is_replay
+from infra.idempotent_create import create_one, matches_request
 from infra.ids import new_id
 from infra.organisation.tree import Tree
 from infra.queries import agrees, is_within
@@ -46,7 +46,7 @@ def create_link(
 
     link = Link(**vars(request), digest=digest(key), opened=0, created_at=now, creator=creator)
     stored, new = create_one(
-        session, link, check=check, same=lambda other: is_replay(other, request)
+        session, link, check=check, is_replay=lambda other: matches_request(other, request)
     )
     return stored, key if new else None
 

@@ -54,7 +54,7 @@ def plan_activity(session: Session, tree: Tree, request: ActivityRequest) -> tup
         session,
         activity,
         check=lambda: _check_new_activity(session, tree, activity),
-        same=lambda stored: stored.digest == activity.digest,
+        is_replay=lambda stored: stored.digest == activity.digest,
     )
     if is_new:
         append_event(session, stored)

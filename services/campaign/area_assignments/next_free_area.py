@@ -8,7 +8,7 @@ from sqlalchemy.orm import Session
 from infra import clock
 from infra.database import for_update
 from infra.errors import Conflict, invalid
-from infra.idempotent_create import TAKEN, is_of_caller
+from infra.idempotent_create import ID_IN_USE, is_of_caller
 from infra.organisation.tree import Tree
 from services.campaign.activities.models import Activity
 from services.campaign.area_assignments.models import AreaAssignment
@@ -57,7 +57,7 @@ def hand_out_area_of_activity(
 def _check_replay(stored: AreaAssignment, request: HandOutRequest) -> None:
     same_place = stored.activity_id == request.activity_id and request.unit in (None, stored.unit)
     if not (is_of_caller(stored) and same_place and is_replay(stored, request)):
-        raise Conflict(TAKEN)
+        raise Conflict(ID_IN_USE)
 
 
 def _lock_next_area(

@@ -54,7 +54,7 @@ def assign_area(
         session,
         assignment,
         check=lambda: _prepare(session, tree, area, assignment, request.assigned_at),
-        same=lambda stored: stored.area_id == area.id and is_replay(stored, request),
+        is_replay=lambda stored: stored.area_id == area.id and is_replay(stored, request),
     )
     if is_new:
         outbox.append(session, from_attributes(AreaAssigned, stored, assignment_id=stored.id))

@@ -51,7 +51,7 @@ def create_area(session: Session, tree: Tree, request: AreaRequest) -> tuple[Are
             _check_overlap(session, area, polygon)
 
     stored, is_new = create_one(
-        session, area, check=check, same=lambda stored: stored.digest == area.digest
+        session, area, check=check, is_replay=lambda stored: stored.digest == area.digest
     )
     if is_new and request.entrances:
         add_doors(session, area, request.entrances)

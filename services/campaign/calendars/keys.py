@@ -36,7 +36,7 @@ def create_key(
     calendar_key, is_new = create_one(
         session,
         CalendarKey(id=key_id, unit=unit, digest=digest(key), made_at=clock.now()),
-        same=lambda stored: stored.unit == unit,
+        is_replay=lambda stored: stored.unit == unit,
     )
     return calendar_key, key if is_new else None
 

@@ -11,14 +11,14 @@ from services.campaign.activities.models import Activity
 from services.campaign.wheel.adaptations import adaptations_for_unit, apply_adaptations
 from services.campaign.wheel.models import Wheel, WheelAdaptation, WheelEntry
 
-PAST_DAYS_SHOWN = 365
+HISTORY_DAYS = 365
 MAX_ENTRIES = 500
 """A calendar shows the latest wheel entries, and the latest activities, up to this number each."""
 
 
 def calendar_entries(session: Session, tree: Tree, unit: str) -> tuple[Occasion, ...]:
     """The wheel entries of a unit, then its activities and those of the units above it."""
-    since = clock.today() - timedelta(days=PAST_DAYS_SHOWN)
+    since = clock.today() - timedelta(days=HISTORY_DAYS)
     entries = [each for each in _wheel_entries(session, tree, unit, since) if each.ends > since]
     return (*entries, *_activities(session, tree, unit, since))
 

@@ -27,7 +27,7 @@ def create_campaign(
         session,
         campaign,
         check=lambda: _check_period(tree, request.unit, request.starts_on, request.ends_on),
-        same=lambda stored: stored.digest == campaign.digest,
+        is_replay=lambda stored: stored.digest == campaign.digest,
     )
 
 

@@ -40,10 +40,10 @@ def final_results(session: Session, tree: Tree, consultation: Consultation) -> R
     """The results to store when the consultation closes. Small counts are suppressed."""
     counts = _count_answers(session, tree, consultation)
     others = {origin: (count,) for origin, count in count_others(session, consultation).items()}
-    shown = suppress_small_counts(tree, counts, _add_up(tree, others))
+    published_counts = suppress_small_counts(tree, counts, _subtree_totals(tree, others))
     suppressed = (None,) * len(consultation.options)
     return {
-        unit: [sum(total(of_unit)), *shown.get(unit, suppressed)]
+        unit: [sum(total(of_unit)), *published_counts.get(unit, suppressed)]
         for unit, of_unit in counts.items()
     }
 
@@ -101,10 +101,12 @@ def _count_answers(
         query.where(Answer.consultation_id == consultation.id)
     ):
         counts.setdefault((unit, independent), [0] * len(consultation.options))[option] = count
-    return _add_up(tree, counts)
+    return _subtree_totals(tree, counts)
 
 
-def _add_up(tree: Tree, numbers: Mapping[Origin, Sequence[int]]) -> dict[str, CountsBySource]:
+def _subtree_totals(
+    tree: Tree, numbers: Mapping[Origin, Sequence[int]]
+) -> dict[str, CountsBySource]:
     """The numbers of each unit with all below it."""
     sums: dict[str, CountsBySource] = defaultdict(dict)
     for (unit, independent), each in numbers.items():

@@ -35,18 +35,18 @@ def suppress_small_counts(
         }
         for unit, of_unit in counts.items()
     }
-    shown_units = []
-    pending = [ROOT] if _can_be_shown(rows[ROOT]) else []
+    published_units = []
+    pending = [ROOT] if _is_publishable(rows[ROOT]) else []
     while pending:
         unit = pending.pop()
-        shown_units.append(unit)
+        published_units.append(unit)
         children = {child: rows[child] for child in tree.children(unit) if child in rows}
-        pending += parts_to_show(rows[unit], children, _can_be_shown)
+        pending += parts_to_show(rows[unit], children, _is_publishable)
     return {
         unit: tuple(
             n if option in options else None for option, n in enumerate(total(counts[unit]))
         )
-        for unit in shown_units
+        for unit in published_units
     }
 
 
@@ -54,7 +54,7 @@ def _options_to_show(counts: CountsBySource) -> list[int]:
     """The options that enough people chose, the most popular first."""
     totals = total(counts)
     options = sorted(range(len(totals)), key=totals.__getitem__, reverse=True)
-    while options and not _can_be_shown(_join_suppressed(counts, options)):
+    while options and not _is_publishable(_join_suppressed(counts, options)):
         options.pop()
     return options
 
@@ -63,13 +63,13 @@ def _join_suppressed(counts: CountsBySource, options: list[int]) -> CountsBySour
     """The counts of the options to show, then the sum of the others if there are any."""
     rows = {}
     for source, numbers in counts.items():
-        shown = tuple(numbers[option] for option in options)
-        others = (sum(numbers) - sum(shown),) if len(options) < len(numbers) else ()
-        rows[source] = shown + others
+        option_counts = tuple(numbers[option] for option in options)
+        others = (sum(numbers) - sum(option_counts),) if len(options) < len(numbers) else ()
+        rows[source] = option_counts + others
     return rows
 
 
-def _can_be_shown(counts: CountsBySource) -> bool:
+def _is_publishable(counts: CountsBySource) -> bool:
     """Whether each number is large enough without those whom one district may have made up."""
     of_all = total(counts)
     made_up = [numbers for district, numbers in counts.items() if district is not None]

@@ -37,7 +37,7 @@ def plan_consultation(
         session,
         consultation,
         check=lambda: _prepare(tree, consultation),
-        same=lambda stored: consultation_values(stored) == consultation_values(consultation),
+        is_replay=lambda stored: consultation_values(stored) == consultation_values(consultation),
     )
     if is_new:
         asked_units = [AskedUnit(consultation_id=stored.id, unit=unit) for unit in units]
@@ -104,7 +104,7 @@ def answer_consultation(
         session,
         answer,
         check=lambda: _check_answer(session, tree, consultation, answer),
-        same=lambda stored: answer_values(stored) == answer_values(answer),
+        is_replay=lambda stored: answer_values(stored) == answer_values(answer),
     )
     if is_new:
         outbox.append(session, ConsultationAnswered(consultation_id, stored.unit))

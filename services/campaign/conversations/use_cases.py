@@ -54,7 +54,7 @@ def log_conversations(
         check=batch.check,
         insert=batch.insert,
         stored=partial(rows_by_id, session, Conversation),
-        same=batch.is_replay,
+        is_replay=batch.is_replay,
     )
 
 

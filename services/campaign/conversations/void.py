@@ -7,7 +7,7 @@ from sqlalchemy.orm import Session
 from infra.database import for_update
 from infra.errors import Conflict
 from infra.events import outbox
-from infra.idempotent_create import TAKEN
+from infra.idempotent_create import ID_IN_USE
 from infra.organisation.tree import Tree
 from infra.queries import get_row
 from infra.schema import from_attributes
@@ -62,7 +62,7 @@ def correct_conversation(
     stored = session.get(Conversation, report.id)
     if stored is not None:
         if stored.corrects != conversation_id:
-            raise Conflict(TAKEN)
+            raise Conflict(ID_IN_USE)
         return log_conversation(session, tree, report, conversation_id)
     if mistake.voided_at is not None:
         raise Conflict("The conversation was voided or corrected before.")
@@ -71,5 +71,5 @@ def correct_conversation(
         report = from_attributes(DoorConversations, mistake, **vars(report))
     correction, is_new = log_conversation(session, tree, report, conversation_id)
     if not is_new:
-        raise Conflict(TAKEN)
+        raise Conflict(ID_IN_USE)
     return correction, True

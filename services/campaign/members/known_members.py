@@ -47,7 +47,7 @@ def store_units(session: Session, events: Sequence[Event], day_field: str, unit_
     insert_ignore(session, MemberUnit, rows, "event_id")
 
 
-def forget_members(session: Session, member_ids: Collection[UUID]) -> None:
+def delete_known_members(session: Session, member_ids: Collection[UUID]) -> None:
     for model in (MemberUnit, LocallyRegisteredMember):
         session.execute(delete(model).where(model.member_id.in_(member_ids)))
 

@@ -17,14 +17,14 @@ from services.campaign.members.former_members import (
     store_erased,
     store_merge,
 )
-from services.campaign.members.known_members import forget_members
+from services.campaign.members.known_members import delete_known_members
 from services.campaign.signups.use_cases import erase_signups, reassign_signups
 
 
 def erase_members(session: Session, member_ids: Collection[UUID]) -> None:
     """Remove all references to these members or prospects; counts stay."""
     store_erased(session, member_ids)
-    forget_members(session, member_ids)
+    delete_known_members(session, member_ids)
     erase_assignees(session, member_ids)
     erase_attendance(session, member_ids)
     erase_respondents(session, member_ids)

@@ -8,7 +8,7 @@ from infra import clock
 from infra.database.paging import Page, page
 from infra.errors import invalid
 from infra.events import outbox
-from infra.idempotent_create import create_one, is_replay
+from infra.idempotent_create import create_one, matches_request
 from infra.organisation.tree import Tree
 from infra.queries import get_row, is_within
 from infra.schema import from_attributes
@@ -29,7 +29,7 @@ def receive_input(
         session,
         PolicyInput(**vars(request), received_at=clock.now()),
         check=check,
-        same=lambda stored: is_replay(stored, request),
+        is_replay=lambda stored: matches_request(stored, request),
     )
     if is_new:
         event = PolicyInputReceived(

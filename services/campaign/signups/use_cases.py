@@ -73,7 +73,7 @@ def sign_up(session: Session, activity: Activity, request: SignupRequest) -> tup
         session,
         signup,
         check=lambda: _check_signup(session, activity, signup),
-        same=lambda stored: request_values(stored) == request_values(signup),
+        is_replay=lambda stored: request_values(stored) == request_values(signup),
     )
 
 

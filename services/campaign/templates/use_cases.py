@@ -7,7 +7,7 @@ from sqlalchemy.orm import Session
 from infra import clock
 from infra.database import insert_ignore
 from infra.errors import Conflict
-from infra.idempotent_create import TAKEN, create_one
+from infra.idempotent_create import ID_IN_USE, create_one
 from infra.organisation.tree import Tree
 from infra.queries import get_row
 from services.campaign.activity_kinds.use_cases import check_kind
@@ -29,15 +29,15 @@ def add_template(session: Session, tree: Tree, request: TemplateRequest) -> tupl
         if request.kind is not None:
             check_kind(session, request.kind)
 
-    def is_same(stored: Template) -> bool:
+    def is_replay(stored: Template) -> bool:
         stored_version = session.get_one(TemplateVersion, stored.id)
         same_template = (stored.unit, stored.kind) == (request.unit, request.kind)
         return same_template and content(stored_version) == content(first_version)
 
-    stored, is_new = create_one(session, template, check=check, same=is_same)
+    stored, is_new = create_one(session, template, check=check, is_replay=is_replay)
     if is_new and not insert_ignore(session, TemplateVersion, [first_version]):
         # The id belongs to a version of another template.
-        raise Conflict(TAKEN)
+        raise Conflict(ID_IN_USE)
     return stored, is_new
 
 
@@ -52,7 +52,7 @@ def add_version(
             raise Conflict(f"A template has at most {MAX_VERSIONS} versions.")
 
     stored, is_new = create_one(
-        session, version, check=check, same=lambda stored: content(stored) == content(version)
+        session, version, check=check, is_replay=lambda stored: content(stored) == content(version)
     )
     if is_new:
         template.version += 1

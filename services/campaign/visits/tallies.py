@@ -41,7 +41,7 @@ def log_tally(
         session,
         tally,
         check=lambda: _prepare(session, tree, area, tally, request.topics),
-        same=lambda stored: (
+        is_replay=lambda stored: (
             request_values(stored) == request_values(tally)
             # Some may have been dropped.
             and set(stored.topics) <= set(request.topics)

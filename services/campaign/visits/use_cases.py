@@ -12,7 +12,7 @@ from infra import clock
 from infra.database import insert_ignore
 from infra.errors import Conflict, Problem, invalid
 from infra.events import outbox
-from infra.idempotent_create import TAKEN, Outcome, create_all
+from infra.idempotent_create import ID_IN_USE, Outcome, create_all
 from infra.organisation.tree import Tree
 from infra.queries import rows_by_id
 from services.campaign.area_assignments.history import (
@@ -52,7 +52,7 @@ def log_visits(
         check=batch.check,
         insert=batch.insert,
         stored=partial(rows_by_id, session, Visit),
-        same=_is_replay,
+        is_replay=_is_replay,
     )
 
 
@@ -162,7 +162,7 @@ class _VisitBatch:
                 reports.append(door_report(assignment, request.id, day, 1, topics))
         if len(insert_ignore(self._session, Visit, list(visits.values()))) < len(visits):
             # A concurrent request used the id in another area.
-            raise Conflict(TAKEN)
+            raise Conflict(ID_IN_USE)
         for outcome in log_conversations(self._session, self._tree, reports):
             outcome.answer()
         outbox.append(self._session, *self._events(requests))

@@ -38,7 +38,7 @@ def add_entry(
         session,
         entry,
         check=check,
-        same=lambda stored: (
+        is_replay=lambda stored: (
             stored.wheel_id == wheel_id
             and request_values(stored) == request_values(request)
             and request.version in (None, stored.version)

@@ -36,7 +36,7 @@ def create_wheel(session: Session, tree: Tree, wheel: Wheel) -> tuple[Wheel, boo
         session,
         wheel,
         check=lambda: _check_wheel(session, tree, wheel),
-        same=lambda stored: stored.digest == wheel.digest,
+        is_replay=lambda stored: stored.digest == wheel.digest,
     )
 
 

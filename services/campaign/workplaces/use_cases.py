@@ -9,7 +9,7 @@ from sqlalchemy.orm import Mapped, Session, mapped_column
 from infra import clock
 from infra.database.paging import Page, page
 from infra.errors import Conflict
-from infra.idempotent_create import Replayable, create_one, is_replay
+from infra.idempotent_create import Replayable, create_one, matches_request
 from infra.organisation.tree import Tree
 from infra.queries import is_related
 from infra.query_strings import UnitPageQuery
@@ -40,7 +40,7 @@ def add_workplace(
         session,
         Workplace(**vars(request)),
         check=check,
-        same=lambda stored: is_replay(stored, request),
+        is_replay=lambda stored: matches_request(stored, request),
     )
 
 

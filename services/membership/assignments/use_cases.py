@@ -10,7 +10,7 @@ from infra.checks import check_not_before
 from infra.database import for_update
 from infra.errors import Conflict
 from infra.events import outbox
-from infra.idempotent_create import create_one, is_replay
+from infra.idempotent_create import create_one, matches_request
 from infra.organisation.tree import Tree
 from infra.queries import get_row
 from infra.schema import from_attributes
@@ -34,7 +34,7 @@ def start_assignment(
             session,
             requested,
             check=lambda: _check(session, tree, request, requested),
-            same=lambda stored: is_replay(stored, _with_title_of_task(request, stored)),
+            is_replay=lambda stored: matches_request(stored, _with_title_of_task(request, stored)),
         )
     except Conflict:
         # Another transaction may have filled the post meanwhile: then the error says so.

@@ -85,7 +85,7 @@ def merge_members(
     if target.status not in MERGEABLE_STATUSES:
         raise Conflict("The target member has been erased or merged.")
     for each in (member, target):
-        each.check_shown()
+        each.check_visible()
     outbox.append(session, *published_memberships(session, member, MemberMerged, into_id=into_id))
     store_details(session, vault, member, target)
     _move_details(session, vault, member, target, add_personal=add_personal)

@@ -50,7 +50,7 @@ def _pairs(reason: str, tree: Tree, unit: str) -> Select[UUID, UUID, str]:
         .join_from(first, second, and_(is_same, first.id < second.id))
         .where(getattr(first, name).in_(shared))
         .where(is_within(first.unit, tree, unit), is_within(second.unit, tree, unit))
-        .where(first.is_shown(), second.is_shown())
+        .where(first.is_visible(), second.is_visible())
     )
 
 

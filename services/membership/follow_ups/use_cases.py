@@ -24,7 +24,7 @@ def create_follow_up(
         tree.check_active_on(request.unit, request.agreed_on)
 
     stored, is_new = create_one(
-        session, follow_up, check=check, same=lambda stored: stored.digest == follow_up.digest
+        session, follow_up, check=check, is_replay=lambda stored: stored.digest == follow_up.digest
     )
     unit = tree.check_known(stored.unit)
     if is_new and unit.kind == "branch" and unit.parent is not None and reaches(unit.parent):

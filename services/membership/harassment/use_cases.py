@@ -58,7 +58,7 @@ def report_harassment(
         report.first, report.second = contacts.members
 
     return create_one(
-        session, report, check=address, same=lambda stored: stored.digest == report.digest
+        session, report, check=address, is_replay=lambda stored: stored.digest == report.digest
     )
 
 

@@ -40,7 +40,7 @@ def list_new_members(session: Session, tree: Tree, query: WelcomeQuery) -> Page[
     statement = (
         select(Member.id, Member.unit, Member.joined_on, Journey.next_due_on, order)
         .outerjoin(Journey, Journey.member_id == Member.id)
-        .where(Member.status == "member", Member.source != "import", Member.is_shown())
+        .where(Member.status == "member", Member.source != "import", Member.is_visible())
         .where(or_(Member.joined_on >= since, Journey.next_due_on.is_not(None)))
         .where(is_within(Member.unit, tree, query.unit), *member_has_words(session, query))
     )
@@ -75,7 +75,7 @@ def list_free_mentors(session: Session, tree: Tree, unit: str) -> Sequence[UUID]
         select(Assignment.member_id)
         .join(Member, Member.id == Assignment.member_id)
         .where(Assignment.role == "mentor", Assignment.ended_on.is_(None), ~has_mentee)
-        .where(Member.is_shown())
+        .where(Member.is_visible())
         .where(is_within(Assignment.unit, tree, unit))
         .distinct()
         .order_by(Assignment.member_id)

@@ -77,7 +77,7 @@ def correct_membership(
         if getattr(member, COLUMNS[name]) != value
     }
     if "unit" in wrong:
-        member.check_shown()
+        member.check_visible()
     if wrong & {"unit", "joined_on", "source"}:
         _correct_join(session, tree, member, changes)
     if wrong & {"left_on", "reason"}:

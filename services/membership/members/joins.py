@@ -89,7 +89,7 @@ def join_all(
         # To encrypt all rows of a register that is imported again would take longest.
         insert=lambda valid: _insert(session, [j for j in valid if j.id not in known], vault),
         stored=lambda ids: known | rows_by_id(session, Member, ids - known.keys()),
-        same=lambda member, join: member.digest == join.digest,
+        is_replay=lambda member, join: member.digest == join.digest,
     )
 
 

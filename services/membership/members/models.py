@@ -82,7 +82,7 @@ class Member(Base):
     member_number_mark: Mapped[bytes | None] = mapped_column(LargeBinary, deferred=True)
 
     @classmethod
-    def is_shown(cls) -> ColumnElement[bool]:
+    def is_visible(cls) -> ColumnElement[bool]:
         """The condition that the caller may see who the member is."""
         return or_(~cls.protected, cls.unit == context.current().unit)
 
@@ -91,7 +91,7 @@ class Member(Base):
         """Whether the caller must not learn who the member is. Jobs and commands have none."""
         return self.protected and context.current().unit not in (None, self.unit)
 
-    def check_shown(self) -> None:
+    def check_visible(self) -> None:
         if self.is_hidden:
             raise Forbidden("Only the member's own unit can do this to a protected identity.")
 

@@ -46,7 +46,7 @@ def list_members(session: Session, tree: Tree, query: MembersQuery) -> Page[Memb
         is_within(Member.unit, tree, query.unit),
         *matches(Member, query, "status"),
         *member_has_words(session, query),
-        Member.is_shown() if query.filters_by_union else true(),
+        Member.is_visible() if query.filters_by_union else true(),
     )
     return page(session, statement, (Member.joined_on, Member.id), query)
 
@@ -63,6 +63,6 @@ def list_lapsing(session: Session, tree: Tree, query: LapsingQuery) -> Page[Memb
         Member.paid_until <= last_day,
         ~needs_no_call() if query.to_call else true(),
         *member_has_words(session, query),
-        Member.is_shown(),
+        Member.is_visible(),
     )
     return page(session, statement, (Member.paid_until, Member.id), query, ascending=True)

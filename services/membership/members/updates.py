@@ -30,7 +30,7 @@ def update_member(session: Session, member_id: UUID, changes: MemberPatch, vault
     if member.status not in ("member", "left"):
         raise Conflict("The member has been erased or merged.")
     if changes.protected is False:
-        member.check_shown()
+        member.check_visible()
     check_words(session, changes)
     check_personal_dates(changes)
     check_not_before(

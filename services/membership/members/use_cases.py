@@ -74,7 +74,7 @@ def transfer_member(
     )
     if session.scalar(select(is_replay)):
         return member, False
-    member.check_shown()
+    member.check_visible()
     from_unit = member.unit
     member.move(tree, unit, on)
     session.add(Transfer(member_id=member.id, from_unit=from_unit, to_unit=unit, on=on))

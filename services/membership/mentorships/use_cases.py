@@ -9,7 +9,7 @@ from infra import clock
 from infra.database import for_update
 from infra.errors import Conflict, invalid
 from infra.events import outbox
-from infra.idempotent_create import create_one, is_replay
+from infra.idempotent_create import create_one, matches_request
 from infra.organisation.tree import Tree
 from infra.queries import get_row
 from infra.schema import from_attributes
@@ -35,7 +35,7 @@ def start_mentorship(
         session,
         Mentorship(**vars(request)),
         check=lambda: _check(session, tree, request),
-        same=lambda stored: is_replay(stored, request),
+        is_replay=lambda stored: matches_request(stored, request),
     )
     if new:
         outbox.append(session, _started(mentorship))

@@ -29,7 +29,7 @@ def answers_to_publish(wave_id: UUID, answers: Mapping[str, Sequence[str]]) -> l
     districts = {
         unit: {unit: numbers} for unit, numbers in counts.items() if unit not in (ROOT, LOCAL)
     }
-    shown = parts_to_show(counts, districts, _can_be_shown)
+    published_units = parts_to_show(counts, districts, _is_publishable)
     events = []
     for unit, of_unit in answers.items():
         for digits in of_unit:
@@ -37,7 +37,7 @@ def answers_to_publish(wave_id: UUID, answers: Mapping[str, Sequence[str]]) -> l
             events.append(
                 PanelAnswered(
                     wave_id,
-                    unit if unit in shown else ROOT,
+                    unit if unit in published_units else ROOT,
                     bool(participated),
                     (rewarding or None) if shows_rewarding else None,
                     *grades,
@@ -55,7 +55,7 @@ def _count_independent(counts: Mapping[str, Numbers]) -> Numbers:
     return total({LOCAL: (0, 0)} | {unit: each for unit, each in counts.items() if unit != LOCAL})
 
 
-def _can_be_shown(counts: Mapping[str, Numbers]) -> bool:
+def _is_publishable(counts: Mapping[str, Numbers]) -> bool:
     asked, rewarding = _count_independent(counts)
     has_rewarding = any(count for _, count in counts.values())
     return asked >= MIN_PANEL_ANSWERS and (rewarding >= MIN_PANEL_ANSWERS or not has_rewarding)

@@ -12,7 +12,7 @@ from infra.checks import check_not_before
 from infra.database import for_update
 from infra.errors import Conflict, NotFound, invalid
 from infra.events import outbox
-from infra.idempotent_create import create_one, is_replay
+from infra.idempotent_create import create_one, matches_request
 from infra.queries import get_row
 from services.membership.panel.models import Drawn, Invitation, Tally, Wave
 from services.membership.panel.publication import answers_to_publish
@@ -26,7 +26,10 @@ def plan_wave(session: Session, request: WaveRequest) -> tuple[Wave, bool]:
         check_not_before("closes_on", request.closes_on, request.opens_on, "the wave opens")
 
     return create_one(
-        session, Wave(**vars(request)), check=check, same=lambda wave: is_replay(wave, request)
+        session,
+        Wave(**vars(request)),
+        check=check,
+        is_replay=lambda wave: matches_request(wave, request),
     )
 
 

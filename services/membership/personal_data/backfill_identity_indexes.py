@@ -53,13 +53,13 @@ def _index_batch(session: Session, vault: Vault, last_id: UUID) -> Sequence[Row[
     for member in members:
         personal: Any = dict.fromkeys(PERSONAL_FIELDS) | vault.decrypt(member.personal)
         indexes[member.id] = identity_indexes_of(vault, personal)
-    taken = find_taken_indexes(session, indexes)
+    indexes_in_use = find_taken_indexes(session, indexes)
     for values in indexes.values():
         for name in UNIQUE_INDEXES:
-            if (name, values[name]) in taken:
+            if (name, values[name]) in indexes_in_use:
                 values[name] = None
             else:
-                taken.add((name, values[name]))
+                indexes_in_use.add((name, values[name]))
     rows = [{"id": member_id, **values} for member_id, values in indexes.items()]
     update_all(session, Member, rows, *UNIQUE_INDEXES, *LIKELY_INDEXES)
     return members

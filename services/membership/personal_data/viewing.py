@@ -41,12 +41,12 @@ class MemberView:
 
     def show_members(self, members: Sequence[Member], what: str) -> list[ShownMemberResponse]:
         """The members, with personal data if there is a purpose; `what` goes to the access log."""
-        shown = {member.id for member in members if not member.is_hidden}
-        self.log(shown, what)
+        visible_ids = {member.id for member in members if not member.is_hidden}
+        self.log(visible_ids, what)
         responses = []
         for member in members:
             personal = UNSET
-            if self.vault is not None and self.whole and member.id in shown:
+            if self.vault is not None and self.whole and member.id in visible_ids:
                 details = decrypt_member(self.vault, member)
                 personal = {**details, "protected": member.protected}
             hidden = HIDDEN_VALUES if member.is_hidden else {}
@@ -65,7 +65,7 @@ class MemberView:
         """
         contacts = dict.fromkeys(member_ids, UNSET)
         if self.vault is not None:
-            query = select(Member.id, Member.unit, Member.personal).where(Member.is_shown())
+            query = select(Member.id, Member.unit, Member.personal).where(Member.is_visible())
             for member in self.session.execute(query.where(Member.id.in_(member_ids))):
                 if reaches(member.unit):
                     contacts[member.id] = contact_of(self.vault.decrypt(member.personal))

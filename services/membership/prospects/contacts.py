@@ -7,7 +7,7 @@ from sqlalchemy import ForeignKey, String
 from sqlalchemy.orm import Mapped, Session, mapped_column
 
 from infra.events import outbox
-from infra.idempotent_create import Replayable, create_one, is_replay
+from infra.idempotent_create import Replayable, create_one, matches_request
 from services.membership.prospects.events import ProspectAsked
 from services.membership.prospects.queries import get_prospect
 from services.membership.prospects.schemas import AskRequest
@@ -38,7 +38,9 @@ def contact_prospect(
     contact, new = create_one(
         session,
         RecruitmentContact(**vars(request), prospect_id=prospect_id, unit=prospect.unit),
-        same=lambda stored: stored.prospect_id == prospect_id and is_replay(stored, request),
+        is_replay=lambda stored: (
+            stored.prospect_id == prospect_id and matches_request(stored, request)
+        ),
     )
     if new:
         prospect.ask(request.asked_on, request.answer)

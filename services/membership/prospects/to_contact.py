@@ -80,5 +80,5 @@ def _is_known_member() -> ColumnElement[bool]:
         home.code == Member.unit,
         parent.code == home.parent,
         Prospect.unit.in_((home.code, parent.code, parent.parent, ROOT)),
-        Member.is_shown(),
+        Member.is_visible(),
     )

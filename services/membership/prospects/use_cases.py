@@ -41,7 +41,7 @@ def register_prospect(
         session,
         requested,
         check=lambda: _check(session, tree, request),
-        same=lambda stored: stored.digest == requested.digest,
+        is_replay=lambda stored: stored.digest == requested.digest,
     )
     if new:
         event = from_attributes(ProspectRegistered, prospect, prospect_id=prospect.id)

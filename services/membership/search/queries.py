@@ -28,7 +28,7 @@ def search_members(
 
 
 def _conditions(vault: Vault, request: SearchRequest) -> list[ColumnElement[bool]]:
-    conditions = [Member.is_shown()]
+    conditions = [Member.is_visible()]
     if request.name:
         conditions += [
             Member.id.in_(select(NameWord.member_id).where(NameWord.mark == mark))

@@ -20,10 +20,10 @@ class SearchRoutes(PersonalDataRoutesBase):
             tree = self.authorise_unit(view.session, unit)
             members = search_members(view.session, tree, vault, unit, body)
             contacts = [contact_of(vault.decrypt(member.personal)) for member in members]
-            shown = [
+            results = [
                 from_attributes(FoundMember, member, contact=contact)
                 for member, contact in zip(
                     view.show_members(members, "search"), contacts, strict=True
                 )
             ]
-            return SearchResponse(total=len(members), members=shown)
+            return SearchResponse(total=len(members), members=results)

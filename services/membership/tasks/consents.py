@@ -50,7 +50,7 @@ def consenting_members(
     query = (
         select(Member.id, Member.unit, Member.interests, Member.competences)
         .join(TaskConsent, TaskConsent.member_id == Member.id)
-        .where(agreed, Member.status == "member", Member.is_shown())
+        .where(agreed, Member.status == "member", Member.is_visible())
         .where(or_(*(is_within(Member.unit, tree, unit) for unit in units)))
         .order_by(Member.joined_on.desc(), Member.id)
     )

@@ -4,7 +4,7 @@ from sqlalchemy import exists, select
 from sqlalchemy.orm import Session
 
 from infra.errors import Conflict, invalid
-from infra.idempotent_create import create_one, digest, is_replay
+from infra.idempotent_create import create_one, digest, matches_request
 from infra.organisation.tree import Tree
 from infra.schema import provided_fields
 from services.membership.assignments.models import Assignment
@@ -26,7 +26,7 @@ def add_task(session: Session, tree: Tree, request: TaskRequest) -> tuple[LocalT
         session,
         task,
         check=check,
-        same=lambda stored: stored.digest == task.digest or is_replay(stored, request),
+        is_replay=lambda stored: stored.digest == task.digest or matches_request(stored, request),
     )
 
 

@@ -32,27 +32,27 @@ def store_versions(session: Session, units: Iterable[Unit]) -> None:
     insert_ignore(session, UnitVersion, versions, "unit")
 
 
-def placements_of(session: Session, unit: str) -> list[Place]:
-    """The unit's placements in order of their days. A later version replaces what follows it."""
+def parent_history(session: Session, unit: str) -> list[Place]:
+    """The unit's parents over time, earliest first. A later version replaces what follows it."""
     query = select(UnitVersion.valid_from, UnitVersion.parent).where(UnitVersion.unit == unit)
     rows = session.execute(query.order_by(UnitVersion.version))
     return resolve_places(Place(*row) for row in rows)
 
 
-def versions_after_move(placements: Sequence[Place], on: date, parent: str) -> list[Place]:
+def versions_after_move(history: Sequence[Place], on: date, parent: str) -> list[Place]:
     """The versions to publish so that the unit is below `parent` from the day `on`.
 
-    The move holds until the next placement. Returns nothing if the unit is there already.
+    The move holds until the next one in the history. Returns nothing if the unit is there already.
     """
-    earlier = [each for each in placements if each.valid_from <= on] or [placements[0]]
+    earlier = [each for each in history if each.valid_from <= on] or [history[0]]
     if earlier[-1].parent == parent:
         return []
-    later = [each for each in placements if each.valid_from > on]
+    later = [each for each in history if each.valid_from > on]
     if later and later[0].parent == parent:
         # The unit moved there earlier than was known.
         later = later[1:]
     versions = [Place(on, parent), *later]
-    if placements[-1].parent == parent:
+    if history[-1].parent == parent:
         # A version with the same parent as the one before is no move: publish the old parent first.
         versions.insert(0, Place(on, earlier[-1].parent))
     return versions

@@ -23,7 +23,7 @@ from services.membership.members.models import Member
 from services.membership.units import schemas
 from services.membership.units.events import UnitChanged, UnitRegistered
 from services.membership.units.history import (
-    placements_of,
+    parent_history,
     store_versions,
     versions_after_move,
 )
@@ -122,18 +122,18 @@ def change_unit(
     unit, on = get_unit(session, code), request.on
     name = unit.name if request.name is None else request.name
     closing = request.open is False and unit.open
-    placements = placements_of(session, code)
-    moves = versions_after_move(placements, on, request.parent) if request.parent else []
+    history = parent_history(session, code)
+    moves = versions_after_move(history, on, request.parent) if request.parent else []
     if name == unit.name and not closing and not moves:
         return unit, False
     if not unit.open:
         raise Conflict("The unit is closed.")
     check_not_future("on", on)
-    check_not_before("on", on, placements[0].valid_from, "the unit's first known day")
+    check_not_before("on", on, history[0].valid_from, "the unit's first known day")
     if request.parent and moves:
         _check_move(tree, unit, request.parent)
     if closing:
-        check_not_before("on", on, placements[-1].valid_from, "the unit's latest move")
+        check_not_before("on", on, history[-1].valid_from, "the unit's latest move")
         if unit.parent is None:
             raise Conflict("The party cannot be closed.")
         _check_empty(session, tree, {unit.code})

@@ -60,7 +60,7 @@ class Increment(NamedTuple):
     amount: int
 
 
-class Placement(Base):
+class UnitVersion(Base):
     """The parent of a unit from a day on, by the version of the unit."""
 
     __tablename__ = "placement"

@@ -10,7 +10,7 @@ from sqlalchemy.orm import Session
 from infra.database import increment_all, insert_ignore
 from infra.events.event import Event
 from infra.organisation.unit_history import Place, resolve_places
-from services.metrics.counters.models import STOCKS, DayCounter, Increment, Placement, YearCounter
+from services.metrics.counters.models import STOCKS, DayCounter, Increment, UnitVersion, YearCounter
 
 UNITS_PER_BATCH = 300
 
@@ -88,7 +88,7 @@ class UnitHistory:
         versions: dict[str, list[tuple[int, str | None, date]]] = defaultdict(list)
         for unit, version, parent, valid_from in rows:
             versions[unit].append((version, parent, valid_from))
-        self._places = {unit: _places(found) for unit, found in versions.items()}
+        self._places = {unit: _places(unit_versions) for unit, unit_versions in versions.items()}
         self._parents: dict[str, set[str]] = defaultdict(set)
         self._children: dict[str, set[str]] = defaultdict(set)
         for unit, places in self._places.items():
@@ -146,10 +146,10 @@ class UnitHistory:
             path = after
 
 
-def store_placements(session: Session, events: Iterable[Event]) -> set[str]:
+def store_unit_versions(session: Session, events: Iterable[Event]) -> set[str]:
     """Store the places in units' events, in any order; returns the units with a new place."""
-    placements = [
-        Placement(
+    new_versions = [
+        UnitVersion(
             unit=event.data["code"],
             version=event.data["version"],
             parent=event.data["parent"],
@@ -157,11 +157,13 @@ def store_placements(session: Session, events: Iterable[Event]) -> set[str]:
         )
         for event in events
     ]
-    return insert_ignore(session, Placement, placements, "unit")
+    return insert_ignore(session, UnitVersion, new_versions, "unit")
 
 
 def load_history(session: Session) -> UnitHistory:
-    query = select(Placement.unit, Placement.version, Placement.parent, Placement.valid_from)
+    query = select(
+        UnitVersion.unit, UnitVersion.version, UnitVersion.parent, UnitVersion.valid_from
+    )
     return UnitHistory(session.execute(query))
 
 

@@ -18,7 +18,7 @@ from services.metrics.counters.use_cases import (
     load_history,
     move_units,
     reversed_increments,
-    store_placements,
+    store_unit_versions,
 )
 from services.metrics.counting import goal_rules, schemas
 from services.metrics.counting.activities import CountedActivity
@@ -125,7 +125,7 @@ class CountingHandlers(Service):
         codes = {event.data["code"] for event in events}
         old_history, old_counts = load_history(session), _counted_by_unit(session, codes)
         units.copy(session, events)
-        moved = store_placements(session, events)
+        moved = store_unit_versions(session, events)
         history, counts = load_history(session), _counted_by_unit(session, codes)
         move_units(session, old_history, history, moved)
         add_increments(session, history, [*reversed_increments(old_counts), *counts])

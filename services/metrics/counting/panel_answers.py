@@ -67,7 +67,7 @@ def latest_answers(
         .order_by(PanelCount.closed_on.desc(), PanelCount.wave_id.desc())
         .limit(1)
     )
-    counts = _shown_counts(units).where(PanelCount.wave_id == last_wave.scalar_subquery())
+    counts = _published_counts(units).where(PanelCount.wave_id == last_wave.scalar_subquery())
     measures: dict[str, dict[str, int]] = defaultdict(dict)
     for unit, goal, answers, good in session.execute(counts):
         measures[unit] |= {f"{goal}.answers": answers, f"{goal}.good": good}
@@ -83,7 +83,7 @@ def first_shares(
     """
     shares: dict[tuple[str, str], float | None] = {}
     with_second_wave = set()
-    counts = _shown_counts(units).where(PanelCount.closed_on <= until)
+    counts = _published_counts(units).where(PanelCount.closed_on <= until)
     for unit, goal, answers, good in session.execute(
         counts.order_by(PanelCount.closed_on, PanelCount.wave_id)
     ):
@@ -94,7 +94,7 @@ def first_shares(
     return {key: shares[key] for key in with_second_wave}
 
 
-def _shown_counts(units: Collection[str]) -> Select[str, str, int, int]:
+def _published_counts(units: Collection[str]) -> Select[str, str, int, int]:
     columns = (PanelCount.unit, PanelCount.goal, PanelCount.answers, PanelCount.good)
     return select(*columns).where(PanelCount.unit.in_(units), PanelCount.shown)
 
@@ -119,11 +119,11 @@ def _suppress_small_counts(session: Session, waves: Collection[UUID]) -> None:
     rows = []
     for (wave_id, goal), answers_of_unit in cells.items():
         party = answers_of_unit.pop(ROOT)
-        shown = []
+        published_units = []
         if _is_enough(party):
-            shown = [ROOT, *parts_to_show(party, answers_of_unit, _is_enough)]
+            published_units = [ROOT, *parts_to_show(party, answers_of_unit, _is_enough)]
         rows += [
-            {"unit": unit, "goal": goal, "wave_id": wave_id, "shown": unit in shown}
+            {"unit": unit, "goal": goal, "wave_id": wave_id, "shown": unit in published_units}
             for unit in (ROOT, *answers_of_unit)
         ]
     update_all(session, PanelCount, rows, "shown")

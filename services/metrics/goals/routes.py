@@ -48,14 +48,14 @@ class GoalRoutes(WithLag):
             path = self.units.tree(session).path(query.unit)
         leavers.check_read(self.caller, key, path)
         board = self._board(query.unit, period)
-        shown = next((each for each in board.goals if each.key == key), None)
-        if shown is None:
+        board_goal = next((each for each in board.goals if each.key == key), None)
+        if board_goal is None:
             raise invalid("unit", "Units of this kind do not have this goal.")
         with self.database.read_only() as session:
             forecast = forecast_goal(session, goal, query.unit, period)
         return from_attributes(
             schemas.OneGoalResponse,
-            shown,
+            board_goal,
             unit=board.unit,
             name=board.name,
             year=board.year,
@@ -63,7 +63,7 @@ class GoalRoutes(WithLag):
             current=board.current,
             behind_seconds=board.behind_seconds,
             forecast=forecast.value,
-            forecast_line=shown.forecast,
+            forecast_line=board_goal.forecast,
             forecast_by=forecast.by,
             forecast_low=forecast.low,
             forecast_high=forecast.high,

@@ -2,7 +2,7 @@
 
 from infra.database import Base
 from infra.organisation.units import Unit
-from services.metrics.counters.models import DayCounter, Placement, YearCounter
+from services.metrics.counters.models import DayCounter, UnitVersion, YearCounter
 from services.metrics.counting.activities import CountedActivity
 from services.metrics.counting.assignments import Assignment
 from services.metrics.counting.commitments import CountedCommitment
@@ -15,7 +15,7 @@ from services.metrics.counting.reported_totals import ReportedSegment, ReportedY
 
 REBUILT_TABLES: tuple[type[Base], ...] = (
     Unit,
-    Placement,
+    UnitVersion,
     CountedActivity,
     CountedAsk,
     Assignment,

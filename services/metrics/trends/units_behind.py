@@ -17,7 +17,9 @@ def units_behind_target(
     check_counted(goal)
     kind = None if query.level is None else schemas.KIND_OF_LEVEL[query.level]
     nodes = [node for node in reader.units_below(query.unit, kind) if node.open]
-    goals = {unit: found for unit, (found,) in reader.goals([n.code for n in nodes], goal).items()}
+    goals = {
+        unit: result for unit, (result,) in reader.goals([n.code for n in nodes], goal).items()
+    }
     without_target = [node for node in nodes if goals[node.code].target is None]
     expected = _expected_by_peers(reader, goal, without_target) if with_peers else {}
     compared = [_compare(goal, node, goals[node.code], expected.get(node.code)) for node in nodes]

@@ -19,7 +19,7 @@ from services.training.obligations.queries import units_of_members
 from services.training.sessions.calendar import calendar_entry
 from services.training.sessions.models import CourseSession
 
-PAST_SESSIONS_SHOWN = timedelta(days=365)
+HISTORY_PERIOD = timedelta(days=365)
 MAX_SESSIONS = 500
 
 
@@ -35,7 +35,9 @@ def create_calendar(
     calendar = ParticipantCalendar(
         id=calendar_id, member_id=member_id, digest=digest(key), made_at=clock.now(), unit=unit
     )
-    stored, new = create_one(session, calendar, same=lambda other: other.member_id == member_id)
+    stored, new = create_one(
+        session, calendar, is_replay=lambda other: other.member_id == member_id
+    )
     return stored, key if new else None
 
 
@@ -80,7 +82,7 @@ def calendar_entries(session: Session, tree: Tree, member_id: UUID) -> tuple[Occ
         .where(Enrolment.member_id == current_id, Enrolment.state == "enrolled")
         # A course that is always open has no day.
         .where(CourseSession.id != Course.id)
-        .where(CourseSession.starts_on >= clock.today() - PAST_SESSIONS_SHOWN)
+        .where(CourseSession.starts_on >= clock.today() - HISTORY_PERIOD)
         .order_by(CourseSession.starts_on.desc(), CourseSession.id.desc())
         .limit(MAX_SESSIONS)
     )

@@ -30,7 +30,7 @@ def create_course(session: Session, tree: Tree, request: CourseRequest) -> tuple
         tree.check_active_on(request.unit, clock.today())
         _check_required(session, request.id, request.required)
 
-    def same(stored: Course) -> bool:
+    def is_replay(stored: Course) -> bool:
         if stored.version > 1:
             # After a change, the first values are not known any more.
             return (stored.kind, stored.unit) == (request.kind, request.unit)
@@ -47,7 +47,7 @@ def create_course(session: Session, tree: Tree, request: CourseRequest) -> tuple
         always_open=request.always_open,
         version=1,
     )
-    course, new = create_one(session, course, check=check, same=same)
+    course, new = create_one(session, course, check=check, is_replay=is_replay)
     if new:
         _insert_requirements(session, course.id, request.required)
         open_always(session, course)

@@ -13,7 +13,7 @@ from infra.database import for_update
 from services.training.completions.use_cases import reassign_completions
 from services.training.enrolments import queries, use_cases
 from services.training.enrolments.models import STATES, Enrolment
-from services.training.enrolments.reviews import forget_independent_grades
+from services.training.enrolments.reviews import discount_independent_grades
 from services.training.members.models import LocallyRegisteredMember
 from services.training.obligations.queries import last_membership_ends
 from services.training.sessions.models import MAX_LENGTH, CourseSession
@@ -29,7 +29,7 @@ def release_places(session: Session, members: Collection[UUID]) -> None:
 def erase_participants(session: Session, members: Collection[UUID]) -> None:
     """Withdraw these members from sessions to come, and erase their ids from all enrolments."""
     course_sessions = _lock_sessions(session, members, date.min)
-    forget_independent_grades(session, course_sessions, members)
+    discount_independent_grades(session, course_sessions, members)
     _withdraw(session, course_sessions, members, {})
     enrolments = update(Enrolment).where(Enrolment.member_id.in_(members))
     session.execute(enrolments.values(member_id=None))
@@ -44,7 +44,7 @@ def doubt_grades(session: Session, members: Collection[UUID]) -> None:
     query = known.where(LocallyRegisteredMember.member_id.in_(members))
     new = set(members).difference(session.scalars(query))
     if new:
-        forget_independent_grades(session, _lock_sessions(session, members, date.min), new)
+        discount_independent_grades(session, _lock_sessions(session, members, date.min), new)
 
 
 def reassign_enrolments(session: Session, current_ids: Mapping[UUID, UUID]) -> None:

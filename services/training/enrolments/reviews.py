@@ -65,7 +65,7 @@ def grade_session(
     return enrolment, True
 
 
-def forget_independent_grades(
+def discount_independent_grades(
     session: Session, course_sessions: Sequence[CourseSession], members: Collection[UUID]
 ) -> None:
     """Call it before members are erased: a member who rejoins could grade a session twice."""

@@ -54,7 +54,7 @@ def record_offers(
         offers = [_new_offer(request.id, chosen[request.id], request) for request in requests]
         return _insert(session, offers, chosen.values())
 
-    def same(offer: Offer, request: OfferRequest) -> bool:
+    def is_replay(offer: Offer, request: OfferRequest) -> bool:
         owed = _obligations_of_offer(offer, obligations[request.member_id])
         return offer.created_by(request) and any(reaches(each.unit) for each in owed)
 
@@ -63,7 +63,7 @@ def record_offers(
         check=check,
         insert=insert,
         stored=partial(rows_by_id, session, Offer),
-        same=same,
+        is_replay=is_replay,
     )
 
 

@@ -25,7 +25,9 @@ def plan_session(
         if session.get(Course, planned.course_id) is None:
             raise invalid("course_id", "There is no such course.")
 
-    return create_one(session, planned, check=check, same=lambda each: each.planned_as(planned))
+    return create_one(
+        session, planned, check=check, is_replay=lambda each: each.planned_as(planned)
+    )
 
 
 def change_session(tree: Tree, course_session: CourseSession, change: SessionChange) -> bool:

@@ -266,8 +266,8 @@ def test_the_list_is_whole_in_pages_newest_first_by_type_and_by_what_is_set_asid
     times = [letter.first_failed_at for letter in found]
     assert times == sorted(times, reverse=True)
     assert len(listed(database, event_type=TYPE)) == 7
-    assert [letter.type for letter in listed(database, set_aside=True)] == [None]
-    assert len(listed(database, set_aside=False)) == 7
+    assert [letter.type for letter in listed(database, exhausted=True)] == [None]
+    assert len(listed(database, exhausted=False)) == 7
     with database.read_only() as session:
         assert dead_letters.count(session, "sub") == (8, 1)
 

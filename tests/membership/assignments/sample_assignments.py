@@ -16,7 +16,7 @@ from services.membership.mentorships.schemas import MentorshipRequest
 from services.membership.mentorships.use_cases import start_mentorship
 from services.membership.personal_data.vault import Vault
 from services.membership.units.use_cases import lock_tree
-from tests.membership.sample_members import forget_published, joining
+from tests.membership.sample_members import clear_published, joining
 
 JOINED = date(2024, 5, 6)
 STARTED = date(2024, 6, 1)
@@ -27,7 +27,7 @@ def member(database: Database, vault: Vault, **changes: Any) -> UUID:
     request = joining(**{"joined_on": JOINED, **changes})
     with database.transaction() as session:
         join(session, lock_tree(session), request, vault)
-        forget_published(session)
+        clear_published(session)
     assert request.id is not None
     return request.id
 
@@ -91,4 +91,4 @@ def leave(database: Database, member_id: UUID, left_on: date) -> None:
 def forget(database: Database) -> None:
     """What follows is seen alone."""
     with database.transaction() as session:
-        forget_published(session)
+        clear_published(session)

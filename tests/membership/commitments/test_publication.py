@@ -14,7 +14,7 @@ from services.membership.commitments.publication import publish_commitments
 from services.membership.personal_data.vault import Vault
 from services.membership.units.use_cases import load_edition
 from tests.membership.assignments.sample_assignments import assigning, member, start
-from tests.membership.sample_members import forget_published, published, small_edition
+from tests.membership.sample_members import clear_published, published, small_edition
 
 EARLY, DAY, LATER = date(2025, 2, 1), date(2025, 3, 1), date(2025, 9, 1)
 OFFICER = "planning.programme_officer"
@@ -26,14 +26,14 @@ Change = tuple[str, str, str]
 def small(empty: Database) -> Database:
     with empty.transaction() as session:
         load_edition(session, small_edition(), national=False)
-        forget_published(session)
+        clear_published(session)
     return empty
 
 
 def changes(database: Database) -> list[Change]:
     """What is published now: the event, the key and the day."""
     with database.transaction() as session:
-        forget_published(session)
+        clear_published(session)
         while publish_commitments(session):
             pass
     names = {"commitment_fulfilled": "fulfilled", "commitment_reopened": "reopened"}

@@ -20,7 +20,7 @@ from services.membership.units.schemas import UnitPatch
 from services.membership.units.use_cases import change_unit, load_edition, lock_tree, register_unit
 from tests.membership.sample_members import (
     Row,
-    forget_published,
+    clear_published,
     new_unit,
     published,
     small_edition,
@@ -37,7 +37,7 @@ def small(empty: Database) -> Database:
     """A database with the small edition, whose events are gone."""
     with empty.transaction() as session:
         load_edition(session, small_edition(), national=False)
-        forget_published(session)
+        clear_published(session)
     return empty
 
 
@@ -137,7 +137,7 @@ def test_a_unit_of_another_level_is_refused(small: Database, unit: str, key: str
     with small.transaction() as session:
         tree = lock_tree(session)
         register_unit(session, tree, new_unit("0001-ssu", "club", "0001"))
-        forget_published(session)
+        clear_published(session)
 
     with pytest.raises(Invalid) as refused:
         fulfil(small, unit, key)

@@ -24,7 +24,7 @@ from services.membership.personal_data.identity_indexes import (
 )
 from services.membership.personal_data.vault import Vault
 from services.membership.units.use_cases import lock_tree
-from tests.membership.sample_members import Row, forget_published, joining, published
+from tests.membership.sample_members import Row, clear_published, joining, published
 
 NUMBER = "198001021230"
 UNION = UnionRequest(
@@ -83,7 +83,7 @@ def test_a_mistake_becomes_merged_and_what_it_undoes_is_told(
         move(session, mistake, "0114", date(2024, 6, 1))
         move(session, mistake, "1281", date(2024, 7, 1))
         leave(session, mistake, date(2024, 9, 1), "own_request")
-        forget_published(session)
+        clear_published(session)
         assert merge(session, vault, mistake.id, into.id)
 
     assert published(database) == [

@@ -20,7 +20,7 @@ from services.membership.members.schemas import LeaveRequest, RejoinRequest, Tra
 from services.membership.members.use_cases import end_membership, rejoin_member, transfer_member
 from services.membership.personal_data.vault import Vault
 from services.membership.units.use_cases import lock_tree
-from tests.membership.sample_members import Row, forget_published, joining, published
+from tests.membership.sample_members import Row, clear_published, joining, published
 
 LEFT, BACK = date(2024, 9, 1), date(2025, 2, 3)
 TOMORROW = clock.today() + timedelta(days=1)
@@ -32,10 +32,10 @@ def member(database: Database, vault: Vault) -> Member:
     with database.transaction() as session:
         request = joining(paid_until=date(2024, 12, 31), recruited_by="m-7")
         made, _ = join(session, lock_tree(session), request, vault)
-        forget_published(session)
+        clear_published(session)
     leave(database, made, LEFT)
     with database.transaction() as session:
-        forget_published(session)
+        clear_published(session)
     return made
 
 

@@ -16,7 +16,7 @@ from services.membership.members.use_cases import end_membership, transfer_membe
 from services.membership.personal_data.vault import Vault
 from services.membership.units.schemas import UnitPatch
 from services.membership.units.use_cases import change_unit, lock_tree
-from tests.membership.sample_members import forget_published, joining, published
+from tests.membership.sample_members import clear_published, joining, published
 
 DAY = date(2024, 8, 1)
 
@@ -26,7 +26,7 @@ def member(database: Database, vault: Vault) -> Member:
     """A member of Malmö since May 2024."""
     with database.transaction() as session:
         made, _ = join(session, lock_tree(session), joining(), vault)
-        forget_published(session)
+        clear_published(session)
     return made
 
 

@@ -29,7 +29,7 @@ from services.membership.members.updates import (
 from services.membership.members.use_cases import end_membership, rejoin_member
 from services.membership.personal_data.vault import Vault
 from services.membership.units.use_cases import lock_tree
-from tests.membership.sample_members import Row, forget_published, joining, number_of, published
+from tests.membership.sample_members import Row, clear_published, joining, number_of, published
 
 UNION = UnionRequest(
     organisation="Kommunal", official=True, consent_at=datetime(2024, 6, 1, 12, tzinfo=UTC)
@@ -43,7 +43,7 @@ def member(database: Database, vault: Vault) -> Member:
     with database.transaction() as session:
         request = joining(interests=["skola"], recruited_by="m-7", affiliations=["ssu"])
         made, _ = join(session, lock_tree(session), request, vault)
-        forget_published(session)
+        clear_published(session)
     return made
 
 

@@ -27,7 +27,7 @@ from services.membership.units.schemas import UnitPatch
 from services.membership.units.use_cases import change_unit, lock_tree, register_unit
 from tests.membership.sample_members import (
     Row,
-    forget_published,
+    clear_published,
     joining,
     new_unit,
     number_of,
@@ -284,7 +284,7 @@ def test_a_batch_of_a_thousand_joins_is_one_transaction(database: Database, vaul
 def test_leaving_ends_the_membership_and_publishes_it(database: Database, vault: Vault) -> None:
     member, _ = join(database, vault, joining())
     with database.transaction() as session:
-        forget_published(session)
+        clear_published(session)
 
     left, new = leave(database, member, date(2024, 9, 1), "own_request")
 

@@ -14,7 +14,7 @@ from services.membership.panel.schemas import InvitationsRequest, PanelRequest, 
 from services.membership.panel.use_cases import close_wave, plan_wave, record_answer
 from services.membership.personal_data.vault import Vault
 from services.membership.units.use_cases import lock_tree
-from tests.membership.sample_members import Row, forget_published, joining
+from tests.membership.sample_members import Row, clear_published, joining
 
 TODAY = clock.today()
 
@@ -24,7 +24,7 @@ def people(database: Database, vault: Vault, count: int, unit: str) -> list[UUID
     with database.transaction() as session:
         requests = [joining(unit=unit) for _ in range(count)]
         outcomes = join_all(session, lock_tree(session), requests, vault)
-        forget_published(session)
+        clear_published(session)
     return [outcome.answer()[0].id for outcome in outcomes]
 
 

@@ -27,7 +27,7 @@ from tests.membership.prospects.sample_prospects import (
     registering,
     stored,
 )
-from tests.membership.sample_members import Row, forget_published, joining, published
+from tests.membership.sample_members import Row, clear_published, joining, published
 
 TOMORROW = clock.today() + timedelta(days=1)
 NEXT = clock.now() + timedelta(days=2)
@@ -154,7 +154,7 @@ def test_what_cannot_be_is_refused_and_nothing_kept(
 def test_asking_is_recorded_and_published(database: Database, vault: Vault) -> None:
     prospect = register(database, vault)
     with database.transaction() as session:
-        forget_published(session)
+        clear_published(session)
 
     made, new = ask(database, prospect.id, SPRING)
 

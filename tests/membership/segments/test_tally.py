@@ -35,7 +35,7 @@ from services.membership.segments.runs import begin_run, finish_run, segments_of
 from services.membership.segments.tally import Tally, holders_of_posts, next_members
 from services.membership.units.use_cases import lock_tree
 from tests.membership.prospects.sample_prospects import ask, register
-from tests.membership.sample_members import Row, forget_published, joining, published
+from tests.membership.sample_members import Row, clear_published, joining, published
 
 TODAY = date(2025, 6, 1)
 NOW = datetime(2025, 6, 1, 1, tzinfo=UTC)
@@ -272,7 +272,7 @@ def test_this_years_recruits_are_published_apart(database: Database, vault: Vaul
     join(database, vault, 3, **THIS_YEAR)
     join(database, vault, 2, **THIS_YEAR, **YOUNG)
     with database.transaction() as session:
-        forget_published(session)
+        clear_published(session)
 
     count(database, vault)
 
@@ -331,7 +331,7 @@ def test_in_a_new_year_last_years_recruits_are_still_counted(
     count(database, vault)
     assert facts(database) == {("SE", "young"): 10, ("SE", "young_recruited"): 10}
     with database.transaction() as session:
-        forget_published(session)
+        clear_published(session)
 
     count(database, vault, date(2026, 1, 1))
 

@@ -30,7 +30,7 @@ from services.membership.units.use_cases import (
 )
 from tests.membership.assignments.sample_assignments import assigning, forget, member, start
 from tests.membership.sample_members import (
-    forget_published,
+    clear_published,
     joining,
     new_unit,
     published,
@@ -86,7 +86,7 @@ def small(empty: Database) -> Database:
     """A database with the small edition, whose events are gone."""
     load(empty, small_edition())
     with empty.transaction() as session:
-        forget_published(session)
+        clear_published(session)
     return empty
 
 
@@ -172,7 +172,7 @@ def test_an_edition_that_would_close_a_unit_with_members_or_associations_is_refu
 ) -> None:
     join(small, vault, "0002")
     with small.transaction() as session:
-        forget_published(session)
+        clear_published(session)
     edition = [row for row in small_edition() if row.code not in (left_out, "0001-by")]
     edition[1] = replace(edition[1], name="Not this either")
 
@@ -305,7 +305,7 @@ def test_a_rename_and_a_move_are_one_event_with_their_day(small: Database) -> No
 def test_a_move_may_be_dated_before_what_has_happened_since(small: Database, vault: Vault) -> None:
     join(small, vault, "0003")
     with small.transaction() as session:
-        forget_published(session)
+        clear_published(session)
 
     changed, _ = change(small, "0003", on=date(2020, 2, 29), parent="norr")
 
@@ -379,7 +379,7 @@ def test_a_move_before_a_later_one_holds_until_that_which_is_told_again(small: D
     register(small, code="mitt", name="Mitt", kind="district", parent="SE", on=DAY)
     change(small, "0003", parent="norr")
     with small.transaction() as session:
-        forget_published(session)
+        clear_published(session)
     earlier = DAY - timedelta(days=30)
 
     moved, _ = change(small, "0003", on=earlier, parent="mitt")

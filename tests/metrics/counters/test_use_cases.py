@@ -21,7 +21,7 @@ from services.metrics.counters.use_cases import (
     add_increments,
     load_history,
     move_units,
-    store_placements,
+    store_unit_versions,
 )
 from tests.databases import new_database
 from tests.tried import tried
@@ -49,7 +49,7 @@ def unit_event(code: str, version: int, parent: str | None, valid_from: date) ->
 def place(session: Session, events: list[Event]) -> None:
     units.copy(session, events)
     before = load_history(session)
-    moved = store_placements(session, events)
+    moved = store_unit_versions(session, events)
     move_units(session, before, load_history(session), moved)
 
 

@@ -272,16 +272,16 @@ def test_a_live_batch_waits_for_a_swap_that_has_begun(
     counted: Metrics, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     counting = threading.Thread(target=counted.deliver)
-    take_over = ShadowDatabase.take_over
+    replace_live_tables = ShadowDatabase.replace_live_tables
 
     def meanwhile(self: ShadowDatabase, session: Session, models: Any) -> None:
         publish_facts(counted, 5, seed=3)
         counting.start()
         counting.join(0.5)
         assert counting.is_alive(), "it waits"
-        take_over(self, session, models)
+        replace_live_tables(self, session, models)
 
-    monkeypatch.setattr(ShadowDatabase, "take_over", meanwhile)
+    monkeypatch.setattr(ShadowDatabase, "replace_live_tables", meanwhile)
     assert_done(rebuild(counted))
     counting.join()
     assert rows(counted.database) == truth(counted, tmp_path)

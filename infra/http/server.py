@@ -13,7 +13,7 @@ from nameko.extensions import SharedExtension
 from werkzeug.routing import Map, Rule
 
 from infra.errors import Unavailable
-from infra.http import one_address
+from infra.http import embedded_gateway
 from infra.http.application import Application
 from infra.http.eventlet_protocol import new_server, serve_connection
 
@@ -60,9 +60,9 @@ class HttpServer(SharedExtension):
         self._listener.setsockopt(IPPROTO_TCP, TCP_NODELAY, 1)
         application: Any = self._application
         if container.settings.embedded:
-            one_address.applications[container.service_name] = application
+            embedded_gateway.applications[container.service_name] = application
             if container.service_cls.hosts_others:
-                application = one_address.answer_for_all(application)
+                application = embedded_gateway.answer_for_all(application)
         self._server = new_server(self._listener, application)
         self._accepting = container.spawn_managed_thread(self._accept)
 

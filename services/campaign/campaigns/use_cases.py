@@ -5,8 +5,8 @@ from sqlalchemy import select
 from sqlalchemy.orm import Session
 
 from infra import clock
-from infra.checks import check_not_before
 from infra.database.paging import Page, page
+from infra.date_checks import check_not_before
 from infra.errors import Conflict, invalid
 from infra.idempotent_create import create_one, digest
 from infra.organisation.tree import Tree

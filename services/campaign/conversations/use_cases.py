@@ -9,8 +9,8 @@ from sqlalchemy import insert, select
 from sqlalchemy.orm import Session
 
 from infra import clock
-from infra.checks import check_not_future
 from infra.database import increment_all, insert_ignore
+from infra.date_checks import check_not_future
 from infra.errors import invalid
 from infra.events import outbox
 from infra.idempotent_create import Outcome, create_all

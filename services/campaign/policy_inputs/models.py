@@ -5,8 +5,8 @@ from sqlalchemy import String, Text
 from sqlalchemy.orm import Mapped, mapped_column
 
 from infra import clock
-from infra.checks import check_not_before, check_not_future
 from infra.database import Instant
+from infra.date_checks import check_not_before, check_not_future
 from infra.errors import Conflict
 from infra.idempotent_create import Replayable
 

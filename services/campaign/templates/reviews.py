@@ -9,9 +9,9 @@ from sqlalchemy import ForeignKey, Row, Select, String, func, select
 from sqlalchemy.orm import InstrumentedAttribute, Mapped, Session, mapped_column
 
 from infra import clock
-from infra.checks import check_not_future
 from infra.database import Base, Instant, upsert_all
 from infra.database.paging import Page, page
+from infra.date_checks import check_not_future
 from infra.organisation.tree import Tree
 from infra.query_strings import Paging
 from infra.schema import from_attributes

@@ -5,7 +5,7 @@ from operator import attrgetter
 from sqlalchemy.orm import Session
 
 from infra import clock
-from infra.checks import check_not_future
+from infra.date_checks import check_not_future
 from infra.errors import Invalid, invalid
 from infra.events import outbox
 from infra.idempotent_create import create_one

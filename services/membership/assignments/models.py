@@ -4,7 +4,7 @@ from uuid import UUID
 from sqlalchemy import ForeignKey, String, false
 from sqlalchemy.orm import Mapped, mapped_column
 
-from infra.checks import check_not_before, check_not_future
+from infra.date_checks import check_not_before, check_not_future
 from infra.errors import Conflict
 from infra.idempotent_create import Replayable
 

@@ -6,8 +6,8 @@ from uuid import UUID
 from sqlalchemy import delete, exists, or_, select, update
 from sqlalchemy.orm import Session
 
-from infra.checks import check_not_before
 from infra.database import for_update
+from infra.date_checks import check_not_before
 from infra.errors import Conflict
 from infra.events import outbox
 from infra.idempotent_create import create_one, matches_request

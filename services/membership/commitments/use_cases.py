@@ -5,8 +5,8 @@ from datetime import date
 from sqlalchemy import select
 from sqlalchemy.orm import Session
 
-from infra.checks import check_not_future
 from infra.database import insert_ignore
+from infra.date_checks import check_not_future
 from infra.errors import Conflict, invalid
 from infra.events import outbox
 from infra.organisation.commitments import (

@@ -12,8 +12,8 @@ from services.membership.duplicates.void import void_merge
 from services.membership.members.models import Member
 from services.membership.members.schemas import MemberResponse
 from services.membership.personal_data.access_log import log_access
+from services.membership.personal_data.member_view import PersonalDataRoutesBase
 from services.membership.personal_data.scopes import PERSONAL_SCOPE
-from services.membership.personal_data.viewing import PersonalDataRoutesBase
 
 COMPARING = "Looking for duplicates"
 

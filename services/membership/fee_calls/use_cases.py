@@ -5,8 +5,8 @@ from sqlalchemy import ColumnElement, delete, exists, select
 from sqlalchemy.orm import Session
 
 from infra import clock
-from infra.checks import check_not_future
 from infra.database import upsert_all
+from infra.date_checks import check_not_future
 from infra.errors import Conflict
 from infra.schema import from_attributes
 from services.membership.fee_calls.models import FeeCall, next_call

@@ -4,8 +4,8 @@ from uuid import UUID
 from sqlalchemy import LargeBinary, String
 from sqlalchemy.orm import Mapped, mapped_column
 
-from infra.checks import check_not_before, check_not_future
 from infra.database import Base
+from infra.date_checks import check_not_before, check_not_future
 from infra.errors import Conflict
 
 

@@ -1,6 +1,6 @@
 from sqlalchemy.orm import Session
 
-from infra.checks import check_not_before, check_not_future
+from infra.date_checks import check_not_before, check_not_future
 from infra.idempotent_create import create_one
 from infra.organisation.tree import Tree
 from services.membership.checks import Reaches

@@ -7,8 +7,8 @@ from sqlalchemy import select, update
 from sqlalchemy.orm import Session
 
 from infra import clock
-from infra.checks import check_not_before, check_not_future
 from infra.database import for_update
+from infra.date_checks import check_not_before, check_not_future
 from infra.errors import Conflict, invalid
 from infra.organisation.tree import Tree
 from infra.schema import provided_fields

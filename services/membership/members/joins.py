@@ -7,8 +7,8 @@ from uuid import UUID
 
 from sqlalchemy.orm import Session
 
-from infra.checks import check_not_before, check_not_future
 from infra.database import insert_ignore
+from infra.date_checks import check_not_before, check_not_future
 from infra.errors import Problem
 from infra.events import outbox
 from infra.idempotent_create import Outcome, create_all

@@ -5,8 +5,8 @@ from sqlalchemy import JSON, ColumnElement, ForeignKey, LargeBinary, String, fal
 from sqlalchemy.orm import Mapped, mapped_column
 
 from infra import context
-from infra.checks import check_not_before, check_not_future
 from infra.database import Base, BigKey
+from infra.date_checks import check_not_before, check_not_future
 from infra.errors import Conflict, Forbidden, invalid
 from infra.organisation.local_members import caller_unit
 from infra.organisation.tree import Tree

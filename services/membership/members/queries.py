@@ -6,8 +6,8 @@ from sqlalchemy import Select, select, true
 from sqlalchemy.orm import Session
 
 from infra import clock
-from infra.checks import check_not_before, check_not_future
 from infra.database.paging import Page, page
+from infra.date_checks import check_not_before, check_not_future
 from infra.errors import invalid
 from infra.organisation.tree import Tree
 from infra.queries import is_within, matches

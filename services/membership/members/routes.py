@@ -42,6 +42,7 @@ from services.membership.members.updates import changes_personal_data, update_me
 from services.membership.members.use_cases import end_membership, rejoin_member, transfer_member
 from services.membership.personal_data.access_log import log_access
 from services.membership.personal_data.identity_indexes import Duplicate
+from services.membership.personal_data.member_view import PersonalDataRoutesBase
 from services.membership.personal_data.schemas import (
     LapsingResponse,
     OptionalPurpose,
@@ -49,7 +50,6 @@ from services.membership.personal_data.schemas import (
 )
 from services.membership.personal_data.scopes import PERSONAL_SCOPE
 from services.membership.personal_data.unions import list_in_union
-from services.membership.personal_data.viewing import PersonalDataRoutesBase
 
 JOINING = "Registering a member"
 """The purpose in the access log of a member who is registered twice."""

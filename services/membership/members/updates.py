@@ -5,7 +5,7 @@ from uuid import UUID
 from sqlalchemy import func, select
 from sqlalchemy.orm import Session
 
-from infra.checks import check_not_before
+from infra.date_checks import check_not_before
 from infra.errors import Conflict, invalid
 from infra.queries import get_row
 from infra.schema import provided_fields

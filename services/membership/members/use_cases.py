@@ -6,7 +6,7 @@ from sqlalchemy import exists, func, select
 from sqlalchemy.orm import Session
 
 from infra import clock
-from infra.checks import check_not_future
+from infra.date_checks import check_not_future
 from infra.events import outbox
 from infra.organisation.local_members import is_caller_local
 from infra.organisation.tree import Tree

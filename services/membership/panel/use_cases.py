@@ -8,8 +8,8 @@ from sqlalchemy import delete, select, update
 from sqlalchemy.orm import Session
 
 from infra import clock
-from infra.checks import check_not_before
 from infra.database import for_update
+from infra.date_checks import check_not_before
 from infra.errors import Conflict, NotFound, invalid
 from infra.events import outbox
 from infra.idempotent_create import create_one, matches_request

@@ -11,6 +11,7 @@ from services.membership.members.schemas import MemberResponse
 from services.membership.personal_data.access_log import Access, accesses_to_member
 from services.membership.personal_data.erasure import erase_member
 from services.membership.personal_data.export import export_member
+from services.membership.personal_data.member_view import PersonalDataRoutesBase
 from services.membership.personal_data.schemas import (
     AccessQuery,
     AccessResponse,
@@ -18,7 +19,6 @@ from services.membership.personal_data.schemas import (
     ExportResponse,
     RequiredPurpose,
 )
-from services.membership.personal_data.viewing import PersonalDataRoutesBase
 
 
 class PersonalRoutes(PersonalDataRoutesBase):

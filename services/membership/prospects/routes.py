@@ -9,9 +9,9 @@ from infra.http import Created, route
 from infra.schema import UNSET, from_attributes
 from services.membership.personal_data.access_log import log_access
 from services.membership.personal_data.contacts import contact_of
+from services.membership.personal_data.member_view import PersonalDataRoutesBase
 from services.membership.personal_data.schemas import OptionalPurpose
 from services.membership.personal_data.unions import list_in_union
-from services.membership.personal_data.viewing import PersonalDataRoutesBase
 from services.membership.prospects import queries, schemas, use_cases
 from services.membership.prospects.contacts import RecruitmentContact, contact_prospect
 from services.membership.prospects.funnel import recruitment_funnel

@@ -3,7 +3,7 @@ from datetime import UTC, date
 from sqlalchemy.orm import Session
 
 from infra import clock
-from infra.checks import check_not_future
+from infra.date_checks import check_not_future
 from infra.events import outbox
 from infra.idempotent_create import create_one
 from infra.organisation.tree import Tree

@@ -1,9 +1,9 @@
 from infra.http import route
 from infra.schema import from_attributes
 from services.membership.personal_data.contacts import contact_of
+from services.membership.personal_data.member_view import PersonalDataRoutesBase
 from services.membership.personal_data.schemas import RequiredPurpose
 from services.membership.personal_data.scopes import CONTACTS_SCOPE, PERSONAL_SCOPE
-from services.membership.personal_data.viewing import PersonalDataRoutesBase
 from services.membership.search.queries import search_members
 from services.membership.search.schemas import FoundMember, SearchRequest, SearchResponse
 

@@ -6,9 +6,9 @@ from sqlalchemy import Select, func, select
 from sqlalchemy.orm import Session
 
 from infra import clock
-from infra.checks import check_not_before, check_not_future
 from infra.database import for_update
 from infra.database.paging import Page, page
+from infra.date_checks import check_not_before, check_not_future
 from infra.errors import Conflict, Invalid, NotFound, invalid
 from infra.events import outbox
 from infra.organisation.tree import KINDS, Tree

@@ -23,10 +23,10 @@ from services.metrics.counters.use_cases import (
 from services.metrics.counting import goal_rules, schemas
 from services.metrics.counting.activities import CountedActivity
 from services.metrics.counting.commitments import apply_commitments, fulfilled_commitments
+from services.metrics.counting.figure_rules import increments_of
 from services.metrics.counting.leader_education import apply_merges, apply_offers, apply_posts
 from services.metrics.counting.obligations import LEADER_EDUCATION, CountedObligation
 from services.metrics.counting.officers import apply_officers, units_with_officers
-from services.metrics.counting.other_rules import increments_of
 from services.metrics.counting.panel_answers import apply_answers
 from services.metrics.counting.prospects_asked import apply_asks
 from services.metrics.counting.reported_totals import store_segments, store_years

@@ -8,8 +8,8 @@ from sqlalchemy import select
 from sqlalchemy.orm import Session
 
 from infra import clock
-from infra.checks import check_not_before, check_not_future
 from infra.database import for_update, insert_ignore
+from infra.date_checks import check_not_before, check_not_future
 from infra.errors import Conflict, Forbidden, Problem, invalid
 from infra.events import outbox
 from infra.idempotent_create import Outcome, is_of_caller

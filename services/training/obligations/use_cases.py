@@ -8,8 +8,8 @@ from sqlalchemy import Select, exists, select
 from sqlalchemy.orm import Session, aliased
 
 from infra import clock
-from infra.checks import check_not_future
 from infra.database import insert_ignore
+from infra.date_checks import check_not_future
 from infra.events import outbox
 from infra.events.event import Event, Fact
 from infra.organisation.tree import Tree

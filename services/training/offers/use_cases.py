@@ -10,8 +10,8 @@ from sqlalchemy import ColumnElement, select, update
 from sqlalchemy.orm import Session
 
 from infra import clock
-from infra.checks import check_not_before, check_not_future
 from infra.database import for_update, insert_ignore
+from infra.date_checks import check_not_before, check_not_future
 from infra.errors import Conflict, invalid
 from infra.idempotent_create import Outcome, create_all
 from infra.ids import new_id

@@ -1,21 +1,14 @@
 """The party's list of kinds of activity."""
 
-from sqlalchemy import String, select
-from sqlalchemy.orm import Mapped, Session, mapped_column
+from sqlalchemy import select
+from sqlalchemy.orm import Session
 
-from infra.database import Base, insert_ignore
+from infra.database import insert_ignore
 from infra.database.paging import Page, page
 from infra.errors import Conflict, invalid
 from infra.query_strings import Paging
-from services.campaign.activities.events import MAX_KIND_LENGTH
+from services.campaign.activity_kinds.models import ActivityKind
 from services.campaign.activity_kinds.schemas import ActivityKindRequest
-
-
-class ActivityKind(Base):
-    __tablename__ = "activity_kind"
-
-    word: Mapped[str] = mapped_column(String(MAX_KIND_LENGTH), primary_key=True)
-    label: Mapped[str] = mapped_column(String(100))
 
 
 def add_kind(session: Session, request: ActivityKindRequest) -> tuple[ActivityKind, bool]:

@@ -15,7 +15,7 @@ from services.campaign.areas.models import Area
 from services.campaign.areas.schemas import HeldAreaResponse, HeldCampaign
 from services.campaign.households.schemas import MAX_HOUSEHOLDS, DoorResponse
 from services.campaign.households.use_cases import AreaSummary, list_next_doors
-from services.campaign.topics.use_cases import Topic
+from services.campaign.topics.models import Topic
 
 MAX_AREAS = 20
 MAX_DOORS = 200

@@ -10,8 +10,9 @@ from infra.errors import Conflict, invalid
 from services.campaign.area_assignments.queries import current_assignment
 from services.campaign.areas.models import Area
 from services.campaign.areas.schemas import Entrance
+from services.campaign.households.models import Household
 from services.campaign.households.schemas import MAX_HOUSEHOLDS
-from services.campaign.households.use_cases import AreaSummary, Household, add_households
+from services.campaign.households.use_cases import AreaSummary, add_households
 from services.campaign.visits.models import Visit
 
 DOORS_IN_USE = (

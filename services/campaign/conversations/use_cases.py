@@ -30,7 +30,7 @@ from services.campaign.conversations.models import (
 from services.campaign.conversations.schemas import ConversationRequest
 from services.campaign.members.former_members import lock_merges, resolve_member_ids
 from services.campaign.topics.use_cases import known_topics
-from services.campaign.workplaces.use_cases import Workplace
+from services.campaign.workplaces.models import Workplace
 
 MEMBER_ID = re.compile("[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}")
 

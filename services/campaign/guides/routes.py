@@ -3,8 +3,9 @@ from infra.http import route
 from infra.organisation.tree import ROOT
 from infra.query_strings import Paging
 from infra.service import Service
+from services.campaign.guides.models import Guide
 from services.campaign.guides.schemas import GuideRequest, GuideResponse
-from services.campaign.guides.use_cases import Guide, list_guides, replace_guide
+from services.campaign.guides.use_cases import list_guides, replace_guide
 
 
 class GuideRoutes(Service):

@@ -1,25 +1,12 @@
-from datetime import datetime
-
-from sqlalchemy import String, Text, select
-from sqlalchemy.orm import Mapped, Session, mapped_column
+from sqlalchemy import select
+from sqlalchemy.orm import Session
 
 from infra import clock
-from infra.database import Base, Instant
 from infra.database.paging import Page, page
 from infra.queries import get_row
 from infra.query_strings import Paging
+from services.campaign.guides.models import Guide
 from services.campaign.guides.schemas import GuideRequest
-
-
-class Guide(Base):
-    __tablename__ = "guide"
-
-    word: Mapped[str] = mapped_column(String(40), primary_key=True)
-    title: Mapped[str] = mapped_column(String(200))
-    text: Mapped[str] = mapped_column(Text)
-    title_en: Mapped[str] = mapped_column(String(200))
-    text_en: Mapped[str] = mapped_column(Text)
-    changed_at: Mapped[datetime] = mapped_column(Instant)
 
 
 def list_guides(session: Session, query: Paging) -> Page[Guide]:

@@ -8,7 +8,7 @@ from marshmallow import fields
 from infra.fields import Code, Count, Id, Items, Moment, QueryCount, Text, Word
 from infra.schema import nested
 from services.campaign.fields import ImpersonalText
-from services.campaign.households.use_cases import OUTCOMES
+from services.campaign.households.models import OUTCOMES
 
 MAX_HOUSEHOLDS = 1000
 MAX_REFERENCE_LENGTH = 64

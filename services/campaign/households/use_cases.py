@@ -1,6 +1,5 @@
 from collections.abc import Collection, Iterable, Sequence
 from dataclasses import dataclass
-from datetime import datetime
 from functools import cache
 from typing import Any, cast
 from uuid import UUID, uuid5
@@ -8,10 +7,8 @@ from uuid import UUID, uuid5
 from sqlalchemy import (
     ColumnElement,
     CompoundSelect,
-    ForeignKey,
     Row,
     Select,
-    String,
     Table,
     bindparam,
     func,
@@ -19,33 +16,15 @@ from sqlalchemy import (
     select,
     union_all,
 )
-from sqlalchemy.orm import Mapped, Session, mapped_column
+from sqlalchemy.orm import Session
 
-from infra.database import Base, Instant, for_update, insert_ignore
+from infra.database import for_update, insert_ignore
 from infra.errors import NotFound, invalid
 from services.campaign.areas.models import Area
+from services.campaign.households.models import RETURN_LATER, Household
 from services.campaign.members.former_members import lock_merges
 
-RETURN_LATER = "return_later"
-OUTCOMES = ("no_answer", "declined", RETURN_LATER, "conversation")
 TOO_MANY_HOUSEHOLDS = "The area has fewer households. Change the number of its households first."
-
-
-class Household(Base):
-    """A door of an area. `ordinal` is its place in walking order, from 1 without gaps.
-
-    `outcome` and `visited_at` are of the last visit, in `round`; before the first, `round` is 0.
-    """
-
-    __tablename__ = "household"
-
-    id: Mapped[UUID] = mapped_column(primary_key=True)
-    area_id: Mapped[UUID] = mapped_column(ForeignKey(Area.id))
-    reference: Mapped[str] = mapped_column(String(64))
-    ordinal: Mapped[int]
-    round: Mapped[int]
-    outcome: Mapped[str | None] = mapped_column(String(20))
-    visited_at: Mapped[datetime | None] = mapped_column(Instant)
 
 
 # Queries on the tables are faster than on the classes, and phones send them all evening.

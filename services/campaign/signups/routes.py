@@ -12,13 +12,8 @@ from services.campaign.activities.attendance import attended_ids
 from services.campaign.activities.models import Activity
 from services.campaign.members.known_members import units_of_members
 from services.campaign.signups import schemas
-from services.campaign.signups.use_cases import (
-    Signup,
-    cancel_signup,
-    get_signup,
-    list_signups,
-    sign_up,
-)
+from services.campaign.signups.models import Signup
+from services.campaign.signups.use_cases import cancel_signup, get_signup, list_signups, sign_up
 
 
 class SignupRoutes(Service):

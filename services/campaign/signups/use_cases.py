@@ -5,40 +5,21 @@ from operator import attrgetter
 from typing import NamedTuple
 from uuid import UUID
 
-from sqlalchemy import ForeignKey, Select, String, false, func, select, update
-from sqlalchemy.orm import Mapped, Session, mapped_column
+from sqlalchemy import Select, func, select, update
+from sqlalchemy.orm import Session
 
 from infra import clock
 from infra.database.paging import Page, page
 from infra.errors import Conflict, Invalid, NotFound, invalid
-from infra.idempotent_create import Replayable, create_one
+from infra.idempotent_create import create_one
 from infra.ids import new_id
 from infra.queries import matches
 from services.campaign.activities.models import Activity
 from services.campaign.activities.queries import get_activity
 from services.campaign.members.former_members import is_erased
 from services.campaign.members.known_members import resolve_known_members
+from services.campaign.signups.models import Signup
 from services.campaign.signups.schemas import SignupRequest, SignupsQuery
-
-
-class Signup(Replayable):
-    """A member or a prospect who signed up. `number` is their place in the order, from 1.
-
-    `remote` participants of a hybrid activity do not count towards its limit. Neither do `public`
-    sign-ups: anybody can send them, so they must not fill an activity. An erased member's sign-up
-    stays, without the id.
-    """
-
-    __tablename__ = "signup"
-
-    id: Mapped[UUID] = mapped_column(primary_key=True)
-    activity_id: Mapped[UUID] = mapped_column(ForeignKey("activity.id"))
-    number: Mapped[int]
-    member_id: Mapped[UUID | None]
-    prospect_id: Mapped[UUID | None]
-    remote: Mapped[bool]
-    status: Mapped[str] = mapped_column(String(20))
-    public: Mapped[bool] = mapped_column(server_default=false())
 
 
 class SignupCounts(NamedTuple):

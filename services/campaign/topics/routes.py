@@ -5,12 +5,13 @@ from infra.query_strings import Paging
 from infra.schema import from_attributes
 from infra.service import Service
 from services.campaign.topics import use_cases
+from services.campaign.topics.models import Topic
 from services.campaign.topics.schemas import TopicResponse, TopicsRequest, TopicsResponse
 
 
 class TopicRoutes(Service):
     @route("GET", "/topics", "campaign:read", answer=TopicResponse)
-    def list_topics(self, query: Paging) -> Page[use_cases.Topic]:
+    def list_topics(self, query: Paging) -> Page[Topic]:
         """List the topics that a conversation can have."""
         with self.database.read_only() as session:
             return use_cases.list_topics(session, query)

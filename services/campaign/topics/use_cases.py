@@ -1,36 +1,22 @@
 """The party's list of topics that conversations may be about."""
 
 from collections.abc import Collection, Iterable, Sequence, Set
-from datetime import datetime
 from weakref import WeakKeyDictionary
 
-from sqlalchemy import String, select
-from sqlalchemy.orm import Mapped, Session, mapped_column
+from sqlalchemy import select
+from sqlalchemy.orm import Session
 
 from infra import clock
-from infra.database import Base, Instant, insert_ignore
+from infra.database import insert_ignore
 from infra.database.paging import Page, page
 from infra.errors import Invalid
 from infra.events import outbox
-from infra.organisation.topics import ALIASES
 from infra.query_strings import Paging
 from services.campaign.topics.events import TopicAdded
+from services.campaign.topics.models import Topic
 
 # Topics are never deleted, so those that were read once stay valid.
 _cached_topics: WeakKeyDictionary[object, set[str]] = WeakKeyDictionary()
-
-
-class Topic(Base):
-    """A topic of one or more words."""
-
-    __tablename__ = "topic"
-
-    word: Mapped[str] = mapped_column(String(50), primary_key=True)
-    added_at: Mapped[datetime] = mapped_column(Instant)
-
-    @property
-    def alias_of(self) -> str | None:
-        return ALIASES.get(self.word)
 
 
 def list_topics(session: Session, query: Paging) -> Page[Topic]:

@@ -8,7 +8,7 @@ from infra.database import Instant
 from infra.idempotent_create import Replayable
 from services.campaign.area_assignments.models import AreaAssignment
 from services.campaign.areas.models import Area
-from services.campaign.households.use_cases import Household
+from services.campaign.households.models import Household
 
 
 class Visit(Replayable):

@@ -9,7 +9,8 @@ from sqlalchemy.orm import Session
 
 from services.campaign.area_assignments.models import AreaAssignment
 from services.campaign.areas.progress import AreaRound
-from services.campaign.households.use_cases import Household, area_summaries
+from services.campaign.households.models import Household
+from services.campaign.households.use_cases import area_summaries
 from services.campaign.visits.models import Visit
 
 RETENTION = timedelta(days=30)

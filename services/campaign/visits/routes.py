@@ -22,12 +22,8 @@ from services.campaign.conversations.schemas import (
     dropped_topics,
     name_dropped,
 )
-from services.campaign.households.use_cases import (
-    AreaSummary,
-    Household,
-    area_summaries,
-    get_area_summary,
-)
+from services.campaign.households.models import Household
+from services.campaign.households.use_cases import AreaSummary, area_summaries, get_area_summary
 from services.campaign.visits import schemas, use_cases, void
 from services.campaign.visits.models import Tally, Visit
 from services.campaign.visits.tallies import log_tally

@@ -10,8 +10,8 @@ from infra.fields import Code, Count, Day, Id, Items, Moment, NewId, Text, Word
 from services.campaign.conversations.events import MAX_TOPICS
 from services.campaign.conversations.schemas import VoidRequest
 from services.campaign.fields import FIRST_DAY, FIRST_INSTANT, ImpersonalText, TopicWord
+from services.campaign.households.models import OUTCOMES
 from services.campaign.households.schemas import MAX_REFERENCE_LENGTH
-from services.campaign.households.use_cases import OUTCOMES
 
 # Instants at the very end of the calendar cannot be converted to UTC.
 LAST_INSTANT = datetime(9000, 1, 1, tzinfo=UTC)

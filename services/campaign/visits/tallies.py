@@ -22,7 +22,8 @@ from services.campaign.area_assignments.models import AreaAssignment
 from services.campaign.areas.progress import RoundProgress, add_progress
 from services.campaign.conversations.events import MAX_COUNT
 from services.campaign.conversations.use_cases import allowed_topics, log_conversations
-from services.campaign.households.use_cases import OUTCOMES, AreaSummary
+from services.campaign.households.models import OUTCOMES
+from services.campaign.households.use_cases import AreaSummary
 from services.campaign.topics.use_cases import known_topics
 from services.campaign.visits.events import VisitsLogged
 from services.campaign.visits.models import Tally

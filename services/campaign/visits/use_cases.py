@@ -26,7 +26,8 @@ from services.campaign.area_assignments.history import (
 from services.campaign.area_assignments.models import AreaAssignment
 from services.campaign.areas.progress import RoundProgress, add_progress
 from services.campaign.conversations.use_cases import allowed_topics, log_conversations
-from services.campaign.households.use_cases import OUTCOMES, AreaSummary, household_id
+from services.campaign.households.models import OUTCOMES
+from services.campaign.households.use_cases import AreaSummary, household_id
 from services.campaign.topics.use_cases import known_topics
 from services.campaign.visits.events import VisitsLogged
 from services.campaign.visits.models import Visit

@@ -12,10 +12,10 @@ from sqlalchemy.orm import Session
 from infra.database import upsert_all
 from infra.errors import Conflict, invalid
 from services.campaign.areas.progress import RoundProgress
+from services.campaign.households.models import Household
 from services.campaign.households.use_cases import (
     TOO_MANY_HOUSEHOLDS,
     AreaSummary,
-    Household,
     count_households,
     household_id,
     new_household,

@@ -4,8 +4,8 @@ from infra.http import Created, route
 from infra.query_strings import UnitPageQuery
 from infra.service import Service
 from services.campaign.workplaces import use_cases
+from services.campaign.workplaces.models import Workplace
 from services.campaign.workplaces.schemas import ReachedQuery, ReachedResponse, WorkplaceRequest
-from services.campaign.workplaces.use_cases import Workplace
 
 
 class WorkplaceRoutes(Service):

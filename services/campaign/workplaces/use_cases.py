@@ -1,31 +1,20 @@
 """The party's list of workplaces, and those reached by conversations."""
 
 from datetime import date
-from uuid import UUID
 
-from sqlalchemy import String, UniqueConstraint, func, select
-from sqlalchemy.orm import Mapped, Session, mapped_column
+from sqlalchemy import func, select
+from sqlalchemy.orm import Session
 
 from infra import clock
 from infra.database.paging import Page, page
 from infra.errors import Conflict
-from infra.idempotent_create import Replayable, create_one, matches_request
+from infra.idempotent_create import create_one, matches_request
 from infra.organisation.tree import Tree
 from infra.queries import is_related
 from infra.query_strings import UnitPageQuery
 from services.campaign.conversations.models import Conversation
+from services.campaign.workplaces.models import Workplace
 from services.campaign.workplaces.schemas import ReachedResponse, WorkplaceRequest
-
-
-class Workplace(Replayable):
-    """An entry of the party's list of workplaces, with a unique name."""
-
-    __tablename__ = "workplace"
-    __table_args__ = (UniqueConstraint("name"),)
-
-    id: Mapped[UUID] = mapped_column(primary_key=True)
-    unit: Mapped[str] = mapped_column(String(64))
-    name: Mapped[str] = mapped_column(String(200))
 
 
 def add_workplace(

@@ -20,8 +20,8 @@ from services.campaign.activities.schemas import ActivityRequest, AttendanceRequ
 from services.campaign.activities.use_cases import plan_activity
 from services.campaign.members.known_members import MemberUnit
 from services.campaign.signups import use_cases as activities_signups
+from services.campaign.signups.models import Signup
 from services.campaign.signups.schemas import SignupRequest
-from services.campaign.signups.use_cases import Signup
 from tests.databases import new_database
 
 Row = dict[str, Any]

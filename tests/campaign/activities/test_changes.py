@@ -17,7 +17,7 @@ from services.campaign.activities.models import Activity
 from services.campaign.activities.schemas import ActivityChange, ActivityLeader
 from services.campaign.activities.use_cases import cancel_activity, change_activity, plan_activity
 from services.campaign.areas.use_cases import create_area
-from services.campaign.signups.use_cases import Signup
+from services.campaign.signups.models import Signup
 from tests.campaign.activities.sample_activities import (
     ANNA,
     NOW,

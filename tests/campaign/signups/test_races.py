@@ -16,7 +16,8 @@ from services.campaign.activities.attendance import Attendance
 from services.campaign.activities.models import Activity
 from services.campaign.activities.queries import get_activity
 from services.campaign.members.member_events import erase_members, merge_members
-from services.campaign.signups.use_cases import Signup, cancel_signup
+from services.campaign.signups.models import Signup
+from services.campaign.signups.use_cases import cancel_signup
 from tests.campaign.activities.sample_activities import (
     ANNA,
     BO,

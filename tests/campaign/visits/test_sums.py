@@ -12,7 +12,7 @@ from hypothesis import strategies as st
 
 from infra.database import Database
 from services.campaign.areas.models import Area
-from services.campaign.households.use_cases import OUTCOMES
+from services.campaign.households.models import OUTCOMES
 from services.campaign.visits.schemas import VisitRequest
 from tests.campaign.campaigns import sample_campaigns
 from tests.campaign.visits.sample_visits import (

@@ -13,7 +13,7 @@ from infra.security.encryption import Cipher
 from samtal.webhook.store import Webhook
 from tests import fork_server, process
 from tests.process import DATA_KEY, Running, eventually
-from tests.samtal.webhook_site import SECRET, with_atlas
+from tests.samtal.webhook.sample_site import SECRET, with_atlas
 
 MANY = 6000
 NEW = Fernet.generate_key().decode()

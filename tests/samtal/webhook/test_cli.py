@@ -10,7 +10,7 @@ import pytest
 from tests import fork_server, process
 from tests.conftest import System
 from tests.process import eventually
-from tests.samtal.webhook_site import Site, site
+from tests.samtal.webhook.sample_site import Site, site
 
 __all__ = ["site"]
 """A fixture."""

@@ -30,7 +30,7 @@ from samtal.webhook.sender import SendFailed, send, sign
 from samtal.webhook.store import FeedPosition, Webhook
 from samtal.webhook.url_policy import UrlRefused, parse, resolve
 from tests.process import eventually
-from tests.samtal.webhook_site import LOGGED, SECRET, Site, site, with_atlas
+from tests.samtal.webhook.sample_site import LOGGED, SECRET, Site, site, with_atlas
 
 __all__ = ["site"]
 """A fixture."""

@@ -9,7 +9,7 @@ from samtal.demo.expected import GOALS, SHARES
 from samtal.demo.facts import Fact, Request
 from samtal.demo.obligations import EDUCATION, INTRODUCTION, LEADERS
 from samtal.demo.story import Story
-from tests.samtal.demo_plan import plan
+from tests.samtal.demo.sample_plan import plan
 
 SUMMER, AUTUMN = date(2026, 7, 1), date(2026, 11, 23)
 

@@ -8,7 +8,7 @@ from cryptography.fernet import Fernet
 from infra.security.encryption import Cipher
 from samtal.webhook.deliverer import Deliverer, Key
 from samtal.webhook.store import FeedPosition
-from tests.samtal.webhook_site import with_atlas
+from tests.samtal.webhook.sample_site import with_atlas
 
 FEED = Key("atlas", "campaign")
 

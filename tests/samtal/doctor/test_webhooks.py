@@ -14,7 +14,7 @@ from samtal.doctor import webhooks
 from samtal.doctor.finding import Finding
 from samtal.webhook.store import FeedPosition
 from tests.process import DATA_KEY, TOKEN_KEY
-from tests.samtal.webhook_site import with_atlas
+from tests.samtal.webhook.sample_site import with_atlas
 from tests.servers import PostgresServer
 
 CIPHER = Cipher([Fernet.generate_key().decode()])

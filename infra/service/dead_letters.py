@@ -9,6 +9,7 @@ from uuid import UUID
 import structlog
 from marshmallow import ValidationError, fields, validate
 
+from infra.database import Database
 from infra.database.paging import Page
 from infra.errors import Forbidden
 from infra.events import dead_letters
@@ -18,6 +19,7 @@ from infra.http import route
 from infra.organisation.tree import ROOT
 from infra.query_strings import Paging
 from infra.schema import UNSET, from_attributes, provided_fields
+from infra.security.auth import Caller
 
 log = structlog.get_logger(__name__)
 
@@ -96,8 +98,8 @@ class DeadLetters:
     """The dead letter routes that every service has."""
 
     name: ClassVar[str]
-    database: Any
-    caller: Any
+    database: Database
+    caller: Caller
     subscription: Any
 
     @route("GET", "/dead-letters", "ops", answer=LetterSummary)

@@ -2,7 +2,7 @@
 
 from dataclasses import asdict, dataclass
 from datetime import datetime, timedelta
-from typing import Annotated, Any
+from typing import Annotated
 
 import structlog
 from sqlalchemy import String
@@ -38,8 +38,8 @@ class RevokedTokens:
 
 
 class FeedRevocationRoutes:
-    database: Any
-    caller: Any
+    database: Database
+    caller: Caller
 
     @route("POST", "/events/revoke", "ops")
     def revoke_feed_tokens(self, body: RevokedTokens) -> RevokedTokens:

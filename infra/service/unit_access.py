@@ -7,10 +7,13 @@ from uuid import UUID
 
 from sqlalchemy.orm import Session
 
+from infra.database import Database
 from infra.database.paging import Page
 from infra.http import Created, exports
 from infra.organisation.tree import Tree
+from infra.organisation.units import Units
 from infra.queries import get_row
+from infra.security.auth import Caller
 
 
 class HasUnit(Protocol):
@@ -26,9 +29,9 @@ Row = TypeVar("Row", bound=Any)
 class UnitAccess:
     """A caller who does not reach a unit gets Forbidden, and one who names no unit Invalid."""
 
-    database: Any
-    caller: Any
-    units: Any
+    database: Database
+    caller: Caller
+    units: Units
 
     def create(
         self, use_case: Callable[[Session, Tree, Request], tuple[Item, bool]], body: Request
@@ -93,5 +96,4 @@ class UnitAccess:
 
     def unit_tree(self, session: Session, *, lock: bool = False) -> Tree:
         """The organisation. With `lock`, the service that owns it keeps it until the commit."""
-        tree: Tree = self.units.tree(session)
-        return tree
+        return self.units.tree(session)

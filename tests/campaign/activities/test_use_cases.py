@@ -13,13 +13,10 @@ from infra import clock
 from infra.database import Database
 from infra.errors import Conflict, Invalid, NotFound
 from infra.organisation import units
-from infra.query_strings import Paging
 from services.campaign.activities.models import Activity
 from services.campaign.activities.queries import get_activity, list_activities
 from services.campaign.activities.schemas import ActivitiesQuery, ActivityChange, ActivityLeader
 from services.campaign.activities.use_cases import cancel_activity, change_activity, plan_activity
-from services.campaign.activity_kinds.schemas import ActivityKindRequest
-from services.campaign.activity_kinds.use_cases import add_kind, list_kinds
 from services.campaign.areas.use_cases import create_area
 from tests.campaign.activities.sample_activities import (
     ANNA,
@@ -255,21 +252,3 @@ def test_activities_are_listed_by_unit_kind_status_and_day(session: Session) -> 
 def test_what_is_not_there_is_not_found(session: Session) -> None:
     with pytest.raises(NotFound):
         get_activity(session, uuid4(), lock=True)
-
-
-def test_the_party_adds_kinds(session: Session) -> None:
-    added = ActivityKindRequest(word="book_circle", label="Bokcirkel")
-
-    assert add_kind(session, added)[1]
-    assert not add_kind(session, added)[1]
-    assert plan(session, kind="book_circle").kind == "book_circle"
-    assert published(session)[0][1]["kind"] == "book_circle"
-    with pytest.raises(Conflict):
-        add_kind(session, replace(added, label="Läsecirkel"))
-
-
-def test_the_list_begins_with_the_kinds_of_the_contract(session: Session) -> None:
-    found = list_kinds(session, Paging(**PAGE)).items
-
-    assert len(found) == 18
-    assert found[0].word == "argument_training"

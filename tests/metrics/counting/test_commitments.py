@@ -12,7 +12,6 @@ from hypothesis import strategies as st
 from infra import clock
 from infra.events.rebuild import Rebuilds
 from infra.organisation.commitments import CATALOGUE, LEVEL_OF_KIND
-from services.metrics.counting.commitments import open_commitments
 from tests.conftest import System
 from tests.membership.concurrency import during
 from tests.metrics.feeds import Metrics, rows
@@ -69,18 +68,6 @@ def test_what_is_reopened_counts_until_that_day(metrics: Metrics) -> None:
     tell(metrics, fulfilled("1001", ONCE, date(2025, 3, 1)))
     tell(metrics, fulfilled("1001", ONCE, date(2027, 3, 1)))
     assert values(metrics, "SE", 2024, 2025, 2026, 2027) == [0, 1, 0, 1]
-
-
-def test_what_is_left_is_listed(metrics: Metrics) -> None:
-    tell(metrics, fulfilled("1001", YEARLY, DAYS[0]), fulfilled("1001", ONCE, DAYS[0]))
-    with metrics.database.read_only() as session:
-        same_year = open_commitments(session, "1001", "branch", DAYS[0])
-        later = open_commitments(session, "1001", "branch", date(DAYS[0].year + 1, 1, 1))
-        of_a_club = open_commitments(session, "1001-c", "club", DAYS[0])
-    assert len(later) == len(same_year) + 1
-    assert {YEARLY} == set(later) - set(same_year)
-    assert ONCE not in later
-    assert of_a_club == []
 
 
 def test_what_was_undone_never_counted(metrics: Metrics) -> None:

@@ -3253,7 +3253,7 @@ components:
     membership.assignment_voided.v1:
       name: membership.assignment_voided.v1
       title: assignment_voided
-      summary: 'What was published about an assignment was wrong: subscribers undo its start and its end.'
+      summary: The earlier events about an assignment were wrong. Subscribers undo its start and its end.
       contentType: application/json
       payload:
         allOf:
@@ -3330,7 +3330,7 @@ components:
     membership.commitment_reopened.v1:
       name: membership.commitment_reopened.v1
       title: commitment_reopened
-      summary: What fulfilled a commitment was undone, or ended on the day `reopened_on`.
+      summary: 'A commitment is open again: the fact that fulfilled it was undone, or ended on `reopened_on`.'
       contentType: application/json
       payload:
         allOf:
@@ -3560,7 +3560,7 @@ components:
     membership.membership_voided.v1:
       name: membership.membership_voided.v1
       title: membership_voided
-      summary: 'What was published about a membership was wrong: subscribers undo all of it.'
+      summary: The earlier events about a membership were wrong. Subscribers undo all of them.
       contentType: application/json
       payload:
         allOf:
@@ -5524,8 +5524,8 @@ components:
       - days_since_joined
     membership.assignment_voided.v1:
       title: membership.assignment_voided.v1
-      description: 'What was published about an assignment was wrong: subscribers undo its start and its
-        end. If there was an assignment after all, it is published again, with this `revision`.'
+      description: The earlier events about an assignment were wrong. Subscribers undo its start and its
+        end. If there was an assignment after all, it is published again, with this `revision`.
       x-subject: assignment/{assignment_id}
       type: object
       properties:
@@ -5618,9 +5618,9 @@ components:
       - fulfilled_on
     membership.commitment_reopened.v1:
       title: membership.commitment_reopened.v1
-      description: What fulfilled a commitment was undone, or ended on the day `reopened_on`. It takes
-        back one `commitment_fulfilled`. The commitment is fulfilled as long as there are more of those
-        up to a day than of these; for a yearly one, within the year.
+      description: 'A commitment is open again: the fact that fulfilled it was undone, or ended on `reopened_on`.
+        This event cancels one `commitment_fulfilled`. A commitment is fulfilled on a day if it has more
+        fulfilments than reopenings until then. A yearly commitment counts only that year''s events.'
       x-subject: unit/{unit}
       type: object
       properties:
@@ -5887,10 +5887,10 @@ components:
       - 'on'
     membership.membership_voided.v1:
       title: membership.membership_voided.v1
-      description: 'What was published about a membership was wrong: subscribers undo all of it. They
+      description: The earlier events about a membership were wrong. Subscribers undo all of them. They
         undo the join in `unit`, each transfer, and the leave from `left_unit` if there is a `left_on`.
-        There is one event for each membership that the member had. What is right is published after it,
-        with this `revision`.'
+        There is one event for each membership that the member had. The corrected events follow, with
+        this `revision`.
       x-subject: member/{member_id}
       type: object
       properties:
@@ -6381,8 +6381,8 @@ components:
     metrics.goal_status_changed.v1:
       title: metrics.goal_status_changed.v1
       description: A goal of the party, a district or a branch changed its status. Metrics publishes each
-        change once, within about a minute, also if only the calendar caused it. Of two events about the
-        same goal, unit and year, the one with the higher version is newer.
+        change once, within about a minute, also if only the calendar caused it. For the same goal, unit
+        and year, the event with the higher version is newer.
       x-subject: goal/{goal}/{unit}/{year}
       type: object
       properties:

@@ -21,7 +21,7 @@ class GoalStatusChanged(MetricsFact, subject="goal/{goal}/{unit}/{year}"):
     """A goal of the party, a district or a branch changed its status.
 
     Metrics publishes each change once, within about a minute, also if only the calendar caused it.
-    Of two events about the same goal, unit and year, the one with the higher version is newer.
+    For the same goal, unit and year, the event with the higher version is newer.
     """
 
     goal: GoalKey

@@ -17,6 +17,7 @@ from infra.config import SERVICES
 from tests import fork_server, poison, process
 from tests.attacks.marks import word
 from tests.conftest import System, migrate, real_environment
+from tests.gateway import gateway
 from tests.servers import free_ports, postgres, rabbitmq
 
 Place = tuple[Path, str]
@@ -42,6 +43,7 @@ class Site:
     closed_table: Callable[[str], AbstractContextManager[None]]
     stop: Callable[[], None]
     deliveries: Callable[[], Iterator[str]] = lambda: iter(())
+    gateway_url: str | None = None
     said: list[str] = field(default_factory=list)
     control: str = field(default_factory=lambda: word(random.Random(secrets.token_hex())))
 
@@ -54,6 +56,8 @@ class Site:
         given["Authorization"] = f"Bearer {self.system.token()}"
         named = {name.replace("_", "-"): value for name, value in headers.items()}
         url = self.system.url(service) + path
+        if self.gateway_url and path != "/prometheus":
+            url = f"{self.gateway_url}/{service}{path}"
         return requests.request(method, url, data=body, headers=given | named, timeout=60)
 
     def tell(self, *args: Any, **headers: str) -> requests.Response:
@@ -96,7 +100,7 @@ def embedded(tmp_path: Path) -> Iterator[Site]:
 
 @contextmanager
 def real(tmp_path: Path) -> Iterator[Site]:
-    """Four processes, with a RabbitMQ and a PostgreSQL that nobody else uses."""
+    """One process per service behind the gateway, with their own RabbitMQ and PostgreSQL."""
     home = tmp_path / "home"
     ports = dict(zip(SERVICES, free_ports(len(SERVICES)), strict=True))
     with rabbitmq() as broker, postgres() as server, ExitStack() as stack:
@@ -113,6 +117,8 @@ def real(tmp_path: Path) -> Iterator[Site]:
         subscribe(broker.uri)
         env |= running["membership"].env
         fork_server.samtal(["import", "units", str(process.ORGANISATION)], home, env)
+        (tmp_path / "gateway").mkdir()
+        gateway_url, _ = stack.enter_context(gateway(tmp_path / "gateway", services=ports))
 
         @contextmanager
         def without_database() -> Iterator[None]:
@@ -139,11 +145,13 @@ def real(tmp_path: Path) -> Iterator[Site]:
                 "PostgreSQL's write-ahead log": (server._folder / "data" / "pg_wal", "*"),
                 "RabbitMQ, stopped": (broker.nodes[0]._folder, "*"),
                 "the logs": (home, "*.log"),
+                "the gateway": (tmp_path / "gateway", "*"),
             },
             without_database,
             partial(poison.closed_table_of_postgresql, server),
             stop,
             partial(deliveries, broker.uri),
+            gateway_url,
         )
 
 

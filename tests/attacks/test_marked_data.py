@@ -3,7 +3,7 @@
 Everything that the data of members and prospects passes through is done over HTTP and on the
 command line with people whose data is marked. So is what voters say, and what needs a key. Then
 whatever came out is searched: answers, feeds, deliveries, dead letters, metrics, log lines, and the
-files of the services, the broker and the databases.
+files of the services, the gateway, the broker and the databases.
 
 The same search must find what is known to be there: a unit's code and name, the id of a request.
 They go the very ways that a leak would go, in rows and messages of the same kind and size, so what
@@ -32,7 +32,7 @@ from tests.process import eventually
 
 WHY = {"X-Purpose": "Granskning"}
 LEAVING = {"left_on": "2024-09-01", "reason": "own_request"}
-OUTSIDE_DATABASES = ("RabbitMQ", "RabbitMQ, stopped", "the logs", "the answers")
+OUTSIDE_DATABASES = ("RabbitMQ", "RabbitMQ, stopped", "the logs", "the gateway", "the answers")
 """Where texts are not that a unit writes for itself; its service stores them as they are."""
 
 

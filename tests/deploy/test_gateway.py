@@ -2,52 +2,16 @@
 
 import re
 import subprocess
-from collections.abc import Callable, Iterator
-from contextlib import contextmanager
 from pathlib import Path
 
 import pytest
 import requests
 
-from tests.process import eventually
-from tests.servers import free_ports
+from tests.gateway import gateway
+from tests.process import PROJECT, eventually
 from tests.slow_clients import crowd
 
-PROJECT = Path(__file__).parents[2]
-GATEWAY = PROJECT / "infra/deploy/gateway"
-CONFIGURATION = (GATEWAY / "nginx.conf").read_text(encoding="utf-8")
 COMPOSE_FILES = sorted(PROJECT.glob("docker-compose*.yml"))
-
-
-@contextmanager
-def gateway(
-    folder: Path, change: Callable[[str], str] = lambda text: text, tls: str = "off"
-) -> Iterator[tuple[str, Path]]:
-    """Yields its address and its log."""
-    port, closed, *others = free_ports(7)
-    text = change(CONFIGURATION).replace("/tmp/", f"{folder}/")
-    listen = (GATEWAY / f"tls-{tls}.conf").read_text(encoding="utf-8")
-    text = text.replace("include /etc/samtal/listen.conf;", listen.replace("/run/", f"{folder}/"))
-    text = re.sub(r"http://[a-z]+:\d+", f"http://127.0.0.1:{closed}", text)
-    for old, new in zip((8080, *range(8000, 8005)), (port, *others), strict=True):
-        text = text.replace(f"listen {old}", f"listen 127.0.0.1:{new}")
-    path, log = folder / "nginx.conf", folder / "log"
-    path.write_text(text, encoding="utf-8")
-    command = ["nginx", "-e", "stderr", "-p", str(folder), "-c", str(path), "-g", "daemon off;"]
-    with log.open("ab") as output, subprocess.Popen(command, stdout=output, stderr=output) as nginx:
-        url = f"http://127.0.0.1:{port}"
-        try:
-            eventually(lambda: _answers(url), "the gateway answers")
-            yield url, log
-        finally:
-            nginx.terminate()
-
-
-def _answers(url: str) -> bool:
-    try:
-        return requests.get(f"{url}/health", timeout=5).ok
-    except requests.ConnectionError:
-        return False
 
 
 def test_no_line_has_a_key_or_says_that_the_panel_was_answered(tmp_path: Path) -> None:
@@ -58,11 +22,11 @@ def test_no_line_has_a_key_or_says_that_the_panel_was_answered(tmp_path: Path) -
             answer = requests.post(f"{url}/membership/panel/answers", b"x" * size, timeout=60)
             assert answer.status_code == status
         requests.get(f"{url}/metrics/goals", timeout=60)
-        eventually(lambda: "/goals" in log.read_text(), "the last request is logged")
+        eventually(lambda: "metrics" in log.read_text(), "the last request is logged")
     lines = log.read_text()
-    assert "calendar.ics" in lines
+    assert "campaign" in lines
     assert "opensesame" not in lines
-    assert "panel" not in lines
+    assert "membership" not in lines
 
 
 def test_another_header_in_each_request_does_not_lift_the_limit(tmp_path: Path) -> None:

@@ -1,0 +1,53 @@
+"""The gateway's configuration in an nginx of this machine."""
+
+import re
+import subprocess
+from collections.abc import Callable, Iterator, Mapping
+from contextlib import contextmanager
+from pathlib import Path
+
+import requests
+
+from infra.config import SERVICES
+from tests.process import PROJECT, eventually
+from tests.servers import free_ports
+
+GATEWAY = PROJECT / "infra/deploy/gateway"
+CONFIGURATION = (GATEWAY / "nginx.conf").read_text(encoding="utf-8")
+
+
+@contextmanager
+def gateway(
+    folder: Path,
+    change: Callable[[str], str] = lambda text: text,
+    tls: str = "off",
+    services: Mapping[str, int] | None = None,
+) -> Iterator[tuple[str, Path]]:
+    """Yields its address and its log. `services` has the ports of the services, if they run."""
+    port, closed, *others = free_ports(7)
+    text = change(CONFIGURATION).replace("/tmp/", f"{folder}/")
+    listen = (GATEWAY / f"tls-{tls}.conf").read_text(encoding="utf-8")
+    text = text.replace("include /etc/samtal/listen.conf;", listen.replace("/run/", f"{folder}/"))
+    for name, upstream in (services or dict.fromkeys(SERVICES, closed)).items():
+        text = re.sub(rf"http://{name}:\d+", f"http://127.0.0.1:{upstream}", text)
+    for old, new in zip((8080, *range(8000, 8005)), (port, *others), strict=True):
+        text = text.replace(f"listen {old}", f"listen 127.0.0.1:{new}")
+    path, log = folder / "nginx.conf", folder / "log"
+    path.write_text(text, encoding="utf-8")
+    # Started by root, nginx would change to a user who cannot write uploads to the folder.
+    settings = "daemon off; user root;"
+    command = ["nginx", "-e", "stderr", "-p", str(folder), "-c", str(path), "-g", settings]
+    with log.open("ab") as output, subprocess.Popen(command, stdout=output, stderr=output) as nginx:
+        url = f"http://127.0.0.1:{port}"
+        try:
+            eventually(lambda: _answers(url), "the gateway answers")
+            yield url, log
+        finally:
+            nginx.terminate()
+
+
+def _answers(url: str) -> bool:
+    try:
+        return requests.get(f"{url}/health", timeout=5).ok
+    except requests.ConnectionError:
+        return False

@@ -54,8 +54,20 @@ def count_facts(session: Session, facts: Iterable[Fact], change: int = 1) -> Non
     ]
     # Two batches that change the same units would wait for each other.
     advisory_lock(session, FACTS_LOCK)
+    changed = _without_repeats(session, set(counts)) if counts and change > 0 else counts
     increment_all(session, FactCount, rows, "count")
-    note_changes(session, {(unit, year) for unit, _, day in counts for year in (day.year, EVER)})
+    note_changes(session, {(unit, year) for unit, _, day in changed for year in (day.year, EVER)})
+
+
+def _without_repeats(session: Session, facts: set[Fact]) -> set[Fact]:
+    """Leave out the latest day's facts that already count, since they fulfil nothing new."""
+    query = select(FactCount.unit, FactCount.fact, FactCount.day).where(
+        FactCount.unit.in_({unit for unit, _, _ in facts}),
+        FactCount.fact.in_({fact for _, fact, _ in facts}),
+        FactCount.day == max(day for _, _, day in facts),
+        FactCount.count > 0,
+    )
+    return facts - {(unit, fact, day) for unit, fact, day in session.execute(query)}
 
 
 def note_changes(session: Session, changes: Collection[tuple[str, int]]) -> None:

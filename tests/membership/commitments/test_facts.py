@@ -20,6 +20,7 @@ from infra.organisation.units import load_tree
 from services.membership.assignments.use_cases import end_assignment
 from services.membership.checks import reaches_all
 from services.membership.commitments.handlers import CommitmentHandlers
+from services.membership.commitments.publication import publish_commitments
 from services.membership.commitments.schemas import CommitmentsQuery
 from services.membership.commitments.use_cases import fulfil_commitment, list_commitments
 from services.membership.follow_ups.schemas import FollowUpRequest
@@ -296,3 +297,13 @@ def test_a_conversation_fulfils_until_it_is_voided(system: System) -> None:
     void = f"/conversations/{made.json()['id']}/void"
     assert system.call("POST", "campaign", void, {"reason": "mistake"}).ok
     eventually(lambda: not is_fulfilled(), "the void undoes it")
+
+
+def test_only_a_conversation_that_can_fulfil_something_wakes_the_job(small: Database) -> None:
+    def wakes(each: Event) -> bool:
+        handle(small, each)
+        with small.transaction() as session:
+            return publish_commitments(session)
+
+    assert [wakes(logged()) for _ in range(2)] == [True, False]
+    assert all(map(wakes, (logged(day=LATER), voided(), voided(), logged())))

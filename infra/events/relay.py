@@ -20,8 +20,13 @@ log = structlog.get_logger(__name__)
 POLL_INTERVAL_SECONDS = 2.0
 """Longest wait for the next round; a commit wakes the relay earlier."""
 
-ROUND_PAUSE_SECONDS = 0.05
-"""Pause after a round that moved events, so that events form batches and requests get time."""
+PAUSE_FACTOR = 3
+"""After a round that moved events, the relay pauses so many times as long as the round took.
+
+A busy service thus publishes larger batches and has time for requests. An idle one publishes soon.
+"""
+
+MAX_PAUSE_SECONDS = 0.04
 
 SEQUENCE_LIMIT_SECONDS = 0.5
 """Seconds after which a round publishes, even if more events wait for a position."""
@@ -66,7 +71,7 @@ class Relay:
                     log.info("relay_recovered", failures=self._failures)
                 self._failures = 0
                 if moved:
-                    time.sleep(ROUND_PAUSE_SECONDS)
+                    time.sleep(min(PAUSE_FACTOR * (time.monotonic() - started), MAX_PAUSE_SECONDS))
             if not self._stopping:
                 self._signal.wait(wait)
 

@@ -22,6 +22,6 @@ def in_parts(items: Iterable[Item], size: int) -> Iterator[list[Item]]:
             time.sleep(0)
 
 
-def one_by_one(items: Iterable[Item]) -> Iterator[Item]:
-    """The items in order. Other requests run between two of them."""
-    return chain.from_iterable(in_parts(items, 1))
+def one_by_one(items: Iterable[Item], per_yield: int = 1) -> Iterator[Item]:
+    """The items in order. Other requests run after every `per_yield` of them."""
+    return chain.from_iterable(in_parts(items, per_yield))

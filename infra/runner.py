@@ -39,6 +39,9 @@ LOOP_CHECK_SECONDS = 0.5
 SHUTDOWN_TIMEOUT_SECONDS = 8.5
 """Time for the work in progress: supervisors kill a stopping process after ten seconds."""
 
+GARBAGE_THRESHOLDS = (5000, 1, 200)
+"""All requests wait while Python looks for garbage: for up to 120 ms among 50,000 new objects."""
+
 TRACES_TIMEOUT_SECONDS = 1.0
 """Time to send the last traces."""
 
@@ -68,6 +71,7 @@ class Runner:
         # The garbage collector skips what was loaded so far, since it stays.
         gc.collect()
         gc.freeze()
+        gc.set_threshold(*GARBAGE_THRESHOLDS)
         threads = [eventlet.spawn(_log_repeats), eventlet.spawn(_measure_loop_delay)]
         self._stop.wait()
         self._shut_down()

@@ -2,13 +2,13 @@
 
 import os
 import sqlite3
+import time
 from collections import defaultdict
 from collections.abc import Callable, Iterator
 from contextlib import contextmanager, nullcontext
 from pathlib import Path
-from typing import Any
 
-from sqlalchemy import Engine, create_engine, event, make_url
+from sqlalchemy import Connection, Engine, create_engine, event, make_url
 from sqlalchemy.engine.interfaces import DBAPIConnection, DBAPICursor, ExceptionContext
 from sqlalchemy.exc import InterfaceError, OperationalError
 from sqlalchemy.exc import TimeoutError as PoolTimeout
@@ -27,6 +27,9 @@ MAX_TRANSACTIONS = 20
 """Concurrent transactions of one process on PostgreSQL, each with its own connection."""
 
 POOL_TIMEOUT_SECONDS = 10.0
+
+SQLITE_SLICE_SECONDS = 0.003
+"""Time after which a transaction on SQLite lets other green threads run."""
 
 READ_ONLY_SQLSTATE = "25006"
 """PostgreSQL's error for a write on a standby, as during a failover."""
@@ -135,6 +138,7 @@ def _options(url: str) -> str:
 
 def _sqlite_engine(url: str) -> Engine:
     engine = create_engine(url, hide_parameters=True)
+    event.listen(engine, "before_cursor_execute", _yield_on_sqlite)
     event.listen(engine, "connect", _restrict_sqlite_file)
     event.listen(engine, "connect", _prepare_sqlite)
     event.listen(engine, "begin", _begin_sqlite)
@@ -176,6 +180,14 @@ def _enable_wal(cursor: DBAPICursor) -> None:
             return
 
 
-def _begin_sqlite(connection: Any) -> None:
+def _begin_sqlite(connection: Connection) -> None:
+    connection.info["yield_at"] = time.monotonic() + SQLITE_SLICE_SECONDS
     writing = connection.get_execution_options().get("writing", False)
     connection.exec_driver_sql("BEGIN IMMEDIATE" if writing else "BEGIN")
+
+
+def _yield_on_sqlite(connection: Connection, *_statement: object) -> None:
+    """Let other green threads run between statements, as they do while PostgreSQL answers."""
+    if time.monotonic() > connection.info.get("yield_at", 0):
+        time.sleep(0)
+        connection.info["yield_at"] = time.monotonic() + SQLITE_SLICE_SECONDS

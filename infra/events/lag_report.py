@@ -1,5 +1,6 @@
 """Reports how far a subscription is behind each of its sources."""
 
+import time
 from collections.abc import Mapping
 from dataclasses import dataclass
 from datetime import datetime
@@ -131,6 +132,7 @@ class LagReport:
 
         Dead letters are not missing, since nothing waits for them.
         """
+        time.sleep(0)  # Lets other requests run between two pages of a local feed.
         page = self.feeds[source].read(after, BATCH_SIZE, self.subscription.routing_keys(source))
         entries = [
             e for e in page.entries if not inbox.is_marked(marks, source, e.epoch, e.position)

@@ -19,7 +19,7 @@ log = structlog.get_logger(__name__)
 POLL_INTERVAL_SECONDS = 2.0
 """Seconds between two reads of every feed, even without a signal from its producer."""
 
-BATCH_SIZE = 200
+BATCH_SIZE = 100
 """Events per transaction. Few, because the requests of all services wait meanwhile."""
 
 

@@ -11,6 +11,7 @@ from sqlalchemy.orm import Session
 from infra import csv
 from infra.errors import invalid
 from infra.organisation.tree import Tree
+from infra.parts import one_by_one
 from services.metrics.counters.models import STOCKS, DayCounter, YearCounter
 from services.metrics.goals.pace import expected_value
 from services.metrics.goals.programme import Goal, Kind, matches, ratio
@@ -19,6 +20,7 @@ from services.metrics.trends.schemas import PointResponse, SeriesResponse
 
 MAX_POINTS = 3_660  # ten years of days
 ONE_DAY = timedelta(days=1)
+STEPS_PER_YIELD = 500
 COLUMNS = ("label", "from", "to", "value", "total", "due", "on_time", "expected")
 ByDay = Mapping[date, int]
 
@@ -55,7 +57,7 @@ def goal_series(
     }
     values_of_steps = StepReader(session, unit, steps, today).values(goal)
     points = []
-    for step, values in zip(steps, values_of_steps, strict=True):
+    for step, values in one_by_one(zip(steps, values_of_steps, strict=True), STEPS_PER_YIELD):
         year, target = step.last.year, targets[step.last.year]
         point = PointResponse(
             label=step.label,

@@ -73,8 +73,13 @@ def processor(roots: Sequence[int]) -> float:
 
 
 def time_loop() -> float:
-    """Seconds for five million additions, as a measure of the machine's speed."""
-    start, total = time.perf_counter(), 0
-    for number in range(5_000_000):
-        total += number
-    return round(time.perf_counter() - start, 2)
+    """Seconds for five million additions, as a measure of the machine's speed.
+
+    It is the mean of many loops, since a shared machine changes its speed from second to second.
+    """
+    loops, start = 30, time.perf_counter()
+    for _ in range(loops):
+        total = 0
+        for number in range(5_000_000):
+            total += number
+    return round((time.perf_counter() - start) / loops, 2)

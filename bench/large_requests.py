@@ -160,8 +160,9 @@ def busy_ms(running: Running) -> float:
 
 
 def rows(results: dict[str, Any]) -> Iterator[Row]:
-    name, delay = max(results["delay_ms"].items(), key=lambda item: float(item[1]))
-    label = "One large request delays the others"
-    yield Row(label, f"at most {delay:g} ms ({name})", f"under {LIMIT_MS} ms", delay < LIMIT_MS)
-    measured = f"at most {max(results['embedded_delay_ms'].values()):g} ms"
-    yield Row("… embedded, with the handlers of all five services", measured)
+    for key, label in (
+        ("delay_ms", "One large request delays the others"),
+        ("embedded_delay_ms", "… embedded, with the handlers of all five services"),
+    ):
+        name, delay = max(results[key].items(), key=lambda item: float(item[1]))
+        yield Row(label, f"at most {delay:g} ms ({name})", f"under {LIMIT_MS} ms", delay < LIMIT_MS)

@@ -104,7 +104,7 @@ class Run:
         self.expected_status = OK if order.get("batch") else CREATED
         self.rate = order.get("rate", 0)
         self.sent = 0
-        self.starts = time.perf_counter()
+        self.starts = self.last_response = time.perf_counter()
         self.ends = self.starts + order["seconds"]
 
     def next(self) -> bytes | None:
@@ -172,7 +172,8 @@ class Connection(asyncio.Protocol):
         at = lowered.index(LENGTH) + len(LENGTH)
         if len(body) < int(lowered[at : at + 8].split(b"\r")[0]):
             return
-        self.run.times.append(time.perf_counter() - self.sent)
+        self.run.last_response = time.perf_counter()
+        self.run.times.append(self.run.last_response - self.sent)
         self.buffer = b""
         self.send_when_due()
 
@@ -188,7 +189,8 @@ async def drive(order: dict[str, Any]) -> dict[str, Any]:
     for _ in range(order["concurrency"]):
         await run.loop.create_connection(lambda: Connection(run), "127.0.0.1", order["port"])
     await asyncio.wait_for(run.done, order["seconds"] + 15)
-    took, ended_at = time.perf_counter() - began, time.time()
+    # At a low rate, connections wait long after the last response for a turn that never comes.
+    took, ended_at = run.last_response - began, time.time()
     times = sorted(run.times)
     at = {name: times[int(len(times) * share)] * 1000 for name, share in SHARES.items()}
     rate = len(times) / took

@@ -14,7 +14,7 @@ from hypothesis import HealthCheck, settings
 from xdist.scheduler import LoadFileScheduling
 
 from infra.config import SERVICES
-from tests import process
+from tests import fork_server, process
 from tests.process import Running, eventually
 from tests.servers import PostgresServer, RabbitServer, free_ports, managed, postgres
 
@@ -27,10 +27,12 @@ gc.set_threshold(50_000, 20, 20)
 
 ON_REAL_SERVERS = re.compile(
     r"tests/e2e/test_(?!kill|permissions|rebuild|traces)"
-    r"|tests/infra/test_(deadletters_http|overload)"
+    r"|tests/infra/(events/test_unroutable|rabbitmq/test_connections)"
+    r"|tests/samtal/(dead_letters/test_broker_queue|doctor/test_(broker|permissions))"
+    r"|tests/samtal/test_subscriber"
     r"|.*[\[-]real[\]-]"
 )
-"""The tests that share the real mode, which takes half a minute of a core to start."""
+"""The tests that share the broker or the real mode, which take half a minute of a core to start."""
 
 
 class Scheduling(LoadFileScheduling):
@@ -98,7 +100,7 @@ class System:
 @pytest.fixture(scope="session")
 def embedded(tmp_path_factory: pytest.TempPathFactory) -> Iterator[System]:
     """All services in one process, with SQLite and the in-process bus."""
-    running = process.start(SERVICES, tmp_path_factory.mktemp("embedded"))
+    running = fork_server.start(SERVICES, tmp_path_factory.mktemp("embedded"))
     yield System(dict.fromkeys(SERVICES, running), "embedded")
     running.close()
 
@@ -117,7 +119,7 @@ def own_databases(server: PostgresServer, prefix: str) -> dict[str, str]:
 
 def migrate(home: Path, env: dict[str, str]) -> None:
     """Bring the databases to the current schema, as an operator would."""
-    process.samtal(["migrate"], home, env)
+    fork_server.samtal(["migrate"], home, env)
 
 
 @pytest.fixture(scope="session")
@@ -132,12 +134,12 @@ def real(
     with ExitStack() as stack:
         running = {}
         for name in SERVICES:
-            running[name] = process.launch([name], home, env, ports=ports)
+            running[name] = fork_server.launch([name], home, env, ports=ports)
             stack.callback(running[name].close)
         for each in running.values():
             each.wait_ready()
         system = System(running, "real")
-        process.samtal(
+        fork_server.samtal(
             ["import", "units", str(process.ORGANISATION)],
             home,
             {**env, **running["membership"].env},

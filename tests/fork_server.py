@@ -80,19 +80,30 @@ def start(
     ports: Mapping[str, int] | None = None,
 ) -> Running:
     """Start services in one process and wait until they are ready."""
-    ports = ports or dict(zip(SERVICES, free_ports(len(SERVICES)), strict=True))
-    home.mkdir(parents=True, exist_ok=True)
-    log = home / f"{'-'.join(services)}.log"
-    full = process.environment(home, ports, env or {})
-    with log.open("ab") as output:
-        forked = fork(["run", *services], full, output.fileno(), output.fileno())
-    running = Running(forked, services, ports, full, log)  # type: ignore[arg-type]
+    running = launch(services, home, env, ports=ports)
     try:
         running.wait_ready()
     except BaseException:
         running.close()
         raise
     return running
+
+
+def launch(
+    services: Sequence[str],
+    home: Path,
+    env: Mapping[str, str] | None = None,
+    *,
+    ports: Mapping[str, int] | None = None,
+) -> Running:
+    """Start services in one process without waiting."""
+    ports = ports or dict(zip(SERVICES, free_ports(len(SERVICES)), strict=True))
+    home.mkdir(parents=True, exist_ok=True)
+    log = home / f"{'-'.join(services)}.log"
+    full = process.environment(home, ports, env or {})
+    with log.open("ab") as output:
+        forked = fork(["run", *services], full, output.fileno(), output.fileno())
+    return Running(forked, services, ports, full, log)  # type: ignore[arg-type]
 
 
 def samtal(
@@ -127,6 +138,7 @@ def fork(
 
     In place of a verb the first may be a script, which is run with the library patched as well.
     """
+    assert env.get("LD_PRELOAD") == os.getenv("LD_PRELOAD"), "A fork ignores it: use tests.process."
     ours, theirs = os.pipe()
     is_green = arguments[0] == "run" or arguments[0].endswith(".py")
     origin, _ = _loaded("green" if is_green else "plain")

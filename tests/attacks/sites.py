@@ -110,7 +110,7 @@ def real(tmp_path: Path) -> Iterator[Site]:
         migrate(home, env)
         running = {}
         for name in SERVICES:
-            running[name] = process.launch([name], home, env, ports=ports)
+            running[name] = fork_server.launch([name], home, env, ports=ports)
             stack.callback(running[name].close)
         for each in running.values():
             each.wait_ready()

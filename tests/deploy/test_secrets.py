@@ -20,7 +20,8 @@ from infra.errors import ConfigError, Unauthorized
 from infra.security.auth import Tokens
 from infra.security.secrets import Secrets
 from samtal.migrate import open_database
-from tests.process import DATA_KEY, PROJECT, TOKEN_KEY, samtal
+from tests.fork_server import samtal
+from tests.process import DATA_KEY, PROJECT, TOKEN_KEY
 from tests.servers import PostgresServer, postgres
 from tests.servers.postgres import SUPERUSER
 from tests.servers.postgres import command as command_of_postgresql

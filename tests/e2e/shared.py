@@ -9,7 +9,7 @@ from uuid import uuid4
 import pika
 
 from infra.config import SERVICES
-from tests import process
+from tests import fork_server
 from tests.chaos.proxy import Network
 from tests.outbox import is_published
 from tests.process import Running, eventually
@@ -34,7 +34,7 @@ class Platform:
     def start(self, *services: str) -> None:
         """Start services that are not running, all at once."""
         for name in services:
-            self.running[name] = process.launch([name], self.home, self.env, ports=self.ports)
+            self.running[name] = fork_server.launch([name], self.home, self.env, ports=self.ports)
             self.all.append(self.running[name])
         for name in services:
             self.running[name].wait_ready()
@@ -46,7 +46,7 @@ class Platform:
 
     def host(self, services: list[str], ports: dict[str, int]) -> Running:
         """One process for several services."""
-        started = process.start(services, self.home, self.env, ports=ports)
+        started = fork_server.start(services, self.home, self.env, ports=ports)
         self.all.append(started)
         return started
 

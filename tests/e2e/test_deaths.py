@@ -67,6 +67,7 @@ def test_a_connection_that_is_reset_at_the_acknowledgement_costs_nothing(
     assert lives(metrics)
 
 
+@pytest.mark.long
 def test_a_loop_that_stood_still_beyond_the_heartbeat_goes_on(
     platform: Platform, before: int, metrics: Running
 ) -> None:

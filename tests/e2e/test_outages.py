@@ -4,6 +4,7 @@ import json
 import time
 from uuid import uuid4
 
+import pytest
 import requests
 
 from tests.e2e.shared import Platform
@@ -49,6 +50,7 @@ def test_a_scrape_is_answered_while_the_database_is_away(platform: Platform, bef
     platform.counts(before)
 
 
+@pytest.mark.long
 def test_a_stop_does_not_wait_for_a_database_that_does_not_answer(
     platform: Platform, before: int
 ) -> None:

@@ -18,6 +18,7 @@ def test_what_is_reported_while_the_broker_is_down_is_counted_when_it_is_back(
     platform.counts(before + 50)
 
 
+@pytest.mark.long
 def test_services_start_and_are_ready_without_a_broker(platform: Platform, before: int) -> None:
     platform.running["campaign"].stop()
     platform.broker.settle()

@@ -4,6 +4,7 @@ import json
 from contextlib import closing
 
 import pika
+import pytest
 
 from tests.e2e.shared import Platform
 from tests.process import eventually
@@ -73,6 +74,7 @@ def given_up(platform: Platform) -> int:
     return int(found.split()[1])
 
 
+@pytest.mark.long
 def test_events_flow_as_soon_as_the_broker_is_back(platform: Platform, before: int) -> None:
     platform.broker.settle()
     platform.broker.kill()

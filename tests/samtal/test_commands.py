@@ -262,6 +262,7 @@ def test_databases_are_migrated_once(tmp_path: Path) -> None:
     assert again.stdout == "campaign: is current\n"
 
 
+@pytest.mark.long
 def test_a_migration_waits_for_a_database_that_does_not_answer(tmp_path: Path) -> None:
     lock = sqlite3.connect(tmp_path / "campaign.db")
     lock.execute("BEGIN EXCLUSIVE")

@@ -100,6 +100,7 @@ def test_the_first_of_two_phones_counts(browser: Browser, page: Page, embedded: 
     expect(page.get_by_text("Du har redan svarat.")).to_be_visible()
 
 
+@pytest.mark.long
 def test_after_the_close_the_page_shows_the_results(page: Page, embedded: System) -> None:
     page.goto(address(ended(embedded)))
     expect(page.get_by_text("Frågan är stängd. 0 svarade.")).to_be_visible()
@@ -107,6 +108,7 @@ def test_after_the_close_the_page_shows_the_results(page: Page, embedded: System
     check(page)
 
 
+@pytest.mark.long
 def test_an_answer_after_the_close_is_too_late(page: Page, embedded: System) -> None:
     asked = ended(embedded)
 

@@ -5,6 +5,7 @@ from datetime import timedelta
 from typing import Any
 from uuid import uuid4
 
+import pytest
 from playwright.sync_api import Browser, Locator, Page, Route, expect
 
 from infra.clock import today
@@ -89,6 +90,7 @@ def test_who_comes_to_a_meeting_reaches_both_officers(
     assert [signup["attended"] for signup in signups["items"]] == [True, True]
 
 
+@pytest.mark.long
 def test_members_count_behind_any_number_of_curious_people(
     page: Page, embedded: System, new_link: NewLink
 ) -> None:

@@ -38,6 +38,7 @@ def sign_in(page: Page, system: System, link: dict[str, Any]) -> None:
 
 
 @pytest.mark.parametrize(("language", "scheme"), [("sv-SE", "light"), ("en-GB", "dark")])
+@pytest.mark.long
 def test_every_page_hinders_nobody(
     browser: Browser, embedded: System, new_link: NewLink, language: str, scheme: str
 ) -> None:

@@ -197,6 +197,7 @@ def test_a_provider_out_of_order_is_told_from_a_refusal(
     assert (response.status_code, response.headers["Retry-After"]) == (503, "1")
 
 
+@pytest.mark.long
 def test_a_silent_provider_holds_up_nobody_else(site: Site) -> None:
     silence, asked = threading.Event(), []
 

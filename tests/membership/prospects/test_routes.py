@@ -326,6 +326,7 @@ def after_a_start(home: Path, ports: Any) -> Row:
         running.close()
 
 
+@pytest.mark.long
 def test_the_segments_are_counted_once_a_day_and_old_prospects_deleted(tmp_path: Path) -> None:
     first = fork_server.start(["membership"], tmp_path)
     try:

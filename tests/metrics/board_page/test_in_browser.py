@@ -183,6 +183,7 @@ def test_the_panels_waves_tell_how_sure_they_are(page: Page, embedded: System) -
     expect(page.locator("#trend circle").first).to_be_visible()
 
 
+@pytest.mark.long
 def test_the_last_numbers_stay_while_the_server_is_away(page: Page, embedded: System) -> None:
     visit(page, embedded)
     page.route("**/goals?*", lambda route: route.abort())

@@ -12,7 +12,7 @@ import requests
 
 from infra import clock
 from infra.config import SERVICES
-from tests import process
+from tests import fork_server, process
 from tests.process import Running, eventually
 from tests.servers import free_ports
 
@@ -38,8 +38,8 @@ def addresses() -> dict[str, str]:
 def played(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Running]:
     """Services at which the demo was played."""
     home = tmp_path_factory.mktemp("played")
-    running = process.start(SERVICES, home)
-    done = process.samtal([*SMALL, "--exit"], home, running.env)
+    running = fork_server.start(SERVICES, home)
+    done = fork_server.samtal([*SMALL, "--exit"], home, running.env)
     assert AS_PLAYED in done.stdout
     yield running
     running.close()
@@ -49,18 +49,21 @@ def home_of(running: Running) -> Path:
     return Path(running.env["SAMTAL_HOME"])
 
 
+@pytest.mark.long
 def test_the_demo_starts_the_services_and_stops_them(
     tmp_path: Path, addresses: Mapping[str, str]
 ) -> None:
     for _ in range(2):
-        done = process.samtal([*SMALL, "--exit"], tmp_path, addresses)
+        done = fork_server.samtal([*SMALL, "--exit"], tmp_path, addresses)
         assert AS_PLAYED in done.stdout
         assert "at 0.2 % scale" in done.stdout
         with pytest.raises(requests.ConnectionError):
             requests.get(f"http://{addresses['SAMTAL_METRICS_ADDRESS']}/health/live", timeout=5)
 
 
-@pytest.mark.parametrize("number", [signal.SIGINT, signal.SIGTERM])
+@pytest.mark.parametrize(
+    "number", [signal.SIGINT, pytest.param(signal.SIGTERM, marks=pytest.mark.long)]
+)
 def test_without_exit_it_serves_until_it_is_told_to_stop(
     tmp_path: Path, addresses: Mapping[str, str], number: signal.Signals
 ) -> None:
@@ -98,7 +101,7 @@ def facts(played: Running) -> Counter[str]:
 def test_played_again_it_adds_nothing(played: Running) -> None:
     before = facts(played)
     assert all(before.values())
-    process.samtal([*SMALL, "--exit"], home_of(played), played.env)
+    fork_server.samtal([*SMALL, "--exit"], home_of(played), played.env)
     assert facts(played) == before
 
 
@@ -115,7 +118,7 @@ def test_the_targets_are_broken_down_once(played: Running) -> None:
     assert sum(given("skane").values()) == given("SE")["skane"] > 0
     by_hand = {"target": 0}
     assert played.call("PUT", "metrics", f"/targets/members_recruited/{year}/skane", by_hand).ok
-    process.samtal([*SMALL, "--exit"], home_of(played), played.env)
+    fork_server.samtal([*SMALL, "--exit"], home_of(played), played.env)
     assert given_to(played, "skane", year) == 0
 
 
@@ -126,33 +129,34 @@ def given_to(played: Running, unit: str, year: int) -> float:
 
 def test_another_seed_is_refused(played: Running) -> None:
     arguments = [*SMALL, "--seed", "2", "--exit"]
-    done = process.samtal(arguments, home_of(played), played.env, ok=False)
+    done = fork_server.samtal(arguments, home_of(played), played.env, ok=False)
     assert "seed 1 already" in done.stderr
 
 
+@pytest.mark.long
 def test_a_number_that_was_not_played_is_shown(played: Running) -> None:
     year = clock.today().year - 1
     body = {"unit": "1280", "arena": "door", "held_on": f"{year}-01-15", "count": 3}
     logged = played.call("POST", "campaign", "/conversations", body).json()
-    done = process.samtal([*SMALL, "--exit"], home_of(played), played.env, ok=False)
+    done = fork_server.samtal([*SMALL, "--exit"], home_of(played), played.env, ok=False)
     assert done.returncode == 1
     for unit in ("SE", "skane"):
         assert f"{unit} {year} conversations, door:" in done.stderr
     assert f"1280 {year} conversations:" in done.stderr
     played.call("POST", "campaign", f"/conversations/{logged['id']}/void", {})
-    process.samtal([*SMALL, "--exit"], home_of(played), played.env)
+    fork_server.samtal([*SMALL, "--exit"], home_of(played), played.env)
 
 
 def test_another_installations_services_are_not_mixed_in(
     tmp_path: Path, addresses: Mapping[str, str], played: Running
 ) -> None:
     taken = {"SAMTAL_METRICS_ADDRESS": f"127.0.0.1:{played.ports['metrics']}"}
-    done = process.samtal([*SMALL, "--exit"], tmp_path, {**addresses, **taken}, ok=False)
+    done = fork_server.samtal([*SMALL, "--exit"], tmp_path, {**addresses, **taken}, ok=False)
     assert f"can't listen on {taken['SAMTAL_METRICS_ADDRESS']} (metrics)" in done.stderr
 
 
 def test_services_that_cannot_start_say_why(tmp_path: Path, addresses: Mapping[str, str]) -> None:
     (tmp_path / "membership.db").write_bytes(b"no database" * 1000)
-    done = process.samtal([*SMALL, "--exit"], tmp_path, addresses, ok=False)
+    done = fork_server.samtal([*SMALL, "--exit"], tmp_path, addresses, ok=False)
     assert "The services did not start" in done.stderr
     assert "file is not a database" in done.stderr

@@ -126,6 +126,7 @@ def test_a_missing_binding_and_a_foreign_one_are_found(
     site.says("metrics bindings", ok=True)
 
 
+@pytest.mark.long
 def test_a_broker_whose_disk_is_nearly_full_is_found(site: Site) -> None:
     site.says("broker disk", ok=True)
     site.broker.ctl("set_disk_free_limit", "100000GB")

@@ -1,6 +1,7 @@
 """The gateway's configuration in an nginx of this machine, with no service behind it."""
 
 import re
+import socket
 import subprocess
 from pathlib import Path
 
@@ -14,13 +15,14 @@ from tests.slow_clients import crowd
 COMPOSE_FILES = sorted(PROJECT.glob("docker-compose*.yml"))
 
 
-def test_no_line_has_a_key_or_says_that_the_panel_was_answered(tmp_path: Path) -> None:
+def test_no_line_has_a_key_or_the_time_of_an_anonymous_request(tmp_path: Path) -> None:
     with gateway(tmp_path) as (url, log):
         calendar = f"{url}/campaign/units/1280/calendar.ics?key=opensesame"
         assert requests.get(calendar, timeout=60).status_code == 503
         for size, status in ((10, 503), (7_000_000, 413)):
             answer = requests.post(f"{url}/membership/panel/answers", b"x" * size, timeout=60)
             assert answer.status_code == status
+        requests.post(f"{url}/membership/harassment-reports", b"{}", timeout=60)
         requests.get(f"{url}/metrics/goals", timeout=60)
         eventually(lambda: "metrics" in log.read_text(), "the last request is logged")
     lines = log.read_text()
@@ -76,6 +78,22 @@ def test_unfinished_uploads_are_limited_and_small_requests_go_on(
         eventually(lambda: status(100_000) == 429, "one more upload is refused")
         assert status(100) == 503
         assert requests.get(f"{url}/metrics/goals", timeout=60).status_code == 503
+
+
+def test_a_download_waits_for_its_client_in_the_service(tmp_path: Path) -> None:
+    with socket.create_server(("127.0.0.1", 0)) as service:
+        ports = {"campaign": service.getsockname()[1]}
+        request = b"GET /campaign/conversations.csv HTTP/1.1\r\nHost: slow\r\n\r\n"
+        with (
+            gateway(tmp_path, services=ports) as (url, _),
+            socket.create_connection(("127.0.0.1", int(url.rpartition(":")[2]))) as client,
+        ):
+            client.sendall(request)
+            with service.accept()[0] as connection:
+                connection.settimeout(2)
+                # The client reads nothing, and the buffers of the sockets hold much less.
+                with pytest.raises(TimeoutError):
+                    connection.sendall(b"HTTP/1.1 200 OK\r\n\r\n" + b"x" * 100_000_000)
 
 
 @pytest.mark.parametrize("path", COMPOSE_FILES, ids=lambda path: path.name)

@@ -1,7 +1,7 @@
 """Database access with SQLAlchemy: SQLite in WAL mode, or PostgreSQL.
 
 Neither blocks the event loop for long. psycopg2 waits through eventlet, and SQLite runs one write
-transaction at a time. A long one yields between its parts, while other writers wait at a semaphore.
+transaction at a time. A long one yields between its statements, while other writers wait.
 """
 
 from infra.database.bulk import (
@@ -16,12 +16,13 @@ from infra.database.bulk import (
     upsert_all,
 )
 from infra.database.columns import Base, BigKey, Instant
-from infra.database.engine import BACKGROUND, DATABASE_ERRORS, Database
+from infra.database.engine import BACKGROUND, DATABASE_ERRORS, STARTED_AT, Database
 from infra.database.functions import days_between
 
 __all__ = [
     "BACKGROUND",
     "DATABASE_ERRORS",
+    "STARTED_AT",
     "Base",
     "BigKey",
     "Database",

@@ -23,6 +23,9 @@ DATABASE_ERRORS = (OperationalError, InterfaceError, PoolTimeout)
 BACKGROUND = "background"
 """Set in `session.info` of a transaction that no request waits for, such as the relay's."""
 
+STARTED_AT = "started_at"
+"""`time.monotonic()` in `session.info` of a read-only transaction. It may miss later commits."""
+
 MAX_TRANSACTIONS = 20
 """Concurrent transactions of one process on PostgreSQL, each with its own connection."""
 
@@ -80,6 +83,7 @@ class Database:
         """A transaction that is rolled back."""
         waiting = nullcontext() if self.is_sqlite else self._semaphore.acquire()
         with waiting, Session(self.engine, expire_on_commit=False) as session:
+            session.info[STARTED_AT] = time.monotonic()
             yield session
 
     def after_commit(self, key: str, callback: Callable[[], None]) -> None:

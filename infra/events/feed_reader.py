@@ -103,7 +103,7 @@ class FeedReader:
                 self._save(cursor)
             if cursor.position >= head:
                 break
-            # Lets requests run. With a local feed and SQLite, nothing else here does.
+            # Lets requests run, which short transactions on SQLite do not.
             time.sleep(0)
         with self._lock:
             if cursor.behind and should_continue():

@@ -13,7 +13,7 @@ from weakref import WeakKeyDictionary
 from sqlalchemy import BigInteger, String, Table, select, update
 from sqlalchemy.orm import Mapped, Session, mapped_column
 
-from infra.database import Base, for_update, upsert_all
+from infra.database import STARTED_AT, Base, for_update, upsert_all
 from infra.events.event import Event
 from infra.organisation.tree import Node, Tree
 
@@ -60,12 +60,12 @@ class Units:
         self._tree = Tree(())
         self._version = -1
         self._checked_at = 0.0
-        self._invalidations = 0
+        self._invalidated_at = 0.0
 
     def invalidate(self) -> None:
         """Make the next call read the version, since this process has changed the tree."""
         self._checked_at = 0.0
-        self._invalidations += 1
+        self._invalidated_at = time.monotonic()
 
     def tree(self, session: Session) -> Tree:
         """The tree, at most a second old. A transaction that changes it sees its own changes."""
@@ -74,13 +74,12 @@ class Units:
         now = time.monotonic()
         if now - self._checked_at <= CACHE_SECONDS:
             return self._tree
-        invalidations = self._invalidations
         if self._checked_at:
             # While this thread asks for the version, the others use the cached tree.
             self._checked_at = now
         version = session.scalar(VERSION) or 0
         tree = self._tree if version == self._version else load_tree(session)
-        if invalidations == self._invalidations:
+        if session.info.get(STARTED_AT, now) > self._invalidated_at:
             self._tree, self._version, self._checked_at = tree, version, now
         return tree
 

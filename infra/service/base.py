@@ -89,8 +89,10 @@ class Service(DeadLetters, FeedRevocationRoutes, UnitAccess):
         with self.database.read_only() as session:
             if not migrate.is_ready(session.connection(), self.name):
                 raise Unavailable("The database is not migrated: run samtal migrate.")
+        is_loading = self.settings.embedded and self.subscription.is_catching_up("membership")
+        with self.database.read_only() as session:
             units = len(self.units.tree(session))
-        if self.settings.embedded and units == 0:
+        if is_loading or (self.settings.embedded and units == 0):
             raise Unavailable("The organisation is not loaded yet. Try again in a few seconds.")
         return {"status": "ready", "units": units}
 

@@ -49,6 +49,11 @@ class SubscriptionRunner(SharedExtension):
         """Measures how far the subscription is behind."""
         return LagReport(self.subscription, self.feeds())
 
+    def is_catching_up(self, source: str) -> bool:
+        """Whether the subscription has yet to read the feed of `source` for the first time."""
+        feeds = self.feeds()
+        return source in feeds and source in FeedReader(self.subscription, feeds).behind()
+
     def retry(self, letters: Sequence[UUID]) -> None:
         """Retry these dead letters now."""
         self.subscription.retry(letters)

@@ -3,6 +3,7 @@ from typing import Any
 from infra.database import Database
 from infra.database.paging import Page
 from infra.errors import invalid
+from infra.events import outbox
 from infra.http import MAX_BODY, Created, route
 from infra.organisation.tree import ROOT
 from infra.organisation.units import Unit
@@ -22,6 +23,8 @@ class UnitRoutes(MembershipRoutesBase):
         with database.transaction() as session:
             if len(use_cases.lock_tree(session)) == 0:
                 use_cases.load_edition(session, reference_units(), national=True)
+                # The other services are ready once they have read the feed.
+                outbox.sequence(session)
 
     @route("GET", "/units", "membership:read", answer=schemas.UnitResponse)
     def get_units(self, query: schemas.UnitsQuery) -> Page[Unit]:

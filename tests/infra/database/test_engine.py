@@ -8,6 +8,7 @@ from collections.abc import Iterator
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import closing
 from pathlib import Path
+from unittest.mock import Mock
 
 import psycopg2
 import pytest
@@ -104,3 +105,16 @@ def test_only_their_owner_can_read_the_files_of_sqlite(tmp_path: Path, is_new: b
         with database.transaction() as session:
             session.execute(text("CREATE TABLE answer (member_id)"))
         assert [file.stat().st_mode & 0o777 for file in tmp_path.iterdir()] == [0o600] * 3
+
+
+def test_only_a_long_transaction_on_sqlite_lets_others_run(
+    tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    clock = Mock(**{"monotonic.return_value": 1.0})
+    monkeypatch.setattr("infra.database.engine.time", clock)
+    database = Database(f"sqlite:///{tmp_path}/long.db", "campaign")
+    with closing(database), database.transaction() as session:
+        for now, yields in ((1.0, 0), (1.001, 0), (1.1, 1), (1.101, 1)):
+            clock.monotonic.return_value = now
+            session.execute(text("SELECT 1"))
+            assert clock.sleep.call_count == yields

@@ -2,6 +2,7 @@
 
 from collections.abc import Iterator
 from pathlib import Path
+from unittest.mock import Mock
 
 import pytest
 from structlog.testing import capture_logs
@@ -102,3 +103,21 @@ def test_positions_are_given_to_all_that_waits_before_any_of_it_is_delivered(
 
     assert Relay(quiet, deliver).round() == 5
     assert heads == [5]
+
+
+@pytest.mark.parametrize(("took", "pause"), [(0.002, 0.006), (0.4, relay.MAX_PAUSE_SECONDS)])
+def test_the_pause_grows_with_the_round_up_to_a_limit(
+    quiet: Database, monkeypatch: pytest.MonkeyPatch, took: float, pause: float
+) -> None:
+    clock = Mock(**{"monotonic.return_value": 100.0})
+    monkeypatch.setattr(relay, "time", clock)
+    with quiet.transaction() as session:
+        outbox.append(session, ThingHappened(1))
+
+    def deliver() -> None:
+        clock.monotonic.return_value += took
+        running.stop()
+
+    running = Relay(quiet, deliver)
+    running.run()
+    clock.sleep.assert_called_once_with(pytest.approx(pause))

@@ -5,7 +5,7 @@ from typing import Any
 
 from sqlalchemy.orm import Session
 
-from infra.database import Database
+from infra.database import Database, repeatable_read
 from infra.organisation import units
 from infra.organisation.tree import Tree
 from infra.organisation.units import Unit, Units
@@ -91,3 +91,16 @@ def test_side_organisations_are_known_and_are_no_part_of_the_party(database: Dat
     assert tree.children("SE") == ["skane"]
     assert tree.subtree("SE") == ["SE", "skane"]
     assert tree.within("ssu", "SE")
+
+
+def test_an_old_snapshot_does_not_hide_a_new_unit_from_later_requests(database: Database) -> None:
+    known = Units()
+    add(database, "SE", "party", None)
+    with database.read_only() as old:
+        repeatable_read(old)
+        old.scalar(units.VERSION)
+        add(database, "north", "district", "SE")
+        known.invalidate()
+        assert len(known.tree(old)) == 1
+    with database.read_only() as session:
+        assert len(known.tree(session)) == 2

@@ -18,8 +18,13 @@ def new_database(url: str, service: str) -> Database:
     file = Path(url.removeprefix(SQLITE))
     if not url.startswith(SQLITE) or file.exists():
         return _migrated(url, service)
-    shutil.copy(Path(_pattern(service).name) / "empty.db", file)
+    copy_empty_file(service, file)
     return Database(url, service)
+
+
+def copy_empty_file(service: str, file: Path) -> None:
+    """Write a migrated SQLite database without rows."""
+    shutil.copy(Path(_pattern(service).name) / "empty.db", file)
 
 
 def copied(server: PostgresServer, name: str, service: str) -> str:

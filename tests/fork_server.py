@@ -17,6 +17,7 @@ from collections.abc import Mapping, Sequence
 from contextlib import suppress
 from functools import cache
 from importlib import import_module
+from itertools import product
 from pathlib import Path
 from select import select
 
@@ -104,6 +105,11 @@ def launch(
     home.mkdir(parents=True, exist_ok=True)
     log = home / f"{'-'.join(services)}.log"
     full = process.environment(home, ports, env or {})
+    if "SAMTAL_DATABASE_URL" not in full and not any(home.glob("*.db")):
+        # Migrating is most of what is left of a start. `tests.process` starts without databases.
+        # Imported here, since the fork server must patch the standard library first.
+        for service in services:
+            import_module("tests.databases").copy_empty_file(service, home / f"{service}.db")
     with log.open("ab") as output:
         forked = fork(["run", *services], full, output.fileno(), output.fileno())
     return Running(forked, services, ports, full, log)  # type: ignore[arg-type]
@@ -177,6 +183,10 @@ def _import_all(kind: str) -> None:
         run.service_class(service)
     for name in main.COMMANDS:
         main.cli.get_command(None, name)
+    import_module("sqlalchemy.orm").configure_mappers()
+    migrate = import_module("infra.database.migrate")
+    for part, service in product(migrate.PARTS, SERVICES):
+        migrate._revisions(part, service)
     # What is loaded is not looked at again, so its memory stays shared.
     gc.collect()
     gc.freeze()
@@ -221,6 +231,7 @@ def _become(arguments: list[str], env: dict[str, str], out: int, err: int, outco
 if __name__ == "__main__":
     # Before the runner makes sockets green.
     connection = socket.socket(fileno=int(sys.argv[1]))
+    gc.set_threshold(50_000, 20, 20)
     _import_all(sys.argv[2])
     _serve(connection)
     # The loop was that of the process from which this one is forked.

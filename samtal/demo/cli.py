@@ -1,26 +1,21 @@
 import sys
 from collections.abc import Iterator
 from contextlib import contextmanager
+from importlib import import_module
 
 import click
 
-from infra import clock, config, preflight
+from infra import config, preflight
 from infra.config import SERVICES, Config
-from infra.organisation.tree import ROOT
-from samtal.board import board
 from samtal.client import Client, Refused, sign_token
-from samtal.demo import compare, organisation, state
-from samtal.demo.compare import Difference
-from samtal.demo.plan import DEFAULT_SCALE, DEFAULT_SEED, Plan
-from samtal.demo.player import Player
+from samtal.demo.plan import DEFAULT_SCALE, DEFAULT_SEED
 from samtal.demo.server_process import LOG_FILE, Process, Stopped, serving, wait_until_ready
-from samtal.terminal import progress, stdout_console
+from samtal.terminal import progress
 
 SCOPES = (
     *("membership:read", "membership:write", "campaign:write", "training:read", "training:write"),
     *("metrics:read", "metrics:targets", "events:read"),
 )
-MAX_PRINTED_DIFFERENCES = 20
 INTERRUPTED = 130
 UNAUTHORIZED = 401
 NOT_FOUND = 404
@@ -43,14 +38,17 @@ def command(scale: float | None, seed: int | None, exits: bool) -> None:
 
     If no services are running, the demo starts them, embedded, and keeps serving. It compares the
     goal board with the facts it played. On a difference, the exit status is 1. A later run adds
-    only what is new.
+    only what is new. If nothing is new, it compares only with --exit.
     """
     settings = config.load()
     client = Client(settings, SCOPES)
     try:
         with _services(settings, client) as process:
-            wrong = _play(settings, client, scale, seed)
-            _print_differences(wrong)
+            # Imported while the services start, since it takes half as long as they do.
+            run = import_module("samtal.demo.run")
+            if process is not None:
+                _wait_for_services(process, client, settings)
+            is_right = run.play(settings.home, client, scale, seed, always_compare=exits)
             if not exits:
                 _print_address(settings, is_new=process is not None)
                 if process is not None:
@@ -58,7 +56,7 @@ def command(scale: float | None, seed: int | None, exits: bool) -> None:
                     return
     except Stopped:
         sys.exit(INTERRUPTED)
-    sys.exit(1 if wrong else 0)
+    sys.exit(0 if is_right else 1)
 
 
 @contextmanager
@@ -70,11 +68,14 @@ def _services(settings: Config, client: Client) -> Iterator[Process | None]:
         return
     preflight.check(settings, SERVICES)
     with serving(settings) as process:
-        with progress() as bars:
-            task = bars.add_task("Starting the services", total=None)
-            wait_until_ready(process, client, settings.home / LOG_FILE)
-            bars.update(task, total=1, completed=1)
         yield process
+
+
+def _wait_for_services(process: Process, client: Client, settings: Config) -> None:
+    with progress() as bars:
+        task = bars.add_task("Starting the services", total=None)
+        wait_until_ready(process, client, settings.home / LOG_FILE)
+        bars.update(task, total=1, completed=1)
 
 
 def _check_installation(client: Client) -> None:
@@ -91,40 +92,6 @@ def _check_installation(client: Client) -> None:
             "SAMTAL_MEMBERSHIP_ADDRESS and those of the other services to free addresses, such as "
             "127.0.0.1:9001."
         ) from refusal
-
-
-def _play(
-    settings: Config, client: Client, scale: float | None, seed: int | None
-) -> list[Difference]:
-    today = clock.today()
-    with progress() as bars:
-        branches = organisation.prepare(client, bars)
-        empty = not client.get("membership", "/members", unit=ROOT, limit=1)["items"]
-        run = state.load(settings.home, scale, seed, today, empty=empty)
-        plan = Plan(run.scale, run.seed, run.first_year, today, run.imported_on, branches)
-        expected = Player(client, bars, run.played_until).play(plan).expected
-        compare.wait_until_counted(client, expected, bars)
-        wrong = compare.find_differences(client, expected, plan, bars)
-    run.finished(today).save(settings.home)
-    console = stdout_console()
-    for year in plan.years:
-        goals = client.get("metrics", "/goals", unit=ROOT, year=year)
-        console.print(board(goals, console.width))
-    console.print(f"The demo plays the programme's real figures at {plan.scale * 100:g} % scale.")
-    return wrong
-
-
-def _print_differences(wrong: list[Difference]) -> None:
-    if not wrong:
-        click.echo("The board shows every number that was played, in every unit.")
-        return
-    click.echo(
-        f"{len(wrong)} numbers on the board differ from what the demo played. This is expected if "
-        "anything else was recorded here:",
-        err=True,
-    )
-    for difference in wrong[:MAX_PRINTED_DIFFERENCES]:
-        click.echo(f"  {difference}", err=True)
 
 
 def _print_address(settings: Config, *, is_new: bool) -> None:

@@ -105,6 +105,13 @@ def test_played_again_it_adds_nothing(played: Running) -> None:
     assert facts(played) == before
 
 
+def test_with_nothing_new_it_shows_the_board_without_comparing(played: Running) -> None:
+    output = fork_server.samtal(SMALL, home_of(played), played.env).stdout
+    assert "Members recruited" in output
+    assert "Samtal was running already" in output
+    assert AS_PLAYED not in output
+
+
 def test_the_targets_are_broken_down_once(played: Running) -> None:
     year = clock.today().year
 

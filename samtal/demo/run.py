@@ -1,0 +1,60 @@
+"""One run of the demo: play what is new, show the board, and compare the two."""
+
+from pathlib import Path
+
+import click
+
+from infra import clock
+from infra.organisation.tree import ROOT
+from samtal.board import board
+from samtal.client import Client
+from samtal.demo import compare, organisation, state
+from samtal.demo.compare import Difference
+from samtal.demo.plan import Plan
+from samtal.demo.player import Player
+from samtal.terminal import progress, stdout_console
+
+MAX_PRINTED_DIFFERENCES = 20
+
+
+def play(
+    home: Path, client: Client, scale: float | None, seed: int | None, *, always_compare: bool
+) -> bool:
+    """Returns False if a number on the board differs from what was played."""
+    today = clock.today()
+    differences = None
+    with progress() as bars:
+        branches = organisation.prepare(client, bars)
+        empty = not client.get("membership", "/members", unit=ROOT, limit=1)["items"]
+        run = state.load(home, scale, seed, today, empty=empty)
+        plan = Plan(run.scale, run.seed, run.first_year, today, run.imported_on, branches)
+        if always_compare or run.played_until != today:
+            expected = Player(client, bars, run.played_until).play(plan).expected
+            compare.wait_until_counted(client, expected, bars)
+            differences = compare.find_differences(client, expected, plan, bars)
+    run.finished(today).save(home)
+    _print_boards(client, plan)
+    if differences is not None:
+        _print_differences(differences)
+    return not differences
+
+
+def _print_boards(client: Client, plan: Plan) -> None:
+    console = stdout_console()
+    for year in plan.years:
+        goals = client.get("metrics", "/goals", unit=ROOT, year=year)
+        console.print(board(goals, console.width))
+    console.print(f"The demo plays the programme's real figures at {plan.scale * 100:g} % scale.")
+
+
+def _print_differences(differences: list[Difference]) -> None:
+    if not differences:
+        click.echo("The board shows every number that was played, in every unit.")
+        return
+    click.echo(
+        f"{len(differences)} numbers on the board differ from what the demo played. This is "
+        "expected if anything else was recorded here:",
+        err=True,
+    )
+    for difference in differences[:MAX_PRINTED_DIFFERENCES]:
+        click.echo(f"  {difference}", err=True)

@@ -19,7 +19,7 @@ from infra.queries import rows_by_id
 from infra.schema import from_attributes
 from services.membership.checks import Reaches, check_open_unit, reaches_all
 from services.membership.members.events import MemberJoined
-from services.membership.members.models import HOME_KINDS, LIST_FIELDS, PUBLIC_FIELDS, Member
+from services.membership.members.models import HOME_KINDS, Member
 from services.membership.members.schemas import MemberRequest
 from services.membership.members.use_cases import check_personal_dates, personal_part
 from services.membership.personal_data.identity_indexes import (
@@ -33,11 +33,12 @@ from services.membership.prospects.joins import claim_prospect, lock_prospects, 
 from services.membership.search.name_index import index_names
 from services.membership.vocabulary.use_cases import check_known_words, known_words
 
-NEW_FIELDS = ("member_number", "left_on", "reason", "protected")
-"""Fields that are part of a request's digest only if they are set. Add every new field here.
-
-Otherwise the digest ignores the field, or no longer matches requests from before the upgrade.
-"""
+ORIGINAL_FIELDS = frozenset(
+    {"unit", "joined_on", "source", "recruited_by", "prospect_id", "paid_until"}
+    | {"name", "email", "phone", "personal_number", "birth_date", "union"}
+    | {"interests", "competences", "affiliations"}
+)
+"""Stored digests include these fields even if they are empty, so this set never changes."""
 
 MEMBERS_PER_YIELD = 50
 """Members that are encrypted before other requests get their turn."""
@@ -140,11 +141,10 @@ def _identifies_person(request: MemberRequest) -> bool:
 
 
 def _digest(vault: Vault, request: MemberRequest) -> bytes:
-    names = (*PUBLIC_FIELDS, *LIST_FIELDS, "unit", *NEW_FIELDS)
-    fields = {name: getattr(request, name) for name in names} | personal_part(request)
-    # Requests from before these fields have the same digest as before.
-    new = {name: fields.pop(name) for name in NEW_FIELDS}
-    fields |= {name: value for name, value in new.items() if value}
+    """Covers every field but `id`. Empty later fields are left out, so older digests match."""
+    values = vars(request) | personal_part(request)
+    del values["id"]
+    fields = {name: value for name, value in values.items() if value or name in ORIGINAL_FIELDS}
     return vault.digest("join", fields)
 
 
@@ -181,13 +181,19 @@ def _new_member(join: Join, vault: Vault) -> Member:
         id=join.id,
         unit=request.unit,
         joined_unit=request.unit,
+        joined_on=request.joined_on,
+        source=request.source,
+        recruited_by=request.recruited_by,
+        prospect_id=request.prospect_id,
+        paid_until=request.paid_until,
+        interests=request.interests,
+        competences=request.competences,
         registered_by=caller_unit(),
         status="member" if request.left_on is None else "left",
         left_on=request.left_on,
         leave_reason=request.reason,
         unpublished_until=request.left_on,
         protected=request.protected,
-        **{name: getattr(request, name) for name in PUBLIC_FIELDS + LIST_FIELDS},
         personal=vault.encrypt(personal),
         digest=join.digest,
         **identity_indexes_of(vault, personal),

@@ -16,9 +16,6 @@ STATUSES = ("member", "left", "erased", "merged")
 HOME_KINDS = ("branch", "association", "club")
 """The kinds of unit that members belong to."""
 
-PUBLIC_FIELDS = ("joined_on", "source", "recruited_by", "prospect_id", "paid_until")
-"""Fields of a join that are stored unencrypted. Add a new one to `joins.NEW_FIELDS` as well."""
-
 LIST_FIELDS = ("interests", "competences")
 PERSONAL_FIELDS = (
     "name",
@@ -30,6 +27,7 @@ PERSONAL_FIELDS = (
     "affiliations",
     "member_number",
 )
+"""Fields of a join that are stored encrypted, in `Member.personal`."""
 
 
 class Member(Base):

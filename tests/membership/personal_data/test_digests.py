@@ -3,12 +3,15 @@
 They match for the sender of the first request alone.
 """
 
+from dataclasses import dataclass
 from typing import Any
 from uuid import uuid4
 
 import pytest
 
 from infra.database import Database
+from infra.errors import Conflict
+from infra.idempotent_create import ID_IN_USE
 from infra.schema import load
 from services.membership.checks import reaches_all
 from services.membership.follow_ups.schemas import FollowUpRequest
@@ -56,6 +59,28 @@ def test_the_digest_of_a_join(database: Database, vault: Vault) -> None:
     assert (member.digest or b"").hex() == (
         "98a490ecbda7cd6374097fd816e61ab9515f5e28b014872b680ed5bbb6dd75ae"
     )
+
+
+@dataclass(frozen=True, kw_only=True)
+class NextMemberRequest(MemberRequest):
+    """A join of a later release, which has one more field."""
+
+    language: str | None
+
+
+def test_a_new_field_of_a_join_changes_the_digest_only_if_it_is_set(
+    database: Database, vault: Vault
+) -> None:
+    body = {"id": str(uuid4()), "joined_on": "2024-05-06", "source": "digital"}
+    request = load(MemberRequest, PERSON | body)
+    with database.transaction() as session:
+        tree = lock_tree(session)
+        join(session, tree, request, vault)
+
+        _, is_new = join(session, tree, NextMemberRequest(**vars(request), language=None), vault)
+        assert not is_new
+        with pytest.raises(Conflict, match=ID_IN_USE):
+            join(session, tree, NextMemberRequest(**vars(request), language="fi"), vault)
 
 
 def test_the_digest_of_a_prospect(database: Database, vault: Vault) -> None:

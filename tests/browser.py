@@ -16,7 +16,7 @@ OPTIONS = ["--disable-features=WebUIOmniboxPopup,WebUIOmniboxAimPopup,PaintHoldi
 
 
 def installed(names: Sequence[str] = (HEADLESS_SHELL, *WHOLE_BROWSERS)) -> str | None:
-    """Where the browser is; `scripts/servers-install` sees to that on Debian."""
+    """The path of the browser. On Debian, `scripts/servers-install` installs one."""
     return next(filter(None, map(shutil.which, names)), None)
 
 

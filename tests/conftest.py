@@ -1,4 +1,4 @@
-"""What many tests stand on: Samtal in both of its modes, started once and shared."""
+"""Shared fixtures: Samtal in both of its modes, started once per worker."""
 
 import gc
 import re
@@ -18,11 +18,11 @@ from tests import fork_server, process
 from tests.process import Running, eventually
 from tests.servers import PostgresServer, RabbitServer, free_ports, managed, postgres
 
-# How fast the machine is says nothing of what is tested; in CI Hypothesis sees to that by itself.
+# A slow machine must not fail a test. In CI, Hypothesis turns its deadlines off by itself.
 settings.register_profile("unhurried", deadline=None, suppress_health_check=[HealthCheck.too_slow])
 settings.load_profile("unhurried")
 
-# As in `samtal` itself: looking for garbage took a seventh of the time.
+# As in `samtal` itself: garbage collection took a seventh of the time.
 gc.set_threshold(50_000, 20, 20)
 
 ON_REAL_SERVERS = re.compile(
@@ -44,7 +44,7 @@ class Scheduling(LoadFileScheduling):
 
 @pytest.hookimpl(optionalhook=True)
 def pytest_xdist_make_scheduler(config: pytest.Config, log: Any) -> Scheduling:
-    """Use it, whatever --dist says."""
+    """Use `Scheduling`, regardless of --dist."""
     return Scheduling(config, log)
 
 
@@ -69,31 +69,31 @@ IN_BOTH_MODES = pytest.mark.parametrize("system", ["embedded", "real"], indirect
 
 @dataclass
 class System:
-    """the services, wherever they run."""
+    """All services, in one process or in one process each."""
 
     running: dict[str, Running]
     mode: str
 
     def url(self, service: str) -> str:
-        """Where a service answers."""
+        """The base URL of a service."""
         return self.running[service].url(service)
 
     def token(self, *args: object, **kwargs: object) -> str:
-        """A token that all accept; as Running.token."""
+        """A token that all services accept. See `Running.token`."""
         return self.running["metrics"].token(*args, **kwargs)  # type: ignore[arg-type]
 
     def call(
         self, method: str, service: str, path: str, body: object = None, token: str | None = None
     ) -> requests.Response:
-        """One request; as Running.call."""
+        """Send a request. See `Running.call`."""
         return self.running[service].call(method, service, path, body, token)
 
     def settle(self) -> None:
-        """Wait until every event has had its effect, through all services."""
+        """Wait until all services have handled every event."""
         for service in ("campaign", "training", "membership", "metrics", "access"):
-            eventually(lambda name=service: self._current(name), f"{service} is current")
+            eventually(lambda name=service: self._is_current(name), f"{service} is current")
 
-    def _current(self, service: str) -> bool:
+    def _is_current(self, service: str) -> bool:
         return bool(self.call("GET", service, "/freshness").json()["current"])
 
 
@@ -106,12 +106,12 @@ def embedded(tmp_path_factory: pytest.TempPathFactory) -> Iterator[System]:
 
 
 def real_environment(broker: RabbitServer, databases: PostgresServer) -> dict[str, str]:
-    """What makes a process run against the real broker and database."""
+    """The environment variables for the real broker and database."""
     return {"SAMTAL_AMQP_URI": broker.uri, "SAMTAL_DATABASE_URL": databases.url_template}
 
 
 def own_databases(server: PostgresServer, prefix: str) -> dict[str, str]:
-    """Databases beside those of `real`, made now, and what makes a process use them."""
+    """Create databases that `real` does not use; returns the environment variable for them."""
     server.create_databases(f"{prefix}_{service}" for service in SERVICES)
     template = server.url_template.replace("{service}", f"{prefix}_{{service}}")
     return {"SAMTAL_DATABASE_URL": template}
@@ -126,7 +126,7 @@ def migrate(home: Path, env: dict[str, str]) -> None:
 def real(
     tmp_path_factory: pytest.TempPathFactory, broker: RabbitServer, databases: PostgresServer
 ) -> Iterator[System]:
-    """Each service a process of its own, with RabbitMQ and PostgreSQL."""
+    """One process per service, with RabbitMQ and PostgreSQL."""
     home = tmp_path_factory.mktemp("real")
     env = real_environment(broker, databases)
     ports = dict(zip(SERVICES, free_ports(len(SERVICES)), strict=True))
@@ -150,6 +150,6 @@ def real(
 
 @pytest.fixture(params=["embedded", pytest.param("real", marks=pytest.mark.long)])
 def system(request: pytest.FixtureRequest) -> System:
-    """Samtal in each of its modes, in `make test` embedded alone; see IN_BOTH_MODES."""
-    found: System = request.getfixturevalue(request.param)
-    return found
+    """Samtal in each of its modes. `make test` runs only embedded mode; see IN_BOTH_MODES."""
+    chosen: System = request.getfixturevalue(request.param)
+    return chosen

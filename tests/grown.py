@@ -1,7 +1,7 @@
-"""Years of conversations, written by SQL: what campaign and metrics hold when they have grown.
+"""Fills campaign and metrics with years of conversations, by SQL.
 
-Report n, counted from 0 in order of time, says everything of itself by its number, so that the two
-databases agree without a row passing between them. 4,384 a day are 16 million in ten years.
+Reports are numbered from 0 in order of time, and all their values derive from that number. So the
+two databases agree without any event between them. 4,384 a day are 16 million in ten years.
 """
 
 from collections.abc import Iterable, Mapping
@@ -90,7 +90,7 @@ def fill_campaign(server: PostgresServer, name: str, years: Years) -> None:
     server.execute(
         f"UPDATE feed_head SET head = {years.count}",
         f"UPDATE published SET position = {years.count}",
-        # What campaign counts by itself is counted: it would go through all of it beside the tests.
+        # Mark campaign's own counts as done, or its jobs would read all reports during the tests.
         f"UPDATE topic_count SET position = {years.count}",
         "UPDATE volunteer_week SET next = date_trunc('week', now())",
         "VACUUM ANALYZE conversation",
@@ -104,20 +104,20 @@ def make_room(server: PostgresServer, name: str, count: int) -> dict[str, tuple[
     database = Database(server.url(name).replace("postgresql://", "postgresql+psycopg2://"), name)
     with database.transaction() as session:
         head = session.get_one(FeedHead, 1)
-        first, found = 1, {}
+        first, bounds = 1, {}
         while first <= count:
             last = partitions.last_of(first)
-            found[f"feed_{first}"] = (first, min(last, count))
+            bounds[f"feed_{first}"] = (first, min(last, count))
             first = last + 1
         head.room = partitions.extend(session, head.room or 0, count)
     database.close()
-    return found
+    return bounds
 
 
 def feed(table: str, years: Years, first: int, last: int) -> str:
     """SQL that fills one partition; emptied in the same transaction, it needs no log.
 
-    What is in it would be vacuumed once, at any size of the feed: not while somebody measures.
+    Autovacuum is off: it would run once, at any size of the feed, and disturb the measurement.
     """
     return f"""
         TRUNCATE {table};

@@ -1,4 +1,4 @@
-"""What a service has yet to publish, as its database knows it."""
+"""Checks in a service's database whether all its events are published."""
 
 from tests.servers import PostgresServer
 

@@ -1,4 +1,4 @@
-"""People for tests, each of whom is nobody else."""
+"""Distinct people for tests."""
 
 from datetime import date, timedelta
 from itertools import count
@@ -10,7 +10,7 @@ NUMBERS = count(1)
 
 
 def somebody() -> dict[str, Any]:
-    """What tells who somebody is, as it is sent to join: nobody was that before."""
+    """The personal fields of a join. Each call returns a new person."""
     number = next(NUMBERS)
     return {
         "name": f"Åsa Öberg {number}",
@@ -21,7 +21,7 @@ def somebody() -> dict[str, Any]:
 
 
 def personal_number(number: int) -> str:
-    """One with its right check digit, another one for each number below ten million."""
+    """A valid personal number, distinct for each `number` below ten million."""
     days, serial = divmod(number, 1000)
     born = date(1930, 1, 1) + timedelta(days=days)
     digits = f"{born:%Y%m%d}{serial:03}"

@@ -1,4 +1,4 @@
-"""What breaks a handler: an event with wrong data, bytes that are none, a table that is closed."""
+"""Ways to make a handler fail: wrong data, an undecodable body, a table that refuses rows."""
 
 import json
 import sqlite3
@@ -17,7 +17,7 @@ CLOSED = "the table is closed"
 
 
 def event(**data: Any) -> dict[str, Any]:
-    """An event of campaign as it would be published, but for its data."""
+    """A valid envelope of a campaign event, with any data."""
     event_id = str(uuid4())
     return {
         "specversion": "1.0",
@@ -30,15 +30,16 @@ def event(**data: Any) -> dict[str, Any]:
     }
 
 
-def into_outbox(home: Path, found: dict[str, Any]) -> None:
-    """Let campaign publish it from its SQLite database, as if it had stored it itself."""
-    row = (found["id"].replace("-", ""), LOGGED.split(".")[1], found["time"], json.dumps(found))
+def into_outbox(home: Path, envelope: dict[str, Any]) -> None:
+    """Insert an event into the outbox of campaign's SQLite database, so campaign publishes it."""
+    event_id = envelope["id"].replace("-", "")
+    row = (event_id, LOGGED.split(".")[1], envelope["time"], json.dumps(envelope))
     with closing(sqlite3.connect(home / "campaign.db", timeout=10)) as database, database:
         database.execute("INSERT INTO outbox (event_id, name, time, body) VALUES (?, ?, ?, ?)", row)
 
 
 def onto_exchange(uri: str, body: bytes) -> None:
-    """Publish to campaign's exchange, past campaign."""
+    """Publish directly to campaign's exchange."""
     connection = pika.BlockingConnection(pika.URLParameters(uri))
     connection.channel().basic_publish("campaign.events", LOGGED.split(".")[1], body)
     connection.close()

@@ -1,4 +1,4 @@
-"""Samtal as its users run it: a process of its own, on free ports, in a folder of its own."""
+"""Runs Samtal as its users do: in a separate process, on free ports, in its own folder."""
 
 import os
 import signal
@@ -23,14 +23,13 @@ DATA_KEY = "dGVzdHMgYWxvbmUgdXNlIHRoaXMga2V5LCAzMiBieXQ="
 PROJECT = Path(__file__).resolve().parent.parent
 ORGANISATION = PROJECT / "services/membership/units/data/organisation.csv"
 TIMEOUT_SECONDS = 120.0
-"""For conditions, requests and stops: a busy machine may need them, no other waits so long."""
+"""The timeout of conditions, requests and stops. Only a busy machine needs that long."""
 
 
 def environment(home: Path, ports: Mapping[str, int], extra: Mapping[str, str]) -> dict[str, str]:
-    """What a process of Samtal is told; nothing of the caller's own SAMTAL_ variables."""
-    kept = {name: value for name, value in os.environ.items() if not name.startswith("SAMTAL_")}
+    """The environment of a Samtal process, without the caller's own SAMTAL_ variables."""
     return {
-        **kept,
+        **{name: value for name, value in os.environ.items() if not name.startswith("SAMTAL_")},
         "SAMTAL_HOME": str(home),
         "SAMTAL_TOKEN_KEY": TOKEN_KEY,
         "SAMTAL_DATA_KEY": DATA_KEY,
@@ -41,29 +40,29 @@ def environment(home: Path, ports: Mapping[str, int], extra: Mapping[str, str]) 
 
 
 def eventually(condition: Callable[[], Any], what: str, seconds: float = TIMEOUT_SECONDS) -> Any:
-    """The first true answer of `condition`; fails, saying `what`, when there is none in time."""
+    """Poll `condition`, and return its first true result. A timeout fails with the text `what`."""
     deadline, pause = time.monotonic() + seconds, 0.01
     while True:
-        found = condition()
-        if found:
-            return found
+        result = condition()
+        if result:
+            return result
         if time.monotonic() > deadline:
             raise AssertionError(f"not in {seconds} s: {what}")
-        # Asked all the time, a service would get to nothing else.
+        # Constant polling would leave the service no time for its work.
         pause = min(pause * 1.3, 0.1)
         time.sleep(pause)
 
 
 def session() -> requests.Session:
-    """What asks quickly: it looks for no proxies, and guesses no encoding."""
+    """A fast HTTP session: it looks for no proxies, and guesses no encoding."""
 
-    def answered(answer: requests.Response, *_: Any, **__: Any) -> None:
-        answer.encoding = "utf-8"
+    def set_encoding(response: requests.Response, *_: Any, **__: Any) -> None:
+        response.encoding = "utf-8"
 
-    found = requests.Session()
-    found.trust_env = False
-    found.hooks["response"].append(answered)
-    return found
+    http = requests.Session()
+    http.trust_env = False
+    http.hooks["response"].append(set_encoding)
+    return http
 
 
 @dataclass
@@ -78,7 +77,7 @@ class Running:
     http: requests.Session = field(default_factory=session)
 
     def url(self, service: str) -> str:
-        """Where a service answers."""
+        """The base URL of a service."""
         return f"http://127.0.0.1:{self.ports[service]}"
 
     def token(
@@ -97,42 +96,42 @@ class Running:
     def call(
         self, method: str, service: str, path: str, body: Any = None, token: str | None = None
     ) -> requests.Response:
-        """One request with a token for everything, unless another is given."""
+        """Send a request. The default token has all scopes, for the whole party."""
         headers = {"Authorization": f"Bearer {token or self.token()}"}
         return self.http.request(
             method, self.url(service) + path, json=body, headers=headers, timeout=TIMEOUT_SECONDS
         )
 
     def wait_ready(self, probe: str = "ready") -> None:
-        """Wait until every service of the process says so."""
+        """Wait until every service of the process passes the health check `probe`."""
         for service in self.services:
-            eventually(lambda name=service: self._answers(name, probe), self._why(service))
+            eventually(lambda name=service: self._is_up(name, probe), self._failure(service))
 
     def stop(self) -> int:
-        """Ask it to stop, and wait; its exit code."""
+        """Send SIGTERM and wait; returns the exit code."""
         self.process.send_signal(signal.SIGTERM)
         return self.process.wait(timeout=TIMEOUT_SECONDS)
 
     def kill(self) -> None:
-        """End it at this very instruction."""
+        """Send SIGKILL and wait."""
         self.process.kill()
         self.process.wait(timeout=TIMEOUT_SECONDS)
 
     def close(self) -> None:
-        """Whatever happened, leave nothing running."""
+        """Kill the process if it still runs, and close the HTTP session."""
         if self.process.poll() is None:
             self.kill()
         self.http.close()
 
-    def _answers(self, service: str, probe: str) -> bool:
+    def _is_up(self, service: str, probe: str) -> bool:
         if self.process.poll() is not None:
-            raise AssertionError(self._why(service))
+            raise AssertionError(self._failure(service))
         try:
             return requests.get(f"{self.url(service)}/health/{probe}", timeout=5).ok
         except (requests.ConnectionError, requests.Timeout):
             return False
 
-    def _why(self, service: str) -> str:
+    def _failure(self, service: str) -> str:
         return f"{service} ready; its log:\n{self.log.read_text(encoding='utf-8')[-3000:]}"
 
 
@@ -144,7 +143,7 @@ def samtal(
     ok: bool = True,
     seconds: float = 120,
 ) -> subprocess.CompletedProcess[str]:
-    """Run the command line to its end; fails with its output unless it ends as expected."""
+    """Run a `samtal` command. Fails with its output if its success differs from `ok`."""
     done = subprocess.run(
         [sys.executable, "-m", "samtal", *arguments],
         env=environment(home, {}, env),
@@ -186,20 +185,20 @@ def launch(
     ports: Mapping[str, int] | None = None,
     module: Sequence[str] = ("samtal",),
 ) -> Running:
-    """Start services in one process without waiting: for several at once, each waited for after.
+    """Start services in one process without waiting, so that several can start in parallel.
 
-    `module` is the command's, with arguments of its own before the command's.
+    `module` is what follows `python -m`: the module, and any arguments before `run`.
     """
     ports = ports or dict(zip(SERVICES, free_ports(len(SERVICES)), strict=True))
     home.mkdir(parents=True, exist_ok=True)
     log = home / f"{'-'.join(services)}.log"
-    full = environment(home, ports, env or {})
+    variables = environment(home, ports, env or {})
     with log.open("ab") as output:
         process = subprocess.Popen(
             [sys.executable, "-m", *module, "run", *services],
-            env=full,
+            env=variables,
             cwd=PROJECT,
             stdout=output,
             stderr=subprocess.STDOUT,
         )
-    return Running(process, services, ports, full, log)
+    return Running(process, services, ports, variables, log)

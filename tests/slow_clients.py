@@ -10,7 +10,7 @@ HALF = b"POST /conversations HTTP/1.1\r\nHost: slow\r\nX-Slow: "
 
 
 def connect(url: str) -> socket.socket:
-    """A connection to whoever answers at `url`."""
+    """A connection to the server at `url`."""
     address = urlsplit(url)
     assert address.hostname
     return socket.create_connection((address.hostname, address.port or 80), timeout=30)
@@ -18,9 +18,9 @@ def connect(url: str) -> socket.socket:
 
 @contextmanager
 def crowd(url: str, count: int, beginning: bytes = HALF) -> Iterator[list[socket.socket]]:
-    """So many of them, who have all sent the same beginning."""
-    _, most = resource.getrlimit(resource.RLIMIT_NOFILE)
-    resource.setrlimit(resource.RLIMIT_NOFILE, (most, most))
+    """Yields `count` connections that have each sent `beginning`."""
+    _, hard_limit = resource.getrlimit(resource.RLIMIT_NOFILE)
+    resource.setrlimit(resource.RLIMIT_NOFILE, (hard_limit, hard_limit))
     with ExitStack() as stack:
         clients = [stack.enter_context(connect(url)) for _ in range(count)]
         for client in clients:
@@ -29,7 +29,7 @@ def crowd(url: str, count: int, beginning: bytes = HALF) -> Iterator[list[socket
 
 
 def drip(clients: list[socket.socket], letter: bytes = b"x") -> int:
-    """Each sends one letter more; how many were let go meanwhile."""
+    """Send one more letter on each connection; returns how many the server has closed."""
     gone = 0
     for client in clients:
         client.setblocking(False)

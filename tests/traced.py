@@ -18,8 +18,8 @@ from infra.config import SERVICES
 from samtal.main import main
 
 
-def told(span: Any) -> dict[str, Any]:
-    """What a test looks at."""
+def span_as_json(span: Any) -> dict[str, Any]:
+    """The fields of a span that tests check."""
     return {
         "service": span.resource.attributes["service.name"],
         "name": span.name,
@@ -38,4 +38,4 @@ if __name__ == "__main__":
     try:
         main()
     finally:
-        file.write_text(json.dumps([told(span) for span in exporter.get_finished_spans()]))
+        file.write_text(json.dumps([span_as_json(span) for span in exporter.get_finished_spans()]))

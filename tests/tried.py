@@ -1,4 +1,4 @@
-"""With how many examples a property is tried: `make test-all` tries all, `make test` a part."""
+"""The number of examples in property tests: `make test-all` runs all, `make test` a quarter."""
 
 import os
 from collections.abc import Callable, Iterable, Iterator
@@ -12,9 +12,9 @@ SHARE = 1.0 if os.environ.get("EXAMPLES") == "all" else 0.25
 Case = TypeVar("Case")
 
 
-def examples(most: int) -> int:
-    """How many of `most` examples are tried in this run."""
-    return max(1, round(most * SHARE))
+def examples(maximum: int) -> int:
+    """How many of `maximum` examples this run uses."""
+    return max(1, round(maximum * SHARE))
 
 
 def some(cases: Iterable[Case], mode: str = "real") -> Iterator[Case]:
@@ -26,11 +26,11 @@ def some(cases: Iterable[Case], mode: str = "real") -> Iterator[Case]:
     return islice(cases, 0, None, 2 if SHARE == 1 and mode == "real" else 4)
 
 
-def tried(most: int) -> Callable[[Any], Any]:
-    """Marks a property of Hypothesis's that is tried with so many examples."""
+def tried(maximum: int) -> Callable[[Any], Any]:
+    """Marks a Hypothesis test that runs up to `maximum` examples."""
 
     def mark(function: Any) -> Any:
-        limited = settings(max_examples=examples(most))(function)
+        limited = settings(max_examples=examples(maximum))(function)
         return pytest.mark.tried(limited)
 
     return mark

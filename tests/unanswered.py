@@ -1,4 +1,4 @@
-"""A request that a service has in hand, and that its database does not answer."""
+"""A request that is stuck in a service, because its database does not respond."""
 
 from collections.abc import Iterator, Mapping
 from concurrent.futures import ThreadPoolExecutor
@@ -17,10 +17,10 @@ WAITING = "SELECT count(*) FROM pg_locks WHERE relation = 'conversation'::regcla
 def unanswered(
     report: Mapping[str, Any], campaign: Running, databases: PostgresServer
 ) -> Iterator[None]:
-    """Within the block campaign waits for the table that the report is to go into."""
+    """Within the block, campaign waits for a lock on the table of reports."""
     with (
         closing(psycopg2.connect(databases.url("campaign"))) as holding,
-        # What comes of the request is for nobody to know.
+        # The test ignores the response.
         ThreadPoolExecutor(1) as client,
     ):
         holding.cursor().execute("LOCK TABLE conversation")

@@ -1,8 +1,8 @@
 """Real servers for the tests: PostgreSQL, and RabbitMQ as one node or a cluster.
 
-Each listens on 127.0.0.1 alone, on ports of its own, and keeps everything in one folder; nothing
-of another server on the machine is read or touched. It is gone when its `with` block ends, and
-also when the test process dies in any other way: a guard process notices and clears up.
+Each listens only on 127.0.0.1, on its own ports, and stores everything in one folder. It touches no
+other server on the machine. It is removed when its `with` block ends. If the test process dies, a
+guard process removes it.
 
 Works as root and as an ordinary user, on Linux. Needs what `scripts/servers-install` installs.
 """

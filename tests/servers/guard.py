@@ -1,7 +1,7 @@
-"""Clearing up after a test process that died: its server processes and its temporary folders.
+"""Removes the server processes and temporary folders of a test process that died.
 
-The guard is this very file, run as a process in a session of its own. It is told what there is to
-clear up over its standard input, and acts when the other end closes, however that came about.
+The guard runs this file as a process in its own session. It reads the processes and folders from
+its standard input, and removes the remaining ones when that pipe closes.
 """
 
 import os
@@ -14,27 +14,27 @@ import time
 from contextlib import suppress
 from pathlib import Path
 
-DEADLINE = 30.0  # seconds
+KILL_TIMEOUT_SECONDS = 30.0
 
 
 def parents() -> dict[int, int]:
-    """The parent of every process that has not ended, by the kernel's account."""
-    found = {}
+    """The parent of every running process, from /proc."""
+    parent_of = {}
     for stat in Path("/proc").glob("[0-9]*/stat"):
         with suppress(OSError):
             state, parent = stat.read_text().rpartition(")")[2].split()[:2]
             if state not in "ZX":
-                found[int(stat.parent.name)] = int(parent)
-    return found
+                parent_of[int(stat.parent.name)] = int(parent)
+    return parent_of
 
 
 def tree(root: int) -> list[int]:
     """The process and its descendants, itself first; empty if it has ended."""
     parent_of = parents()
-    found = [root] if root in parent_of else []
-    for member in found:
-        found += [pid for pid, parent in parent_of.items() if parent == member]
-    return found
+    members = [root] if root in parent_of else []
+    for member in members:
+        members += [pid for pid, parent in parent_of.items() if parent == member]
+    return members
 
 
 def send(pids: list[int], number: signal.Signals) -> None:
@@ -44,7 +44,7 @@ def send(pids: list[int], number: signal.Signals) -> None:
 
 
 def gone(pids: list[int], timeout: float) -> bool:
-    """Whether they have all ended, at once or within `timeout` seconds."""
+    """Whether all the processes end within `timeout` seconds."""
     deadline = time.monotonic() + timeout
     while not parents().keys().isdisjoint(pids):
         if time.monotonic() > deadline:
@@ -53,36 +53,36 @@ def gone(pids: list[int], timeout: float) -> bool:
     return True
 
 
-def kill(doomed: list[int]) -> None:
-    """On return none of them runs; TimeoutError if one can't be killed."""
-    send(doomed, signal.SIGKILL)
-    if not gone(doomed, DEADLINE):
-        raise TimeoutError(f"processes {doomed} survive a kill")
+def kill(pids: list[int]) -> None:
+    """Kill the processes and wait. Raises TimeoutError if one survives."""
+    send(pids, signal.SIGKILL)
+    if not gone(pids, KILL_TIMEOUT_SECONDS):
+        raise TimeoutError(f"processes {pids} survive a kill")
 
 
 def kill_tree(root: int) -> None:
-    # Frozen first, so that the root makes no new children between the look and the blow.
+    # Freeze the root first, so that it starts no child after its children are listed.
     send(tree(root)[:1], signal.SIGSTOP)
     kill(tree(root))
 
 
 def discard_tree(root: int, how: signal.Signals) -> None:
-    """End what is needed no more, by the signal with which it leaves nothing behind, or killed."""
-    doomed = tree(root)
+    """End a process with the signal `how`. Kill it and its descendants if they remain."""
+    pids = tree(root)
     if how != signal.SIGKILL:
-        send(doomed[:1], how)
-        send(doomed, signal.SIGCONT)
-        if gone(doomed, 5.0):
+        send(pids[:1], how)
+        send(pids, signal.SIGCONT)
+        if gone(pids, 5.0):
             return
-    kill(doomed)
+    kill(pids)
 
 
 class Guard:
-    """Our end of the pipe. The guard process begins with the first note."""
+    """The test process's end of the pipe. The first note starts the guard process."""
 
     def __init__(self) -> None:
         self._process: subprocess.Popen[str] | None = None
-        self._one_at_a_time = threading.Lock()
+        self._lock = threading.Lock()
 
     def process_started(self, pid: int, discard: signal.Signals) -> None:
         self._note(f"+process {pid} {int(discard)}")
@@ -90,22 +90,22 @@ class Guard:
     def process_ended(self, pid: int, discard: signal.Signals) -> None:
         self._note(f"-process {pid} {int(discard)}")
 
-    def folder_made(self, folder: Path) -> None:
+    def folder_created(self, folder: Path) -> None:
         self._note(f"+folder {folder}")
 
-    def folder_gone(self, folder: Path) -> None:
+    def folder_removed(self, folder: Path) -> None:
         self._note(f"-folder {folder}")
 
     def _note(self, line: str) -> None:
-        with self._one_at_a_time:
+        with self._lock:
             if self._process is None:
-                self._process = _guarding()
+                self._process = _start_guard()
             assert self._process.stdin
             self._process.stdin.write(line + "\n")
             self._process.stdin.flush()
 
 
-def _guarding() -> subprocess.Popen[str]:
+def _start_guard() -> subprocess.Popen[str]:
     return subprocess.Popen(
         [sys.executable, "-I", "-S", __file__],
         cwd="/",
@@ -117,8 +117,8 @@ def _guarding() -> subprocess.Popen[str]:
     )
 
 
-def stand() -> None:
-    """The guard's whole life: take notes until the other end closes, then clear up what is left."""
+def main() -> None:
+    """Read notes until the pipe closes, then remove the remaining processes and folders."""
     left: list[str] = []
     for line in sys.stdin:
         sign, what = line[0], line[1:].rstrip("\n")
@@ -126,7 +126,7 @@ def stand() -> None:
             left.append(what)
         else:
             left.remove(what)
-    # The latest first: a folder was made before the processes that live in it.
+    # The latest first: a folder is created before the processes that use it.
     for kind, _, what in (item.partition(" ") for item in reversed(left)):
         with suppress(TimeoutError):
             if kind == "folder":
@@ -137,4 +137,4 @@ def stand() -> None:
 
 
 if __name__ == "__main__":
-    stand()
+    main()

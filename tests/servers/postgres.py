@@ -1,4 +1,4 @@
-"""A PostgreSQL of the tests' own."""
+"""A PostgreSQL server for the tests."""
 
 import os
 import shutil
@@ -20,7 +20,7 @@ from tests.servers.process import (
 )
 
 SUPERUSER = "samtal"
-# Commits are flushed as in earnest, since tests kill the server and count what is left.
+# Commits are flushed as in production, since tests kill the server and count what is left.
 SETTINGS = {
     "listen_addresses": LOCALHOST,
     "fsync": "on",
@@ -41,7 +41,7 @@ USER = "postgres"
 
 
 def command(name: str) -> list[str]:
-    """What runs one of PostgreSQL's programs."""
+    """The command that runs one of PostgreSQL's programs."""
     image = image_of("postgres")
     return command_in(image, USER, name) if image else [program(name)]
 
@@ -68,7 +68,7 @@ class PostgresServer(Process):
             "postgres",
             [*command("postgres"), "-D", str(folder / "data"), *options],
             folder,
-            self._answers_now,
+            self._is_ready,
             env=clean_env(),
             gently=signal.SIGINT,  # "fast": ends open transactions, then a clean shutdown
             discard=signal.SIGQUIT,  # "immediate": no checkpoint, but shared memory is given back
@@ -77,14 +77,14 @@ class PostgresServer(Process):
 
     @property
     def url_template(self) -> str:
-        """What SAMTAL_DATABASE_URL takes."""
+        """The value for SAMTAL_DATABASE_URL."""
         return f"postgresql://{SUPERUSER}@{LOCALHOST}:{self.port}/{{service}}"
 
     def url(self, database: str) -> str:
         return self.url_template.format(service=database)
 
     def initialise(self) -> None:
-        """Make the empty data folder; once, before the first start."""
+        """Create the empty data folder. Call it once, before the first start."""
         if image := image_of("postgres"):
             os.chown(self._folder, *ids_of(image, USER))
         elif self._as:
@@ -96,7 +96,7 @@ class PostgresServer(Process):
         self.execute(*(f'CREATE DATABASE "{name}"' for name in names))
 
     def execute(self, *statements: str, database: str = "postgres") -> str:
-        """Run each statement in a transaction of its own; answer what psql prints, unaligned."""
+        """Run each statement in its own transaction; returns psql's unaligned output."""
         commands = [part for statement in statements for part in ("-c", statement)]
         return self._run("psql", "-XAtq", "-v", "ON_ERROR_STOP=1", self.url(database), *commands)
 
@@ -106,13 +106,13 @@ class PostgresServer(Process):
         self._run("pg_basebackup", *where, "-D", str(folder / "data"), "--checkpoint=fast")
 
     def restart(self) -> None:
-        """A stop in good order, and a start on the same port."""
+        """Shut down gracefully, and start again on the same port."""
         self.stop()
         self.start()
 
-    def _answers_now(self) -> bool:
-        asked = [*command("pg_isready"), "-q", "-h", LOCALHOST, "-p", str(self.port)]
-        return subprocess.run(asked, env=clean_env(), check=False).returncode == 0
+    def _is_ready(self) -> bool:
+        probe = [*command("pg_isready"), "-q", "-h", LOCALHOST, "-p", str(self.port)]
+        return subprocess.run(probe, env=clean_env(), check=False).returncode == 0
 
     def _run(self, name: str, *arguments: str) -> str:
         done: subprocess.CompletedProcess[str] = subprocess.run(
@@ -135,10 +135,10 @@ def postgres(
 ) -> Iterator[PostgresServer]:
     """A running server in `folder`, or in a temporary one that is removed with it.
 
-    `settings` go before those of all tests.
+    `settings` override SETTINGS.
 
-    As root every folder above `folder` must be passable for the user postgres, which pytest's own
-    temporary folders are not.
+    As root, the user postgres needs access to every folder above `folder`. It has none to pytest's
+    own temporary folders.
     """
     with folder_for("postgres", folder) as place:
         server = PostgresServer(place, settings or {})

@@ -1,4 +1,4 @@
-"""One server process: started until it answers, stopped gently, killed, frozen, started again."""
+"""Starts, stops, kills and freezes one server process."""
 
 import os
 import random
@@ -22,7 +22,7 @@ _guard = Guard()
 
 
 class ServerFailed(Exception):
-    """A server did not do what it was told; the message ends with the last lines of its log."""
+    """A server or one of its commands failed. The message ends with its last output."""
 
 
 def wait_until(
@@ -37,11 +37,11 @@ def wait_until(
 
 
 def free_ports(count: int) -> list[int]:
-    """Ports nobody listens on, below the range from which outgoing connections take theirs.
+    """Unused ports, below the range of ephemeral ports.
 
-    A client that keeps dialling a stopped server on a port of that range may connect to itself.
-    Nobody else who asks here is given them within a minute: for so long a port rests on which a
-    connection has ended, and only who reuses addresses, as servers do, may listen there.
+    In that range, a client that reconnects to a stopped server may connect to itself. Each port is
+    left in TIME_WAIT, so no other call returns it for a minute. Servers can still listen on it,
+    since they set SO_REUSEADDR.
     """
     free: list[int] = []
     for port in random.sample(range(12_000, 32_000), 2_000):
@@ -58,34 +58,34 @@ def free_ports(count: int) -> list[int]:
 
 
 def as_user(name: str | None) -> dict[str, Any]:
-    """Popen's arguments for running as somebody else; none for running as oneself."""
+    """Popen's arguments to run as the user `name`; none for the current user."""
     return {"user": name, "group": name, "extra_groups": []} if name else {}
 
 
 def clean_env(**extra: object) -> dict[str, str]:
-    """An environment with nothing of the caller's but PATH."""
+    """An environment that inherits only PATH."""
     path = f"{os.environ.get('PATH', '')}:/usr/sbin:/usr/bin:/sbin:/bin"
     return {"PATH": path, "LANG": "C.UTF-8", **{name: str(value) for name, value in extra.items()}}
 
 
 @contextmanager
 def folder_for(name: str, folder: Path | None) -> Iterator[Path]:
-    """The folder given, made if need be and kept; or a temporary one, removed whatever happens."""
+    """Yields `folder`, created if it is missing, or a temporary folder that is removed after."""
     if folder is not None:
         folder.mkdir(parents=True, exist_ok=True)
         yield folder
         return
-    made = Path(tempfile.mkdtemp(prefix=f"samtal-{name}-"))
-    _guard.folder_made(made)
+    temporary = Path(tempfile.mkdtemp(prefix=f"samtal-{name}-"))
+    _guard.folder_created(temporary)
     try:
-        yield made
+        yield temporary
     finally:
-        shutil.rmtree(made, ignore_errors=True)
-        _guard.folder_gone(made)
+        shutil.rmtree(temporary, ignore_errors=True)
+        _guard.folder_removed(temporary)
 
 
 class Process:
-    """A server under our control. Every call returns when what it says has come about."""
+    """A server process. Every method but `launch`, `freeze` and `thaw` waits for its effect."""
 
     def __init__(
         self,
@@ -117,7 +117,7 @@ class Process:
         self.await_answer()
 
     def launch(self) -> None:
-        """Start without waiting: for several at once, each with `await_answer` after."""
+        """Start without waiting, so that several start in parallel. Call `await_answer` next."""
         if self.running:
             raise ServerFailed(f"{self.name} is started already")
         with self.log.open("ab") as log:
@@ -144,32 +144,32 @@ class Process:
         raise ServerFailed(f"{self.name} did not start:\n{tail(self.log)}")
 
     def stop(self) -> None:
-        """Ask it to end in good order, and wait for that."""
+        """Shut the server down gracefully, and wait."""
         if self.running:
             send([self.pid], self._gently)
             self._started().wait(TIMEOUT_SECONDS)
         self.kill()
 
     def kill(self) -> None:
-        """The power cut, for it and all its children: nothing is said goodbye to."""
+        """Kill the server and all its children, as a power cut would."""
         if self._popen is not None:
             kill_tree(self.pid)
-            self._forget()
+            self._reap()
 
     def discard(self) -> None:
-        """The quickest end that leaves nothing behind on the machine; for the end of the tests."""
+        """Stop the server after the tests, in the fastest way that leaves nothing behind."""
         if self._popen is not None:
             discard_tree(self.pid, self._discard)
-            self._forget()
+            self._reap()
 
     def freeze(self) -> None:
-        """Hold it still, its connections open and nobody answering, until `thaw`."""
+        """Suspend the server until `thaw`. Its connections stay open, but it does not respond."""
         send(tree(self.pid), signal.SIGSTOP)
 
     def thaw(self) -> None:
         send(tree(self.pid), signal.SIGCONT)
 
-    def _forget(self) -> None:
+    def _reap(self) -> None:
         self._started().wait()
         _guard.process_ended(self.pid, self._discard)
         self._popen = None

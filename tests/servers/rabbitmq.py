@@ -1,4 +1,4 @@
-"""A RabbitMQ of the tests' own: one node, or a cluster of several on this machine."""
+"""A RabbitMQ for the tests: one node, or a cluster of several on this machine."""
 
 import re
 import shutil
@@ -19,10 +19,10 @@ from tests.servers.process import (
     free_ports,
 )
 
-# A broker tells its first frame (channel 0, method 10.10, connection.start) to whoever says this.
+# A broker responds to this with its first frame (channel 0, method 10.10, connection.start).
 GREETING = b"AMQP\x00\x00\x09\x01"
-# With nothing to do an Erlang looks for work for a while; here others need the cores.
-AT_REST = "+sbwt none +sbwtdcpu none +sbwtdio none"
+# Idle Erlang schedulers spin for a while, and other processes need the cores.
+NO_BUSY_WAIT = "+sbwt none +sbwtdcpu none +sbwtdio none"
 CONFIG = """\
 disk_free_limit.absolute = 50MB
 log.console = false
@@ -32,7 +32,7 @@ cluster_formation.peer_discovery_backend = classic_config
 
 
 def command(name: str) -> list[str]:
-    """What runs one of RabbitMQ's own scripts."""
+    """The command that runs one of RabbitMQ's own scripts."""
     image = image_of("rabbitmq")
     return command_in(image, "root", name) if image else [str(scripts() / name)]
 
@@ -40,8 +40,8 @@ def command(name: str) -> list[str]:
 def scripts() -> Path:
     """RabbitMQ's own scripts; those on PATH change the user and read the system's files."""
     for place in ["/usr/lib/rabbitmq/lib/rabbitmq_server-*/sbin", "/opt/rabbitmq/sbin"]:
-        for found in sorted(Path("/").glob(place.lstrip("/")), reverse=True):
-            return found
+        for folder in sorted(Path("/").glob(place.lstrip("/")), reverse=True):
+            return folder
     raise ServerFailed("rabbitmq-server is not installed: run scripts/servers-install")
 
 
@@ -54,7 +54,7 @@ def listens(port: int) -> bool:
 
 
 def speaks_amqp(port: int) -> bool:
-    """Whether a broker that has finished starting is there."""
+    """Whether a broker on this port has finished starting."""
     try:
         with socket.create_connection((LOCALHOST, port), timeout=2) as connection:
             connection.sendall(GREETING)
@@ -64,7 +64,7 @@ def speaks_amqp(port: int) -> bool:
 
 
 class RabbitNode(Process):
-    """One node. What it confirmed survives a `kill`, in queues that have settled."""
+    """One node. Confirmed messages survive a `kill` in queues declared before `settle`."""
 
     def __init__(
         self,
@@ -98,9 +98,9 @@ class RabbitNode(Process):
             RABBITMQ_CONF_ENV_FILE="/dev/null",
             RABBITMQ_ENABLED_PLUGINS_FILE=folder / "enabled_plugins",
             RABBITMQ_SERVER_ADDITIONAL_ERL_ARGS=(
-                f"{AT_REST} -kernel inet_dist_use_interface {{127,0,0,1}}"
+                f"{NO_BUSY_WAIT} -kernel inet_dist_use_interface {{127,0,0,1}}"
             ),
-            RABBITMQ_CTL_ERL_ARGS=AT_REST,
+            RABBITMQ_CTL_ERL_ARGS=NO_BUSY_WAIT,
         )
         server = command("rabbitmq-server")
         super().__init__(node, server, folder, lambda: speaks_amqp(self.port), env=env)
@@ -118,7 +118,7 @@ class RabbitNode(Process):
         self.ctl("eval", "dets:sync(ra_directory_reverse).")
 
     def ctl(self, *arguments: str) -> str:
-        """What rabbitmqctl prints for this node; about a third of a second each."""
+        """Run rabbitmqctl on this node; returns its output. It takes a third of a second."""
         done = subprocess.run(
             [*command("rabbitmqctl"), "--quiet", "--node", self.node, *arguments],
             env=self._env,
@@ -134,10 +134,10 @@ class RabbitNode(Process):
 
 
 class RabbitServer:
-    """The nodes together; `nodes[0]` is the one that `uri` and `ctl` speak to."""
+    """All nodes of a broker. `uri` and `ctl` use `nodes[0]`."""
 
     api = ""
-    """Its management API, with a user, where it was asked for."""
+    """The URL of the management API, with a user. Only `managed` sets it."""
 
     def __init__(
         self, folder: Path, count: int, config: str, plugins: Sequence[str], advanced: str
@@ -159,7 +159,7 @@ class RabbitServer:
             f"cluster_formation.classic_config.nodes.{number} = {name}\n"
             for number, name in enumerate(names, start=1)
         )
-        # A configuration that names the nodes itself is to be tried as it is.
+        # A configuration that names the nodes itself is tested unchanged.
         lines = CONFIG + ("" if "classic_config.nodes" in config else peers) + config
         self.nodes = [
             RabbitNode(name, folder / name, (ports.pop(), ports.pop(), mapper_port), lines, plugins)
@@ -191,7 +191,7 @@ class RabbitServer:
                 node.settle()
 
     def start(self) -> None:
-        """All nodes at once: after a full stop the last to go must be among the first to come."""
+        """Start all nodes in parallel: after a full stop, they wait for the last one that ran."""
         for node in self.nodes:
             node.launch()
         for node in self.nodes:
@@ -209,10 +209,10 @@ class RabbitServer:
 def mapper_command() -> list[str]:
     if image := image_of("rabbitmq"):
         return command_in(image, "root", "epmd")
-    found = shutil.which("epmd", path=clean_env()["PATH"])
-    if found is None:
+    path = shutil.which("epmd", path=clean_env()["PATH"])
+    if path is None:
         raise ServerFailed("epmd is not installed: run scripts/servers-install")
-    return [found]
+    return [path]
 
 
 @contextmanager
@@ -225,7 +225,7 @@ def rabbitmq(
 ) -> Iterator[RabbitServer]:
     """A running broker in `folder`, or in a temporary one; `config` is added to rabbitmq.conf.
 
-    Plugins are on only if they are named; `advanced` is what advanced.config holds.
+    Plugins are on only if they are named; `advanced` is the content of advanced.config.
     """
     with folder_for("rabbitmq", folder) as place:
         server = RabbitServer(place, nodes, config, plugins, advanced)
@@ -246,7 +246,7 @@ def managed() -> Iterator[RabbitServer]:
     [port] = free_ports(1)
     config = (
         f"management.tcp.ip = {LOCALHOST}\nmanagement.tcp.port = {port}\n"
-        # What it tells of a queue is otherwise five seconds old.
+        # Otherwise the statistics of a queue are five seconds old.
         "collect_statistics_interval = 500\n"
     )
     with rabbitmq(config=config, plugins=["rabbitmq_management"]) as server:

@@ -2,6 +2,7 @@ from infra.service.unit_handlers import UnitHandlers
 from services.campaign.activities.routes import ActivityRoutes
 from services.campaign.activity_kinds.routes import ActivityKindRoutes
 from services.campaign.area_assignments.jobs import AreaAssignmentJobs
+from services.campaign.area_assignments.routes import AreaAssignmentRoutes
 from services.campaign.areas.routes import AreaRoutes
 from services.campaign.calendars.routes import CalendarRoutes
 from services.campaign.campaigns.routes import CampaignRoutes
@@ -30,6 +31,7 @@ class CampaignService(
     ActivityRoutes,
     ActivityKindRoutes,
     AreaAssignmentJobs,
+    AreaAssignmentRoutes,
     AreaRoutes,
     CalendarRoutes,
     CampaignRoutes,

@@ -1,1 +1,1 @@
-"""Assignments of areas to volunteers."""
+"""Assignments of areas to volunteers: how they begin, are released and expire."""

@@ -1,4 +1,8 @@
-"""Ends expired assignments, and publishes reminders before that."""
+"""Ends expired assignments, and publishes reminders before that.
+
+The area is free from the instant `until` (`queries.is_active`). The job here only records the end
+and publishes it, a little later.
+"""
 
 from datetime import datetime
 
@@ -7,9 +11,9 @@ from sqlalchemy.orm import InstrumentedAttribute, Session
 
 from infra.events import outbox
 from infra.schema import from_attributes
+from services.campaign.area_assignments.events import AreaExpiring
 from services.campaign.area_assignments.models import AreaAssignment
 from services.campaign.area_assignments.use_cases import end_assignments
-from services.campaign.areas.events import AreaExpiring
 
 
 def expire_assignments(session: Session, now: datetime, limit: int) -> int:

@@ -13,13 +13,13 @@ from infra.organisation.tree import Tree
 from services.campaign.activities.models import Activity
 from services.campaign.area_assignments.models import AreaAssignment
 from services.campaign.area_assignments.queries import current_assignment, is_free
+from services.campaign.area_assignments.schemas import HandOutRequest
 from services.campaign.area_assignments.use_cases import (
     assign_area,
     check_assignment,
     is_replay,
 )
 from services.campaign.areas.models import Area
-from services.campaign.areas.schemas import HandOutRequest
 from services.campaign.areas.use_cases import lock_unit
 
 

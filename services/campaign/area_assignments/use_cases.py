@@ -13,6 +13,7 @@ from infra.idempotent_create import create_one
 from infra.organisation.tree import Tree
 from infra.schema import from_attributes
 from services.campaign.activities.models import Activity
+from services.campaign.area_assignments.events import AreaAssigned, AreaExpiring, AreaReleased
 from services.campaign.area_assignments.models import (
     ERASED_ASSIGNEE,
     MAX_BACKDATING,
@@ -22,10 +23,9 @@ from services.campaign.area_assignments.models import (
     AreaAssignment,
 )
 from services.campaign.area_assignments.queries import assigned_conflict
-from services.campaign.areas.events import AreaAssigned, AreaExpiring, AreaReleased
+from services.campaign.area_assignments.schemas import AreaAssignmentRequest, ReleaseRequest
 from services.campaign.areas.models import Area
 from services.campaign.areas.progress import AreaRound
-from services.campaign.areas.schemas import AreaAssignmentRequest, ReleaseRequest
 from services.campaign.campaigns.models import Campaign
 
 

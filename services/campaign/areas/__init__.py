@@ -1,1 +1,1 @@
-"""Areas on the map, with doors to knock on."""
+"""Areas on the map, with doors to knock on. `area_assignments` says who has them."""

@@ -8,8 +8,8 @@ from marshmallow import ValidationError, fields
 from infra.fields import Code, Count, Flag, Id, Items, Moment, NewId, QueryFlag, Text, Word
 from infra.query_strings import UnitPageQuery
 from infra.schema import UNSET, ListOf, nested
-from services.campaign.area_assignments.models import RELEASE_REASONS
-from services.campaign.areas.events import END_REASONS, MODES
+from services.campaign.area_assignments.events import MODES
+from services.campaign.area_assignments.schemas import AreaAssignmentResponse
 from services.campaign.areas.models import MAX_ROUNDS
 from services.campaign.areas.polygons import MAX_POINTS
 from services.campaign.fields import ImpersonalText
@@ -97,45 +97,6 @@ class AreaChange:
 
 
 @dataclass(frozen=True, kw_only=True)
-class AreaAssignmentRequest:
-    """Without `assigned_at` the assignment begins now. It may begin up to seven days back.
-
-    Without `mode`, it is that of the area.
-    """
-
-    id: Annotated[UUID, NewId()]
-    assignee: Annotated[str, ImpersonalText(high=64, required=True)]
-    until: Annotated[datetime, Moment(required=True)]
-    mode: Annotated[str | None, Word(*MODES, load_default=None)]
-    assigned_at: Annotated[datetime | None, Moment(load_default=None)]
-
-
-@dataclass(frozen=True, kw_only=True)
-class HandOutRequest(AreaAssignmentRequest):
-    """A request for the next free area, either of a unit or of an activity."""
-
-    unit: Annotated[str | None, Code(load_default=None)]
-    activity_id: Annotated[UUID | None, Id(load_default=None)]
-
-    def __post_init__(self) -> None:
-        if (self.unit is None) == (self.activity_id is None):
-            raise ValidationError("Name a unit or an activity.", "unit")
-
-
-@dataclass(frozen=True, kw_only=True)
-class AreaAssignmentResponse(AreaAssignmentRequest):
-    area_id: Annotated[UUID, Id()]
-    activity_id: Annotated[UUID | None, Id(allow_none=True)]
-    campaign_id: Annotated[UUID | None, Id(allow_none=True)]
-    unit: Annotated[str, Code()]
-    round: Annotated[int, Count(1)]
-    assigned_at: Annotated[datetime, Moment()]
-    ended_at: Annotated[datetime | None, Moment(allow_none=True)]
-    end_reason: Annotated[str | None, Word(*END_REASONS, allow_none=True)]
-    release_reason: Annotated[str | None, Word(*RELEASE_REASONS, allow_none=True)]
-
-
-@dataclass(frozen=True, kw_only=True)
 class AreaResponse(AreaRequest):
     households: Annotated[int, Count(1)]
     round: Annotated[int, Count(1)]
@@ -190,14 +151,6 @@ class HeldAreasQuery:
 @dataclass(frozen=True, kw_only=True)
 class AreasQuery(UnitPageQuery):
     free: Annotated[bool | None, QueryFlag(load_default=None)]
-
-
-@dataclass(frozen=True, kw_only=True)
-class ReleaseRequest:
-    """Without `assignment_id`, the area's last assignment is released."""
-
-    assignment_id: Annotated[UUID | None, Id(load_default=None)]
-    reason: Annotated[str | None, Word(*RELEASE_REASONS, load_default=None)]
 
 
 @dataclass(frozen=True, kw_only=True)

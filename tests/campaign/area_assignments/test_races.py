@@ -19,9 +19,9 @@ from infra.organisation import units
 from infra.queries import get_row
 from services.campaign.area_assignments.expiry import expire_assignments
 from services.campaign.area_assignments.queries import assigned_conflict
+from services.campaign.area_assignments.schemas import AreaAssignmentRequest, ReleaseRequest
 from services.campaign.area_assignments.use_cases import assign_area, release_area
 from services.campaign.areas.models import Area
-from services.campaign.areas.schemas import AreaAssignmentRequest, ReleaseRequest
 from services.campaign.areas.use_cases import begin_round, create_area
 from tests.campaign.activities import sample_activities
 from tests.campaign.areas.sample_areas import (

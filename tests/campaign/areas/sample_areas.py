@@ -25,15 +25,14 @@ from services.campaign.area_assignments.next_free_area import (
     hand_out_area_of_unit,
 )
 from services.campaign.area_assignments.queries import current_assignment
-from services.campaign.area_assignments.use_cases import assign_area, release_area
-from services.campaign.areas.models import Area
-from services.campaign.areas.schemas import (
+from services.campaign.area_assignments.schemas import (
     AreaAssignmentRequest,
-    AreaRequest,
-    GeoPolygon,
     HandOutRequest,
     ReleaseRequest,
 )
+from services.campaign.area_assignments.use_cases import assign_area, release_area
+from services.campaign.areas.models import Area
+from services.campaign.areas.schemas import AreaRequest, GeoPolygon
 from services.campaign.areas.use_cases import create_area
 from tests.databases import copied, new_database
 from tests.servers import PostgresServer

@@ -1,0 +1,72 @@
+from uuid import UUID
+
+from infra.database.paging import Page
+from infra.errors import invalid
+from infra.http import Created, route
+from infra.service import Service
+from services.campaign.activities.models import Activity
+from services.campaign.area_assignments import schemas
+from services.campaign.area_assignments.held_areas import list_held_areas
+from services.campaign.area_assignments.models import AreaAssignment
+from services.campaign.area_assignments.next_free_area import (
+    hand_out_area_of_activity,
+    hand_out_area_of_unit,
+)
+from services.campaign.area_assignments.use_cases import assign_area, release_area
+from services.campaign.areas.models import Area
+from services.campaign.areas.schemas import HeldAreaResponse, HeldAreasQuery
+from services.campaign.conversations.reporters import check_own, check_reference, check_session
+
+
+class AreaAssignmentRoutes(Service):
+    @route("GET", "/areas/held", "campaign:report")
+    def list_held(self, query: HeldAreasQuery) -> Page[HeldAreaResponse]:
+        """List the areas that a volunteer has now, with all that a phone needs at the doors."""
+        check_reference(self.caller, "assignee", query.assignee)
+        assignee = query.assignee or self.caller.subject
+        with self.read_only_in(self.caller.unit) as (session, tree):
+            return Page(list_held_areas(session, tree, self.caller.unit, assignee), None)
+
+    @route(
+        "POST",
+        "/areas/<uuid:area_id>/assignments",
+        "campaign:write",
+        answer=schemas.AreaAssignmentResponse,
+    )
+    def assign_area(
+        self, area_id: UUID, body: schemas.AreaAssignmentRequest
+    ) -> Created[AreaAssignment]:
+        """Assign a free area to a volunteer."""
+        with self.database.transaction() as session:
+            area = self.get_reachable(session, Area, area_id, lock=True)
+            tree = self.units.tree(session)
+            return Created(*assign_area(session, tree, area, body))
+
+    @route("POST", "/areas/hand-out", "campaign:report", answer=schemas.AreaAssignmentResponse)
+    def hand_out(self, body: schemas.HandOutRequest) -> Created[AreaAssignment]:
+        """Assign the next free area of a unit or of a door-knocking activity."""
+        check_session(self.caller)
+        check_reference(self.caller, "assignee", body.assignee)
+        with self.database.transaction() as session:
+            if body.unit is not None:
+                tree = self.authorise_unit(session, body.unit)
+                return Created(*hand_out_area_of_unit(session, tree, body.unit, body))
+            activity = session.get(Activity, body.activity_id)
+            if activity is None:
+                raise invalid("activity_id", "There is no such activity.")
+            tree = self.authorise_unit(session, activity.unit)
+            return Created(*hand_out_area_of_activity(session, tree, activity, body))
+
+    @route(
+        "POST",
+        "/areas/<uuid:area_id>/release",
+        "campaign:report",
+        answer=schemas.AreaAssignmentResponse,
+    )
+    def release_area(self, area_id: UUID, body: schemas.ReleaseRequest) -> AreaAssignment:
+        """Release an area before its assignment ends."""
+        with self.database.transaction() as session:
+            area = self.get_reachable(session, Area, area_id, lock=True)
+            assignment, _ = release_area(session, area, body)
+            check_own(self.caller, assignment.assignee)
+        return assignment

@@ -5,6 +5,7 @@ of the letter are one transaction. After the last retry a letter is exhausted: i
 an operator retries or discards it.
 
 This module stores and schedules the letters. `Subscription.retry` in subscription.py retries them.
+The broker's consumer calls it once a second. In embedded mode, local_bus.py calls it at each poll.
 """
 
 import re
@@ -62,6 +63,7 @@ class DeadLetter(Base):
 
     @property
     def set_aside(self) -> bool:
+        """Whether the letter is exhausted, under the name that responses and logs have."""
         return self.retry_at is None
 
     def event(self) -> Event | None:
@@ -131,7 +133,7 @@ def lock_due(session: Session, letter_id: UUID) -> DeadLetter | None:
 
 
 def record_failure(letter: DeadLetter, error: Exception) -> None:
-    """Schedule the next retry, or set the letter aside."""
+    """Schedule the next retry, or leave the letter exhausted."""
     now = clock.now()
     can_retry = letter.attempts < len(RETRY_DELAYS) and not isinstance(error, DecodeError)
     letter.retry_at = now + RETRY_DELAYS[letter.attempts] if can_retry else None
@@ -203,8 +205,8 @@ def count(session: Session, subscription: str) -> tuple[int, int]:
     """How many letters there are, and how many of them are exhausted."""
     exhausted = func.count().filter(DeadLetter.retry_at.is_(None))
     query = select(func.count(), exhausted).where(DeadLetter.subscription == subscription)
-    total, aside = session.execute(query).one()
-    return total, aside
+    total, exhausted_count = session.execute(query).one()
+    return total, exhausted_count
 
 
 def valid_type(event_type: str | None) -> str | None:

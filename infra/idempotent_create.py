@@ -74,7 +74,7 @@ class Outcome(Generic[Item]):
             return "rejected"
         return "created" if self.created else "changed" if self.changed else "exists"
 
-    def answer(self) -> tuple[Item, bool]:
+    def result(self) -> tuple[Item, bool]:
         """The thing, and whether it is new; raises the problem."""
         if self.thing is None:
             raise self.problem or Conflict(ID_IN_USE)

@@ -38,7 +38,7 @@ MEMBER_ID = re.compile("[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}")
 def log_conversation(
     session: Session, tree: Tree, report: ConversationRequest, corrects: UUID | None = None
 ) -> tuple[Conversation, bool]:
-    return log_conversations(session, tree, [report], corrects)[0].answer()
+    return log_conversations(session, tree, [report], corrects)[0].result()
 
 
 def log_conversations(

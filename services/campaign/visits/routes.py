@@ -38,7 +38,7 @@ class VisitRoutes(Service):
             areas = area_summaries(session, [body.area_id], lock=True)
             self._check(tree, areas, body)
             [outcome] = use_cases.log_visits(session, tree, areas, [body], self._reporter)
-            visit, new = outcome.answer()
+            visit, new = outcome.result()
         response = from_attributes(
             schemas.LoggedVisitResponse,
             visit,

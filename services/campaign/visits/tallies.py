@@ -91,4 +91,4 @@ def _report_conversations(session: Session, tree: Tree, tally: Tally) -> None:
         count, name = min(MAX_COUNT, tally.conversation - start), f"conversation {part}"
         reports.append(door_report(assignment, tally.id, tally.on, count, tally.topics, name))
     for outcome in log_conversations(session, tree, reports):
-        outcome.answer()
+        outcome.result()

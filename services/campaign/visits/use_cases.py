@@ -165,7 +165,7 @@ class _VisitBatch:
             # A concurrent request used the id in another area.
             raise Conflict(ID_IN_USE)
         for outcome in log_conversations(self._session, self._tree, reports):
-            outcome.answer()
+            outcome.result()
         outbox.append(self._session, *self._events(requests))
         return visits
 

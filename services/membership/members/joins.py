@@ -60,7 +60,7 @@ def join(
     reaches: Reaches = reaches_all,
 ) -> tuple[Member, bool]:
     """Raises Duplicate if the person is or was a member."""
-    return join_all(session, tree, [request], vault, reaches)[0].answer()
+    return join_all(session, tree, [request], vault, reaches)[0].result()
 
 
 def join_all(

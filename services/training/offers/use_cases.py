@@ -31,7 +31,7 @@ OFFERS_PER_PART = 100
 
 
 def record_offer(session: Session, reaches: Reaches, request: OfferRequest) -> tuple[Offer, bool]:
-    return record_offers(session, reaches, [request])[0].answer()
+    return record_offers(session, reaches, [request])[0].result()
 
 
 def record_offers(

@@ -25,7 +25,7 @@ def people(database: Database, vault: Vault, count: int, unit: str) -> list[UUID
         requests = [joining(unit=unit) for _ in range(count)]
         outcomes = join_all(session, lock_tree(session), requests, vault)
         clear_published(session)
-    return [outcome.answer()[0].id for outcome in outcomes]
+    return [outcome.result()[0].id for outcome in outcomes]
 
 
 def wave(database: Database, **changes: Any) -> Wave:

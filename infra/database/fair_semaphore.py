@@ -1,6 +1,6 @@
 """A semaphore that serves its waiters in order.
 
-SQLAlchemy's pool gives a free connection to whoever asks next, so under load some transactions time
+SQLAlchemy's pool gives a free connection to the next caller, so under load some transactions time
 out while later ones are served.
 """
 

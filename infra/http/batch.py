@@ -21,7 +21,7 @@ PART_ITEMS = 200
 """Items that one transaction stores."""
 
 ITEMS_PER_YIELD = 50
-"""Items that are validated before other requests get their turn."""
+"""Items that are validated before other requests run."""
 
 Item = TypeVar("Item")
 

@@ -10,7 +10,7 @@ from infra.database import Base, Instant
 class ConsultationLink(Base):
     """Lets one member answer a consultation.
 
-    Only the hash of its key is stored. `unit` is that of its creator's token: whoever creates a
+    Only the hash of its key is stored. `unit` is that of its creator's token: the creator of a
     link could use it, so it reaches no further. `member_id` is None once the member has left, or
     was erased or merged.
     """

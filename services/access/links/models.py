@@ -22,7 +22,7 @@ class Link(Replayable):
 
     Only the hash of its key is stored. `opened` counts the devices that have used it. An officer's
     link names the assignment that is their post, and works while they hold it. `activity_id` is
-    the evening whose areas its volunteers get. `creator` is the subject of whoever created it.
+    the evening whose areas its volunteers get. `creator` is the subject of its creator's token.
     """
 
     __tablename__ = "link"

@@ -19,7 +19,7 @@ def suppress_small_counts(
 ) -> dict[str, SuppressedCounts]:
     """The counts that can be shown, by unit. `counts` are of units with all below them.
 
-    So are `others`: the number of people whom a comparison with earlier consultations tells of.
+    So are `others`: the number of people that a comparison with earlier consultations reveals.
 
     An option that few chose in the whole party is suppressed in every unit. Then units with a small
     count, or few others, are suppressed with all below them. In both steps the next smallest is

@@ -146,7 +146,7 @@ def _check_answer(session: Session, tree: Tree, consultation: Consultation, answ
 def erase_respondents(session: Session, member_ids: Collection[UUID]) -> None:
     """Remove the references to these members; their answers stay.
 
-    The answers are no longer independent: whoever joins again could answer again.
+    The answers are no longer independent: a member who rejoins could answer again.
     """
     of_members = update(Answer).where(Answer.member_id.in_(member_ids))
     session.execute(of_members.values(member_id=None, independent=False))

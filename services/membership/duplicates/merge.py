@@ -113,7 +113,7 @@ def dismiss_duplicate(session: Session, request: DifferentRequest, must_reach: C
 def _move_details(
     session: Session, vault: Vault, member: Member, target: Member, *, add_personal: bool
 ) -> None:
-    """Add to the target what only the merged member had told, and erase it from the latter."""
+    """Move to the target the details that only the merged member has."""
     personal = vault.decrypt(target.personal)
     if add_personal:
         for name, value in vault.decrypt(member.personal).items():

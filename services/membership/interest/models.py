@@ -9,7 +9,7 @@ from infra.database import Base
 class InterestKey(Base):
     """With this key, of which only the hash is stored, a prospect withdraws their details.
 
-    `person_mark` is the blind index of all that the person told, to recognise them the next time.
+    `person_mark` is the blind index of the person's details, to recognise them the next time.
     The row is deleted with the prospect's personal data.
     """
 

@@ -17,7 +17,7 @@ class InterestRoutes(MembershipRoutesBase):
 
     @route("POST", "/interest/withdraw", None, max_body=MAX_BODY)
     def withdraw_interest(self, body: schemas.WithdrawalRequest) -> schemas.InterestResponse:
-        """Delete what a person told with the same key."""
+        """Delete the details that a person sent with the same key."""
         with self.database.transaction() as session:
             use_cases.withdraw_interest(session, body.key)
         return schemas.InterestResponse()

@@ -23,7 +23,7 @@ from services.membership.prospects.use_cases import register_prospect
 def register_interest(session: Session, tree: Tree, request: InterestRequest, vault: Vault) -> None:
     """Make the person a prospect of the unit. The same request again changes nothing.
 
-    Only somebody who tells the same name, number and address stays one prospect. With less, anybody
+    A person stays one prospect only with the same name, number and address. With less, a caller
     could change the details of others.
     """
     known_key = session.get(InterestKey, digest(request.key))

@@ -41,7 +41,7 @@ ORIGINAL_FIELDS = frozenset(
 """Stored digests include these fields even if they are empty, so this set never changes."""
 
 MEMBERS_PER_YIELD = 50
-"""Members that are encrypted before other requests get their turn."""
+"""Members that are encrypted before other requests run."""
 
 
 class Join(NamedTuple):

@@ -70,7 +70,7 @@ class MemberRoutes(PersonalDataRoutesBase):
     def join(self, body: MemberRequest) -> Created[Member]:
         """Register a person who joins the party."""
         if body.personal_number is not None and "membership:write" not in self.caller.scopes:
-            # Whoever tries numbers would learn who is a member.
+            # A caller who tries numbers would learn who is a member.
             self.caller.require(PERSONAL_SCOPE)
         vault = self.open_vault()
         with self.log_refusal(JOINING), self.transaction_in(body.unit) as (session, tree):
@@ -108,7 +108,7 @@ class MemberRoutes(PersonalDataRoutesBase):
                 outcomes = update_existing(session, tree, vault, reaches, part.good, outcomes)
             if batch.dry_run:
                 session.rollback()
-                # An id that derives from a personal number would tell of that person later.
+                # An id that derives from a personal number would identify that person later.
                 outcomes = [
                     replace(each, id=new_id()) if each.created else each for each in outcomes
                 ]

@@ -14,7 +14,7 @@ from infra.query_strings import Paging
 from services.membership.personal_data.vault import Vault
 
 ACCESS_KINDS = ("read", "list", "access_log", "export", "patch", "duplicate", "search")
-"""`duplicate`: a refusal told the caller that the person is or was a member."""
+"""`duplicate`: a refusal revealed to the caller that the person is or was a member."""
 
 
 class Access(Base):

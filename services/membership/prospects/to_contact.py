@@ -29,7 +29,7 @@ def list_prospects_to_contact(
         Prospect.status.in_(statuses),
         *matches(Prospect, query, "source"),
         has_word(session, Prospect.interests, "interest", query.interest),
-        # Whoever asked to be contacted is, even with the telephone number of a relative.
+        # A prospect who asked for contact is listed, even with a relative's telephone number.
         or_(Prospect.wish.is_not(None), ~_is_known_member()),
     )
     order = (Prospect.registered_on, Prospect.id)
@@ -37,7 +37,7 @@ def list_prospects_to_contact(
 
 
 def members_like(session: Session, tree: Tree, prospect: Prospect) -> Sequence[UUID]:
-    """The members because of whom the list of the prospect's unit leaves out the prospect."""
+    """The members whose matching details keep the prospect off the unit's list."""
     marks = {Member.email_mark: prospect.email_mark, Member.phone_mark: prospect.phone_mark}
     same = or_(false(), *(column == mark for column, mark in marks.items() if mark is not None))
     return session.scalars(
@@ -73,7 +73,7 @@ def shares_contact_details(*conditions: ColumnElement[bool]) -> ColumnElement[bo
 def _is_known_member() -> ColumnElement[bool]:
     """Whether a prospect is or was a member of the prospect's unit, or of one below it.
 
-    Members of other units don't count: a list without the prospect would tell of them.
+    Members of other units don't count: a list without the prospect would reveal them.
     """
     home, parent = aliased(Unit), aliased(Unit)
     return shares_contact_details(

@@ -16,7 +16,7 @@ def search_members(
 ) -> Sequence[Member]:
     """The first MAX_FOUND members of the unit and below who fit.
 
-    How many more there are would tell of people without an entry in their access log.
+    The total is not returned: it would reveal people without an entry in their access log.
     """
     conditions = [is_within(Member.unit, tree, unit), *_conditions(vault, request)]
     members: list[Member] = []

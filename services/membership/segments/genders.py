@@ -1,4 +1,4 @@
-"""Whether a member is a woman or a man, if they chose to tell."""
+"""Whether a member is a woman or a man, if they chose to state it."""
 
 from infra.errors import Conflict
 from services.membership.members.models import Member

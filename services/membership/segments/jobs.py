@@ -25,7 +25,7 @@ PAGE_MEMBERS = 200
 """Members read by one query."""
 
 MEMBERS_PER_YIELD = 20
-"""Decrypting so many takes two milliseconds. Then waiting requests get their turn."""
+"""Decrypting so many takes two milliseconds. Then waiting requests run."""
 
 
 class StoppingProvider(DependencyProvider):
@@ -79,7 +79,7 @@ class SegmentJobs(MembershipRoutesBase):
         return False
 
     def _count(self, run: int, tally: Tally) -> Iterator[None]:
-        """Yields after each step, so that requests get their turn."""
+        """Yields after each step, so that other requests can run."""
         started = time.monotonic()
         yield from self._count_members(tally)
         with self.database.read_only() as session:

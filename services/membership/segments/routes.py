@@ -12,7 +12,7 @@ from services.membership.segments.schemas import GenderRequest, SegmentsResponse
 class SegmentRoutes(MembershipRoutesBase):
     @route("PUT", "/members/<uuid:member_id>/gender", "membership:write")
     def set_gender(self, member_id: UUID, body: GenderRequest) -> GenderRequest:
-        """Set the gender that a member chose to tell; only shares of post holders are shown."""
+        """Set the gender that a member chose to state; only shares of post holders are shown."""
         vault = self.open_vault()
         with self.database.transaction() as session:
             member = self.get_reachable(session, Member, member_id, lock=True)

@@ -21,7 +21,7 @@ from services.membership.segments.published_numbers import Cell, NumbersByCell, 
 SEGMENT_PARTS = {"": 1, "young": 2, "union_active": 2, "union_official": 3, "women": 2}
 """Into how many parts each segment divides the members. The first part is in the segment.
 
-`women` divides only the holders of posts who have told their gender.
+`women` divides only the holders of posts who have stated their gender.
 """
 
 POPULATIONS = ("recruited", "earlier", "holders")

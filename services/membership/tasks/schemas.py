@@ -105,7 +105,7 @@ class Candidates:
 class Holders:
     """The number of members with an elected post, and the shares of young and of union members.
 
-    `women` is their share among those who told whether they are a woman or a man. The shares are
+    `women` is their share among those who stated that they are a woman or a man. The shares are
     null for units below a district, and while they could reveal few people.
     """
 

@@ -1,0 +1,1 @@
+"""Who holds the posts that give access, from the events of membership."""

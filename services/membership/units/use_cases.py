@@ -1,5 +1,5 @@
 import re
-from collections.abc import Collection, Sequence
+from collections.abc import Collection, Mapping, Sequence
 from datetime import date
 
 from sqlalchemy import Select, func, select
@@ -60,13 +60,7 @@ def load_edition(
         for codes in in_parts((node.code for node in tree), UNITS_PER_PART)
         for unit in session.scalars(select(Unit).where(Unit.code.in_(codes)))
     }
-    errors = {
-        f"units.{index}.kind": ["The unit exists with another kind."]
-        for index, unit in enumerate(units)
-        if unit.code in known and known[unit.code].kind != unit.kind
-    }
-    if errors:
-        raise Invalid("The edition is wrong. Nothing was changed.", errors)
+    _check_kinds(units, known)
     today = clock.today() if known else FIRST_DAY
     # Parents first, since subscribers apply the events in this order.
     ordered = sorted(units, key=lambda unit: (KINDS.index(unit.kind), unit.code))
@@ -89,6 +83,16 @@ def load_edition(
         closed=len(closed),
         unchanged=len(units) - len(new) - len(updated),
     )
+
+
+def _check_kinds(units: Sequence[schemas.EditionUnit], known: Mapping[str, Unit]) -> None:
+    errors = {
+        f"units.{index}.kind": ["The unit exists with another kind."]
+        for index, unit in enumerate(units)
+        if unit.code in known and known[unit.code].kind != unit.kind
+    }
+    if errors:
+        raise Invalid("The edition is wrong. Nothing was changed.", errors)
 
 
 def register_unit(session: Session, tree: Tree, request: schemas.UnitRequest) -> tuple[Unit, bool]:

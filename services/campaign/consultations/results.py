@@ -5,8 +5,8 @@ from sqlalchemy import exists, func, select
 from sqlalchemy.orm import Session
 
 from infra import clock, csv
+from infra.cell_suppression import add, total
 from infra.database.paging import Page, page
-from infra.few_people import add, total
 from infra.organisation.tree import ROOT, Node, Tree
 from infra.queries import agrees, is_related
 from infra.schema import from_attributes

@@ -2,7 +2,7 @@
 
 from collections.abc import Mapping
 
-from infra.few_people import MIN_PEOPLE, Numbers, parts_to_show, total
+from infra.cell_suppression import MIN_PEOPLE, Numbers, parts_to_show, total
 from infra.organisation.tree import ROOT, Tree
 
 CountsBySource = Mapping[str | None, Numbers]

@@ -3,7 +3,7 @@
 from collections.abc import Mapping, Sequence
 from uuid import UUID
 
-from infra.few_people import MIN_PANEL_ANSWERS, Numbers, parts_to_show, total
+from infra.cell_suppression import MIN_PANEL_ANSWERS, Numbers, parts_to_show, total
 from infra.organisation.tree import ROOT
 from services.membership.panel.events import PanelAnswered
 

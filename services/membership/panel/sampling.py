@@ -11,9 +11,9 @@ from sqlalchemy.orm import Mapped, Session, mapped_column
 
 from infra import clock
 from infra.apportion import apportion
+from infra.cell_suppression import MIN_PANEL_ANSWERS
 from infra.database import Base, insert_ignore
 from infra.errors import Conflict, invalid
-from infra.few_people import MIN_PANEL_ANSWERS
 from infra.organisation.tree import ROOT, Tree
 from infra.parts import in_parts, one_by_one
 from infra.queries import get_row

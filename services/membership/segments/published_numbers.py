@@ -10,8 +10,7 @@ from typing import NamedTuple
 from sqlalchemy import JSON, String, select
 from sqlalchemy.orm import Mapped, Session, mapped_column
 
-from infra.database import Base, Row
-from infra.few_people import (
+from infra.cell_suppression import (
     KNOWN_BRANCHES,
     Numbers,
     add,
@@ -20,6 +19,7 @@ from infra.few_people import (
     is_large,
     total,
 )
+from infra.database import Base, Row
 from infra.organisation.tree import ROOT
 from services.membership.segments.events import SEGMENTS
 

@@ -8,7 +8,7 @@ from uuid import UUID
 from sqlalchemy import Row, select
 from sqlalchemy.orm import Session
 
-from infra.few_people import MIN_PEOPLE, Numbers
+from infra.cell_suppression import MIN_PEOPLE, Numbers
 from infra.organisation.tree import Tree
 from services.membership.assignments.models import Assignment
 from services.membership.members.models import Member

@@ -9,9 +9,9 @@ from uuid import UUID
 from sqlalchemy import Select, String, select
 from sqlalchemy.orm import Mapped, Session, mapped_column
 
+from infra.cell_suppression import MIN_PANEL_ANSWERS, Numbers, parts_to_show, total
 from infra.database import Base, advisory_lock, increment_all, update_all
 from infra.events.event import Event
-from infra.few_people import MIN_PANEL_ANSWERS, Numbers, parts_to_show, total
 from infra.organisation.tree import ROOT
 from services.metrics.goals.programme import ratio
 

@@ -4,7 +4,7 @@ from uuid import UUID
 
 from marshmallow import fields, validate
 
-from infra.few_people import MIN_PEOPLE
+from infra.cell_suppression import MIN_PEOPLE
 from infra.fields import Code, Count, Flag, Id, Items, NewId, Text, Word
 from infra.organisation.tree import ROOT
 from infra.query_strings import UnitPageQuery

@@ -12,8 +12,8 @@ from sqlalchemy import func, select
 from sqlalchemy.orm import Session
 
 from infra import context
+from infra.cell_suppression import MIN_PEOPLE
 from infra.errors import Conflict, invalid
-from infra.few_people import MIN_PEOPLE
 from infra.organisation.local_members import is_independent
 from services.training.enrolments import queries
 from services.training.enrolments.models import Enrolment

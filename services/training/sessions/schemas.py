@@ -5,8 +5,8 @@ from uuid import UUID
 
 from marshmallow import ValidationError, fields, validate
 
+from infra.cell_suppression import MIN_PEOPLE
 from infra.clock import STOCKHOLM
-from infra.few_people import MIN_PEOPLE
 from infra.fields import Code, Count, Day, Flag, Id, Moment, NewId, Text, Word
 from infra.query_strings import UnitPageQuery
 from infra.schema import UNSET

@@ -7,7 +7,7 @@ from itertools import product
 from hypothesis import given
 from hypothesis import strategies as st
 
-from infra.few_people import MIN_PEOPLE, Numbers, total
+from infra.cell_suppression import MIN_PEOPLE, Numbers, total
 from infra.organisation.tree import Node, Tree
 from services.campaign.consultations.suppression import SuppressedCounts, suppress_small_counts
 from tests.tried import tried

@@ -10,7 +10,7 @@ import pytest
 import requests
 
 from infra import clock
-from infra.few_people import MIN_PANEL_ANSWERS
+from infra.cell_suppression import MIN_PANEL_ANSWERS
 from tests import fork_server
 from tests.membership.requests import post
 from tests.membership.sample_members import Row

@@ -12,8 +12,8 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from infra import few_people
-from infra.few_people import MIN_PEOPLE, Numbers, add, are_large, total
+from infra import cell_suppression
+from infra.cell_suppression import MIN_PEOPLE, Numbers, add, are_large, total
 from services.membership.segments import published_numbers
 from services.membership.segments.published_numbers import Cell, Place, Publication
 from tests.tried import tried
@@ -163,7 +163,7 @@ def has_grown_or_shrunk(
     ("owner", "condition", "without", "honest", "made_up"),
     [
         pytest.param(
-            few_people,
+            cell_suppression,
             "are_large",
             lambda numbers: bool(numbers) and min(total(numbers)) >= MIN_PEOPLE,
             spread(18, NONE),

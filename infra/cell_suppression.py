@@ -1,4 +1,4 @@
-"""The rule for few people: no published number reveals anything about a small group.
+"""Cell suppression: no published number reveals anything about few people.
 
 A caller may compare any two numbers, know everybody in one branch, and have made up members. So a
 group must be large enough without any two branches.

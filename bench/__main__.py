@@ -58,7 +58,7 @@ class Part(NamedTuple):
 
 PARTS = {
     "make_run": Part(first_run.measure, first_run.rows),
-    "make_test": Part(suite.measure, suite.rows),
+    "make_test": Part(suite.measure_test, suite.rows_of_test),
     "embedded": Part(embedded.measure, embedded.rows),
     "flow": Part(broker.measure_flow, flow.rows),
     "post": Part(broker.measure_posts, post.rows),

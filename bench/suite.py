@@ -1,29 +1,73 @@
-"""`make test` in a clone where everything is installed."""
+"""`make test` and `make test-all` in a clone where everything is installed."""
 
 import subprocess
 import time
+from collections import Counter
 from collections.abc import Iterator
 from pathlib import Path
 from typing import Any
+from xml.etree import ElementTree as ET
 
-from bench import table
+from bench import figures, table
 from bench.table import Row
 from tests.process import PROJECT
 
-LIMIT_SECONDS = 300
-"""On the reference machine."""
+# Both limits are for the reference machine.
+TEST_LIMIT_SECONDS = 300
+TEST_ALL_LIMIT_SECONDS = 900
 
 
-def measure(folder: Path) -> dict[str, Any]:
+def measure_test(folder: Path) -> dict[str, Any]:
+    return run_tests(install(folder), "test")
+
+
+def measure_test_all(folder: Path) -> dict[str, Any]:
+    return run_tests(install(folder), "test-all")
+
+
+def install(folder: Path) -> Path:
     clone = folder / "clone"
     subprocess.run(["git", "clone", "--quiet", str(PROJECT), str(clone)], check=True)
+    # The tests' servers run as other users, who must reach the clone.
+    folder.chmod(0o755)
     subprocess.run(["make", "setup"], cwd=clone, check=True)
     subprocess.run(["scripts/servers-install"], cwd=clone, check=True)
-    start = time.perf_counter()
-    subprocess.run(["make", "test"], cwd=clone, check=True)
-    return {"seconds": round(time.perf_counter() - start)}
+    return clone
 
 
-def rows(results: dict[str, Any]) -> Iterator[Row]:
-    limit = LIMIT_SECONDS * table.slowdown(results)
-    yield table.seconds("make test, with everything installed", results["seconds"], limit)
+def run_tests(clone: Path, target: str) -> dict[str, Any]:
+    """Run `make TARGET`. The machine's speed is the mean of before and after."""
+    report = clone / "build" / "tests.xml"
+    loop_before, start = figures.time_loop(), time.perf_counter()
+    make = subprocess.run(
+        ["make", target, f"PYTEST_ARGS=--quiet --junit-xml {report}"], cwd=clone, check=False
+    )
+    return {
+        "seconds": round(time.perf_counter() - start),
+        "loop_seconds": round((loop_before + figures.time_loop()) / 2, 2),
+        "passed": make.returncode == 0,
+        "worker_seconds": seconds_by_folder(report),
+    }
+
+
+def seconds_by_folder(report: Path) -> dict[str, int]:
+    """The time of both workers together, from the last run of pytest: containers are left out."""
+    seconds: Counter[str] = Counter()
+    for test in ET.parse(report).iter("testcase"):
+        folder = test.attrib["classname"].removeprefix("tests.").partition(".")[0]
+        seconds[folder] += round(float(test.attrib["time"]) * 1000)
+    return {folder: round(milliseconds / 1000) for folder, milliseconds in seconds.most_common()}
+
+
+def rows_of_test(results: dict[str, Any]) -> Iterator[Row]:
+    yield row("make test, with everything installed", results, TEST_LIMIT_SECONDS)
+
+
+def rows_of_test_all(results: dict[str, Any]) -> Iterator[Row]:
+    yield row("make test-all, with everything installed", results, TEST_ALL_LIMIT_SECONDS)
+
+
+def row(label: str, results: dict[str, Any], limit_seconds: int) -> Row:
+    if not results["passed"]:
+        return Row(label, "tests failed", "no failure", reached=False)
+    return table.seconds(label, results["seconds"], limit_seconds * table.slowdown(results))

@@ -74,7 +74,14 @@ def command() -> None:
 @command.command("add")
 @NAME
 @EVENTS
-@click.option("--most", default=MAX_EVENTS, type=click.IntRange(1), help="Queue limit, in events.")
+# Remove --most in the release after the next.
+@click.option(
+    "--max-events",
+    "--most",
+    default=MAX_EVENTS,
+    type=click.IntRange(1),
+    help="Queue limit, in events.",
+)
 @click.option("--new-password", is_flag=True, help="Replace the password and the token.")
 @click.option("--ttl", default="365d", callback=parse_duration, help="Lifetime of the token.")
 @click.option(
@@ -92,7 +99,7 @@ def command() -> None:
 def add(
     name: str,
     events: list[type[Fact]],
-    most: int,
+    max_events: int,
     new_password: bool,
     ttl: int,
     broker: str | None,
@@ -109,10 +116,10 @@ def add(
         password = secrets.token_urlsafe(24)
     if name in settings.secrets.revoked_subjects:
         raise click.ClickException(f"{name} is in SAMTAL_REVOKED_SUBJECTS. Use another name.")
-    rabbitmq_subscribers.check_creatable(management, name, most)
+    rabbitmq_subscribers.check_creatable(management, name, max_events)
     if new_password:
         _revoke_tokens(settings, name)
-    rabbitmq_subscribers.create(management, name, events, most, password)
+    rabbitmq_subscribers.create(management, name, events, max_events, password)
     if password is None:
         click.echo(
             f"{name} keeps its password and its token. To replace them, or to let it read the "
@@ -123,6 +130,12 @@ def add(
     click.echo(f"AMQP_URI={_amqp_uri(settings, name, password, broker)}")
     click.echo(f"AMQP_QUEUE={name}")
     sources = rabbitmq_subscribers.sources(management, name)
+    _print_feeds(settings, name, sources, gateway, ttl)
+
+
+def _print_feeds(
+    settings: Config, name: str, sources: list[str], gateway: str | None, ttl: int
+) -> None:
     for source in sources:
         # The gateway has each service under its name.
         url = f"{gateway.rstrip('/')}/{source}" if gateway else settings.url(source)

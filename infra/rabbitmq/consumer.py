@@ -28,6 +28,8 @@ IDLE_SECONDS = 0.2
 
 BACKOFF_SECONDS = (0.2, 0.4, 0.8, 1.0)
 DATABASE_RETRY_SECONDS = 0.5
+FEED_RETRY_SECONDS = 1.0
+DEAD_LETTER_INTERVAL_SECONDS = 1.0
 DECLARE_TIMEOUT_SECONDS = 15.0
 
 
@@ -79,7 +81,7 @@ class Consumer:
                     name = self._subscription.name
                     log.info("feed_reading_paused", subscription=name, error=str(error))
                 is_paused = True
-            self._fell_behind.wait(1.0 if is_paused else None)
+            self._fell_behind.wait(FEED_RETRY_SECONDS if is_paused else None)
 
     def _is_current(self, declaration: int) -> bool:
         return not self._stopping and declaration == self._declarations
@@ -177,8 +179,8 @@ class Consumer:
                 return
 
     def _retry_dead_letters(self) -> None:
-        """Retry the dead letters that are due, once a second."""
-        if time.monotonic() - self._last_retry < 1.0:
+        """Retry the dead letters that are due, at most once in each interval."""
+        if time.monotonic() - self._last_retry < DEAD_LETTER_INTERVAL_SECONDS:
             return
         self._last_retry = time.monotonic()
         try:

@@ -39,8 +39,14 @@ command.add_command(broker_queue.command)
 @command.command("list")
 @SUBSCRIPTION
 @click.option("--type", "event_type", help="Only events of this type.")
-@click.option("--set-aside", is_flag=True, help="Only events that are not retried automatically.")
-def list_letters(subscription: str | None, event_type: str | None, set_aside: bool) -> None:
+# Remove --set-aside in the release after the next.
+@click.option(
+    "--exhausted",
+    "--set-aside",
+    is_flag=True,
+    help="Only events that are not retried automatically.",
+)
+def list_letters(subscription: str | None, event_type: str | None, exhausted: bool) -> None:
     """List the dead letters, newest first.
 
     Also counts the messages in RabbitMQ's own dead-letter queues.
@@ -51,7 +57,7 @@ def list_letters(subscription: str | None, event_type: str | None, set_aside: bo
     for name in COLUMNS:
         table.add_column(name, no_wrap=True)
     table.add_column("Event and error", overflow="fold")
-    filters = {"type": event_type, "set_aside": "true" if set_aside else None}
+    filters = {"type": event_type, "set_aside": "true" if exhausted else None}
     errors: list[click.ClickException] = []
     for service in services:
         try:

@@ -48,7 +48,7 @@ def generate(plan: Plan) -> Iterator[Fact]:
 def answers(plan: Plan, members: Iterable[Member]) -> Iterator[Fact]:
     """Members answer on the day of the first run, most often with the first option."""
     day = plan.imported_on
-    # Transfers are played after the answers, so whoever has moved is still in another unit then.
+    # Transfers are played after the answers, so members who moved are still in their old unit.
     present = [
         each for each in members if each.is_member_on(day) and each.branch_on(day) == each.branch
     ]

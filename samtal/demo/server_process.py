@@ -24,7 +24,7 @@ Process = subprocess.Popen[bytes]
 
 
 class Stopped(BaseException):
-    """A signal told the demo to stop."""
+    """The demo received a signal to stop."""
 
 
 @contextmanager

@@ -189,7 +189,15 @@ def test_dead_letters_that_grow_are_found(site: Site, channel: BlockingChannel) 
 
 def test_a_subscriber_that_does_not_read_is_found(site: Site, channel: BlockingChannel) -> None:
     env = {**site.env, "SAMTAL_BROKER_API": site.api}
-    add = ["subscriber", "add", "sleeper", "--events", "campaign.area_assigned", "--most", "4"]
+    add = [
+        "subscriber",
+        "add",
+        "sleeper",
+        "--events",
+        "campaign.area_assigned",
+        "--max-events",
+        "4",
+    ]
     fork_server.samtal(add, site.home, env)
     assert "0 of 4 waiting, 0 consumers" in site.says("subscriber sleeper", ok=True)
     for _ in range(2):

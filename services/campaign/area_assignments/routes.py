@@ -15,7 +15,7 @@ from services.campaign.area_assignments.next_free_area import (
 from services.campaign.area_assignments.use_cases import assign_area, release_area
 from services.campaign.areas.models import Area
 from services.campaign.areas.schemas import HeldAreaResponse, HeldAreasQuery
-from services.campaign.conversations.reporters import check_own, check_reference, check_session
+from services.campaign.volunteers.permissions import check_own, check_reference, check_session
 
 
 class AreaAssignmentRoutes(Service):

@@ -1,3 +1,4 @@
+from dataclasses import replace
 from typing import Any
 from uuid import UUID
 
@@ -10,8 +11,13 @@ from infra.service import Service
 from infra.service.rpc import rpc
 from services.campaign.conversations import queries, schemas, use_cases, void
 from services.campaign.conversations.models import Conversation
-from services.campaign.conversations.reporters import check_own, check_reporter, sign_report
 from services.campaign.visits.void import void_conversation_at_door
+from services.campaign.volunteers.permissions import (
+    check_day,
+    check_own,
+    check_reference,
+    is_volunteer,
+)
 
 
 class ConversationRoutes(Service):
@@ -20,8 +26,8 @@ class ConversationRoutes(Service):
         self, body: schemas.ConversationRequest
     ) -> Created[schemas.LoggedResponse]:
         """Log a report of conversations. With this scope alone, it names the token's subject."""
-        check_reporter(self.caller, body)
-        created = self.create(use_cases.log_conversation, sign_report(self.caller, body))
+        self._check_reporter(body)
+        created = self.create(use_cases.log_conversation, self._with_reporter(body))
         return Created(_response(body, created.body), created.new)
 
     @route("POST", "/conversations/batch", "campaign:report")
@@ -76,6 +82,16 @@ class ConversationRoutes(Service):
             stored, new = void.correct_conversation(session, tree, conversation_id, body)
             return Created(_response(body, stored), new)
 
+    def _check_reporter(self, report: schemas.ConversationRequest) -> None:
+        """Invalid if a volunteer reports for somebody else, or after the end of their access."""
+        check_day(self.caller, "held_on", report.held_on)
+        check_reference(self.caller, "logged_by", report.logged_by)
+
+    def _with_reporter(self, report: schemas.ConversationRequest) -> schemas.ConversationRequest:
+        if is_volunteer(self.caller):
+            return replace(report, logged_by=self.caller.subject)
+        return report
+
     def _log_all(self, items: list[Any]) -> schemas.ReportsResponse:
         dropped: dict[UUID, list[str]] = {}
 
@@ -85,8 +101,8 @@ class ConversationRoutes(Service):
             with self.database.transaction() as session:
                 tree = self.units.tree(session)
                 part.check(lambda report: self.caller.must_reach(tree, report.unit))
-                part.check(lambda report: check_reporter(self.caller, report))
-                reports = [sign_report(self.caller, report) for report in part.good]
+                part.check(self._check_reporter)
+                reports = [self._with_reporter(report) for report in part.good]
                 outcomes = use_cases.log_conversations(session, tree, reports)
                 dropped.update(schemas.dropped_by_id(part.good, outcomes))
             return outcomes

@@ -14,7 +14,6 @@ from infra.schema import from_attributes
 from infra.service import Service
 from services.campaign.area_assignments.history import CLOCK_TOLERANCE
 from services.campaign.area_assignments.models import AreaAssignment
-from services.campaign.conversations.reporters import check_day, check_own, is_volunteer
 from services.campaign.conversations.schemas import (
     ReportsResponse,
     VoidRequest,
@@ -27,6 +26,7 @@ from services.campaign.households.use_cases import AreaSummary, area_summaries, 
 from services.campaign.visits import schemas, use_cases, void
 from services.campaign.visits.models import Tally, Visit
 from services.campaign.visits.tallies import log_tally
+from services.campaign.volunteers.permissions import check_day, check_own, is_volunteer
 
 
 class VisitRoutes(Service):

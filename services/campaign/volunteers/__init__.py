@@ -1,1 +1,1 @@
-"""Counts of volunteers by week and year."""
+"""What volunteers may do, and their numbers by week and year."""

@@ -1,21 +1,10 @@
 """Volunteers have tokens for their own areas and reports alone."""
 
-from dataclasses import replace
 from datetime import date
-from typing import TypeVar
 
 from infra import clock
 from infra.errors import Forbidden, invalid
 from infra.security.auth import Caller
-from services.campaign.conversations.schemas import ConversationRequest
-
-Report = TypeVar("Report", bound=ConversationRequest)
-
-
-def check_reporter(caller: Caller, report: ConversationRequest) -> None:
-    """Invalid if the caller reports for somebody else, or after the end of the session."""
-    check_day(caller, "held_on", report.held_on)
-    check_reference(caller, "logged_by", report.logged_by)
 
 
 def check_day(caller: Caller, field: str, day: date) -> None:
@@ -28,11 +17,6 @@ def check_session(caller: Caller) -> None:
     """Forbidden if the caller's session has ended: only earlier reports are accepted."""
     if caller.before is not None:
         raise Forbidden("Your access has ended. Ask for a new link.")
-
-
-def sign_report(caller: Caller, report: Report) -> Report:
-    """The report, which names the volunteer whose token it is."""
-    return replace(report, logged_by=caller.subject) if is_volunteer(caller) else report
 
 
 def check_reference(caller: Caller, field: str, reference: str | None) -> None:

@@ -14,4 +14,4 @@ def check_not_future(field: str, day: date | None) -> None:
 def check_not_before(field: str, day: date | None, first: date, event: str) -> None:
     """`event` says what happened on the day `first`: "the member joined"."""
     if day is not None and day < first:
-        raise invalid(field, f"The day is before {event}.")
+        raise invalid(field, f"The day is before {event}. Use a later day.")

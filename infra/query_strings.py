@@ -35,4 +35,4 @@ class DaysQuery:
     def __post_init__(self) -> None:
         first, last = self.first_day, self.last_day
         if first is not None and last is not None and last < first:
-            raise ValidationError("The day is before `from`.", "to")
+            raise ValidationError("The day is before `from`. Use that day or a later one.", "to")

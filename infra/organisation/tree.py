@@ -93,4 +93,4 @@ class Tree:
             reason = "A side organisation has no activity of its own. Name one of its units."
             raise invalid(field, reason)
         if not node.open and day >= node.valid_from:
-            raise invalid(field, f"The unit was closed on {node.valid_from}.")
+            raise invalid(field, f"The unit was closed on {node.valid_from}. Use an open unit.")

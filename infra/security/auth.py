@@ -91,7 +91,9 @@ class Caller:
     def must_reach(self, tree: Tree, unit: str) -> None:
         """Raise Forbidden unless the caller may act in `unit`."""
         if not self.reaches(tree, unit):
-            raise Forbidden("The unit is outside the token's part of the organisation.")
+            raise Forbidden(
+                "The token does not reach the unit. Use one for it, or for a unit above."
+            )
 
 
 class Tokens:

@@ -111,7 +111,7 @@ def get_session(session: Session, secret: str | None) -> tuple[DeviceSession, Li
         raise Unauthorized("This device is not signed in. Open a new link.")
     device, link = row
     if device.revoked_at is not None or link.is_revoked:
-        refusal = Forbidden("The access of this device was withdrawn.")
+        refusal = Forbidden("The access of this device was withdrawn. Ask for a new link.")
         refusal.headers["Clear-Site-Data"] = '"storage"'
         raise refusal
     return row

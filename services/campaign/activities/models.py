@@ -72,13 +72,15 @@ class Activity(Replayable):
 
     def check_planned(self) -> None:
         if self.status != "planned":
-            raise Conflict("The activity was held or cancelled.")
+            raise Conflict(
+                "The activity was held or cancelled. Only planned activities can be changed."
+            )
 
     def hold(self, held_on: date | None) -> bool:
         """Mark the activity as held, on its planned day for None; returns whether that is new."""
         day = held_on or self.held_on
         if self.status == "cancelled":
-            raise Conflict("The activity was cancelled.")
+            raise Conflict("The activity was cancelled. Plan a new one.")
         check_not_future("held_on", day)
         if self.status == "held":
             if day != self.held_on:
@@ -91,8 +93,8 @@ class Activity(Replayable):
 
     def evaluate(self, grade: int, worked: str | None, improve: str | None) -> None:
         if self.status != "held":
-            raise Conflict("The activity was not held.")
+            raise Conflict("The activity was not held. Record its attendance first.")
         if self.grade is None:
             self.grade, self.worked, self.improve = grade, worked, improve
         elif (self.grade, self.worked, self.improve) != (grade, worked, improve):
-            raise Conflict("The activity has another evaluation.")
+            raise Conflict("The activity has another evaluation. The first one cannot be changed.")

@@ -124,7 +124,9 @@ def _check_activity(session: Session, tree: Tree, activity: Activity) -> None:
         raise invalid("unit", "Only the whole party has a conference.")
     entry = session.get(WheelEntry, activity.entry_id) if activity.entry_id else None
     if activity.entry_id is not None and (entry is None or not entry.reaches(tree, activity.unit)):
-        raise invalid("entry_id", "The unit's wheels have no such entry.")
+        raise invalid(
+            "entry_id", "The unit's wheels have no such entry. `GET /wheels` lists the wheels."
+        )
     tree.check_active_on(activity.unit, activity.held_on)
     if activity.areas:
         _check_areas(session, tree, activity)
@@ -132,10 +134,12 @@ def _check_activity(session: Session, tree: Tree, activity: Activity) -> None:
 
 def _check_times(activity: Activity) -> None:
     if activity.ends_at <= activity.starts_at:
-        raise invalid("ends_at", "The activity ends before it starts.")
+        raise invalid("ends_at", "The activity ends before it starts. Use a later end.")
     # Calendar days, because a change to or from summer time adds or removes an hour.
     if clock.day_of(activity.ends_at) - clock.day_of(activity.starts_at) > MAX_DAYS:
-        raise invalid("ends_at", f"The activity lasts more than {MAX_DAYS.days} days.")
+        raise invalid(
+            "ends_at", f"The activity lasts more than {MAX_DAYS.days} days. Divide it into several."
+        )
 
 
 def _check_openness(activity: Activity) -> None:
@@ -151,11 +155,11 @@ def _check_openness(activity: Activity) -> None:
 def _check_place_and_link(activity: Activity) -> None:
     is_physical = activity.mode == "physical"
     if is_physical and activity.link is not None:
-        raise invalid("link", "A physical activity has no link.")
+        raise invalid("link", "A physical activity has no link. Leave it out.")
     if not is_physical and activity.link is None:
         raise invalid("link", "A remote or hybrid activity needs a link.")
     if activity.mode == "remote" and activity.place is not None:
-        raise invalid("place", "A remote activity has no place.")
+        raise invalid("place", "A remote activity has no place. Leave it out.")
 
 
 def _check_areas(session: Session, tree: Tree, activity: Activity) -> None:
@@ -166,7 +170,9 @@ def _check_areas(session: Session, tree: Tree, activity: Activity) -> None:
         Area.unit.in_(tree.subtree(activity.unit)),
     )
     if len(session.scalars(query).all()) < len(activity.areas):
-        raise invalid("areas", "The unit, with those below it, has no such area.")
+        raise invalid(
+            "areas", "The unit, with those below it, has no such area. `GET /areas` lists them."
+        )
 
 
 def cancel_activity(session: Session, activity: Activity, reason: str) -> None:

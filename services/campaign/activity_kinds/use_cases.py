@@ -15,7 +15,9 @@ def add_kind(session: Session, request: ActivityKindRequest) -> tuple[ActivityKi
     is_new = bool(insert_ignore(session, ActivityKind, [vars(request)], "word"))
     kind = session.get_one(ActivityKind, request.word)
     if kind.label != request.label:
-        raise Conflict("The list has this kind with another label.")
+        raise Conflict(
+            "The list has this kind with another label. Use that label, or add another kind."
+        )
     return kind, is_new
 
 
@@ -25,4 +27,7 @@ def list_kinds(session: Session, query: Paging) -> Page[ActivityKind]:
 
 def check_kind(session: Session, word: str) -> None:
     if session.get(ActivityKind, word) is None:
-        raise invalid("kind", "The party's list has no such kind of activity.")
+        raise invalid(
+            "kind",
+            "The party's list has no such kind of activity. `GET /activity-kinds` lists them.",
+        )

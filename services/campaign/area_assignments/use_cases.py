@@ -89,7 +89,7 @@ def check_assignment(tree: Tree, unit: str, assigned_at: datetime | None, until:
     if until <= (assigned_at or now):
         raise invalid("until", "The assignment ends before it begins. Use a later instant.")
     if until - now > MAX_DURATION:
-        raise invalid("until", f"More than {MAX_DURATION.days} days away.")
+        raise invalid("until", f"More than {MAX_DURATION.days} days away. Use an earlier instant.")
 
 
 def _prepare(
@@ -142,9 +142,11 @@ def release_area(
         end_assignments(session, [assignment], "released", now)
         return assignment, True
     if assignment.end_reason != "released":
-        raise Conflict("The assignment has expired, and the area is free.")
+        raise Conflict(
+            "The assignment has expired, and the area is free. There is nothing to release."
+        )
     if assignment.release_reason != request.reason:
-        raise Conflict("The area was released before, for another reason.")
+        raise Conflict("The area was released before, for another reason. The first reason stays.")
     return assignment, False
 
 
@@ -157,7 +159,7 @@ def _find_assignment(session: Session, area_id: UUID, assignment_id: UUID | None
     if assignment is not None:
         return assignment
     if assignment_id is None:
-        raise Conflict("The area was never assigned.")
+        raise Conflict("The area was never assigned. There is nothing to release.")
     raise invalid("assignment_id", "The area has no such assignment.")
 
 

@@ -91,7 +91,10 @@ def _check_overlap(session: Session, area: Area, polygon: Polygon) -> None:
         outer_ring, *holes = geojson["coordinates"]
         point = find_overlap(polygon, Polygon(outer_ring, holes))
         if point is not None:
-            overlap = invalid("polygon", f"Overlaps the exclusive area {area_id} at {point}.")
+            overlap = invalid(
+                "polygon",
+                f"Overlaps the exclusive area {area_id} at {point}. Move the border there.",
+            )
             overlap.more["area_id"] = area_id
             raise overlap
 

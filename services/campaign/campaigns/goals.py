@@ -29,7 +29,9 @@ def set_campaign_goal(
 ) -> CampaignGoalResponse:
     tree.check_active_on(unit, clock.today())
     if not campaign.includes(tree, unit):
-        raise invalid("unit", "The campaign does not include the unit.")
+        raise invalid(
+            "unit", "The campaign does not include the unit. Use a unit that takes part in it."
+        )
     row = {"campaign_id": campaign.id, "unit": unit, "target": target, "set_at": clock.now()}
     upsert_all(session, CampaignGoal, [row], "target", "set_at")
     return CampaignGoalResponse(campaign_id=campaign.id, unit=unit, target=target)

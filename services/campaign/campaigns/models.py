@@ -54,8 +54,10 @@ class Campaign(Replayable):
         if self.ended_on == last_day:
             return
         if self.ended_on is not None:
-            raise Conflict("The campaign was ended before, on another day.")
+            raise Conflict("The campaign was ended before, on another day. The first day stays.")
         check_not_future("ended_on", last_day)
         if not self.is_open(last_day):
-            raise invalid("ended_on", "The campaign was not open on that day.")
+            raise invalid(
+                "ended_on", "The campaign was not open on that day. Use a day on which it was."
+            )
         self.ended_on = last_day

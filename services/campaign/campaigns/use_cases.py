@@ -38,7 +38,7 @@ def change_campaign(
     if all(getattr(campaign, name) == value for name, value in changes.items()):
         return
     if campaign.ended_on is not None:
-        raise Conflict("The campaign has ended.")
+        raise Conflict("The campaign has ended. Create a new one.")
     check_topics(session, changes.get("topics", campaign.topics))
     ends_on = changes.get("ends_on", campaign.ends_on)
     _check_period(tree, campaign.unit, campaign.starts_on, ends_on)
@@ -55,7 +55,9 @@ def check_unit_in_campaign(tree: Tree, campaign: Campaign, unit: str) -> None:
     """Check that the unit, or one below it, is in the campaign."""
     tree.check_known(unit)
     if not (campaign.includes(tree, unit) or tree.within(campaign.unit, unit)):
-        raise invalid("unit", "The campaign does not include the unit.")
+        raise invalid(
+            "unit", "The campaign does not include the unit. Use a unit that takes part in it."
+        )
 
 
 def check_campaign(session: Session, tree: Tree, campaign_id: UUID, unit: str) -> None:
@@ -64,7 +66,10 @@ def check_campaign(session: Session, tree: Tree, campaign_id: UUID, unit: str) -
     if campaign is None:
         raise invalid("campaign_id", "There is no such campaign.")
     if not campaign.includes(tree, unit):
-        raise invalid("campaign_id", "The campaign does not include the unit.")
+        raise invalid(
+            "campaign_id",
+            "The campaign does not include the unit. Use a unit that takes part in it.",
+        )
     if campaign.is_over(clock.today()):
         message = f"The campaign ended on {campaign.last_day}. Name another, or none."
         raise invalid("campaign_id", message)

@@ -37,4 +37,4 @@ def reserve_conference_year(session: Session, activity_id: UUID, held_on: date |
         session.execute(delete(ConferenceYear).where(ConferenceYear.activity_id == activity_id))
     row = {"year": year, "activity_id": activity_id}
     if year is not None and not insert_ignore(session, ConferenceYear, [row], "year"):
-        raise Conflict(f"There is another conference in {year}.")
+        raise Conflict(f"There is another conference in {year}. Change or cancel that one.")

@@ -35,9 +35,9 @@ def attend_conference(
     if activity.status == "cancelled":
         raise Conflict("The conference was cancelled.")
     if activity.held_on > clock.today():
-        raise Conflict("The conference is in the future.")
+        raise Conflict("The conference is in the future. Record attendance when it has begun.")
     if not by_party and activity.starts_at > clock.now():
-        raise Conflict("The conference has not begun.")
+        raise Conflict("The conference has not begun. Record attendance when it has.")
     for index, unit in enumerate(units):
         field = f"units.{index}"
         if tree.check_known(unit, field).kind not in INVITED_KINDS:

@@ -52,7 +52,9 @@ class Consultation(Replayable):
         if self.status == "closed":
             raise Conflict("The consultation is closed. Its results are published.")
         if self.withdrawal_reason not in (None, reason):
-            raise Conflict("The consultation was withdrawn for another reason.")
+            raise Conflict(
+                "The consultation was withdrawn for another reason. The first reason stays."
+            )
         is_new, self.withdrawal_reason = self.withdrawal_reason is None, reason
         return is_new
 

@@ -52,11 +52,15 @@ def _prepare(tree: Tree, consultation: Consultation) -> None:
     now, today = clock.now(), clock.today()
     opens_at, closes_at = consultation.opens_at, consultation.closes_at
     if abs(opens_at - now) > MAX_DURATION:
-        raise invalid("opens_at", "The instant is more than a year from now.")
+        raise invalid("opens_at", "The instant is more than a year from now. Use a nearer one.")
     if closes_at <= max(now, opens_at):
-        raise invalid("closes_at", "The instant is in the past, or before `opens_at`.")
+        raise invalid(
+            "closes_at", "The instant is in the past, or before `opens_at`. Use a later one."
+        )
     if closes_at - opens_at > MAX_DURATION:
-        raise invalid("closes_at", "The instant is more than a year after `opens_at`.")
+        raise invalid(
+            "closes_at", "The instant is more than a year after `opens_at`. Use an earlier one."
+        )
     tree.check_active_on(consultation.unit, today)
     for index, unit in enumerate(consultation.units):
         tree.check_active_on(unit, today, f"units.{index}")
@@ -133,7 +137,7 @@ def _check_answer(session: Session, tree: Tree, consultation: Consultation, answ
     member_unit = units_of_members(session, [answer.member_id]).get(answer.member_id)
     # Of a member who was merged, the join of the other one may not have arrived yet.
     if member_unit is not None and not tree.within(member_unit, answer.unit):
-        raise invalid("unit", "The member belongs to another unit.")
+        raise invalid("unit", "The member belongs to another unit. Use the member's own unit.")
     if answer.option >= len(consultation.options):
         raise invalid("option", "There is no such option.")
     query = select(Answer.id).where(

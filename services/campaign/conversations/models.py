@@ -62,7 +62,9 @@ class Conversation(Replayable):
             self.void_reason = reason
             return True
         if self.void_reason != reason:
-            raise Conflict("The conversation was voided before, for another reason.")
+            raise Conflict(
+                "The conversation was voided before, for another reason. The first reason stays."
+            )
         return False
 
 

@@ -87,11 +87,19 @@ class _ReportBatch:
             if campaign is None:
                 raise invalid("campaign_id", "There is no such campaign.")
             if not campaign.includes(self._tree, report.unit):
-                raise invalid("campaign_id", "The campaign does not include the unit.")
+                raise invalid(
+                    "campaign_id",
+                    "The campaign does not include the unit. Use a unit that takes part in it.",
+                )
             if not campaign.is_open(report.held_on):
-                raise invalid("campaign_id", "The campaign is not open on that day.")
+                raise invalid(
+                    "campaign_id",
+                    "The campaign is not open on that day. Leave it out.",
+                )
         if report.workplace is not None and report.workplace not in self._workplaces:
-            raise invalid("workplace", "The party's list has no such workplace.")
+            raise invalid(
+                "workplace", "The party's list has no such workplace. `GET /workplaces` lists them."
+            )
 
     def insert(self, reports: list[ConversationRequest]) -> dict[UUID, Conversation]:
         now = clock.now()

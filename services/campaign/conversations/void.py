@@ -65,7 +65,7 @@ def correct_conversation(
             raise Conflict(ID_IN_USE)
         return log_conversation(session, tree, report, conversation_id)
     if mistake.voided_at is not None:
-        raise Conflict("The conversation was voided or corrected before.")
+        raise Conflict("The conversation was voided or corrected before. Log a new one.")
     _void(session, mistake, "mistake")
     if mistake.area_id is not None and report.arena == "door":
         report = from_attributes(DoorConversations, mistake, **vars(report))

@@ -41,7 +41,9 @@ class PolicyInput(Replayable):
         """Returns whether the input had no answer until now."""
         if self.answered_on is not None:
             if (self.answer, self.answered_on) != (answer, answered_on):
-                raise Conflict("The input was answered before, with another answer.")
+                raise Conflict(
+                    "The input was answered before, with another answer. The first answer stays."
+                )
             return False
         check_not_future("answered_on", answered_on)
         received_on = clock.day_of(self.received_at)

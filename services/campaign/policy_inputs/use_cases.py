@@ -57,7 +57,7 @@ def answer_input(session: Session, input_id: UUID, text: str, answered_on: date)
 
 def check_topic(session: Session, topic: str) -> None:
     if not known_topics(session, [topic]):
-        raise invalid("topic", "The party's list has no such topic.")
+        raise invalid("topic", "The party's list has no such topic. `GET /topics` lists them.")
 
 
 def list_inputs(session: Session, tree: Tree, query: PolicyInputsQuery) -> Page[PolicyInput]:

@@ -75,6 +75,6 @@ class SignupRoutes(Service):
         if activity.open and not self.caller.reaches(tree, activity.unit) and member_id is not None:
             unit = units_of_members(session, [member_id]).get(member_id)
             if unit is None or not self.caller.reaches(tree, unit):
-                raise Forbidden("The member is outside the token's part of the organisation.")
+                raise Forbidden("The token does not reach the member's unit. Use one that does.")
         else:
             self.caller.must_reach(tree, activity.unit)

@@ -90,7 +90,7 @@ def _next_number(session: Session, activity: Activity) -> int:
 def _check_signup(session: Session, activity: Activity, signup: Signup) -> None:
     activity.check_planned()
     if activity.ends_at <= clock.now():
-        raise Conflict("The activity is over.")
+        raise Conflict("The activity is over. Choose a later one.")
     if signup.prospect_id is not None and not activity.open:
         raise invalid("prospect_id", "The activity is for members only.")
     is_same_person = Signup.member_id == signup.member_id

@@ -34,7 +34,7 @@ class Template(Replayable):
 
     def must_be_visible_to(self, tree: Tree, unit: str) -> None:
         if unit != ROOT and not self.is_visible_to(tree, unit):
-            raise Forbidden("The template is not shared with the unit.")
+            raise Forbidden("The template is not shared with the unit. Ask its owner to share it.")
 
     def check_version(self, version: int | None) -> int:
         """The version, or the latest for None."""

@@ -49,7 +49,9 @@ def add_version(
 
     def check() -> None:
         if template.version >= MAX_VERSIONS:
-            raise Conflict(f"A template has at most {MAX_VERSIONS} versions.")
+            raise Conflict(
+                f"A template has at most {MAX_VERSIONS} versions. Create a new template."
+            )
 
     stored, is_new = create_one(
         session, version, check=check, is_replay=lambda stored: content(stored) == content(version)

@@ -49,5 +49,5 @@ def check_known_topics(known: Set[str], words: Sequence[str]) -> None:
     """Invalid, naming `topics.<index>`, for words that are not in `known`."""
     unknown = [index for index, word in enumerate(words) if word not in known]
     if unknown:
-        message = "The party's list has no such topic."
+        message = "The party's list has no such topic. `GET /topics` lists them."
         raise Invalid(message, {f"topics.{index}": [message] for index in unknown})

@@ -101,7 +101,9 @@ class DeviceVoidRequest(VoidRequest):
 
     def __post_init__(self) -> None:
         if self.reported_on > clock.today():
-            raise ValidationError("The day is in the future.", "reported_on")
+            raise ValidationError(
+                "The day is in the future. Use today's date or an earlier one.", "reported_on"
+            )
 
 
 @dataclass(frozen=True, kw_only=True)

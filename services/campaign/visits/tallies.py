@@ -70,7 +70,9 @@ def _prepare(
     assignment = assignment_on([each for each in allowed if each.mode == "tally"], tally.on)
     if assignment is None:
         field = "on" if tally.assignment_id is None else "assignment_id"
-        raise invalid(field, "The area was not assigned for tallies on that day.")
+        raise invalid(
+            field, "The area was not assigned for tallies on that day. Use a day of its assignment."
+        )
     campaign = campaigns_of(session, [assignment]).get(assignment.campaign_id)
     check_campaign_day(tree, assignment, campaign, "on", tally.on)
     excessive = [name for name in OUTCOMES if getattr(tally, name) > area.households]

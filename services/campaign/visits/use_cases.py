@@ -116,7 +116,10 @@ class _VisitBatch:
                 raise invalid("assignment_id", "The area has no such assignment.")
         assignment = assignment_at(assignments, request.visited_at)
         if assignment is None:
-            raise invalid("visited_at", "The area was not assigned at that instant.")
+            raise invalid(
+                "visited_at",
+                "The area was not assigned at that instant. Use an instant during its assignment.",
+            )
         if assignment.mode != "visits":
             field = "visited_at" if request.assignment_id is None else "assignment_id"
             raise invalid(field, "The area was assigned for tallies. Log a tally.")

@@ -31,7 +31,7 @@ def adapt_entry(
     """Create or replace a unit's adaptation of an entry."""
     entry = get_entry(session, wheel.id, entry_id, lock=True)
     if wheel.published_at is None:
-        raise Conflict("The wheel is not published yet.")
+        raise Conflict("The wheel is not published yet. Adapt it when it is.")
     if entry.withdrawn_at is not None:
         raise Conflict("The entry was withdrawn.")
     tree.check_active_on(unit, clock.today())

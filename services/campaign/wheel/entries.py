@@ -50,7 +50,9 @@ def _check_template(session: Session, tree: Tree, wheel: Wheel, entry: WheelEntr
     """Check the template, and set the entry's version of it."""
     template = session.get(Template, entry.template_id)
     if template is None or not template.is_visible_to(tree, wheel.unit):
-        raise invalid("template_id", "The wheel's unit sees no such template.")
+        raise invalid(
+            "template_id", "The wheel's unit sees no such template. `GET /templates` lists them."
+        )
     entry.version = template.check_version(entry.version)
     if not get_version(session, template.id, entry.version).has_material:
         raise invalid("template_id", "The template has no material.")
@@ -58,12 +60,15 @@ def _check_template(session: Session, tree: Tree, wheel: Wheel, entry: WheelEntr
 
 def _check_entry(session: Session, tree: Tree, wheel: Wheel, entry: WheelEntry) -> None:
     if entry.phase is not None and entry.phase not in {phase["name"] for phase in wheel.phases}:
-        raise invalid("phase", "The wheel has no such phase.")
+        raise invalid("phase", "The wheel has no such phase. Use the name of one of its phases.")
     wheel.check_days(entry.from_on, entry.to_on)
     for index, unit in enumerate(entry.units):
         tree.check_active_on(unit, clock.today(), f"units.{index}")
         if not tree.within(unit, wheel.unit):
-            raise invalid(f"units.{index}", "The wheel does not include the unit.")
+            raise invalid(
+                f"units.{index}",
+                "The wheel does not include the unit. Use its own unit, or one below it.",
+            )
     count = session.scalar(select(func.count()).where(WheelEntry.wheel_id == wheel.id)) or 0
     if count >= MAX_ENTRIES:
         raise Conflict(f"A wheel has at most {MAX_ENTRIES} entries.")

@@ -34,9 +34,15 @@ class Wheel(Replayable):
     def check_days(self, from_on: date, to_on: date, field_prefix: str = "") -> None:
         """Check that the days are in order, and within the term."""
         if not self.starts_on <= from_on <= self.ends_on:
-            raise invalid(f"{field_prefix}from", "The day is outside the wheel's term.")
+            raise invalid(
+                f"{field_prefix}from",
+                "The day is outside the wheel's term. Use a day within the term.",
+            )
         if not from_on <= to_on <= self.ends_on:
-            raise invalid(f"{field_prefix}to", "The day is before `from`, or outside the term.")
+            raise invalid(
+                f"{field_prefix}to",
+                "Must be between `from` and the end of the term.",
+            )
 
 
 class WheelEntry(Replayable):

@@ -140,5 +140,8 @@ class WheelRoutes(Service):
         if unit is not None:
             self.authorise_unit(session, unit)
             if not tree.within(unit, wheel.unit):
-                raise invalid("unit", "The wheel does not include the unit.")
+                raise invalid(
+                    "unit",
+                    "The wheel does not include the unit. Use its own unit, or one below it.",
+                )
         return tree, wheel, unit

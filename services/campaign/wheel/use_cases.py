@@ -53,7 +53,9 @@ def _check_wheel(session: Session, tree: Tree, wheel: Wheel) -> None:
     today = clock.today()
     tree.check_active_on(wheel.unit, today)
     if wheel.starts_on > clock.add_months(today, 12 * MAX_YEARS_AHEAD):
-        raise invalid("starts_on", f"The day is more than {MAX_YEARS_AHEAD} years ahead.")
+        raise invalid(
+            "starts_on", f"The day is more than {MAX_YEARS_AHEAD} years ahead. Use an earlier one."
+        )
     latest_end = clock.add_months(wheel.starts_on, 12 * MAX_TERM_YEARS)
     if not wheel.starts_on <= wheel.ends_on < latest_end:
         raise invalid("ends_on", f"A term ends within {MAX_TERM_YEARS} years of its start.")
@@ -71,9 +73,12 @@ def _check_phases(wheel: Wheel) -> None:
         from_on, to_on = date.fromisoformat(phase["from_on"]), date.fromisoformat(phase["to_on"])
         wheel.check_days(from_on, to_on, f"phases.{index}.")
         if from_on < first_free_day:
-            raise invalid(f"phases.{index}.from", "The phase begins before the last one ends.")
+            raise invalid(
+                f"phases.{index}.from",
+                "The phase begins before the last one ends. Use a later day.",
+            )
         if phase["name"] in names:
-            raise invalid(f"phases.{index}.name", "Another phase has this name.")
+            raise invalid(f"phases.{index}.name", "Another phase has this name. Choose another.")
         names.add(phase["name"])
         first_free_day = to_on + timedelta(days=1)
 
@@ -87,11 +92,16 @@ def change_wheel(session: Session, tree: Tree, wheel: Wheel, request: WheelChang
     phases = {None, *(phase["name"] for phase in changed.phases)}
     for entry in active_entries(session, wheel.id):
         if entry.from_on < changed.starts_on:
-            raise invalid("starts_on", "An entry begins before that.")
+            raise invalid(
+                "starts_on",
+                "An entry begins before that. Use an earlier day, or withdraw the entry.",
+            )
         if entry.to_on > changed.ends_on:
-            raise invalid("ends_on", "An entry ends after that.")
+            raise invalid(
+                "ends_on", "An entry ends after that. Use a later day, or withdraw the entry."
+            )
         if entry.phase not in phases:
-            raise invalid("phases", "An entry belongs to a phase that is missing.")
+            raise invalid("phases", "An entry belongs to a phase that is missing. Keep that phase.")
     for name in CHANGEABLE_FIELDS:
         setattr(wheel, name, getattr(changed, name))
 

@@ -23,7 +23,7 @@ def add_workplace(
     def check() -> None:
         tree.check_active_on(request.unit, clock.today())
         if session.scalar(select(Workplace.id).where(Workplace.name == request.name)):
-            raise Conflict("The list has a workplace of that name.")
+            raise Conflict("The list has a workplace of that name. Use it, or choose another name.")
 
     return create_one(
         session,

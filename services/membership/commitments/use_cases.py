@@ -34,7 +34,9 @@ def fulfil_commitment(session: Session, tree: Tree, unit: str, key: str, day: da
             outbox.append(session, CommitmentFulfilled(unit, key, day))
     stored = session.get_one(Commitment, (unit, key, year))
     if stored.fulfilled_on != day:
-        raise Conflict("The unit has already fulfilled this commitment, on another day.")
+        raise Conflict(
+            "The unit has already fulfilled this commitment, on another day. The first day stays."
+        )
     return stored
 
 

@@ -83,7 +83,7 @@ def merge_members(
         raise invalid("into", "Use the id of another member.")
     must_reach(target.unit)
     if target.status not in MERGEABLE_STATUSES:
-        raise Conflict("The target member has been erased or merged.")
+        raise Conflict("The target member has been erased or merged. Choose another one.")
     for each in (member, target):
         each.check_visible()
     outbox.append(session, *published_memberships(session, member, MemberMerged, into_id=into_id))

@@ -27,7 +27,7 @@ class FollowUp(Base):
 
     def end(self, ended_on: date) -> None:
         if self.ended_on not in (None, ended_on):
-            raise Conflict("The follow-up has already ended, on another day.")
+            raise Conflict("The follow-up has already ended, on another day. The first day stays.")
         check_not_future("ended_on", ended_on)
         check_not_before("ended_on", ended_on, self.agreed_on, "the follow-up was agreed")
         self.ended_on = ended_on

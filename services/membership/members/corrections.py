@@ -119,7 +119,10 @@ def _correct_leave(
     session: Session, tree: Tree, member: Member, changes: CorrectionRequest
 ) -> None:
     if member.left_on is None:
-        raise invalid("left_on" if changes.left_on else "reason", "The member has not left.")
+        raise invalid(
+            "left_on" if changes.left_on else "reason",
+            "The member has not left. Leave this field out.",
+        )
     before, left_on = member.left_on, changes.left_on or member.left_on
     member.check_leave_day(left_on)
     with corrected(session, member):

@@ -106,7 +106,9 @@ class Member(Base):
         """Returns False if the member has already left on that day, for that reason."""
         if self.status != "member":
             if (self.left_on, self.leave_reason) != (left_on, reason):
-                raise Conflict("The member has left on another day or for another reason.")
+                raise Conflict(
+                    "The member left on another day or for another reason. Send a correction."
+                )
             return False
         self.check_leave_day(left_on)
         self.status, self.left_on, self.leave_reason = "left", left_on, reason
@@ -141,7 +143,7 @@ class Member(Base):
     def check_leave_day(self, left_on: date) -> None:
         self._check_day("left_on", left_on)
         if left_on == self.previous_left_on:
-            raise invalid("left_on", "The previous membership ended on this day.")
+            raise invalid("left_on", "The previous membership ended on this day. Use a later one.")
 
     def _check_day(self, field: str, day: date) -> None:
         check_not_future(field, day)

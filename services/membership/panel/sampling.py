@@ -79,10 +79,13 @@ def draw_members(seed: int, size: int, members: MembersByDistrict) -> MembersByD
 
 def _check(session: Session, wave: Wave, size: int) -> None:
     if wave.is_over(clock.today()):
-        raise Conflict("The wave is over.")
+        raise Conflict("The wave is over. Create a new one.")
     query = select(func.sum(Tally.invited)).where(Tally.wave_id == wave.id)
     if wave.sample is not None and (session.scalar(query) or 0) + size > wave.sample:
-        raise invalid("size", "With the earlier invitations, this exceeds the wave's `sample`.")
+        raise invalid(
+            "size",
+            "With the earlier invitations, this exceeds the wave's `sample`. Invite fewer members.",
+        )
 
 
 def _members_to_draw(session: Session, tree: Tree, wave: Wave) -> MembersByDistrict:

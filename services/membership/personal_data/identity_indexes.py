@@ -126,7 +126,9 @@ def update_identity_indexes(
     try:
         _set_indexes(session, member_id, indexes)
     except IntegrityError as error:
-        raise Conflict("Another request is registering this person.") from error
+        raise Conflict(
+            "Another request is registering this person. Try again in a moment."
+        ) from error
 
 
 def find_taken_indexes(session: Session, people: Mapping[UUID, Indexes]) -> set[IndexKey]:

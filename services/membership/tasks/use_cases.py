@@ -51,7 +51,9 @@ def lock_task_of_unit(session: Session, task_id: UUID, unit: str) -> LocalTask:
     """The task, which does not change before the commit; Invalid if the unit has no such task."""
     task = session.get(LocalTask, task_id, with_for_update=True)
     if task is None or task.unit != unit or task.withdrawn:
-        raise invalid("task_id", "The unit has no such task.")
+        raise invalid(
+            "task_id", "The unit has no such task. `GET /open-tasks` lists the open ones."
+        )
     return task
 
 

@@ -100,12 +100,14 @@ def register_unit(session: Session, tree: Tree, request: schemas.UnitRequest) ->
     known = session.get(Unit, request.code)
     if known is not None:
         if _differs(known, request) or request.on not in (None, known.valid_from):
-            raise Conflict("Another unit has this code.")
+            raise Conflict("Another unit has this code. Choose another.")
         return known, False
     if request.kind == "party":
         raise invalid("kind", "Only an edition can add the party.")
     if request.kind != "branch" and MUNICIPALITY_CODE.match(request.code):
-        raise invalid("code", "Four digits are the code of a municipality's branch.")
+        raise invalid(
+            "code", "Four digits are the code of a municipality's branch. Choose another code."
+        )
     day = request.on or clock.today()
     check_not_future("on", day)
     check_open_unit(tree, request.parent, [PARENT_KIND[request.kind]], "parent")

@@ -21,7 +21,9 @@ def add_word(session: Session, request: WordRequest) -> tuple[VocabularyWord, bo
     new = bool(insert_ignore(session, VocabularyWord, [word], "word"))
     stored = session.get_one(VocabularyWord, (request.kind, request.word))
     if stored.label != label:
-        raise Conflict("The vocabulary has this word with another label.")
+        raise Conflict(
+            "The vocabulary has this word with another label. Use that label, or add another word."
+        )
     return stored, new
 
 

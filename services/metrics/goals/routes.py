@@ -50,7 +50,10 @@ class GoalRoutes(WithLag):
         board = self._board(query.unit, period)
         board_goal = next((each for each in board.goals if each.key == key), None)
         if board_goal is None:
-            raise invalid("unit", "Units of this kind do not have this goal.")
+            raise invalid(
+                "unit",
+                "Units of this kind do not have this goal. `GET /goals` lists theirs.",
+            )
         with self.database.read_only() as session:
             forecast = forecast_goal(session, goal, query.unit, period)
         return from_attributes(

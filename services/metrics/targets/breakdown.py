@@ -128,12 +128,12 @@ def _weights(reader: GoalReader, units: list[str], by: str) -> Mapping[str, int]
     if by == "population":
         population = {code: reader.tree.check_known(code).population or 0 for code in units}
         if not all(population.values()):
-            raise invalid("by", "Some of the units have no population.")
+            raise invalid("by", "Some of the units have no population. Use `even` or `members`.")
         return population
     today = reader.period.day
     now = replace(reader, period=Period(today.year, today))
     measures = now.measures(units, GOALS["members_total"])
     members = {code: max(0, measures[code].get("members", 0)) for code in units}
     if not any(members.values()):
-        raise invalid("by", "None of the units has members.")
+        raise invalid("by", "None of the units has members. Use `even` or `population`.")
     return members

@@ -43,7 +43,10 @@ class TargetRoutes(Service):
             reader = self._reader(session, year, unit, from_above=not body.local)
             reader.tree.check_active_on(unit, date(year, 1, 1))
             if not goal.is_followed_in(reader.tree.check_known(unit).kind):
-                raise invalid("unit", "Units of this kind do not have this goal.")
+                raise invalid(
+                    "unit",
+                    "Units of this kind do not have this goal. `GET /goals` lists theirs.",
+                )
             if body.local:
                 return use_cases.set_target(
                     session, goal, year, unit, body.target, local=True, by=by

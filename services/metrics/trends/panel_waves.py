@@ -24,7 +24,9 @@ def panel_waves(session: Session, tree: Tree, goal: Goal, unit: str) -> WavesRes
     """Each wave of a panel goal, in order, with the change from the wave before it."""
     node = tree.check_known(unit)
     if goal.kind is not Kind.PANEL:
-        raise invalid("key", "The panel is not asked about this goal.")
+        raise invalid(
+            "key", "The panel is not asked about this goal. Use `GET /goals/{key}/series`."
+        )
     if not goal.is_followed_in(node.kind):
         raise invalid("unit", "Use the party or a district.")
     own = aliased(PanelCount)

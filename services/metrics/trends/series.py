@@ -79,7 +79,7 @@ def series_as_csv(series: SeriesResponse) -> bytes:
 def check_counted(goal: Goal) -> None:
     """Raise Invalid for a panel goal, which is measured by wave."""
     if goal.kind is Kind.PANEL:
-        raise invalid("key", "This goal is measured by the panel.")
+        raise invalid("key", "This goal is measured by the panel. Use `GET /goals/{key}/waves`.")
 
 
 def cut_into_steps(first: date, last: date, length: str) -> list[Step]:

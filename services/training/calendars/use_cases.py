@@ -47,7 +47,7 @@ def check_member_within(session: Session, tree: Tree, member_id: UUID, unit: str
     if member_unit is None:
         raise NotFound("There is no such member.")
     if unit != ROOT and not tree.within(member_unit, unit):
-        raise Forbidden("The member's unit is outside the token's part of the organisation.")
+        raise Forbidden("The token does not reach the member's unit. Use one that does.")
 
 
 def check_key(session: Session, tree: Tree, calendar: ParticipantCalendar, key: str) -> None:

@@ -61,7 +61,7 @@ def complete_course(
         voided_at=None,
     )
     if not insert_ignore(session, Completion, [completion]):
-        raise Conflict("The id is taken by another completion.")
+        raise Conflict("The id is taken by another completion. Use a new id.")
     course = get_row(session, Course, completion.course_id)
     event = from_attributes(CourseCompleted, completion, kind=course.kind, unit=course_session.unit)
     outbox.append(session, event)
@@ -167,7 +167,7 @@ def _is_within_reach(session: Session, reaches: Reaches, member_id: UUID) -> boo
 def _check_reach(reaches: Reaches, course_session: CourseSession, is_own: bool) -> None:
     """A course that is always open is completed in the member's unit, others in the session's."""
     if not (reaches(course_session.unit) or (course_session.always_open and is_own)):
-        raise Forbidden("The session is outside the token's part of the organisation.")
+        raise Forbidden("The token does not reach the session's unit. Use one that does.")
 
 
 def _check_participant(
@@ -183,7 +183,7 @@ def _check_participant(
         check_not_before("completed_on", request.completed_on, starts_on, "the session starts")
     course_session.check_planned()
     if not course_session.has_begun:
-        raise Conflict("The session has not begun.")
+        raise Conflict("The session has not begun. Record completions when it has.")
     enrolment = enrolment_of(session, course_session, member_id)
     if enrolment is None and is_own:
         for problem in find_obstacles(session, course_session, [member_id]).values():

@@ -45,7 +45,7 @@ def grade_session(
     review_id = uuid5(request.id, context.current().sender or "")
     course_session.check_planned()
     if not course_session.has_begun:
-        raise Conflict("The session has not begun.")
+        raise Conflict("The session has not begun. Review it when it has.")
     enrolment = queries.enrolment_of(session, course_session, member_id)
     if enrolment is None or enrolment.state != "enrolled":
         raise invalid("member_id", "Only participants can review a session.")

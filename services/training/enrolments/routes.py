@@ -93,4 +93,6 @@ class EnrolmentRoutes(Service):
                 member_id not in units or not self.caller.reaches(tree, units[member_id])
                 for member_id in members
             ):
-                raise Forbidden("A member is outside the token's part of the organisation.")
+                raise Forbidden(
+                    "The token does not reach the unit of every member. Leave those out."
+                )

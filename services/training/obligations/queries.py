@@ -48,7 +48,7 @@ Reaches = Callable[[str], bool]
 def check_reach(reaches: Reaches, obligations: Iterable[Obligation]) -> None:
     """Forbidden unless the caller may act in the unit of at least one obligation."""
     if not any(reaches(obligation.unit) for obligation in obligations):
-        raise Forbidden("The member's unit is outside the token's part of the organisation.")
+        raise Forbidden("The token does not reach the member's unit. Use one that does.")
 
 
 def list_obligations(session: Session, tree: Tree, query: ObligationsQuery) -> Page[Obligation]:

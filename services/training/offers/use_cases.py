@@ -145,7 +145,10 @@ def _choose_obligation(
     reachable = [each for each in obligations if reaches(each.unit)]
     of_kind = [each for each in reachable if each.kind == request.kind]
     if not of_kind:
-        raise invalid("kind", "This kind of training is not owed to the member.")
+        raise invalid(
+            "kind",
+            "This kind of training is not owed to the member. `GET /obligations` lists what is.",
+        )
     opened_on = of_kind[0].opened_on
     check_not_before("offered_on", request.offered_on, opened_on, "the training became owed")
     current = [

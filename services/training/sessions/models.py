@@ -83,7 +83,7 @@ class CourseSession(Replayable):
 
     def check_planned(self) -> None:
         if self.status == "cancelled":
-            raise Conflict("The session was cancelled.")
+            raise Conflict("The session was cancelled. Choose or create another one.")
 
     def planned_as(self, other: "CourseSession") -> bool:
         """Whether it was planned with the values of `other`.

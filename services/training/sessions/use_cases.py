@@ -115,7 +115,10 @@ def _check_times(planned: CourseSession) -> None:
         problem = "The session starts on another day in Stockholm. Correct it or leave it out."
         raise invalid("starts_on", problem)
     if ends_at <= starts_at:
-        raise invalid("ends_at", "The session ends before it starts.")
+        raise invalid("ends_at", "The session ends before it starts. Use a later end.")
     # In calendar days: a day on which the clocks change has 23 or 25 hours.
     if clock.day_of(ends_at) - planned.starts_on > MAX_LENGTH:
-        raise invalid("ends_at", f"The session lasts more than {MAX_LENGTH.days} days.")
+        raise invalid(
+            "ends_at",
+            f"The session lasts more than {MAX_LENGTH.days} days. Divide it into several.",
+        )

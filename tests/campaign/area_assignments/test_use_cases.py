@@ -129,10 +129,10 @@ def test_until_may_be_told_in_any_zone(database: Database, area_id: UUID) -> Non
         (NOW, OVER_BEFORE),
         (NOW - MINUTE, OVER_BEFORE),
         (datetime(1, 1, 1, tzinfo=timezone(timedelta(hours=14))), OVER_BEFORE),
-        (NOW + 90 * DAY + MINUTE, "More than 90 days away."),
+        (NOW + 90 * DAY + MINUTE, "More than 90 days away. Use an earlier instant."),
         (
             datetime(9999, 12, 31, 23, tzinfo=timezone(-14 * HOUR)),
-            "More than 90 days away.",
+            "More than 90 days away. Use an earlier instant.",
         ),
     ],
 )

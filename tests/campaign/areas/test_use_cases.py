@@ -142,7 +142,9 @@ def test_an_exclusive_area_crosses_no_other_of_its_unit(database: Database) -> N
     crossing = faults(database, polygon=square(0.5))
 
     assert crossing == {
-        "polygon": [f"Overlaps the exclusive area {first.id} at 13.00750, 55.50500."]
+        "polygon": [
+            f"Overlaps the exclusive area {first.id} at 13.00750, 55.50500. Move the border there."
+        ]
     }
     assert set(faults(database, polygon=square(0.4, 0.4, side=0.001))) == {"polygon"}
 

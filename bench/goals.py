@@ -14,7 +14,7 @@ from typing import Any
 from bench import board, figures, real, table
 from bench.table import Row
 from infra.config import SERVICES
-from tests import grown
+from tests import bulk_data
 from tests.process import Running
 
 CONVERSATIONS = 16_000_000
@@ -50,10 +50,10 @@ def measure(home: Path) -> dict[str, Any]:
 
 def fill(system: real.Real) -> None:
     server, start = system.databases, time.perf_counter()
-    years = grown.Years(CONVERSATIONS, board.branches(), datetime.now(UTC).date())
+    years = bulk_data.Years(CONVERSATIONS, board.branches(), datetime.now(UTC).date())
     epoch = server.execute("SELECT epoch FROM feed_head", database="campaign")
-    grown.fill_metrics(server, "metrics", years, epoch)
-    grown.fill_members(server, "metrics", years, MEMBERSHIPS)
+    bulk_data.fill_metrics(server, "metrics", years, epoch)
+    bulk_data.fill_members(server, "metrics", years, MEMBERSHIPS)
     print(f"  filled in {time.perf_counter() - start:.0f} s", file=sys.stderr)
 
 

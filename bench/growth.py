@@ -18,7 +18,7 @@ from uuid import uuid4
 from bench import board, figures, real
 from bench.table import Row
 from services.campaign.conversations.events import ARENAS
-from tests import grown
+from tests import bulk_data
 from tests.process import Running
 from tests.servers import PostgresServer
 
@@ -130,7 +130,7 @@ def grown_system(count: int, home: Path) -> Iterator[GrownSystem]:
     with real.real(home, real.POSTGRES_SETTINGS) as system:
         for name in real.HOSTED:
             system.services.running[name].stop()
-        fill(system, grown.Years(count, board.branches(), datetime.now(UTC).date()))
+        fill(system, bulk_data.Years(count, board.branches(), datetime.now(UTC).date()))
         campaign, metrics = (system.start_again(name, home) for name in ("campaign", "metrics"))
         processes = [
             campaign.process.pid,
@@ -143,14 +143,14 @@ def grown_system(count: int, home: Path) -> Iterator[GrownSystem]:
         yield GrownSystem(campaign, metrics, system.databases, processes, token, total)
 
 
-def fill(system: real.Real, years: grown.Years) -> None:
+def fill(system: real.Real, years: bulk_data.Years) -> None:
     """Fill the databases with a minimal log, which would otherwise be as large as the data."""
     server = system.databases
     server.execute("ALTER SYSTEM SET wal_level = minimal", "ALTER SYSTEM SET max_wal_senders = 0")
     server.restart()
-    grown.fill_campaign(server, "campaign", years)
+    bulk_data.fill_campaign(server, "campaign", years)
     epoch = server.execute("SELECT epoch FROM feed_head", database="campaign")
-    grown.fill_metrics(server, "metrics", years, epoch)
+    bulk_data.fill_metrics(server, "metrics", years, epoch)
     server.execute("ALTER SYSTEM RESET ALL")
     server.restart()
 

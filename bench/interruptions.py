@@ -12,7 +12,7 @@ from bench.real import Real, real
 from bench.table import Row
 from infra.config import SERVICES
 from tests.process import Running
-from tests.unanswered import unanswered
+from tests.stuck_request import unanswered
 
 ROUNDS = 3
 BATCHES_PER_SECOND = 20

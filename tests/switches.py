@@ -7,6 +7,6 @@ from unittest.mock import Mock, patch
 
 @contextmanager
 def count_switches() -> Iterator[Mock]:
-    """Its `call_count` is how often `in_parts` has let other requests run."""
-    with patch("infra.parts.time") as time:
+    """Its `call_count` is how often `in_chunks` has let other requests run."""
+    with patch("infra.chunks.time") as time:
         yield time.sleep

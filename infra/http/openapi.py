@@ -13,10 +13,10 @@ from apispec.ext.marshmallow import MarshmallowPlugin
 from eventlet.semaphore import Semaphore
 from nameko.extensions import ENTRYPOINT_EXTENSIONS_ATTR
 
+from infra.chunks import one_by_one
 from infra.errors import NotFound
 from infra.fields import Code, Day, Id, Word
 from infra.http.route import HttpEntrypoint, Route
-from infra.parts import one_by_one
 from infra.schema import schema_of
 
 PATH_VARIABLE = re.compile(r"<(?:(?P<kind>\w+):)?(?P<name>\w+)>")
@@ -142,14 +142,14 @@ def _path_parameter(match: re.Match[str]) -> dict[str, Any]:
 
 def _response(route: Route) -> dict[str, Any]:
     response: dict[str, Any] = {"description": "Done"}
-    if route.answer is None:
+    if route.response is None:
         return response
-    schema: Any = schema_of(route.answer)
+    schema: Any = schema_of(route.response)
     if route.many:
         schema = {
             "type": "object",
             "properties": {
-                "items": {"type": "array", "items": schema_of(route.answer)},
+                "items": {"type": "array", "items": schema_of(route.response)},
                 "next": {"type": ["string", "null"]},
             },
         }

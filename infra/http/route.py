@@ -44,10 +44,10 @@ class Route:
     body: type[Any] | None = None
     query: type[Any] | None = None
     headers: type[Any] | None = None
-    answer: type[Any] | None = None
+    response: type[Any] | None = None
     """The fields of the response, unless the method returns a Raw."""
     many: bool = False
-    """The response is a page of `answer`."""
+    """The response is a page of `response`."""
     creates: bool = False
     """The response may be 201."""
     anonymous: bool = False
@@ -65,15 +65,15 @@ def route(
     url: str,
     scope: str | None,
     *,
-    answer: type[Any] | None = None,
+    response: type[Any] | None = None,
     anonymous: bool = False,
     keyed: bool = False,
     max_body: int | None = None,
 ) -> Callable[[Method], Method]:
     """Answer HTTP requests with the decorated method, as `Route` says.
 
-    Its type hints give the rest. `answer` names another class for the response. Without `max_body`,
-    a batch may have MAX_BODY bytes, and any other body SMALL_BODY.
+    Its type hints give the rest. `response` names another class for the response. Without
+    `max_body`, a batch may have MAX_BODY bytes, and any other body SMALL_BODY.
     """
 
     def register(function: Method) -> Method:
@@ -87,7 +87,7 @@ def route(
                 body=hints.get("body"),
                 query=hints.get("query"),
                 headers=hints.get("headers"),
-                answer=answer or (content if has_schema(content) else None),
+                response=response or (content if has_schema(content) else None),
                 many=container is Page,
                 creates=container is Created,
                 anonymous=anonymous,
@@ -151,7 +151,7 @@ class HttpEntrypoint(Entrypoint):
         result = self._run(arguments, caller)
         if isinstance(result, Raw):
             result = result.encoded_for(request)
-        response = response_to(result, self.route.answer)
+        response = response_to(result, self.route.response)
         # The caller may have the body with this tag already.
         return response.make_conditional(request) if "ETag" in response.headers else response
 

@@ -102,7 +102,7 @@ class DeadLetters:
     caller: Caller
     subscription: Any
 
-    @route("GET", "/dead-letters", "ops", answer=LetterSummary)
+    @route("GET", "/dead-letters", "ops", response=LetterSummary)
     def list_dead_letters(self, query: LettersQuery) -> Page[DeadLetter]:
         """List the events that this service could not handle, the newest first."""
         self._check_unit()
@@ -118,7 +118,7 @@ class DeadLetters:
         body, is_base64 = _as_text(letter.body)
         return from_attributes(LetterResponse, letter, body=body, body_is_base64=is_base64)
 
-    @route("POST", "/dead-letters/retry", "ops", answer=Retried)
+    @route("POST", "/dead-letters/retry", "ops", response=Retried)
     def retry_dead_letters(self, body: SelectionRequest) -> dict[str, int]:
         """Retry letters now. Safe to repeat: a handled event is no longer a letter."""
         self._check_unit()
@@ -129,7 +129,7 @@ class DeadLetters:
         self.subscription.retry(due[:IMMEDIATE_RETRIES])
         return {"retried": len(due)}
 
-    @route("POST", "/dead-letters/discard", "ops", answer=Discarded)
+    @route("POST", "/dead-letters/discard", "ops", response=Discarded)
     def discard_dead_letters(self, body: SelectionRequest) -> dict[str, int]:
         """Discard letters for good. This service will never handle their events."""
         self._check_unit()

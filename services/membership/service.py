@@ -9,7 +9,7 @@ from services.membership.duplicates.routes import DuplicateRoutes
 from services.membership.fee_calls.routes import FeeCallRoutes
 from services.membership.follow_ups.routes import FollowUpRoutes
 from services.membership.harassment.routes import HarassmentRoutes
-from services.membership.interest.routes import InterestRoutes
+from services.membership.interest_form.routes import InterestRoutes
 from services.membership.journeys.handlers import JourneyHandlers
 from services.membership.journeys.routes import JourneyRoutes
 from services.membership.members.routes import MemberRoutes

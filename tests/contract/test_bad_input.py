@@ -16,7 +16,7 @@ from tests.contract.client import Answer
 from tests.contract.conftest import Unchanged
 from tests.contract.given import BODIES, IN_PATHS, Given
 from tests.contract.wrong import MARK, Spoiled, spoiled, wrong_query
-from tests.tried import some
+from tests.example_counts import some
 
 CURSORS = (
     "[]",

@@ -14,9 +14,9 @@ import requests
 
 from infra.config import SERVICES
 from tests import process
+from tests.example_counts import examples
 from tests.process import Running, eventually
 from tests.servers import free_ports
-from tests.tried import examples
 
 pytestmark = pytest.mark.long
 KILLS = 20

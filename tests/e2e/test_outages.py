@@ -8,7 +8,7 @@ import pytest
 import requests
 
 from tests.e2e.shared import Platform
-from tests.unanswered import unanswered
+from tests.stuck_request import unanswered
 
 REQUESTS = 300
 

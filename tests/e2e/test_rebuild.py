@@ -16,9 +16,9 @@ from infra.config import SERVICES
 from tests import fork_server
 from tests.conftest import System, real_environment
 from tests.contract.conftest import TIMERS
+from tests.example_counts import some
 from tests.process import Running, eventually
 from tests.servers import PostgresServer, RabbitServer, free_ports
-from tests.tried import some
 
 UNITS = ("1280", "0114", "2584", "1480", "0180")
 YEAR = 2023

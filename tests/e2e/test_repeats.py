@@ -7,8 +7,8 @@ import pika
 import pytest
 
 from tests.e2e.shared import Platform
+from tests.example_counts import examples
 from tests.process import eventually
-from tests.tried import examples
 
 QUEUE = "metrics.subscription"
 

@@ -4,7 +4,7 @@ from hypothesis import given
 from hypothesis import strategies as st
 
 from infra.apportion import apportion
-from tests.tried import tried
+from tests.example_counts import tried
 
 
 @tried(100)

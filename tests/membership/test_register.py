@@ -58,9 +58,9 @@ from services.membership.personal_data.vault import Vault
 from services.membership.units.schemas import UnitPatch
 from services.membership.units.use_cases import change_unit, load_edition, lock_tree
 from services.metrics.counters.models import YearCounter
+from tests.example_counts import examples
 from tests.membership.sample_members import joining, unit
 from tests.metrics.feeds import Metrics
-from tests.tried import examples
 
 STEPS, RUNS, PARTS = 50, 50, 4
 """Ten thousand steps in `make test-all`, in parts that none takes long."""

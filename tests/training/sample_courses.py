@@ -22,8 +22,8 @@ from services.training.members.locks import lock_known_members
 from services.training.sessions.models import CourseSession
 from services.training.sessions.schemas import SessionRequest
 from services.training.sessions.use_cases import plan_session
-from tests.requests_of import request_of
 from tests.training.sample_events import EDUCATION, deliver, joined
+from tests.typed_requests import request_of
 
 NOW = datetime(2026, 6, 1, 12, tzinfo=UTC)
 STARTS = NOW + timedelta(days=10)

@@ -19,7 +19,7 @@ from services.training.offers.schemas import OfferRequest
 from services.training.offers.use_cases import record_offer
 from services.training.service import TrainingService
 from tests.databases import new_database
-from tests.requests_of import request_of
+from tests.typed_requests import request_of
 
 INTRODUCTION = "digital_introduction"
 EDUCATION = "member_education"

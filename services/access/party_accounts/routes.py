@@ -39,7 +39,7 @@ class PartyAccountRoutes(Service):
             address=self.settings.public_address, connects=client.member_claim is None, posts=posts
         )
 
-    @route("POST", "/sign-in/begin", None, answer=schemas.ProviderResponse)
+    @route("POST", "/sign-in/begin", None, response=schemas.ProviderResponse)
     def begin_sign_in(self, headers: BrowserHeaders, body: EmptyRequest) -> Raw:
         """Begin to sign in with a party account, on the page of the party's provider."""
         headers.check_site()
@@ -69,7 +69,7 @@ class PartyAccountRoutes(Service):
             return _start_page(f"problem={error.problem}")
         return _start_page("posts")
 
-    @route("POST", "/sign-in/session", None, answer=SessionResponse)
+    @route("POST", "/sign-in/session", None, response=SessionResponse)
     def begin_post(self, headers: BrowserHeaders, body: schemas.PostRequest) -> Raw:
         """Begin a session of 12 hours for one post: the response sets its cookie."""
         headers.check_site()

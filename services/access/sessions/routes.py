@@ -19,7 +19,7 @@ from services.access.tokens import TOKEN_SECONDS, check_can_sign
 
 
 class SessionRoutes(Service):
-    @route("POST", "/sessions", None, answer=schemas.SessionResponse)
+    @route("POST", "/sessions", None, response=schemas.SessionResponse)
     def open_session(self, headers: schemas.BrowserHeaders, body: schemas.SessionRequest) -> Raw:
         """Use a link on this device: the response sets the cookie of a session."""
         headers.check_site()
@@ -71,7 +71,7 @@ class SessionRoutes(Service):
             link.check_valid()
             return schemas.CodeResponse(code=codes.create_code(session, device))
 
-    @route("POST", "/leave", None, answer=schemas.EmptyRequest)
+    @route("POST", "/leave", None, response=schemas.EmptyRequest)
     def leave(self, headers: schemas.BrowserHeaders, body: schemas.EmptyRequest) -> Raw:
         """End the session of this device."""
         with self.database.transaction() as session:

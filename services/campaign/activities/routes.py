@@ -13,7 +13,7 @@ from services.campaign.signups.use_cases import count_signups
 
 
 class ActivityRoutes(Service):
-    @route("POST", "/activities", "campaign:write", answer=schemas.ActivityResponse)
+    @route("POST", "/activities", "campaign:write", response=schemas.ActivityResponse)
     def plan_activity(self, body: schemas.ActivityRequest) -> Created[Activity]:
         """Plan an activity."""
         return self.create(use_cases.plan_activity, body)
@@ -36,7 +36,7 @@ class ActivityRoutes(Service):
         ]
         return Page(items, page.next)
 
-    @route("GET", "/activities/open", None, answer=schemas.OpenActivity)
+    @route("GET", "/activities/open", None, response=schemas.OpenActivity)
     def list_open_activities(self, query: schemas.OpenActivitiesQuery) -> Page[Activity]:
         """List what is planned and open to all in a unit, above it and in its neighbours."""
         with self.database.read_only() as session:
@@ -57,7 +57,7 @@ class ActivityRoutes(Service):
         return exports.as_json_lines(queries.EXPORT_COLUMNS, read)
 
     @route(
-        "GET", "/activities/<uuid:activity_id>", "campaign:read", answer=schemas.ActivityResponse
+        "GET", "/activities/<uuid:activity_id>", "campaign:read", response=schemas.ActivityResponse
     )
     def show_activity(self, activity_id: UUID) -> Activity:
         """Show an activity. Everyone can read what is open and not yet held."""
@@ -68,7 +68,10 @@ class ActivityRoutes(Service):
             return activity
 
     @route(
-        "PATCH", "/activities/<uuid:activity_id>", "campaign:write", answer=schemas.ActivityResponse
+        "PATCH",
+        "/activities/<uuid:activity_id>",
+        "campaign:write",
+        response=schemas.ActivityResponse,
     )
     def change_activity(self, activity_id: UUID, body: schemas.ActivityChange) -> Activity:
         """Change a planned activity."""
@@ -81,7 +84,7 @@ class ActivityRoutes(Service):
         "POST",
         "/activities/<uuid:activity_id>/attendance",
         "campaign:write",
-        answer=schemas.ActivityResponse,
+        response=schemas.ActivityResponse,
     )
     def record_attendance(self, activity_id: UUID, body: schemas.AttendanceRequest) -> Activity:
         """Record the attendance of an activity, which marks it as held."""
@@ -94,7 +97,7 @@ class ActivityRoutes(Service):
         "POST",
         "/activities/<uuid:activity_id>/cancel",
         "campaign:write",
-        answer=schemas.ActivityResponse,
+        response=schemas.ActivityResponse,
     )
     def cancel_activity(self, activity_id: UUID, body: schemas.ActivityCancelRequest) -> Activity:
         """Cancel an activity."""
@@ -107,7 +110,7 @@ class ActivityRoutes(Service):
         "POST",
         "/activities/<uuid:activity_id>/evaluation",
         "campaign:write",
-        answer=schemas.ActivityResponse,
+        response=schemas.ActivityResponse,
     )
     def evaluate_activity(
         self, activity_id: UUID, body: schemas.ActivityEvaluationRequest

@@ -9,13 +9,13 @@ from services.campaign.activity_kinds.use_cases import add_kind, list_kinds
 
 
 class ActivityKindRoutes(Service):
-    @route("GET", "/activity-kinds", "campaign:read", answer=ActivityKindRequest)
+    @route("GET", "/activity-kinds", "campaign:read", response=ActivityKindRequest)
     def list_activity_kinds(self, query: Paging) -> Page[ActivityKind]:
         """List the kinds of activity."""
         with self.database.read_only() as session:
             return list_kinds(session, query)
 
-    @route("POST", "/activity-kinds", "campaign:write", answer=ActivityKindRequest)
+    @route("POST", "/activity-kinds", "campaign:write", response=ActivityKindRequest)
     def add_activity_kind(self, body: ActivityKindRequest) -> Created[ActivityKind]:
         """Add a kind of activity for the whole party."""
         with self.database.transaction() as session:

@@ -31,7 +31,7 @@ class AreaAssignmentRoutes(Service):
         "POST",
         "/areas/<uuid:area_id>/assignments",
         "campaign:write",
-        answer=schemas.AreaAssignmentResponse,
+        response=schemas.AreaAssignmentResponse,
     )
     def assign_area(
         self, area_id: UUID, body: schemas.AreaAssignmentRequest
@@ -42,7 +42,7 @@ class AreaAssignmentRoutes(Service):
             tree = self.units.tree(session)
             return Created(*assign_area(session, tree, area, body))
 
-    @route("POST", "/areas/hand-out", "campaign:report", answer=schemas.AreaAssignmentResponse)
+    @route("POST", "/areas/hand-out", "campaign:report", response=schemas.AreaAssignmentResponse)
     def hand_out(self, body: schemas.HandOutRequest) -> Created[AreaAssignment]:
         """Assign the next free area of a unit or of a door-knocking activity."""
         check_session(self.caller)
@@ -61,7 +61,7 @@ class AreaAssignmentRoutes(Service):
         "POST",
         "/areas/<uuid:area_id>/release",
         "campaign:report",
-        answer=schemas.AreaAssignmentResponse,
+        response=schemas.AreaAssignmentResponse,
     )
     def release_area(self, area_id: UUID, body: schemas.ReleaseRequest) -> AreaAssignment:
         """Release an area before its assignment ends."""

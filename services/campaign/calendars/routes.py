@@ -46,7 +46,7 @@ class CalendarRoutes(Service):
             from_attributes(schemas.CalendarKeyMade, calendar_key, address=address), key is not None
         )
 
-    @route("GET", "/calendars", "campaign:read", answer=schemas.CalendarKeyResponse)
+    @route("GET", "/calendars", "campaign:read", response=schemas.CalendarKeyResponse)
     def list_calendar_keys(self, query: UnitPageQuery) -> Page[CalendarKey]:
         """List the keys for the calendars of a unit and all below it."""
         return self.list_page(list_keys, query)
@@ -55,7 +55,7 @@ class CalendarRoutes(Service):
         "POST",
         "/calendars/<uuid:calendar_id>/revoke",
         "campaign:write",
-        answer=schemas.CalendarKeyResponse,
+        response=schemas.CalendarKeyResponse,
     )
     def revoke_calendar_key(self, calendar_id: UUID, body: schemas.RevokeRequest) -> CalendarKey:
         """Revoke a calendar key."""

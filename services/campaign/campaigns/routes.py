@@ -13,17 +13,19 @@ from services.campaign.campaigns.progress import campaign_progress
 
 
 class CampaignRoutes(Service):
-    @route("POST", "/campaigns", "campaign:write", answer=schemas.CampaignResponse)
+    @route("POST", "/campaigns", "campaign:write", response=schemas.CampaignResponse)
     def create_campaign(self, body: schemas.CampaignRequest) -> Created[Campaign]:
         """Create a campaign of a unit and all below it."""
         return self.create(use_cases.create_campaign, body)
 
-    @route("GET", "/campaigns", "campaign:read", answer=schemas.CampaignResponse)
+    @route("GET", "/campaigns", "campaign:read", response=schemas.CampaignResponse)
     def list_campaigns(self, query: schemas.CampaignsQuery) -> Page[Campaign]:
         """List the campaigns of a unit and the units above and below it, latest start first."""
         return self.list_page(use_cases.list_campaigns, query)
 
-    @route("GET", "/campaigns/<uuid:campaign_id>", "campaign:read", answer=schemas.CampaignResponse)
+    @route(
+        "GET", "/campaigns/<uuid:campaign_id>", "campaign:read", response=schemas.CampaignResponse
+    )
     def show_campaign(self, campaign_id: UUID) -> Campaign:
         """Show a campaign."""
         with self.database.read_only() as session:
@@ -34,7 +36,10 @@ class CampaignRoutes(Service):
         return campaign
 
     @route(
-        "PATCH", "/campaigns/<uuid:campaign_id>", "campaign:write", answer=schemas.CampaignResponse
+        "PATCH",
+        "/campaigns/<uuid:campaign_id>",
+        "campaign:write",
+        response=schemas.CampaignResponse,
     )
     def change_campaign(self, campaign_id: UUID, body: schemas.CampaignChange) -> Campaign:
         """Change the name, the topics or the last day of a campaign."""
@@ -48,7 +53,7 @@ class CampaignRoutes(Service):
         "POST",
         "/campaigns/<uuid:campaign_id>/end",
         "campaign:write",
-        answer=schemas.CampaignResponse,
+        response=schemas.CampaignResponse,
     )
     def end_campaign(self, campaign_id: UUID, body: schemas.CampaignEndRequest) -> Campaign:
         """End a campaign."""

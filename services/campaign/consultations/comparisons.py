@@ -10,8 +10,8 @@ from uuid import UUID
 from sqlalchemy import ColumnElement, exists, func, select
 from sqlalchemy.orm import Session, aliased
 
+from infra.chunks import in_chunks
 from infra.organisation.tree import ROOT
-from infra.parts import in_parts
 from services.campaign.consultations.models import Answer, Consultation
 from services.campaign.members.known_members import LocallyRegisteredMember
 
@@ -63,7 +63,7 @@ def _count_answered_both(
     answers = select(Answer.id).where(Answer.consultation_id == consultation.id)
     # In the order of units, a part has few groups. The connection converts rows one by one.
     answer_ids = session.connection().scalars(answers.order_by(Answer.unit))
-    for ids in in_parts(answer_ids, ANSWERS_PER_PART):
+    for ids in in_chunks(answer_ids, ANSWERS_PER_PART):
         for earlier, *units, count, now, before in session.execute(query.where(Answer.id.in_(ids))):
             for unit, independent in zip(units, (now, before), strict=True):
                 both[earlier][unit, True] += independent
@@ -86,7 +86,7 @@ def _count_answers(
     columns = (Answer.consultation_id, Answer.unit)
     query = select(*columns, func.count(), func.count().filter(is_independent()))
     counts: dict[UUID, Counter[Origin]] = defaultdict(Counter)
-    for ids in in_parts(consultation_ids, 1):
+    for ids in in_chunks(consultation_ids, 1):
         for each, unit, count, independent in session.execute(
             query.where(Answer.consultation_id.in_(ids)).group_by(*columns)
         ):

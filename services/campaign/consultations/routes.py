@@ -17,12 +17,12 @@ from services.campaign.consultations.results import list_consultations, results_
 
 
 class ConsultationRoutes(Service):
-    @route("POST", "/consultations", "campaign:write", answer=schemas.ConsultationReply)
+    @route("POST", "/consultations", "campaign:write", response=schemas.ConsultationReply)
     def ask_members(self, body: schemas.ConsultationRequest) -> Created[Consultation]:
         """Plan a consultation."""
         return self.create(use_cases.plan_consultation, body)
 
-    @route("GET", "/consultations", "campaign:read", answer=schemas.ConsultationReply)
+    @route("GET", "/consultations", "campaign:read", response=schemas.ConsultationReply)
     def list_consultations(self, query: schemas.ConsultationsQuery) -> Page[Consultation]:
         """List the consultations that ask members of a unit, latest opening first."""
         return self.list_page(list_consultations, query)
@@ -31,7 +31,7 @@ class ConsultationRoutes(Service):
         "GET",
         "/consultations/<uuid:consultation_id>",
         "campaign:read",
-        answer=schemas.ConsultationReply,
+        response=schemas.ConsultationReply,
     )
     def show_consultation(self, consultation_id: UUID) -> Consultation:
         """Show a consultation."""
@@ -42,7 +42,7 @@ class ConsultationRoutes(Service):
         "POST",
         "/consultations/<uuid:consultation_id>/withdraw",
         "campaign:write",
-        answer=schemas.ConsultationReply,
+        response=schemas.ConsultationReply,
     )
     def withdraw_consultation(
         self, consultation_id: UUID, body: schemas.WithdrawConsultationRequest

@@ -41,7 +41,7 @@ class ConversationRoutes(Service):
         response = self._log_all(load(Batch, {"items": items}).items)
         return dump(schemas.ReportsResponse, response)
 
-    @route("GET", "/conversations", "campaign:read", answer=schemas.ConversationResponse)
+    @route("GET", "/conversations", "campaign:read", response=schemas.ConversationResponse)
     def list_conversations(self, query: schemas.ConversationsQuery) -> Page[Conversation]:
         """List the reports of a unit and all below it, the newest day first."""
         return self.list_page(queries.list_conversations, query)
@@ -62,7 +62,7 @@ class ConversationRoutes(Service):
         "POST",
         "/conversations/<uuid:conversation_id>/void",
         "campaign:report",
-        answer=schemas.ConversationResponse,
+        response=schemas.ConversationResponse,
     )
     def void_conversation(self, conversation_id: UUID, body: schemas.VoidRequest) -> Conversation:
         """Void a report, with the visit that reported it. It counts no longer."""

@@ -21,7 +21,7 @@ class SignupRoutes(Service):
         "POST",
         "/activities/<uuid:activity_id>/signups",
         "campaign:write",
-        answer=schemas.SignupResponse,
+        response=schemas.SignupResponse,
     )
     def sign_up(self, activity_id: UUID, body: schemas.SignupRequest) -> Created[Signup]:
         """Sign a member or a prospect up. Over the limit, they join the waiting list.
@@ -37,7 +37,7 @@ class SignupRoutes(Service):
         "GET",
         "/activities/<uuid:activity_id>/signups",
         "campaign:read",
-        answer=schemas.ListedSignup,
+        response=schemas.ListedSignup,
     )
     def list_signups(
         self, activity_id: UUID, query: schemas.SignupsQuery
@@ -57,7 +57,7 @@ class SignupRoutes(Service):
         "POST",
         "/activities/<uuid:activity_id>/signups/<uuid:signup_id>/cancel",
         "campaign:write",
-        answer=schemas.SignupResponse,
+        response=schemas.SignupResponse,
     )
     def cancel_signup(
         self, activity_id: UUID, signup_id: UUID, body: schemas.SignupCancelRequest

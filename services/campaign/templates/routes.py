@@ -39,7 +39,7 @@ class TemplateRoutes(Service):
             return Created(describe_template(session, template), new)
 
     @route(
-        "POST", "/templates/<uuid:template_id>/versions", "campaign:write", answer=VersionResponse
+        "POST", "/templates/<uuid:template_id>/versions", "campaign:write", response=VersionResponse
     )
     def improve_template(self, template_id: UUID, body: VersionRequest) -> Created[TemplateVersion]:
         """Add a version to a template."""
@@ -77,14 +77,16 @@ class TemplateRoutes(Service):
             template.must_be_visible_to(self.units.tree(session), self.caller.unit)
             return describe_with_versions(session, template, query.version)
 
-    @route("POST", "/templates/<uuid:template_id>/reviews", "campaign:write", answer=ReviewResponse)
+    @route(
+        "POST", "/templates/<uuid:template_id>/reviews", "campaign:write", response=ReviewResponse
+    )
     def review_template(self, template_id: UUID, body: ReviewRequest) -> TemplateReview:
         """Store a unit's review of a template, in place of its earlier one."""
         with self.transaction_in(body.unit) as (session, tree):
             template = get_row(session, Template, template_id)
             return review_template(session, tree, template, body)
 
-    @route("GET", "/templates/<uuid:template_id>/reviews", "campaign:read", answer=ReviewResponse)
+    @route("GET", "/templates/<uuid:template_id>/reviews", "campaign:read", response=ReviewResponse)
     def list_reviews(self, template_id: UUID, query: Paging) -> Page[TemplateReview]:
         """List the reviews of a template, those of the latest version first."""
         with self.database.read_only() as session:

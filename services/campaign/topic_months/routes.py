@@ -8,7 +8,7 @@ from services.campaign.topic_months.schemas import TopicMonthReply, TopicMonthsQ
 
 
 class TopicMonthRoutes(Service):
-    @route("GET", "/conversations/topics", "campaign:read", answer=TopicMonthReply)
+    @route("GET", "/conversations/topics", "campaign:read", response=TopicMonthReply)
     def list_topic_months(self, query: TopicMonthsQuery) -> Page[Any]:
         """List how many conversations touched each topic in each month."""
         return self.list_page(list_topic_months, query)

@@ -10,7 +10,7 @@ from services.campaign.topics.schemas import TopicResponse, TopicsRequest, Topic
 
 
 class TopicRoutes(Service):
-    @route("GET", "/topics", "campaign:read", answer=TopicResponse)
+    @route("GET", "/topics", "campaign:read", response=TopicResponse)
     def list_topics(self, query: Paging) -> Page[Topic]:
         """List the topics that a conversation can have."""
         with self.database.read_only() as session:

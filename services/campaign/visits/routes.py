@@ -92,7 +92,9 @@ class VisitRoutes(Service):
             household = session.get_one(Household, visit.household_id).reference
         return from_attributes(schemas.VisitResponse, visit, area_id=area.id, household=household)
 
-    @route("POST", "/tallies/<uuid:tally_id>/void", "campaign:report", answer=schemas.TallyResponse)
+    @route(
+        "POST", "/tallies/<uuid:tally_id>/void", "campaign:report", response=schemas.TallyResponse
+    )
     def void_tally(self, tally_id: UUID, body: VoidRequest) -> Tally:
         """Void a tally, with its conversations."""
         with self.database.transaction() as session:

@@ -20,12 +20,12 @@ from services.campaign.wheel.resolved_plans import entry_for_unit, plan_for_unit
 
 
 class WheelRoutes(Service):
-    @route("POST", "/wheels", "campaign:write", answer=schemas.WheelResponse)
+    @route("POST", "/wheels", "campaign:write", response=schemas.WheelResponse)
     def plan_wheel(self, body: schemas.WheelRequest) -> Created[Wheel]:
         """Plan a wheel."""
         return self.create(use_cases.plan_wheel, body)
 
-    @route("GET", "/wheels", "campaign:read", answer=schemas.WheelResponse)
+    @route("GET", "/wheels", "campaign:read", response=schemas.WheelResponse)
     def list_wheels(self, query: UnitPageQuery) -> Page[Wheel]:
         """List the wheels of a unit and the units above and below it, latest start first."""
         with self.read_only_in(query.unit) as (session, tree):
@@ -42,7 +42,7 @@ class WheelRoutes(Service):
             entries = plan_for_unit(session, tree, wheel, unit)
         return from_attributes(schemas.WheelWhole, wheel, entries=entries)
 
-    @route("PATCH", "/wheels/<uuid:wheel_id>", "campaign:write", answer=schemas.WheelResponse)
+    @route("PATCH", "/wheels/<uuid:wheel_id>", "campaign:write", response=schemas.WheelResponse)
     def change_wheel(self, wheel_id: UUID, body: schemas.WheelChange) -> Wheel:
         """Change a wheel, published or not."""
         with self.database.transaction() as session:
@@ -51,7 +51,7 @@ class WheelRoutes(Service):
         return wheel
 
     @route(
-        "POST", "/wheels/<uuid:wheel_id>/publish", "campaign:write", answer=schemas.WheelResponse
+        "POST", "/wheels/<uuid:wheel_id>/publish", "campaign:write", response=schemas.WheelResponse
     )
     def publish_wheel(self, wheel_id: UUID, body: schemas.PublishRequest) -> Wheel:
         """Publish a wheel to its units."""
@@ -59,7 +59,7 @@ class WheelRoutes(Service):
             self._lock_wheel(session, wheel_id)
             return use_cases.publish_wheel(session, wheel_id)
 
-    @route("POST", "/wheels/<uuid:wheel_id>/next", "campaign:write", answer=schemas.WheelResponse)
+    @route("POST", "/wheels/<uuid:wheel_id>/next", "campaign:write", response=schemas.WheelResponse)
     def plan_next_wheel(self, wheel_id: UUID, body: schemas.NextWheelRequest) -> Created[Wheel]:
         """Copy a wheel and its entries for a later term."""
         with self.database.transaction() as session:
@@ -67,7 +67,7 @@ class WheelRoutes(Service):
             return Created(*copy_wheel(session, tree, wheel_id, body))
 
     @route(
-        "POST", "/wheels/<uuid:wheel_id>/entries", "campaign:write", answer=schemas.EntryResponse
+        "POST", "/wheels/<uuid:wheel_id>/entries", "campaign:write", response=schemas.EntryResponse
     )
     def add_entry(self, wheel_id: UUID, body: schemas.EntryRequest) -> Created[WheelEntry]:
         """Add an entry to a wheel, published or not."""
@@ -89,7 +89,7 @@ class WheelRoutes(Service):
         "POST",
         "/wheels/<uuid:wheel_id>/entries/<uuid:entry_id>/withdraw",
         "campaign:write",
-        answer=schemas.EntryResponse,
+        response=schemas.EntryResponse,
     )
     def withdraw_entry(
         self, wheel_id: UUID, entry_id: UUID, body: schemas.WithdrawRequest
@@ -103,7 +103,7 @@ class WheelRoutes(Service):
         "PUT",
         "/wheels/<uuid:wheel_id>/entries/<uuid:entry_id>/adaptations/<unit>",
         "campaign:write",
-        answer=schemas.AdaptationResponse,
+        response=schemas.AdaptationResponse,
     )
     def adapt_entry(
         self, wheel_id: UUID, entry_id: UUID, unit: str, body: schemas.AdaptationRequest

@@ -9,12 +9,12 @@ from services.campaign.workplaces.schemas import ReachedQuery, ReachedResponse, 
 
 
 class WorkplaceRoutes(Service):
-    @route("POST", "/workplaces", "campaign:write", answer=WorkplaceRequest)
+    @route("POST", "/workplaces", "campaign:write", response=WorkplaceRequest)
     def add_workplace(self, body: WorkplaceRequest) -> Created[Workplace]:
         """Add a workplace to the party's list."""
         return self.create(use_cases.add_workplace, body)
 
-    @route("GET", "/workplaces", "campaign:read", answer=WorkplaceRequest)
+    @route("GET", "/workplaces", "campaign:read", response=WorkplaceRequest)
     def list_workplaces(self, query: UnitPageQuery) -> Page[Workplace]:
         """List the workplaces of a unit and the units above and below it, by name."""
         return self.list_page(use_cases.list_workplaces, query)

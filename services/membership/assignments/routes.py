@@ -17,7 +17,7 @@ from services.membership.personal_data.scopes import CONTACTS_SCOPE
 
 
 class AssignmentRoutes(PersonalDataRoutesBase):
-    @route("POST", "/assignments", "membership:welcome", answer=schemas.AssignmentResponse)
+    @route("POST", "/assignments", "membership:welcome", response=schemas.AssignmentResponse)
     def start_assignment(self, body: schemas.AssignmentRequest) -> Created[Assignment]:
         """Start an assignment: a member takes a role or a task in a unit."""
         self._check_role(body.role)
@@ -27,7 +27,7 @@ class AssignmentRoutes(PersonalDataRoutesBase):
         "POST",
         "/assignments/<uuid:assignment_id>/end",
         "membership:welcome",
-        answer=schemas.AssignmentResponse,
+        response=schemas.AssignmentResponse,
     )
     def end_assignment(self, assignment_id: UUID, body: schemas.EndRequest) -> Assignment:
         """End an assignment."""
@@ -40,7 +40,7 @@ class AssignmentRoutes(PersonalDataRoutesBase):
         "PUT",
         "/assignments/<uuid:assignment_id>/evaluation",
         "membership:welcome",
-        answer=schemas.AssignmentResponse,
+        response=schemas.AssignmentResponse,
     )
     def evaluate_assignment(
         self, assignment_id: UUID, body: schemas.AssignmentEvaluationRequest
@@ -56,7 +56,7 @@ class AssignmentRoutes(PersonalDataRoutesBase):
         "POST",
         "/assignments/<uuid:assignment_id>/void",
         "membership:welcome",
-        answer=schemas.AssignmentResponse,
+        response=schemas.AssignmentResponse,
     )
     def void_assignment(self, assignment_id: UUID, body: schemas.VoidRequest) -> Assignment:
         """Void an assignment that was a mistake, as if it had never started."""
@@ -82,7 +82,7 @@ class AssignmentRoutes(PersonalDataRoutesBase):
             ]
         return Page(items, page.next)
 
-    @route("GET", "/vacancies", "membership:read", answer=schemas.VacancyResponse)
+    @route("GET", "/vacancies", "membership:read", response=schemas.VacancyResponse)
     def list_vacancies(self, query: schemas.VacanciesQuery) -> Page[Row[Any]]:
         """List the roles that a unit and those below it should have and nobody holds."""
         return self.list_page(list_vacancies, query)

@@ -2,7 +2,7 @@ from sqlalchemy.orm import Session
 
 from infra.events.event import Event
 from infra.service import Service, subscribe
-from services.membership.commitments import facts, schemas
+from services.membership.commitments import fact_counts, schemas
 
 
 class CommitmentHandlers(Service):
@@ -10,24 +10,24 @@ class CommitmentHandlers(Service):
 
     @subscribe("campaign.conversation_logged.v1", schemas.HeldData)
     def count_conversations(self, session: Session, events: list[Event]) -> None:
-        facts.count_facts(session, facts.held_facts("conversation", events))
+        fact_counts.count_facts(session, fact_counts.held_facts("conversation", events))
 
     @subscribe("campaign.conversation_voided.v1", schemas.HeldData)
     def take_back_conversations(self, session: Session, events: list[Event]) -> None:
-        facts.count_facts(session, facts.held_facts("conversation", events), -1)
+        fact_counts.count_facts(session, fact_counts.held_facts("conversation", events), -1)
 
     @subscribe("campaign.activity_held.v1", schemas.ActivityData)
     def count_activities(self, session: Session, events: list[Event]) -> None:
-        facts.count_facts(session, facts.activity_facts(events))
+        fact_counts.count_facts(session, fact_counts.activity_facts(events))
 
     @subscribe("campaign.conference_attended.v1", schemas.HeldData)
     def count_attendance(self, session: Session, events: list[Event]) -> None:
-        facts.count_facts(session, facts.held_facts("conference_attended", events))
+        fact_counts.count_facts(session, fact_counts.held_facts("conference_attended", events))
 
     @subscribe("metrics.goal_status_changed.v1", schemas.GoalStatusData)
     def count_targets(self, session: Session, events: list[Event]) -> None:
-        facts.count_facts(session, facts.target_facts(session, events))
+        fact_counts.count_facts(session, fact_counts.target_facts(session, events))
 
     @subscribe("metrics.target_broken_down.v1", schemas.BreakdownData)
     def count_breakdowns(self, session: Session, events: list[Event]) -> None:
-        facts.count_facts(session, facts.breakdown_facts(events))
+        fact_counts.count_facts(session, fact_counts.breakdown_facts(events))

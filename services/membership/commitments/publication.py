@@ -10,7 +10,7 @@ from infra.database import advisory_lock
 from infra.events import outbox
 from infra.organisation.commitments import CATALOGUE
 from services.membership.commitments.events import CommitmentFulfilled, CommitmentReopened
-from services.membership.commitments.facts import EVER, fulfilled_by_facts, last_end
+from services.membership.commitments.fact_counts import EVER, fulfilled_by_facts, last_end
 from services.membership.commitments.models import FactChange, PublishedCommitment
 
 PUBLICATION_LOCK = 20191110

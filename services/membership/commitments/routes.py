@@ -19,7 +19,7 @@ class CommitmentRoutes(MembershipRoutesBase):
         "POST",
         "/units/<code>/commitments/<commitment>",
         "membership:organise",
-        answer=schemas.FulfilmentResponse,
+        response=schemas.FulfilmentResponse,
     )
     def fulfil(self, code: str, commitment: str, body: schemas.FulfilmentRequest) -> Commitment:
         """Record that a unit has fulfilled a commitment."""

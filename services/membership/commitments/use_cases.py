@@ -18,7 +18,7 @@ from infra.organisation.commitments import (
 from infra.organisation.tree import Tree
 from infra.schema import from_attributes
 from services.membership.commitments.events import CommitmentFulfilled
-from services.membership.commitments.facts import fulfilled_by_facts
+from services.membership.commitments.fact_counts import fulfilled_by_facts
 from services.membership.commitments.models import NOT_YEARLY, Commitment
 from services.membership.commitments.schemas import CommitmentResponse, CommitmentsQuery
 

@@ -44,7 +44,7 @@ class DuplicateRoutes(PersonalDataRoutesBase):
             merge.dismiss_duplicate(session, body, must_reach)
         return body
 
-    @route("POST", "/members/<uuid:member_id>/merge", "membership:write", answer=MemberResponse)
+    @route("POST", "/members/<uuid:member_id>/merge", "membership:write", response=MemberResponse)
     def merge(self, member_id: UUID, body: MergeRequest) -> Member:
         """Merge a duplicate into the member who remains; returns the merged member.
 
@@ -61,7 +61,7 @@ class DuplicateRoutes(PersonalDataRoutesBase):
         return member
 
     @route(
-        "POST", "/members/<uuid:member_id>/merge/void", "membership:write", answer=MemberResponse
+        "POST", "/members/<uuid:member_id>/merge/void", "membership:write", response=MemberResponse
     )
     def void_merge(self, member_id: UUID, body: VoidRequest) -> Member:
         """Void a merge of two different people, within 30 days; returns the merged member."""

@@ -13,7 +13,7 @@ class FeeCallRoutes(MembershipRoutesBase):
         "PUT",
         "/members/<uuid:member_id>/fee-call",
         "membership:welcome",
-        answer=FeeCallResponse,
+        response=FeeCallResponse,
     )
     def record_fee_call(self, member_id: UUID, body: FeeCallRequest) -> FeeCall:
         """Record what a member answered about the fee, instead of an earlier answer."""

@@ -14,14 +14,14 @@ class HarassmentRoutes(PersonalDataRoutesBase):
         "PUT",
         "/units/<code>/harassment-contacts",
         "membership:write",
-        answer=schemas.ContactsResponse,
+        response=schemas.ContactsResponse,
     )
     def name_contacts(self, code: str, body: schemas.ContactsRequest) -> HarassmentContacts:
         """Name the two members to whom harassment is reported; only the party does."""
         with self.transaction_in(ROOT) as (session, tree):
             return use_cases.name_contacts(session, tree, code, body.members)
 
-    @route("GET", "/harassment-contacts", "membership:read", answer=schemas.ContactsResponse)
+    @route("GET", "/harassment-contacts", "membership:read", response=schemas.ContactsResponse)
     def list_contacts(self, query: Paging) -> Page[HarassmentContacts]:
         """List the units to which harassment can be reported, and who receives the reports."""
         with self.database.read_only() as session:
@@ -31,7 +31,7 @@ class HarassmentRoutes(PersonalDataRoutesBase):
         "POST",
         "/harassment-reports",
         "membership:read",
-        answer=schemas.ReceiptResponse,
+        response=schemas.ReceiptResponse,
         anonymous=True,
     )
     def report_harassment(self, body: schemas.HarassmentReportRequest) -> Created[HarassmentReport]:

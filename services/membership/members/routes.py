@@ -66,7 +66,7 @@ class MembersBatch(Batch):
 
 
 class MemberRoutes(PersonalDataRoutesBase):
-    @route("POST", "/members", "membership:join", answer=MemberResponse)
+    @route("POST", "/members", "membership:join", response=MemberResponse)
     def join(self, body: MemberRequest) -> Created[Member]:
         """Register a person who joins the party."""
         if body.personal_number is not None and "membership:write" not in self.caller.scopes:
@@ -147,7 +147,7 @@ class MemberRoutes(PersonalDataRoutesBase):
             member = self.get_reachable(view.session, Member, member_id)
             return view.show_members([member], "read")[0]
 
-    @route("POST", "/members/<uuid:member_id>/leave", "membership:write", answer=MemberResponse)
+    @route("POST", "/members/<uuid:member_id>/leave", "membership:write", response=MemberResponse)
     def leave(self, member_id: UUID, body: LeaveRequest) -> Member:
         """End a membership."""
         with self.database.transaction() as session:
@@ -166,7 +166,7 @@ class MemberRoutes(PersonalDataRoutesBase):
             ended = [EndedResponse(id=each, reason=why) for each, why in refusals.items()]
             return from_attributes(RestoredMemberResponse, member, not_restored=ended)
 
-    @route("POST", "/members/<uuid:member_id>/correct", "membership:write", answer=MemberResponse)
+    @route("POST", "/members/<uuid:member_id>/correct", "membership:write", response=MemberResponse)
     def correct_membership(self, member_id: UUID, body: CorrectionRequest) -> Member:
         """Correct how a membership began or ended. The counters move to the right day and unit."""
         with self.database.transaction() as session:
@@ -177,7 +177,9 @@ class MemberRoutes(PersonalDataRoutesBase):
             corrections.correct_membership(session, tree, member, body)
         return member
 
-    @route("POST", "/members/<uuid:member_id>/transfer", "membership:write", answer=MemberResponse)
+    @route(
+        "POST", "/members/<uuid:member_id>/transfer", "membership:write", response=MemberResponse
+    )
     def transfer(self, member_id: UUID, body: TransferRequest) -> Member:
         """Move a member to another unit. It counts as neither a join nor a leave."""
         with self.transaction_in(body.unit) as (session, tree):
@@ -185,7 +187,7 @@ class MemberRoutes(PersonalDataRoutesBase):
             member, _ = transfer_member(session, tree, member_id, body)
         return member
 
-    @route("POST", "/members/<uuid:member_id>/rejoin", "membership:write", answer=MemberResponse)
+    @route("POST", "/members/<uuid:member_id>/rejoin", "membership:write", response=MemberResponse)
     def rejoin(self, member_id: UUID, body: RejoinRequest) -> Member:
         """Start a new membership of a former member."""
         with self.transaction_in(body.unit) as (session, tree):
@@ -193,7 +195,7 @@ class MemberRoutes(PersonalDataRoutesBase):
             member, _ = rejoin_member(session, tree, member_id, body)
         return member
 
-    @route("PATCH", "/members/<uuid:member_id>", "membership:welcome", answer=MemberResponse)
+    @route("PATCH", "/members/<uuid:member_id>", "membership:welcome", response=MemberResponse)
     def change_member(self, member_id: UUID, body: MemberPatch, headers: OptionalPurpose) -> Member:
         """Correct a member's details; personal data needs its scope and `X-Purpose`.
 

@@ -9,7 +9,7 @@ from services.membership.mentorships.models import Mentorship
 
 
 class MentorshipRoutes(MembershipRoutesBase):
-    @route("POST", "/mentorships", "membership:welcome", answer=schemas.MentorshipResponse)
+    @route("POST", "/mentorships", "membership:welcome", response=schemas.MentorshipResponse)
     def start_mentorship(self, body: schemas.MentorshipRequest) -> Created[Mentorship]:
         """Give a member a mentor."""
         return self.create(use_cases.start_mentorship, body)
@@ -18,7 +18,7 @@ class MentorshipRoutes(MembershipRoutesBase):
         "POST",
         "/mentorships/<uuid:mentorship_id>/end",
         "membership:welcome",
-        answer=schemas.MentorshipResponse,
+        response=schemas.MentorshipResponse,
     )
     def end_mentorship(self, mentorship_id: UUID, body: EndRequest) -> Mentorship:
         """End a mentorship."""
@@ -27,7 +27,7 @@ class MentorshipRoutes(MembershipRoutesBase):
             mentorship, _ = use_cases.end_mentorship(session, mentorship_id, body.ended_on)
         return mentorship
 
-    @route("GET", "/mentorships", "membership:read", answer=schemas.MentorshipResponse)
+    @route("GET", "/mentorships", "membership:read", response=schemas.MentorshipResponse)
     def list_mentorships(self, query: schemas.MentorshipsQuery) -> Page[Mentorship]:
         """List the mentorships of a unit and all below it, the latest start first."""
         return self.list_page(queries.list_mentorships, query)

@@ -12,10 +12,10 @@ from sqlalchemy.orm import Mapped, Session, mapped_column
 from infra import clock
 from infra.apportion import apportion
 from infra.cell_suppression import MIN_PANEL_ANSWERS
+from infra.chunks import in_chunks, one_by_one
 from infra.database import Base, insert_ignore
 from infra.errors import Conflict, invalid
 from infra.organisation.tree import ROOT, Tree
-from infra.parts import in_parts, one_by_one
 from infra.queries import get_row
 from services.membership.members.models import Member
 from services.membership.panel.models import Drawn, Invitation, Tally, Wave
@@ -93,7 +93,7 @@ def _members_to_draw(session: Session, tree: Tree, wave: Wave) -> MembersByDistr
     query = select(Member.id, Member.unit).where(Member.status == "member", ~is_drawn)
     by_district: dict[str, list[UUID]] = defaultdict(list)
     # The session would convert all rows before it returns the first.
-    for rows in in_parts(session.connection().execute(query), MEMBERS_PER_PART):
+    for rows in in_chunks(session.connection().execute(query), MEMBERS_PER_PART):
         for member_id, unit in rows:
             district = tree.path(unit)[-2]
             by_district[district].append(member_id)
@@ -121,10 +121,10 @@ def _invite(session: Session, wave: Wave, members: MembersByDistrict) -> MemberT
             invitations.append(invitation)
     # Both tables are filled in order of their own keys, so that no row's place links the two.
     tokens.sort()
-    for invited in in_parts(tokens, MEMBERS_PER_PART):
+    for invited in in_chunks(tokens, MEMBERS_PER_PART):
         drawn = [Drawn(wave_id=wave.id, member_id=member_id) for member_id, _ in invited]
         insert_ignore(session, Drawn, drawn, "member_id")
-    for part in in_parts(sorted(invitations, key=lambda each: each.token), MEMBERS_PER_PART):
+    for part in in_chunks(sorted(invitations, key=lambda each: each.token), MEMBERS_PER_PART):
         insert_ignore(session, Invitation, part, "token")
     for unit, count in Counter(invitation.unit for invitation in invitations).items():
         tally = session.get(Tally, (wave.id, unit))

@@ -23,7 +23,10 @@ from services.membership.personal_data.schemas import (
 
 class PersonalRoutes(PersonalDataRoutesBase):
     @route(
-        "GET", "/members/<uuid:member_id>/access-log", "membership:personal", answer=AccessResponse
+        "GET",
+        "/members/<uuid:member_id>/access-log",
+        "membership:personal",
+        response=AccessResponse,
     )
     def list_accesses(
         self, member_id: UUID, query: AccessQuery, headers: RequiredPurpose
@@ -35,7 +38,9 @@ class PersonalRoutes(PersonalDataRoutesBase):
             ids = merged_ids_of(view.session, member_id)
             return accesses_to_member(view.session, ids, query)
 
-    @route("GET", "/members/<uuid:member_id>/export", "membership:personal", answer=ExportResponse)
+    @route(
+        "GET", "/members/<uuid:member_id>/export", "membership:personal", response=ExportResponse
+    )
     def export_member(self, member_id: UUID, headers: RequiredPurpose) -> Mapping[str, object]:
         """Export everything stored about a member."""
         vault = self.open_vault()
@@ -46,7 +51,7 @@ class PersonalRoutes(PersonalDataRoutesBase):
             view.log([member_id], "export")
             return export_member(view.session, vault, member_id)
 
-    @route("POST", "/members/<uuid:member_id>/erase", "membership:erase", answer=MemberResponse)
+    @route("POST", "/members/<uuid:member_id>/erase", "membership:erase", response=MemberResponse)
     def erase_member(self, member_id: UUID, body: EraseRequest) -> Member:
         """Erase a former member. What was counted stays counted."""
         with self.database.transaction() as session:

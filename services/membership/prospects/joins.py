@@ -9,7 +9,7 @@ from sqlalchemy.orm import Session
 from infra.database import for_update
 from infra.errors import invalid
 from services.membership.checks import Reaches
-from services.membership.interest.models import InterestKey
+from services.membership.interest_form.models import InterestKey
 from services.membership.members.models import Member
 from services.membership.prospects.models import Prospect
 

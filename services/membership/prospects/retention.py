@@ -11,7 +11,7 @@ from sqlalchemy.orm import Session
 from infra import clock
 from infra.database import for_update
 from services.membership.checks import Reaches
-from services.membership.interest.models import InterestKey
+from services.membership.interest_form.models import InterestKey
 from services.membership.members.models import Member
 from services.membership.personal_data.vault import Vault
 from services.membership.prospects.contacts import RecruitmentContact

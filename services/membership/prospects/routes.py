@@ -22,7 +22,7 @@ REGISTERING = "Registering a prospect"
 
 
 class ProspectRoutes(PersonalDataRoutesBase):
-    @route("POST", "/prospects", "membership:prospect", answer=schemas.ProspectResponse)
+    @route("POST", "/prospects", "membership:prospect", response=schemas.ProspectResponse)
     def register_prospect(self, body: schemas.ProspectRequest) -> Created[Prospect]:
         """Register a person who agreed to be contacted.
 
@@ -76,7 +76,7 @@ class ProspectRoutes(PersonalDataRoutesBase):
         "POST",
         "/prospects/<uuid:prospect_id>/asks",
         "membership:welcome",
-        answer=schemas.AskResponse,
+        response=schemas.AskResponse,
     )
     def ask_prospect(
         self, prospect_id: UUID, body: schemas.AskRequest
@@ -90,7 +90,7 @@ class ProspectRoutes(PersonalDataRoutesBase):
         "POST",
         "/prospects/<uuid:prospect_id>/decline",
         "membership:welcome",
-        answer=schemas.ProspectResponse,
+        response=schemas.ProspectResponse,
     )
     def decline_prospect(self, prospect_id: UUID, body: schemas.DeclineRequest) -> Prospect:
         """Record that a prospect does not want to be asked again."""

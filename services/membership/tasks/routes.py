@@ -12,12 +12,12 @@ from services.membership.tasks.open_tasks import list_open_tasks
 
 
 class TaskRoutes(MembershipRoutesBase):
-    @route("POST", "/tasks", "membership:welcome", answer=schemas.TaskRequest)
+    @route("POST", "/tasks", "membership:welcome", response=schemas.TaskRequest)
     def add_task(self, body: schemas.TaskRequest) -> Created[LocalTask]:
         """Define a task of a unit."""
         return self.create(use_cases.add_task, body)
 
-    @route("PATCH", "/tasks/<uuid:task_id>", "membership:welcome", answer=schemas.TaskRequest)
+    @route("PATCH", "/tasks/<uuid:task_id>", "membership:welcome", response=schemas.TaskRequest)
     def change_task(self, task_id: UUID, body: schemas.TaskPatch) -> LocalTask:
         """Change a task that nobody has."""
         with self.database.transaction() as session:
@@ -26,7 +26,7 @@ class TaskRoutes(MembershipRoutesBase):
         return task
 
     @route(
-        "POST", "/tasks/<uuid:task_id>/withdraw", "membership:welcome", answer=schemas.TaskRequest
+        "POST", "/tasks/<uuid:task_id>/withdraw", "membership:welcome", response=schemas.TaskRequest
     )
     def withdraw_task(self, task_id: UUID, body: schemas.WithdrawTaskRequest) -> LocalTask:
         """Withdraw a task that nobody has."""
@@ -44,7 +44,7 @@ class TaskRoutes(MembershipRoutesBase):
         "PUT",
         "/members/<uuid:member_id>/willingness",
         "membership:welcome",
-        answer=schemas.WillingnessResponse,
+        response=schemas.WillingnessResponse,
     )
     def tell_willingness(self, member_id: UUID, body: schemas.WillingnessRequest) -> TaskConsent:
         """Set what a member agrees to be considered for."""

@@ -26,7 +26,7 @@ class UnitRoutes(MembershipRoutesBase):
                 # The other services are ready once they have read the feed.
                 outbox.sequence(session)
 
-    @route("GET", "/units", "membership:read", answer=schemas.UnitResponse)
+    @route("GET", "/units", "membership:read", response=schemas.UnitResponse)
     def get_units(self, query: schemas.UnitsQuery) -> Page[Unit]:
         """List units by code, all or those of a kind or with a certain parent."""
         with self.database.read_only() as session:
@@ -41,7 +41,7 @@ class UnitRoutes(MembershipRoutesBase):
             "next": page.next,
         }
 
-    @route("GET", "/units/<code>", "membership:read", answer=schemas.UnitResponse)
+    @route("GET", "/units/<code>", "membership:read", response=schemas.UnitResponse)
     def read_unit(self, code: str) -> Unit:
         """Read a unit."""
         with self.database.read_only() as session:
@@ -54,7 +54,7 @@ class UnitRoutes(MembershipRoutesBase):
             raise invalid("code", "Send the code as a text.")
         return dump(schemas.UnitResponse, self.read_unit(code))
 
-    @route("POST", "/units", "membership:write", answer=schemas.UnitResponse)
+    @route("POST", "/units", "membership:write", response=schemas.UnitResponse)
     def register_unit(self, body: schemas.UnitRequest) -> Created[Unit]:
         """Add a unit to the organisation."""
         with self.database.transaction() as session:
@@ -62,7 +62,7 @@ class UnitRoutes(MembershipRoutesBase):
             self.caller.must_reach(tree, body.parent)
             return Created(*use_cases.register_unit(session, tree, body))
 
-    @route("PATCH", "/units/<code>", "membership:write", answer=schemas.UnitResponse)
+    @route("PATCH", "/units/<code>", "membership:write", response=schemas.UnitResponse)
     def change_unit(self, code: str, body: schemas.UnitPatch) -> Unit:
         """Rename, move or close a unit, from a day on."""
         with self.database.transaction() as session:

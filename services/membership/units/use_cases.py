@@ -6,6 +6,7 @@ from sqlalchemy import Select, func, select
 from sqlalchemy.orm import Session
 
 from infra import clock
+from infra.chunks import in_chunks
 from infra.database import for_update
 from infra.database.paging import Page, page
 from infra.date_checks import check_not_before, check_not_future
@@ -14,7 +15,6 @@ from infra.events import outbox
 from infra.organisation.tree import KINDS, Tree
 from infra.organisation.unit_history import Place
 from infra.organisation.units import TreeVersion, Unit, changed, load_tree
-from infra.parts import in_parts
 from infra.queries import matches
 from infra.schema import from_attributes
 from services.membership.assignments.use_cases import end_assignments_of_unit
@@ -57,7 +57,7 @@ def load_edition(
     tree = lock_tree(session)
     known = {
         unit.code: unit
-        for codes in in_parts((node.code for node in tree), UNITS_PER_PART)
+        for codes in in_chunks((node.code for node in tree), UNITS_PER_PART)
         for unit in session.scalars(select(Unit).where(Unit.code.in_(codes)))
     }
     _check_kinds(units, known)
@@ -65,10 +65,10 @@ def load_edition(
     # Parents first, since subscribers apply the events in this order.
     ordered = sorted(units, key=lambda unit: (KINDS.index(unit.kind), unit.code))
     new = [unit for unit in ordered if unit.code not in known]
-    for part in in_parts(new, UNITS_PER_PART):
+    for part in in_chunks(new, UNITS_PER_PART):
         _insert(session, part, today)
     updated = [unit for unit in ordered if unit.code in known and _differs(known[unit.code], unit)]
-    for part in in_parts(updated, UNITS_PER_PART):
+    for part in in_chunks(updated, UNITS_PER_PART):
         for request in part:
             values = {name: getattr(request, name) for name in EDITION_FIELDS}
             _update(known[request.code], today, open=True, **values)

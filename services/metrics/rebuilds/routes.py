@@ -13,13 +13,13 @@ class RebuildRoutes(Service):
     # Each increment is spread once if the units are known first.
     rebuilds = RebuildProvider(REBUILT_TABLES, first="membership")
 
-    @route("POST", "/rebuild", "ops", answer=RebuildResponse)
+    @route("POST", "/rebuild", "ops", response=RebuildResponse)
     def begin_rebuild(self, body: RebuildRequest) -> Created[Rebuild]:
         """Rebuild the counters from the feeds. Refused while another rebuild runs."""
         self._check_party_token()
         return Created(*self.rebuilds.begin(body.id))
 
-    @route("GET", "/rebuild", "ops", answer=RebuildResponse)
+    @route("GET", "/rebuild", "ops", response=RebuildResponse)
     def rebuild(self) -> Rebuild:
         """The progress or result of the last rebuild."""
         self._check_party_token()

@@ -6,10 +6,10 @@ import orjson
 from sqlalchemy.orm import Session
 
 from infra import clock
+from infra.chunks import in_chunks, one_by_one
 from infra.database import insert_ignore
 from infra.errors import Conflict, NotFound
 from infra.organisation.tree import ROOT, Tree
-from infra.parts import in_parts, one_by_one
 from infra.schema import from_attributes
 from infra.security.auth import Caller
 from services.metrics.goals import leavers
@@ -85,7 +85,7 @@ def freeze_goals(reader: GoalReader, unit: str) -> schemas.FrozenResponse:
     nodes = [reader.tree.check_known(code) for code in sorted(reader.tree.subtree(unit))]
     names = {n.code: n.name for n in nodes if n.kind in FROZEN_KINDS or n.code == unit}
     goals: dict[str, list[GoalResponse]] = {}
-    for codes in in_parts(names, UNITS_PER_PART):
+    for codes in in_chunks(names, UNITS_PER_PART):
         goals.update(reader.goals(codes))
     return schemas.FrozenResponse(
         unit=unit,

@@ -18,7 +18,7 @@ from services.metrics.trends.units_behind import units_behind_target
 
 
 class TrendRoutes(Service):
-    @route("GET", "/goals/<key>/series", "metrics:read", answer=schemas.SeriesResponse)
+    @route("GET", "/goals/<key>/series", "metrics:read", response=schemas.SeriesResponse)
     def goal_series(self, key: str, query: schemas.SeriesQuery) -> schemas.SeriesResponse | Raw:
         """One goal of a unit over time; as CSV with `format=csv`."""
         goal, today = get_goal(key), clock.today()

@@ -9,9 +9,9 @@ from sqlalchemy import func, select
 from sqlalchemy.orm import Session
 
 from infra import csv
+from infra.chunks import one_by_one
 from infra.errors import invalid
 from infra.organisation.tree import Tree
-from infra.parts import one_by_one
 from services.metrics.counters.models import STOCKS, DayCounter, YearCounter
 from services.metrics.goals.pace import expected_value
 from services.metrics.goals.programme import Goal, Kind, matches, ratio

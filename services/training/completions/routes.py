@@ -18,7 +18,7 @@ class CompletionRoutes(Service):
         "POST",
         "/sessions/<uuid:session_id>/completions",
         "training:write",
-        answer=schemas.CompletionResponse,
+        response=schemas.CompletionResponse,
     )
     def complete_course(
         self, session_id: UUID, body: schemas.CompletionRequest
@@ -39,7 +39,7 @@ class CompletionRoutes(Service):
         "POST",
         "/completions/<uuid:completion_id>/void",
         "training:write",
-        answer=schemas.CompletionResponse,
+        response=schemas.CompletionResponse,
     )
     def void_completion(
         self, completion_id: UUID, body: schemas.CompletionVoidRequest

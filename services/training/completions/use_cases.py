@@ -8,13 +8,13 @@ from sqlalchemy import select
 from sqlalchemy.orm import Session
 
 from infra import clock
+from infra.chunks import in_chunks
 from infra.database import for_update, insert_ignore
 from infra.date_checks import check_not_before, check_not_future
 from infra.errors import Conflict, Forbidden, Problem, invalid
 from infra.events import outbox
 from infra.idempotent_create import Outcome, is_of_caller
 from infra.ids import new_id
-from infra.parts import in_parts
 from infra.queries import get_row
 from infra.schema import from_attributes
 from services.training.completions.events import CourseCompleted, CourseCompletionVoided
@@ -26,7 +26,7 @@ from services.training.enrolments.use_cases import find_obstacles
 from services.training.members.locks import lock_known_members
 from services.training.members.queries import resolve_merged_ids
 from services.training.obligations.queries import Reaches, units_of_members
-from services.training.obligations.settle import settle_members
+from services.training.obligations.recompute import recompute_members
 from services.training.sessions.models import CourseSession
 
 COMPLETIONS_PER_PART = 2
@@ -65,7 +65,7 @@ def complete_course(
     course = get_row(session, Course, completion.course_id)
     event = from_attributes(CourseCompleted, completion, kind=course.kind, unit=course_session.unit)
     outbox.append(session, event)
-    settle_members(session, {member_id: None})
+    recompute_members(session, {member_id: None})
     return completion, True
 
 
@@ -91,7 +91,7 @@ def complete_courses(
             return Outcome(request.id or new_id(), problem=problem)
         return Outcome(completion.id, completion, created=new)
 
-    return [complete(each) for part in in_parts(requests, COMPLETIONS_PER_PART) for each in part]
+    return [complete(each) for part in in_chunks(requests, COMPLETIONS_PER_PART) for each in part]
 
 
 def void_completion(session: Session, reaches: Reaches, completion_id: UUID) -> Completion:
@@ -111,7 +111,7 @@ def void_completion(session: Session, reaches: Reaches, completion_id: UUID) -> 
             CourseCompletionVoided, completion, kind=course.kind, unit=course_session.unit
         )
         outbox.append(session, event)
-        settle_members(session, {member_id: None})
+        recompute_members(session, {member_id: None})
     return completion
 
 

@@ -7,10 +7,10 @@ from sqlalchemy import or_, select
 from sqlalchemy.orm import Session
 
 from infra import clock
+from infra.chunks import one_by_one
 from infra.database.paging import Page, page
 from infra.organisation.tree import Tree
 from infra.organisation.units import Unit
-from infra.parts import one_by_one
 from infra.queries import matches
 from infra.schema import from_attributes
 from services.training.courses.models import Course

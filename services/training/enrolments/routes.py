@@ -41,7 +41,7 @@ class EnrolmentRoutes(Service):
         "GET",
         "/sessions/<uuid:session_id>/enrolments",
         "training:read",
-        answer=schemas.EnrolmentResponse,
+        response=schemas.EnrolmentResponse,
     )
     def list_enrolments(self, session_id: UUID, query: schemas.EnrolmentsQuery) -> Page[Enrolment]:
         """List the enrolments in a session, in order of enrolment."""
@@ -53,7 +53,7 @@ class EnrolmentRoutes(Service):
         "POST",
         "/sessions/<uuid:session_id>/enrolments/<uuid:member_id>/withdraw",
         "training:write",
-        answer=schemas.EnrolmentResponse,
+        response=schemas.EnrolmentResponse,
     )
     def withdraw_enrolment(
         self, session_id: UUID, member_id: UUID, body: schemas.WithdrawEnrolmentRequest

@@ -8,9 +8,9 @@ from sqlalchemy import func, select, update
 from sqlalchemy.orm import Session
 
 from infra import clock
+from infra.chunks import in_chunks
 from infra.errors import Conflict, NotFound, invalid
 from infra.ids import new_id
-from infra.parts import in_parts
 from infra.queries import get_row
 from services.training.completions.queries import completed_courses, has_completions
 from services.training.courses.models import Course
@@ -50,7 +50,7 @@ def enrol_members(
     free = _free_places(session, course_session)
     numbers = select(func.max(Enrolment.number)).where(Enrolment.session_id == course_session.id)
     last_number = session.scalar(numbers) or 0
-    for part in in_parts(enumerate(new), ENROLMENTS_PER_PART):
+    for part in in_chunks(enumerate(new), ENROLMENTS_PER_PART):
         for index, member_id in part:
             enrolment = enrolments.setdefault(
                 member_id, Enrolment(id=new_id(), session_id=course_session.id, member_id=member_id)
@@ -156,7 +156,7 @@ def _offer_places(
     if places and not course_session.is_over:
         kind = get_row(session, Course, course_session.course_id).kind
         fields = OfferFields(kind=kind, offered_on=clock.today(), via="enrolment")
-        for offers in in_parts(offer_owed(session, places, fields), ENROLMENTS_PER_PART):
+        for offers in in_chunks(offer_owed(session, places, fields), ENROLMENTS_PER_PART):
             for offer in offers:
                 places[offer.member_id].offer_id = offer.id
             session.flush()

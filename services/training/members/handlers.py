@@ -19,7 +19,7 @@ from services.training.members.member_events import (
 from services.training.members.models import LocallyRegisteredMember
 from services.training.members.queries import resolve_merged_ids
 from services.training.members.restorations import restore_places
-from services.training.obligations.use_cases import open_obligations, settle_leader_education
+from services.training.obligations.use_cases import open_obligations, recompute_leader_education
 from services.training.offers.use_cases import erase_offer_details
 
 
@@ -61,7 +61,7 @@ class MemberHandlers(Service):
     @subscribe("membership.assignment_ended.v1", schemas.AssignmentEndedData)
     @subscribe("membership.assignment_voided.v1", schemas.AssignmentData)
     def follow_posts(self, session: Session, events: list[Event]) -> None:
-        settle_leader_education(session, store_posts(session, events))
+        recompute_leader_education(session, store_posts(session, events))
 
     @subscribe("membership.member_erased.v1", schemas.ErasedData)
     def erase_members(self, session: Session, events: list[Event]) -> None:

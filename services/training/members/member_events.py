@@ -18,8 +18,8 @@ from services.training.members.restorations import (
     return_records,
     store_records,
 )
-from services.training.obligations.settle import settle_members
-from services.training.obligations.use_cases import settle_leader_education
+from services.training.obligations.recompute import recompute_members
+from services.training.obligations.use_cases import recompute_leader_education
 from services.training.offers.models import Offer
 
 LEAVE_FIELDS = ("member_id", "left_on", "revision")
@@ -46,7 +46,7 @@ def apply_leaves(session: Session, leaves: Sequence[Event]) -> None:
             renewed = update(Leave).where(same, Leave.revision < revision)
             session.execute(renewed.values(revision=revision))
     release_and_store_places(session, causes)
-    settle_members(session, causes)
+    recompute_members(session, causes)
 
 
 def apply_transfers(session: Session, transfers: Sequence[Event]) -> None:
@@ -65,7 +65,7 @@ def apply_transfers(session: Session, transfers: Sequence[Event]) -> None:
         for transfer in transfers
     ]
     insert_ignore(session, Transfer, rows, "member_id")
-    settle_members(session, causes)
+    recompute_members(session, causes)
 
 
 def apply_merges(session: Session, merges: Sequence[Event]) -> None:
@@ -86,8 +86,8 @@ def apply_merges(session: Session, merges: Sequence[Event]) -> None:
         values = {"member_id": current}
         session.execute(update(Offer).where(Offer.member_id == merged).values(values))
         session.execute(update(ElectedPost).where(ElectedPost.member_id == merged).values(values))
-    settle_members(session, causes)
-    settle_leader_education(session, {current_ids[merged]: causes[merged] for merged in causes})
+    recompute_members(session, causes)
+    recompute_leader_education(session, {current_ids[merged]: causes[merged] for merged in causes})
 
 
 def void_merges(session: Session, voids: Sequence[Event]) -> None:
@@ -101,5 +101,5 @@ def void_merges(session: Session, voids: Sequence[Event]) -> None:
         return_records(session, member_id, into_id)
         own_posts = (ElectedPost.holder_id == member_id) & (ElectedPost.member_id == into_id)
         session.execute(update(ElectedPost).where(own_posts).values(member_id=member_id))
-    settle_members(session, causes)
-    settle_leader_education(session, causes)
+    recompute_members(session, causes)
+    recompute_leader_education(session, causes)

@@ -69,7 +69,7 @@ class Obligation(Base):
             return None
         return self.due_on is None or self.offered_on <= self.due_on
 
-    def settle(self, member: MemberState) -> type[ObligationFact] | None:
+    def recompute(self, member: MemberState) -> type[ObligationFact] | None:
         """Apply everything that is known about the member; returns the event to publish, if any.
 
         The result does not depend on the order in which it became known.

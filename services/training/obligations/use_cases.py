@@ -26,8 +26,8 @@ from services.training.obligations.deadlines import (
 from services.training.obligations.events import ObligationOpened
 from services.training.obligations.member_state import member_states
 from services.training.obligations.models import LOCK_ORDER, Obligation
+from services.training.obligations.recompute import BatchResult, lock_obligations, recompute_members
 from services.training.obligations.schemas import OpeningRequest
-from services.training.obligations.settle import BatchResult, lock_obligations, settle_members
 
 ID_NAMESPACE = UUID("6f1c1f6e-3d0b-5c0e-9d55-2f5a3c1c7b10")
 """Obligations' ids are derived from it. A change would open every obligation a second time."""
@@ -59,10 +59,10 @@ def _renew_obligations(session: Session, joins: Sequence[Event]) -> None:
             if same_join and each.kind != LEADERS and each.revision < data["revision"]:
                 each.revision, each.opened_in = data["revision"], data["unit"]
     session.flush()
-    settle_members(session, causes)
+    recompute_members(session, causes)
 
 
-def settle_leader_education(session: Session, causes: Mapping[UUID, Event]) -> None:
+def recompute_leader_education(session: Session, causes: Mapping[UUID, Event]) -> None:
     """Open, cancel or reopen leader education, which is owed once to each elected member.
 
     The members must be locked.
@@ -74,7 +74,7 @@ def settle_leader_education(session: Session, causes: Mapping[UUID, Event]) -> N
         obligation.id = uuid5(ID_NAMESPACE, f"{member_id}/{LEADERS}")
         obligations.append((obligation, causes[member_id]))
     _insert(session, obligations)
-    settle_members(session, causes)
+    recompute_members(session, causes)
 
 
 def open_introductions(
@@ -126,7 +126,7 @@ def _educations_without_introduction(joined_before: date) -> Select[Obligation]:
 
 
 def _insert(session: Session, obligations: Sequence[tuple[Obligation, Event | None]]) -> set[UUID]:
-    """Settle and insert the new ones of these obligations; returns their ids.
+    """Recompute and insert the new ones of these obligations; returns their ids.
 
     Each comes with the event that caused it, if it was an event.
     """
@@ -137,7 +137,7 @@ def _insert(session: Session, obligations: Sequence[tuple[Obligation, Event | No
         if obligation.id in facts:
             continue
         facts[obligation.id] = [(obligation.event(ObligationOpened), cause)]
-        event_cls = obligation.settle(states[obligation.member_id])
+        event_cls = obligation.recompute(states[obligation.member_id])
         if event_cls is not None:
             facts[obligation.id].append((obligation.event(event_cls), cause))
         rows.append(obligation)

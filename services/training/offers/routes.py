@@ -16,7 +16,7 @@ BATCH_SIZE = 200
 
 
 class OfferRoutes(Service):
-    @route("POST", "/offers", "training:offer", answer=schemas.OfferResponse)
+    @route("POST", "/offers", "training:offer", response=schemas.OfferResponse)
     def record_offer(self, body: schemas.OfferRequest) -> Created[Offer]:
         """Record an offer. The first one meets the member's obligation of its kind."""
         with self.database.transaction() as session:
@@ -49,7 +49,7 @@ class OfferRoutes(Service):
             sleep(0)
 
     @route(
-        "POST", "/offers/<uuid:offer_id>/withdraw", "training:offer", answer=schemas.OfferResponse
+        "POST", "/offers/<uuid:offer_id>/withdraw", "training:offer", response=schemas.OfferResponse
     )
     def withdraw_offer(self, offer_id: UUID, body: schemas.WithdrawalRequest) -> Offer:
         """Withdraw an offer. Without another offer, the training is owed again."""

@@ -10,20 +10,24 @@ from sqlalchemy import ColumnElement, select, update
 from sqlalchemy.orm import Session
 
 from infra import clock
+from infra.chunks import in_chunks
 from infra.database import for_update, insert_ignore
 from infra.date_checks import check_not_before, check_not_future
 from infra.errors import Conflict, invalid
 from infra.idempotent_create import Outcome, create_all
 from infra.ids import new_id
 from infra.organisation.tree import Tree
-from infra.parts import in_parts
 from infra.queries import get_row, is_within, rows_by_id
 from services.training.members.locks import lock_known_members
 from services.training.obligations.deadlines import LEADERS
 from services.training.obligations.member_state import MemberState, member_states
 from services.training.obligations.models import LOCK_ORDER, OPEN_STATUSES, Obligation
 from services.training.obligations.queries import Reaches, check_reach
-from services.training.obligations.settle import BatchResult, lock_obligations, settle_obligations
+from services.training.obligations.recompute import (
+    BatchResult,
+    lock_obligations,
+    recompute_obligations,
+)
 from services.training.offers.models import Offer
 from services.training.offers.schemas import OfferFields, OfferRequest, UnitOfferRequest
 
@@ -107,7 +111,7 @@ def offer_owed(
     )
     obligations = session.scalars(for_update(session, owed)).all()
     stored: list[Offer] = []
-    for part in in_parts(obligations, OFFERS_PER_PART):
+    for part in in_chunks(obligations, OFFERS_PER_PART):
         offers = [_new_offer(new_id(), obligation, fields) for obligation in part]
         stored += _insert(session, offers, part).values()
     return stored
@@ -125,7 +129,7 @@ def withdraw_offer(session: Session, reaches: Reaches, offer_id: UUID) -> tuple[
         return offer, False
     offer.withdrawn_at = clock.now()
     session.flush()
-    settle_obligations(session, obligations)
+    recompute_obligations(session, obligations)
     return offer, True
 
 
@@ -186,11 +190,11 @@ def _new_offer(offer_id: UUID, obligation: Obligation, fields: OfferFields) -> O
 def _insert(
     session: Session, offers: Sequence[Offer], obligations: Collection[Obligation]
 ) -> dict[UUID, Offer]:
-    """Insert the offers whose ids are new, and settle the obligations; returns the new offers."""
+    """Insert the offers whose ids are new, and recompute the obligations; returns those offers."""
     now = clock.now()
     for index, offer in enumerate(offers):
         # The first offer of a batch meets the obligation.
         offer.recorded_at = now + index * timedelta.resolution
     new = insert_ignore(session, Offer, offers)
-    settle_obligations(session, obligations)
+    recompute_obligations(session, obligations)
     return {offer.id: offer for offer in offers if offer.id in new}

@@ -10,7 +10,7 @@ from hypothesis import strategies as st
 from infra.cell_suppression import MIN_PEOPLE, Numbers, total
 from infra.organisation.tree import Node, Tree
 from services.campaign.consultations.suppression import SuppressedCounts, suppress_small_counts
-from tests.tried import tried
+from tests.example_counts import tried
 
 Own = dict[str, tuple[Numbers, Numbers]]
 """The answers of each branch: those of its members, and those that it may have made up."""

@@ -28,7 +28,7 @@ from services.campaign.conversations.schemas import ConversationRequest
 from services.campaign.conversations.use_cases import log_conversation, log_conversations
 from services.campaign.conversations.void import correct_conversation, void_conversation
 from tests.campaign.conversations.sample_conversations import made, published, report
-from tests.tried import examples
+from tests.example_counts import examples
 
 UNITS = ("SE", "skane", "1280", "1281", "0180")
 DAYS = st.dates(date(2015, 1, 1), date(2026, 11, 1))

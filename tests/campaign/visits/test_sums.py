@@ -28,7 +28,7 @@ from tests.campaign.visits.sample_visits import (
     visit,
 )
 from tests.campaign.visits.test_void import conversations, void
-from tests.tried import examples
+from tests.example_counts import examples
 
 DOORS = "abc"
 ACTIONS = st.lists(

@@ -33,8 +33,8 @@ from tests.campaign.visits.sample_visits import (
     rounds,
     visit,
 )
+from tests.example_counts import examples
 from tests.servers import PostgresServer
-from tests.tried import examples
 
 
 @pytest.fixture(scope="module")

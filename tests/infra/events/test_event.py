@@ -9,8 +9,8 @@ from hypothesis import strategies as st
 from bench.validation import plain_decode
 from infra.errors import DecodeError
 from infra.events.event import decode
+from tests.example_counts import tried
 from tests.infra.values import VALUES
-from tests.tried import tried
 
 ENVELOPE = {
     "id": "019ac0de-5a2b-7c3d-8e4f-a0b1c2d3e4f5",

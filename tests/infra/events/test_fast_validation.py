@@ -13,8 +13,8 @@ from infra.fields import Code, Count, Data, Day, Flag, Id, Text, UnitData, Word
 from services.metrics.counting import schemas as counting_schemas
 from services.metrics.counting.schemas import ConversationData, ObligationData, TransferredData
 from services.training.members.schemas import JoinedData, LeftData, MergedData
+from tests.example_counts import tried
 from tests.infra.values import UUIDS, VALUES
-from tests.tried import tried
 
 
 class Inner(Data):

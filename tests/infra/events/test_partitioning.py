@@ -11,10 +11,10 @@ from sqlalchemy.exc import OperationalError
 
 from infra.database import Database, migrate
 from infra.events import partitions
+from tests.example_counts import SHARE
 from tests.infra.conftest import PLUMBING
 from tests.infra.events.feeds import append, in_threads, positions_and_numbers, sequence, tables
 from tests.servers import PostgresServer
-from tests.tried import SHARE
 
 SIZE = 40
 

@@ -14,7 +14,7 @@ from infra.errors import Conflict, Invalid, NotFound
 from infra.organisation.units import load_tree
 from infra.queries import get_row
 from services.membership.checks import reaches_all
-from services.membership.commitments.facts import count_facts
+from services.membership.commitments.fact_counts import count_facts
 from services.membership.commitments.use_cases import fulfil_commitment
 from services.membership.follow_ups.models import FollowUp
 from services.membership.follow_ups.queries import decrypt_follow_up, open_follow_ups

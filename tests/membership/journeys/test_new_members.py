@@ -27,7 +27,7 @@ from tests.membership.assignments.sample_assignments import (
 )
 from tests.membership.journeys.sample_events import follow, met, opened
 from tests.membership.sample_members import Row
-from tests.requests_of import request_of
+from tests.typed_requests import request_of
 
 TODAY = clock.today()
 

@@ -24,7 +24,7 @@ from services.membership.members.use_cases import end_membership, rejoin_member
 from services.membership.personal_data.vault import Vault
 from services.membership.units.use_cases import lock_tree
 from tests.membership.sample_members import joining
-from tests.requests_of import request_of
+from tests.typed_requests import request_of
 
 TODAY = clock.today()
 

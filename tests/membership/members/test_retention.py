@@ -29,9 +29,9 @@ from services.membership.personal_data.vault import Vault
 from services.membership.units.organisation_file import reference_units
 from services.membership.units.use_cases import load_edition, lock_tree
 from tests.databases import new_database
+from tests.example_counts import tried
 from tests.membership.sample_members import Row, joining, small_edition
 from tests.servers import PostgresServer
-from tests.tried import tried
 
 TODAY = date(2026, 11, 23)
 

@@ -34,9 +34,9 @@ from services.membership.personal_data.identity_indexes import (
 from services.membership.personal_data.vault import PersonalData, Vault
 from services.membership.units.use_cases import load_edition, lock_tree
 from tests.databases import new_database
+from tests.example_counts import tried
 from tests.membership.members.test_use_cases import join, join_all, leave
 from tests.membership.sample_members import Row, joining, published, small_edition
-from tests.tried import tried
 
 NUMBER = "198001021230"
 

@@ -26,8 +26,8 @@ from services.membership.segments.tally import Tally, next_members
 from tests.membership.concurrency import during, emptied, locked_tree, migrated
 from tests.membership.prospects.sample_prospects import asking, register, registering, stored
 from tests.membership.sample_members import joining
-from tests.requests_of import request_of
 from tests.servers import PostgresServer
+from tests.typed_requests import request_of
 
 DAY = date(2024, 4, 1)
 TODAY = date(2025, 6, 1)

@@ -10,9 +10,9 @@ from infra import clock, json
 from infra.database import Database
 from infra.errors import Conflict, Invalid, NotFound
 from infra.organisation.units import load_tree
-from services.membership.interest.models import InterestKey
-from services.membership.interest.schemas import InterestRequest
-from services.membership.interest.use_cases import register_interest
+from services.membership.interest_form.models import InterestKey
+from services.membership.interest_form.schemas import InterestRequest
+from services.membership.interest_form.use_cases import register_interest
 from services.membership.members import joins as members_joins
 from services.membership.members.models import Member
 from services.membership.personal_data.vault import Vault

@@ -18,7 +18,7 @@ from services.membership.prospects.to_contact import count_not_yet_asked, list_p
 from services.membership.units.use_cases import lock_tree, register_unit
 from tests.membership.prospects.sample_prospects import ask, decline, register
 from tests.membership.sample_members import joining, new_unit
-from tests.requests_of import request_of
+from tests.typed_requests import request_of
 
 DAY = date(2024, 6, 1)
 

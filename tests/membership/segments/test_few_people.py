@@ -16,7 +16,7 @@ from infra import cell_suppression
 from infra.cell_suppression import MIN_PEOPLE, Numbers, add, are_large, total
 from services.membership.segments import published_numbers
 from services.membership.segments.published_numbers import Cell, Place, Publication
-from tests.tried import tried
+from tests.example_counts import tried
 
 OWN, *BRANCHES = [Place(district, f"{district}{n}") for n in range(4) for district in "abc"]
 """The branch in which the caller knows everybody, and all others."""

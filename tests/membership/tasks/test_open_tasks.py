@@ -34,7 +34,7 @@ from services.membership.tasks.use_cases import add_task, change_task, withdraw_
 from services.membership.units.use_cases import lock_tree
 from tests.membership.assignments.sample_assignments import assigning, leave, member, start
 from tests.membership.sample_members import published
-from tests.requests_of import request_of
+from tests.typed_requests import request_of
 
 CONSENT = datetime(2024, 6, 1, 12, tzinfo=UTC)
 

@@ -24,7 +24,7 @@ from services.metrics.counters.use_cases import (
     store_unit_versions,
 )
 from tests.databases import new_database
-from tests.tried import tried
+from tests.example_counts import tried
 
 UNITS = ("SE", "north", "south", "1001", "1002", "1002-a")
 DAYS = [date(2024, 12, 28) + timedelta(days=n) for n in range(0, 420, 7)]

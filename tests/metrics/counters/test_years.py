@@ -16,9 +16,9 @@ from infra.events.lag_report import LagReport
 from infra.events.rebuild import Rebuilds
 from services.campaign.conversations.events import ConversationLogged
 from services.metrics.counters.models import DayCounter, YearCounter
-from tests import grown
+from tests import bulk_data
+from tests.bulk_data import Years
 from tests.databases import new_database
-from tests.grown import Years
 from tests.metrics.feeds import Metrics, rows
 from tests.metrics.rebuilds.test_routes import at_once, unit
 from tests.servers import PostgresServer
@@ -74,12 +74,12 @@ def test_years_of_events_are_counted_gone_on_with_and_rebuilt(
     monkeypatch.setattr(partitions, "PARTITION_POSITIONS", COUNT // 16)
     monkeypatch.setattr("infra.events.rebuild.job.BATCH_PAUSE_SECONDS", 0.0)
     name, campaign = empty(databases, "campaign", stack)
-    grown.fill_campaign(databases, name, YEARS)
+    bulk_data.fill_campaign(databases, name, YEARS)
     partitioned = "SELECT count(*) FROM pg_partition_tree('feed') WHERE isleaf"
     assert databases.execute(partitioned, database=name) == "17"
     epoch = databases.execute("SELECT epoch FROM feed_head", database=name)
     copy_name, copy = empty(databases, "metrics", stack)
-    grown.fill_metrics(databases, copy_name, YEARS, epoch)
+    bulk_data.fill_metrics(databases, copy_name, YEARS, epoch)
     metrics = Metrics(empty(databases, "metrics", stack)[1])
     pump = listening(metrics, campaign)
 

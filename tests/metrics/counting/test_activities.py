@@ -16,8 +16,8 @@ from services.metrics.goals.period import Period
 from services.metrics.goals.reader import GoalReader
 from services.metrics.goals.schemas import Board, GoalResponse
 from tests.databases import new_database
+from tests.example_counts import tried
 from tests.metrics.feeds import Metrics
-from tests.tried import tried
 
 UNITS = {
     "SE": ("party", None),

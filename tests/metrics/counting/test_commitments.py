@@ -13,6 +13,7 @@ from infra import clock
 from infra.events.rebuild import Rebuilds
 from infra.organisation.commitments import CATALOGUE, LEVEL_OF_KIND
 from tests.conftest import System
+from tests.example_counts import tried
 from tests.membership.concurrency import during
 from tests.metrics.feeds import Metrics, rows
 from tests.metrics.goals.test_board import one
@@ -32,7 +33,6 @@ from tests.metrics.sample_events import (
     tell,
 )
 from tests.servers import PostgresServer
-from tests.tried import tried
 
 GOAL = "commitments_fulfilled"
 YEARLY, ONCE, OF_TWO = "planning.open_activity", "organise.delegate_roles", "organise.values"

@@ -18,6 +18,7 @@ from services.metrics.goals.period import Period
 from services.metrics.goals.reader import GoalReader
 from tests import people
 from tests.conftest import System
+from tests.example_counts import tried
 from tests.membership.concurrency import during
 from tests.metrics.feeds import Metrics, rows
 from tests.metrics.sample_events import (
@@ -33,7 +34,6 @@ from tests.metrics.sample_events import (
     summed,
     tell,
 )
-from tests.tried import tried
 
 IDS = [str(UUID(int=number)) for number in range(1, 4)]
 PUBLISHED = date(2026, 1, 1)

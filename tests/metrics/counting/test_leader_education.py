@@ -15,6 +15,7 @@ from services.metrics.goals.programme import GOALS
 from services.metrics.trends.series import goal_series
 from tests import people
 from tests.conftest import System
+from tests.example_counts import tried
 from tests.membership.concurrency import during
 from tests.metrics.feeds import Metrics
 from tests.metrics.goals.test_board import one
@@ -34,7 +35,6 @@ from tests.metrics.sample_events import (
     tell,
 )
 from tests.servers import PostgresServer
-from tests.tried import tried
 
 GOAL = "leader_education_offered"
 POSTS = [UUID(int=number) for number in range(1, 6)]

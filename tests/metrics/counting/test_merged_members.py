@@ -17,9 +17,9 @@ from services.metrics.counters.models import DayCounter, YearCounter
 from tests import people
 from tests.conftest import System
 from tests.databases import new_database
+from tests.example_counts import tried
 from tests.metrics.feeds import Metrics, rows
 from tests.metrics.goals.test_board import one
-from tests.tried import tried
 
 UNITS = ("SE", "north", "south", "1001", "1002", "2001")
 PARENTS = (None, "SE", "SE", "north", "north", "south")

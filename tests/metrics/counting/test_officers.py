@@ -12,6 +12,7 @@ from infra.events.rebuild import Rebuilds
 from services.metrics.counters.intervals import interval_steps
 from tests import people
 from tests.conftest import System
+from tests.example_counts import tried
 from tests.membership.concurrency import during
 from tests.metrics.feeds import Metrics, rows
 from tests.metrics.goals.test_board import one
@@ -30,7 +31,6 @@ from tests.metrics.sample_events import (
     summed,
     tell,
 )
-from tests.tried import tried
 
 ROLES = {
     "welcome_officer": ("welcome_officers", ("district", "branch")),

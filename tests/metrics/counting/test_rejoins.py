@@ -9,8 +9,8 @@ from hypothesis import strategies as st
 from infra.database import Database
 from services.metrics.counters.queries import values_in_year
 from tests.databases import new_database
+from tests.example_counts import tried
 from tests.metrics.feeds import Metrics
-from tests.tried import tried
 
 UNITS = ("SE", "north", "1001", "1002")
 PARENTS = (None, "SE", "north", "north")

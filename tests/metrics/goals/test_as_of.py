@@ -25,6 +25,7 @@ from services.metrics.goals.reader import GoalReader
 from services.metrics.targets.use_cases import set_target
 from tests import fork_server
 from tests.databases import new_database
+from tests.example_counts import tried
 from tests.metrics.counters.test_use_cases import (
     DAYS,
     UNITS,
@@ -34,7 +35,6 @@ from tests.metrics.counters.test_use_cases import (
     unit_event,
 )
 from tests.process import Running
-from tests.tried import tried
 
 CONVERSATIONS = GOALS["conversations"]
 SPLIT = "conversations.door"

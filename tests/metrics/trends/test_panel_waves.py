@@ -21,11 +21,11 @@ from services.metrics.goals.programme import GOALS
 from services.metrics.trends.panel_waves import is_more_than_noise, panel_waves, share_interval
 from services.metrics.trends.schemas import WaveResponse
 from tests.conftest import System
+from tests.example_counts import tried
 from tests.membership.concurrency import during
 from tests.metrics.feeds import Metrics, rows
 from tests.metrics.goals.test_board import one
 from tests.metrics.sample_events import TODAY, board, handling, knowing, last_wave
-from tests.tried import tried
 
 WAVES = {UUID(int=n): date(2025, 1, 31) + timedelta(days=200 * n) for n in range(1, 4)}
 FIRST, SECOND, THIRD = WAVES

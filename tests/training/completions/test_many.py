@@ -12,9 +12,9 @@ from infra.organisation.tree import Tree
 from services.training.completions.schemas import SessionCompletionRequest
 from services.training.completions.use_cases import complete_courses
 from services.training.sessions.models import CourseSession
-from tests.requests_of import request_of
 from tests.training.sample_courses import NOW, course, enrol, plan_day
 from tests.training.sample_events import EDUCATION, MEMBER, OTHER, deliver, joined, left, states
+from tests.typed_requests import request_of
 
 STARTS, ENDS = date(2026, 2, 10), date(2026, 2, 20)
 GONE, ELSEWHERE = uuid4(), uuid4()

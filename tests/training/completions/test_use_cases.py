@@ -17,7 +17,6 @@ from services.training.obligations.queries import describe_obligations, obligati
 from services.training.sessions.models import CourseSession
 from services.training.sessions.schemas import SessionChange
 from services.training.sessions.use_cases import change_session
-from tests.requests_of import request_of
 from tests.switches import count_switches
 from tests.training.sample_courses import NOW, course, done, enrol, plan, plan_day
 from tests.training.sample_events import (
@@ -34,6 +33,7 @@ from tests.training.sample_events import (
     published,
     states,
 )
+from tests.typed_requests import request_of
 
 STARTS = date(2026, 2, 10)
 ENDS = date(2026, 2, 20)

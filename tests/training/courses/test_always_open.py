@@ -22,7 +22,6 @@ from services.training.coverage.schemas import CoverageQuery
 from services.training.sessions.models import CourseSession
 from services.training.sessions.schemas import SessionChange
 from services.training.sessions.use_cases import change_session
-from tests.requests_of import request_of
 from tests.training.sample_courses import NOW, course, done, enrol, plan
 from tests.training.sample_events import (
     INTRODUCTION,
@@ -35,6 +34,7 @@ from tests.training.sample_events import (
     published,
     states,
 )
+from tests.typed_requests import request_of
 
 TODAY = NOW.date()
 A_YEAR = timedelta(days=365)

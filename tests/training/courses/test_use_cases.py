@@ -14,8 +14,8 @@ from services.training.courses.models import Course
 from services.training.courses.queries import list_courses, required_courses
 from services.training.courses.schemas import CourseRequest, CoursesQuery
 from services.training.courses.use_cases import create_course, require_courses
-from tests.requests_of import request_of
 from tests.training.sample_courses import course
+from tests.typed_requests import request_of
 
 
 @pytest.fixture(autouse=True)

@@ -14,8 +14,8 @@ from services.training.coverage.distances import municipalities_within
 from services.training.coverage.queries import find_coverage
 from services.training.coverage.schemas import CoverageQuery
 from services.training.enrolments.use_cases import cancel_session
-from tests.requests_of import request_of
 from tests.training import sample_courses
+from tests.typed_requests import request_of
 
 SOON = date(2026, 6, 10)
 LATER = date(2026, 9, 1)

@@ -23,7 +23,6 @@ from services.training.service import TrainingService
 from services.training.sessions.models import CourseSession
 from services.training.sessions.schemas import SessionChange
 from services.training.sessions.use_cases import change_session
-from tests.requests_of import request_of
 from tests.training.sample_courses import (
     NOW,
     completions,
@@ -36,6 +35,7 @@ from tests.training.sample_courses import (
     states,
 )
 from tests.training.sample_events import deliver, joined, left, membership_event, merged
+from tests.typed_requests import request_of
 
 ANNA, BO, CIA, DAG = people(4)
 TODAY = date(2026, 6, 1)

@@ -14,7 +14,6 @@ from services.training.offers.models import Offer
 from services.training.offers.schemas import OfferRequest
 from services.training.offers.use_cases import record_offer
 from services.training.service import TrainingService
-from tests.requests_of import request_of
 from tests.training.sample_events import (
     EDUCATION,
     INTRODUCTION,
@@ -27,6 +26,7 @@ from tests.training.sample_events import (
     published,
     states,
 )
+from tests.typed_requests import request_of
 
 JOINED, LEFT = date(2026, 1, 31), date(2026, 3, 1)
 

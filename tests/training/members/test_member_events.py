@@ -6,7 +6,7 @@ from uuid import UUID
 from sqlalchemy.orm import Session
 
 from services.training.obligations.deadline_run import announce_deadlines, mark_overdue
-from services.training.obligations.settle import lock_obligations
+from services.training.obligations.recompute import lock_obligations
 from tests.training.sample_events import (
     EDUCATION,
     MEMBER,

@@ -18,10 +18,10 @@ from services.training.members.models import KnownMember, Leave, MergedMember
 from services.training.members.queries import resolve_merged_ids
 from services.training.obligations.deadline_run import mark_overdue
 from services.training.obligations.models import Obligation
-from services.training.obligations.settle import lock_obligations
+from services.training.obligations.recompute import lock_obligations
 from services.training.offers.schemas import OfferRequest
 from services.training.offers.use_cases import record_offer, withdraw_offer
-from tests.requests_of import request_of
+from tests.example_counts import tried
 from tests.training import sample_courses
 from tests.training.sample_events import (
     EDUCATION,
@@ -39,7 +39,7 @@ from tests.training.sample_events import (
     published,
     states,
 )
-from tests.tried import tried
+from tests.typed_requests import request_of
 
 JOINED = date(2026, 1, 31)
 CANCELLED = {INTRODUCTION: "cancelled", EDUCATION: "cancelled"}

@@ -17,6 +17,7 @@ from services.training.members.elected_posts import ElectedPost
 from services.training.members.models import KnownMember, Leave, MergedMember, Transfer
 from services.training.obligations.models import Obligation
 from services.training.offers.models import Offer
+from tests.example_counts import tried
 from tests.training.sample_events import (
     EDUCATION,
     MEMBER,
@@ -31,7 +32,6 @@ from tests.training.sample_events import (
     resigned,
     transferred,
 )
-from tests.tried import tried
 
 FIRST = date(2024, 1, 1)
 LEADERS = "leader_education"

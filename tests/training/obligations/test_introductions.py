@@ -11,7 +11,6 @@ from infra.errors import Invalid
 from infra.organisation.tree import Tree
 from services.training.obligations.schemas import OpeningRequest
 from services.training.obligations.use_cases import open_introductions
-from tests.requests_of import request_of
 from tests.training.sample_events import (
     INTRODUCTION,
     MEMBER,
@@ -25,6 +24,7 @@ from tests.training.sample_events import (
     states,
     transferred,
 )
+from tests.typed_requests import request_of
 
 LONG_AGO = date(2001, 5, 1)
 TODAY = date(2026, 8, 31)

@@ -13,7 +13,6 @@ from services.training.obligations.deadline_run import mark_overdue
 from services.training.obligations.models import Obligation
 from services.training.obligations.queries import list_obligations, summarise, summarise_parts
 from services.training.obligations.schemas import ObligationsQuery, SummaryQuery, SummaryResponse
-from tests.requests_of import request_of
 from tests.training.sample_events import (
     EDUCATION,
     INTRODUCTION,
@@ -25,6 +24,7 @@ from tests.training.sample_events import (
     left,
     offered,
 )
+from tests.typed_requests import request_of
 
 QUERY: dict[str, Any] = {"unit": "SE", "kind": None, "status": None, "limit": 100, "cursor": None}
 

@@ -8,7 +8,7 @@ from sqlalchemy import event
 from sqlalchemy.orm import Session
 
 from services.training.obligations.deadline_run import mark_overdue
-from services.training.obligations.settle import lock_obligations
+from services.training.obligations.recompute import lock_obligations
 from tests.training.sample_events import (
     EDUCATION,
     INTRODUCTION,

@@ -16,7 +16,6 @@ from services.training.offers.schemas import OfferRequest
 from services.training.offers.use_cases import record_offer
 from tests.databases import copied, new_database
 from tests.process import eventually
-from tests.requests_of import request_of
 from tests.servers import PostgresServer
 from tests.training.sample_events import (
     EDUCATION,
@@ -28,6 +27,7 @@ from tests.training.sample_events import (
     states,
 )
 from tests.training.sample_events import one as as_it_is
+from tests.typed_requests import request_of
 
 NAME = "training_races"
 JOINED = date(2026, 1, 31)

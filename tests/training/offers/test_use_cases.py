@@ -16,7 +16,6 @@ from services.training.obligations.models import Obligation
 from services.training.offers.models import Offer
 from services.training.offers.schemas import OfferRequest, UnitOfferRequest
 from services.training.offers.use_cases import offer_to_unit, record_offer, record_offers
-from tests.requests_of import request_of
 from tests.training.sample_events import (
     EDUCATION,
     INTRODUCTION,
@@ -31,6 +30,7 @@ from tests.training.sample_events import (
     resigned,
     states,
 )
+from tests.typed_requests import request_of
 
 JOINED = date(2026, 1, 31)
 DUE = date(2026, 2, 28)

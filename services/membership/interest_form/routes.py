@@ -1,6 +1,6 @@
 from infra.http import route
 from services.membership.dependencies import MembershipRoutesBase
-from services.membership.interest import schemas, use_cases
+from services.membership.interest_form import schemas, use_cases
 
 MAX_BODY = 2000
 

@@ -5,8 +5,8 @@ from infra.database.paging import Page
 from infra.errors import NotFound, invalid
 from infra.http import route
 from infra.service import Service
+from services.access.demo_roles import schemas
 from services.access.links.use_cases import create_link, new_request
-from services.access.trials import schemas
 
 DURATION = timedelta(hours=12)
 

@@ -27,21 +27,23 @@ Causes = Mapping[UUID, Event | None]
 """Members, each with the event that changed something about them, if it was an event."""
 
 
-def settle_members(session: Session, causes: Causes) -> None:
-    """Settle all obligations of these members, and publish what changed."""
+def recompute_members(session: Session, causes: Causes) -> None:
+    """Recompute all obligations of these members, and publish what changed."""
     # Locked first: changes that another transaction commits while this one waits are read below.
     obligations = lock_obligations(session, causes)
-    settle_obligations(session, [each for group in obligations.values() for each in group], causes)
+    recompute_obligations(
+        session, [each for group in obligations.values() for each in group], causes
+    )
 
 
-def settle_obligations(
+def recompute_obligations(
     session: Session, obligations: Collection[Obligation], causes: Causes = MappingProxyType({})
 ) -> None:
-    """Settle these locked obligations, and publish what changed."""
+    """Recompute these locked obligations, and publish what changed."""
     states = member_states(session, {each.member_id for each in obligations})
     facts = []
     for obligation in obligations:
-        event_cls = obligation.settle(states[obligation.member_id])
+        event_cls = obligation.recompute(states[obligation.member_id])
         if event_cls is not None:
             facts.append((obligation.event(event_cls), causes.get(obligation.member_id)))
     outbox.append_all(session, facts)

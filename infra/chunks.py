@@ -8,20 +8,20 @@ from typing import TypeVar
 Item = TypeVar("Item")
 
 
-def in_parts(items: Iterable[Item], size: int) -> Iterator[list[Item]]:
+def in_chunks(items: Iterable[Item], size: int) -> Iterator[list[Item]]:
     """The items in order, in lists of at most `size`. Other requests run between two lists.
 
     A transaction keeps its locks meanwhile. On SQLite, the service's other writers wait for it.
     """
     remaining = iter(items)
-    part = list(islice(remaining, size))
-    while part:
-        yield part
-        if part := list(islice(remaining, size)):
+    chunk = list(islice(remaining, size))
+    while chunk:
+        yield chunk
+        if chunk := list(islice(remaining, size)):
             # In a service, eventlet's `sleep` switches to another green thread.
             time.sleep(0)
 
 
 def one_by_one(items: Iterable[Item], per_yield: int = 1) -> Iterator[Item]:
     """The items in order. Other requests run after every `per_yield` of them."""
-    return chain.from_iterable(in_parts(items, per_yield))
+    return chain.from_iterable(in_chunks(items, per_yield))

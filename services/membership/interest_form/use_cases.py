@@ -8,9 +8,9 @@ from infra.database import advisory_lock, insert_ignore
 from infra.events import outbox
 from infra.organisation.tree import Tree
 from infra.security.url_keys import digest
-from services.membership.interest.events import ProspectSignedUp, ProspectWithdrawn
-from services.membership.interest.models import InterestKey
-from services.membership.interest.schemas import InterestRequest
+from services.membership.interest_form.events import ProspectSignedUp, ProspectWithdrawn
+from services.membership.interest_form.models import InterestKey
+from services.membership.interest_form.schemas import InterestRequest
 from services.membership.personal_data.normalisation import fold_name
 from services.membership.personal_data.vault import Vault
 from services.membership.prospects.models import OPEN_STATUSES, Prospect

@@ -9,10 +9,9 @@ from services.membership.duplicates import merge, queries
 from services.membership.duplicates.models import REASONS
 from services.membership.duplicates.schemas import DifferentRequest, MergeRequest, PairResponse
 from services.membership.duplicates.void import void_merge
-from services.membership.members.models import Member
 from services.membership.members.schemas import MemberResponse
 from services.membership.personal_data.access_log import log_access
-from services.membership.personal_data.member_view import PersonalDataRoutesBase
+from services.membership.personal_data.member_view import PersonalDataRoutesBase, describe_member
 from services.membership.personal_data.scopes import PERSONAL_SCOPE
 
 COMPARING = "Looking for duplicates"
@@ -44,8 +43,8 @@ class DuplicateRoutes(PersonalDataRoutesBase):
             merge.dismiss_duplicate(session, body, must_reach)
         return body
 
-    @route("POST", "/members/<uuid:member_id>/merge", "membership:write", response=MemberResponse)
-    def merge(self, member_id: UUID, body: MergeRequest) -> Member:
+    @route("POST", "/members/<uuid:member_id>/merge", "membership:write")
+    def merge(self, member_id: UUID, body: MergeRequest) -> MemberResponse:
         """Merge a duplicate into the member who remains; returns the merged member.
 
         With the scope `membership:personal`, the member who remains also gets the personal data
@@ -58,16 +57,14 @@ class DuplicateRoutes(PersonalDataRoutesBase):
             member, _ = merge.merge_members(
                 session, vault, member_id, body.into, must_reach, add_personal=add_personal
             )
-        return member
+        return describe_member(MemberResponse, member)
 
-    @route(
-        "POST", "/members/<uuid:member_id>/merge/void", "membership:write", response=MemberResponse
-    )
-    def void_merge(self, member_id: UUID, body: VoidRequest) -> Member:
+    @route("POST", "/members/<uuid:member_id>/merge/void", "membership:write")
+    def void_merge(self, member_id: UUID, body: VoidRequest) -> MemberResponse:
         """Void a merge of two different people, within 30 days; returns the merged member."""
         vault = self.open_vault()
         with self.log_refusal("Voiding a merge"), self.database.transaction() as session:
             tree = self.unit_tree(session, lock=True)
             must_reach = partial(self.caller.must_reach, tree)
             member, _ = void_merge(session, tree, vault, member_id, must_reach)
-        return member
+        return describe_member(MemberResponse, member)

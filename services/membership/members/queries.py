@@ -46,7 +46,7 @@ def list_members(session: Session, tree: Tree, query: MembersQuery) -> Page[Memb
         is_within(Member.unit, tree, query.unit),
         *matches(Member, query, "status"),
         *member_has_words(session, query),
-        Member.is_visible() if query.filters_by_union else true(),
+        Member.is_visible() if query.filters_by_union or query.filters_by_words else true(),
     )
     return page(session, statement, (Member.joined_on, Member.id), query)
 

@@ -42,7 +42,7 @@ from services.membership.members.updates import changes_personal_data, update_me
 from services.membership.members.use_cases import end_membership, rejoin_member, transfer_member
 from services.membership.personal_data.access_log import log_access
 from services.membership.personal_data.identity_indexes import Duplicate
-from services.membership.personal_data.member_view import PersonalDataRoutesBase
+from services.membership.personal_data.member_view import PersonalDataRoutesBase, describe_member
 from services.membership.personal_data.schemas import (
     LapsingResponse,
     OptionalPurpose,
@@ -66,8 +66,8 @@ class MembersBatch(Batch):
 
 
 class MemberRoutes(PersonalDataRoutesBase):
-    @route("POST", "/members", "membership:join", response=MemberResponse)
-    def join(self, body: MemberRequest) -> Created[Member]:
+    @route("POST", "/members", "membership:join")
+    def join(self, body: MemberRequest) -> Created[MemberResponse]:
         """Register a person who joins the party."""
         if body.personal_number is not None and "membership:write" not in self.caller.scopes:
             # A caller who tries numbers would learn who is a member.
@@ -83,7 +83,7 @@ class MemberRoutes(PersonalDataRoutesBase):
                 if may_read and self.caller.reaches(tree, duplicate.unit):
                     duplicate.more["member_id"] = duplicate.member_id
                 raise
-        return Created(member, new)
+        return Created(describe_member(MemberResponse, member), new)
 
     @route("POST", "/members/batch", "membership:write")
     def join_batch(self, body: MembersBatch, headers: OptionalPurpose) -> BatchResponse:
@@ -147,13 +147,13 @@ class MemberRoutes(PersonalDataRoutesBase):
             member = self.get_reachable(view.session, Member, member_id)
             return view.show_members([member], "read")[0]
 
-    @route("POST", "/members/<uuid:member_id>/leave", "membership:write", response=MemberResponse)
-    def leave(self, member_id: UUID, body: LeaveRequest) -> Member:
+    @route("POST", "/members/<uuid:member_id>/leave", "membership:write")
+    def leave(self, member_id: UUID, body: LeaveRequest) -> MemberResponse:
         """End a membership."""
         with self.database.transaction() as session:
             self.get_reachable(session, Member, member_id, lock=True)
             member, _ = end_membership(session, member_id, body)
-        return member
+        return describe_member(MemberResponse, member)
 
     @route("POST", "/members/<uuid:member_id>/leave/void", "membership:write")
     def void_leave(self, member_id: UUID, body: VoidLeaveRequest) -> RestoredMemberResponse:
@@ -164,10 +164,10 @@ class MemberRoutes(PersonalDataRoutesBase):
             must_reach = partial(self.caller.must_reach, tree)
             refusals = corrections.void_leave(session, tree, member, body.left_on, must_reach)
             ended = [EndedResponse(id=each, reason=why) for each, why in refusals.items()]
-            return from_attributes(RestoredMemberResponse, member, not_restored=ended)
+            return describe_member(RestoredMemberResponse, member, not_restored=ended)
 
-    @route("POST", "/members/<uuid:member_id>/correct", "membership:write", response=MemberResponse)
-    def correct_membership(self, member_id: UUID, body: CorrectionRequest) -> Member:
+    @route("POST", "/members/<uuid:member_id>/correct", "membership:write")
+    def correct_membership(self, member_id: UUID, body: CorrectionRequest) -> MemberResponse:
         """Correct how a membership began or ended. The counters move to the right day and unit."""
         with self.database.transaction() as session:
             tree = self.unit_tree(session, lock=True)
@@ -175,28 +175,28 @@ class MemberRoutes(PersonalDataRoutesBase):
             for unit in (member.joined_unit, body.unit or member.unit):
                 self.authorise_unit(session, unit)
             corrections.correct_membership(session, tree, member, body)
-        return member
+        return describe_member(MemberResponse, member)
 
-    @route(
-        "POST", "/members/<uuid:member_id>/transfer", "membership:write", response=MemberResponse
-    )
-    def transfer(self, member_id: UUID, body: TransferRequest) -> Member:
+    @route("POST", "/members/<uuid:member_id>/transfer", "membership:write")
+    def transfer(self, member_id: UUID, body: TransferRequest) -> MemberResponse:
         """Move a member to another unit. It counts as neither a join nor a leave."""
         with self.transaction_in(body.unit) as (session, tree):
             self.get_reachable(session, Member, member_id, lock=True)
             member, _ = transfer_member(session, tree, member_id, body)
-        return member
+        return describe_member(MemberResponse, member)
 
-    @route("POST", "/members/<uuid:member_id>/rejoin", "membership:write", response=MemberResponse)
-    def rejoin(self, member_id: UUID, body: RejoinRequest) -> Member:
+    @route("POST", "/members/<uuid:member_id>/rejoin", "membership:write")
+    def rejoin(self, member_id: UUID, body: RejoinRequest) -> MemberResponse:
         """Start a new membership of a former member."""
         with self.transaction_in(body.unit) as (session, tree):
             self.get_reachable(session, Member, member_id, lock=True)
             member, _ = rejoin_member(session, tree, member_id, body)
-        return member
+        return describe_member(MemberResponse, member)
 
-    @route("PATCH", "/members/<uuid:member_id>", "membership:welcome", response=MemberResponse)
-    def change_member(self, member_id: UUID, body: MemberPatch, headers: OptionalPurpose) -> Member:
+    @route("PATCH", "/members/<uuid:member_id>", "membership:welcome")
+    def change_member(
+        self, member_id: UUID, body: MemberPatch, headers: OptionalPurpose
+    ) -> MemberResponse:
         """Correct a member's details; personal data needs its scope and `X-Purpose`.
 
         With `membership:welcome` alone, callers set interests and competences.
@@ -216,7 +216,7 @@ class MemberRoutes(PersonalDataRoutesBase):
             if purpose is not None:
                 who = self.caller.subject
                 log_access(session, who=who, members=[member_id], purpose=purpose, what="patch")
-        return member
+        return describe_member(MemberResponse, member)
 
     @route("GET", "/lapsing", "membership:read")
     def list_lapsing(self, query: LapsingQuery, headers: OptionalPurpose) -> Page[LapsingResponse]:

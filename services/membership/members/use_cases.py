@@ -91,6 +91,8 @@ def rejoin_member(
     member = get_row(session, Member, member_id, lock=True)
     if _is_rejoin_replay(session, member, request):
         return member, False
+    if request.unit != member.unit:
+        member.check_visible()
     query = select(func.max(PastMembership.number)).where(PastMembership.member_id == member.id)
     past = PastMembership(
         member_id=member.id,

@@ -3,7 +3,7 @@
 from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
 from contextlib import contextmanager
 from dataclasses import dataclass
-from typing import Any
+from typing import Any, TypeVar
 from uuid import UUID
 
 from sqlalchemy import select
@@ -14,6 +14,7 @@ from services.membership.checks import Reaches
 from services.membership.dependencies import MembershipRoutesBase
 from services.membership.members.models import Member
 from services.membership.members.queries import decrypt_member
+from services.membership.members.schemas import MemberResponse
 from services.membership.personal_data.access_log import log_access
 from services.membership.personal_data.contacts import ContactResponse, contact_of
 from services.membership.personal_data.identity_indexes import Duplicate
@@ -23,6 +24,13 @@ from services.membership.personal_data.vault import Vault
 
 HIDDEN_VALUES: Mapping[str, Any] = {"interests": [], "competences": [], "recruited_by": None}
 """The values that callers outside the member's own unit get for a protected identity."""
+
+Response = TypeVar("Response", bound=MemberResponse)
+
+
+def describe_member(cls: type[Response], member: Member, **others: Any) -> Response:
+    """The member as a `cls`, with HIDDEN_VALUES if the caller must not learn who they are."""
+    return from_attributes(cls, member, **others, **(HIDDEN_VALUES if member.is_hidden else {}))
 
 
 @dataclass(frozen=True)
@@ -49,10 +57,7 @@ class MemberView:
             if self.vault is not None and self.whole and member.id in visible_ids:
                 details = decrypt_member(self.vault, member)
                 personal = {**details, "protected": member.protected}
-            hidden = HIDDEN_VALUES if member.is_hidden else {}
-            responses.append(
-                from_attributes(ShownMemberResponse, member, personal=personal, **hidden)
-            )
+            responses.append(describe_member(ShownMemberResponse, member, personal=personal))
         return responses
 
     def contacts(

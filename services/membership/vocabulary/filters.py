@@ -28,6 +28,10 @@ class WordsQuery(InterestQuery):
     competence: Annotated[str | None, VocabularyText(load_default=None)]
     mapped: Annotated[bool | None, QueryFlag(load_default=None)]
 
+    @property
+    def filters_by_words(self) -> bool:
+        return (self.interest, self.competence, self.mapped) != (None, None, None)
+
 
 def check_word(session: Session, kind: str, word: str | None) -> None:
     if word is not None and session.get(VocabularyWord, (kind, word)) is None:

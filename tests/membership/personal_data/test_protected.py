@@ -5,7 +5,7 @@ from typing import Any
 import pytest
 
 from infra import clock
-from tests.membership.requests import post
+from tests.membership.requests import joined, post
 from tests.membership.sample_members import Row
 from tests.process import TIMEOUT_SECONDS, Running
 
@@ -91,3 +91,43 @@ def test_only_the_own_unit_moves_or_merges_who_is_protected(membership: Running,
         ("merge", {"into": other_id}),
     ):
         assert ask(membership, "SE", f"{path}/{action}", body).status_code == 403, action
+
+
+def test_a_leave_and_a_rejoin_do_not_move_who_is_protected(membership: Running) -> None:
+    club = {"code": "1280-skydd", "name": "Skydd", "kind": "association", "parent": "1280"}
+    assert post(membership, "/units", club)[0] == 201
+    path = f"/members/{joined(membership, unit=club['code'], protected=True)['id']}"
+    day = str(clock.today())
+    assert ask(membership, "1280", f"{path}/leave", {"left_on": day, "reason": "unpaid"}).ok
+    rejoin = {"unit": "1280", "joined_on": day, "source": "digital"}
+
+    assert ask(membership, "1280", f"{path}/rejoin", rejoin).status_code == 403
+    assert "personal" not in ask(membership, "1280", path).json()
+    assert ask(membership, "1280", f"{path}/rejoin", {**rejoin, "unit": club["code"]}).ok
+
+
+def test_no_filter_reveals_the_interests_of_who_is_protected(
+    membership: Running, vera: Row
+) -> None:
+    for query in ("interest=skola", "mapped=true"):
+        path = f"/members?{query}&limit=500"
+        seen = {unit: vera["id"] in ask(membership, unit, path).text for unit in ("SE", "1280")}
+        assert seen == {"SE": False, "1280": True}, query
+    assert vera["id"] in ask(membership, "SE", "/members?limit=500").text
+
+
+def test_no_action_reveals_the_interests_of_who_is_protected(membership: Running) -> None:
+    member = joined(membership, protected=True, interests=["skola"], recruited_by="m-7")
+    path, day = f"/members/{member['id']}", str(clock.today())
+    for method, action, body in (
+        ("PATCH", "", {"paid_until": day}),
+        ("POST", "/correct", {"source": "union"}),
+        ("POST", "/leave", {"left_on": "2025-01-02", "reason": "unpaid"}),
+        ("POST", "/leave/void", {"left_on": "2025-01-02"}),
+        ("POST", "/merge/void", {}),
+        ("POST", "/leave", {"left_on": "2025-01-03", "reason": "unpaid"}),
+        ("POST", "/rejoin", {"unit": "1280", "joined_on": day, "source": "digital"}),
+    ):
+        shown = membership.call(method, "membership", path + action, body).json()
+        assert (shown["interests"], shown["recruited_by"]) == ([], None), action
+    assert ask(membership, "1280", path).json()["interests"] == ["skola"]

@@ -62,7 +62,7 @@ def _update(
                     transfer = TransferRequest(unit=request.unit, on=clock.today())
                     transfer_member(session, tree, member.id, transfer)
     except Problem as error:
-        return Outcome(member.id, problem=error)
+        return Outcome(member.id, member, problem=error)
     return Outcome(member.id, member, changed=bool(new) or has_moved)
 
 

@@ -124,8 +124,11 @@ class MemberRoutes(PersonalDataRoutesBase):
     def _log_matches(
         self, session: Session, outcomes: Sequence[Outcome[Member]], purpose: str | None
     ) -> None:
-        """Log that the caller learns that members have these details, or had others."""
-        matched = {each.id for each in outcomes if not each.created and each.problem is None}
+        """Log that the caller learns that members have these details, or had others.
+
+        A rejected update tells that too.
+        """
+        matched = {each.id for each in outcomes if not each.created and each.thing is not None}
         who, why = self.caller.subject, purpose or ""
         log_access(session, who=who, members=matched, purpose=why, what="patch")
 

@@ -108,6 +108,23 @@ def test_a_match_is_in_the_access_log_even_if_nothing_changes(membership: Runnin
     assert [each["what"] for each in log].count("patch") == 1
 
 
+@pytest.mark.parametrize("dry_run", [False, True])
+def test_a_match_is_in_the_access_log_even_if_the_row_is_rejected(
+    membership: Running, dry_run: bool
+) -> None:
+    row = {**SVEA, "member_number": f"12-{dry_run}", "phone": None}
+    member = ask(membership, "POST", "/members", row)
+    early = {**row, "joined_on": "2001-01-01", "paid_until": "2001-12-31"}
+    body = {"items": [early], "update": True, "dry_run": dry_run}
+
+    (result,) = ask(membership, "POST", "/members/batch", body, **{"X-Purpose": "Sök"})["results"]
+
+    assert (result["status"], list(result["errors"])) == ("rejected", ["paid_until"])
+    path = f"/members/{member['id']}/access-log"
+    log = ask(membership, "GET", path, **{"X-Purpose": "Insyn"})["items"]
+    assert [each["purpose"] for each in log] == ["Sök", "Insyn"]
+
+
 def test_former_members_count_in_no_year(membership: Running) -> None:
     head = ask(membership, "GET", "/events?limit=1")["head"]
     former = {

@@ -29,8 +29,7 @@ def list_prospects_to_contact(
         Prospect.status.in_(statuses),
         *matches(Prospect, query, "source"),
         has_word(session, Prospect.interests, "interest", query.interest),
-        # A prospect who asked for contact is listed, even with a relative's telephone number.
-        or_(Prospect.wish.is_not(None), ~_is_known_member()),
+        _is_to_contact(),
     )
     order = (Prospect.registered_on, Prospect.id)
     return page(session, statement, order, query, ascending=True)
@@ -52,7 +51,7 @@ def count_not_yet_asked(
     rows = session.execute(
         select(Prospect.unit, func.count())
         .where(is_within(Prospect.unit, tree, unit), true() if selected is None else selected)
-        .where(Prospect.status == "registered", ~_is_known_member())
+        .where(Prospect.status == "registered", _is_to_contact())
         .group_by(Prospect.unit)
     )
     return {row[0]: row[1] for row in rows}
@@ -68,6 +67,15 @@ def shares_contact_details(*conditions: ColumnElement[bool]) -> ColumnElement[bo
         exists().where(Member.email_mark == Prospect.email_mark, *conditions),
         exists().where(Member.phone_mark == Prospect.phone_mark, *conditions),
     )
+
+
+def _is_to_contact() -> ColumnElement[bool]:
+    """Whether a prospect is listed and counted.
+
+    People from the public page always are, even with the telephone number of a relative. Otherwise
+    that page would let a caller try members' numbers without a row in the access log.
+    """
+    return or_(Prospect.wish.is_not(None), ~_is_known_member())
 
 
 def _is_known_member() -> ColumnElement[bool]:

@@ -109,3 +109,17 @@ def test_nobody_erases_a_member_by_using_their_id(embedded: System) -> None:
     path = f"/activities/{activity['id']}/signups"
     response = embedded.call("POST", "campaign", path, {"member_id": member_id})
     assert response.status_code == 201, response.text
+
+
+def test_the_funnel_does_not_tell_whether_a_member_has_the_number(embedded: System) -> None:
+    member = {"unit": "1287", "joined_on": "2024-05-06", "source": "digital", "name": "Eva Ek"}
+    assert embedded.call("POST", "membership", "/members", {**member, "phone": "+46701740691"}).ok
+
+    def count() -> int:
+        funnel = embedded.call("GET", "membership", "/funnel?unit=1287").json()
+        return int(funnel["remainder"]["not_yet_asked"])
+
+    for phone in ("+46701740690", "+46701740691"):
+        before = count()
+        register(embedded, unit="1287", phone=phone)
+        assert count() == before + 1, phone

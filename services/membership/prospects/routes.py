@@ -27,18 +27,20 @@ class ProspectRoutes(PersonalDataRoutesBase):
         """Register a person who agreed to be contacted.
 
         If the unit has an open prospect with the same e-mail address or phone number, the person
-        stays that one. Use the `id` of the response.
+        stays that one. Use the `id` of the response. A caller without `membership:read` always
+        gets a new prospect, and so does not learn that the person was known.
         """
+        match = "membership:read" in self.caller.scopes
         vault = self.open_vault()
         with self.transaction_in(body.unit) as (session, tree):
-            prospect, new = use_cases.register_prospect(session, tree, body, vault)
+            prospect, new = use_cases.register_prospect(session, tree, body, vault, match=match)
             # The list of prospects leaves out members, so it tells who is one.
-            same = members_like(session, tree, prospect)
+            same = [*members_like(session, tree, prospect)]
+            if prospect.id != body.id:
+                # The response tells which prospect has these details.
+                same.append(prospect.id)
             who = self.caller.subject
             log_access(session, who=who, members=same, purpose=REGISTERING, what="duplicate")
-        if prospect.id != body.id and "membership:read" not in self.caller.scopes:
-            # Who reads nothing does not learn that the person was known.
-            return Created(use_cases.new_prospect(body, vault), True)
         return Created(prospect, new)
 
     @route("GET", "/prospects", "membership:read")

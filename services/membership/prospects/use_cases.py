@@ -23,15 +23,17 @@ def register_prospect(
     request: ProspectRequest,
     vault: Vault,
     wish: str | None = None,
+    *,
+    match: bool = True,
 ) -> tuple[Prospect, bool]:
     """Register a person who can be contacted; returns the prospect, and whether it is new.
 
-    A person who is an open prospect of the unit already stays that one. Somebody with a `wish`,
-    from the public page, is always a new one: anybody can name another person's number there.
+    With `match`, a person who is an open prospect of the unit already stays that one. Somebody with
+    a `wish`, from the public page, is always a new one: anybody can name another's number there.
     """
-    requested = new_prospect(request, vault)
+    requested = _new_prospect(request, vault)
     requested.wish = wish
-    if wish is None and session.get(Prospect, request.id) is None:
+    if match and wish is None and session.get(Prospect, request.id) is None:
         same_person = find_same_person(session, vault, requested)
         if same_person is not None:
             _check(session, tree, request)
@@ -61,7 +63,7 @@ def _check(session: Session, tree: Tree, request: ProspectRequest) -> None:
     tree.check_active_on(request.unit, registered_on)
 
 
-def new_prospect(request: ProspectRequest, vault: Vault) -> Prospect:
+def _new_prospect(request: ProspectRequest, vault: Vault) -> Prospect:
     registered_on = clock.day_of(request.consent_at)
     public = {name: getattr(request, name) for name in PUBLIC_FIELDS}
     personal = _personal_part(request)

@@ -292,3 +292,16 @@ def test_who_learns_that_somebody_is_a_member_is_in_their_log(membership: Runnin
     assert [(row["who"], row["what"]) for row in log] == [("bo", "duplicate")] * 3
     assert log[2]["purpose"] == "rättar"
     assert log_of(membership, other) == []
+
+
+def test_finding_a_prospect_by_registering_them_again_is_logged(membership: Running) -> None:
+    person = {"unit": "1280", "source": "digital", "phone": "070-174 06 41"}
+    body = {**person, "consent_at": "2024-03-01T10:00:00Z"}
+    prospect_id = membership.call("POST", "membership", "/prospects", body).json()["id"]
+
+    again = membership.call("POST", "membership", "/prospects", body, token_of("bo"))
+
+    assert again.json()["id"] == prospect_id
+    # Only members have a route to their log.
+    log = log_of(membership, joined(membership, id=prospect_id))
+    assert [(row["who"], row["what"]) for row in log] == [("bo", "duplicate")]

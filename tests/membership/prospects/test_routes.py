@@ -134,6 +134,8 @@ def test_who_may_act_in_a_district_acts_there_alone(membership: Running) -> None
 def test_who_reads_nothing_does_not_learn_that_a_person_was_known(membership: Running) -> None:
     body = registering(phone="070-174 06 31")
     known = registered(membership, phone="070-174 06 31", name="Känd")
+    same = post(membership, "/prospects", body)
+    assert (same[0], same[1]["id"]) == (200, known["id"])
     token = membership.token("membership:prospect")
     for _ in range(2):
         answer = membership.call(
@@ -142,8 +144,29 @@ def test_who_reads_nothing_does_not_learn_that_a_person_was_known(membership: Ru
         assert answer.status_code == 201
         assert answer.json()["id"] != known["id"]
         assert answer.json()["asks"] == 0
-    same = post(membership, "/prospects", body)
-    assert (same[0], same[1]["id"]) == (200, known["id"])
+
+
+@pytest.mark.parametrize("is_known", [False, True])
+def test_no_later_request_tells_a_website_that_a_person_was_known(
+    membership: Running, is_known: bool
+) -> None:
+    body = registering(id=str(uuid4()), phone=f"070-174 06 3{2 + is_known}")
+    if is_known:
+        registered(membership, phone=body["phone"], name="Känd")
+    join = {"unit": "1280", "joined_on": "2024-05-01", "source": "digital", "name": "Bo"}
+    token = membership.token("membership:prospect membership:join")
+
+    statuses = [
+        post(membership, path, request, token=token)[0]
+        for path, request in (
+            ("/prospects", body),
+            ("/prospects", body),
+            ("/prospects", {**body, "source": "digital"}),
+            ("/members", {**join, "prospect_id": body["id"]}),
+        )
+    ]
+
+    assert statuses == [201, 200, 409, 201]
 
 
 def test_a_join_takes_no_prospect_of_another_unit(membership: Running) -> None:

@@ -11,6 +11,8 @@ from infra.query_strings import Paging
 from services.membership.personal_data.scopes import CONTACTS_SCOPE, PERSONAL_SCOPE
 from services.membership.personal_data.vault import Vault
 
+MAX_ROWS_PER_READ = 500
+
 
 @dataclass(frozen=True, kw_only=True)
 class UnionQuery(Paging):
@@ -48,13 +50,19 @@ def list_in_union(
     if vault is None:
         field = "union_official" if query.union is None else "union"
         raise invalid(field, "Unions are personal data. Send your reason in the header X-Purpose.")
+    limit = query.limit
     while True:
         page = read(query)
-        personal = ((each, vault.decrypt(encrypted(each) or b"")) for each in page.items)
-        items = [each for each, data in personal if _is_in_union(data, query)]
-        if items or page.next is None:
-            return Page(items, page.next)
-        query = replace(query, cursor=page.next)
+        personal = (vault.decrypt(encrypted(each) or b"") for each in page.items)
+        indexes = [index for index, data in enumerate(personal) if _is_in_union(data, query)]
+        if len(indexes) > limit:
+            # Read it again, for a cursor after the last item that fits.
+            query = replace(query, limit=indexes[limit - 1] + 1)
+        elif indexes or page.next is None:
+            return Page([page.items[index] for index in indexes], page.next)
+        else:
+            # With a small limit, a query for each page would take minutes in a large register.
+            query = replace(query, cursor=page.next, limit=min(2 * query.limit, MAX_ROWS_PER_READ))
 
 
 def _is_in_union(personal: Mapping[str, Any], query: UnionQuery) -> bool:

@@ -6,6 +6,7 @@ from typing import Any
 import pytest
 
 from infra.database import Database
+from infra.database.paging import Page
 from infra.errors import Invalid
 from infra.organisation.units import load_tree
 from services.membership.members.schemas import UnionRequest
@@ -53,6 +54,24 @@ def test_no_page_before_the_last_is_empty(database: Database, vault: Vault) -> N
     assert listed(database, vault, union="kommunal") == [[ids[5]], []]
     assert listed(database, vault, union_official=False) == [[ids[6]]]
     assert len(listed(database, None)) == 4
+
+
+def test_a_small_limit_does_not_cost_a_query_for_each_person(vault: Vault) -> None:
+    in_union = vault.encrypt({"union": {"organisation": "Kommunal", "official": False}})
+    rows = [b""] * 2000 + [in_union] * 3
+    reads = []
+
+    def read(query: ProspectsQuery) -> Page[int]:
+        reads.append(query)
+        first = int(query.cursor or 0)
+        last = min(first + query.limit, len(rows))
+        return Page(list(range(first, last)), str(last) if last < len(rows) else None)
+
+    query = request_of(ProspectsQuery, {"unit": "1280", "limit": 1, "union": "Kommunal"})
+    page = list_in_union(vault, query, read, rows.__getitem__)
+
+    assert (page.items, page.next) == ([2000], "2001")
+    assert len(reads) < 20
 
 
 def test_without_a_purpose_nobody_is_selected_by_union(database: Database) -> None:

@@ -8,12 +8,15 @@ from sqlalchemy import LargeBinary, delete, exists, select
 from sqlalchemy.orm import Mapped, Session, mapped_column
 
 from infra.database import Base, for_update, insert_ignore
+from infra.parts import in_parts
 from services.membership.members.models import Member
 from services.membership.personal_data.normalisation import fold_name
 from services.membership.personal_data.vault import Vault
 
 WORD = re.compile(r"[^\W_]+")
 BATCH_SIZE = 500
+WORDS_PER_YIELD = 1000
+"""A name can have 100 words, and a part of a batch 200 names."""
 
 
 class NameWord(Base):
@@ -32,12 +35,13 @@ def marks_of_name(vault: Vault, name: str) -> set[bytes]:
 
 
 def index_names(session: Session, vault: Vault, names: Mapping[UUID, str]) -> None:
-    rows = [
+    rows = (
         {"mark": mark, "member_id": member_id}
         for member_id, name in names.items()
         for mark in marks_of_name(vault, name)
-    ]
-    insert_ignore(session, NameWord, rows, "member_id")
+    )
+    for part in in_parts(rows, WORDS_PER_YIELD):
+        insert_ignore(session, NameWord, part, "member_id")
 
 
 def replace_name(session: Session, vault: Vault, member_id: UUID, name: str) -> None:

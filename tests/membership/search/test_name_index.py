@@ -11,6 +11,7 @@ from services.membership.personal_data.vault import Vault
 from services.membership.search.name_index import NameWord, index_next_names, marks_of_name
 from services.membership.units.use_cases import lock_tree
 from tests.membership.sample_members import joining
+from tests.switches import count_switches
 
 
 def found(session: Session, vault: Vault, word: str) -> list[UUID]:
@@ -27,3 +28,12 @@ def test_earlier_members_are_indexed_once(database: Database, vault: Vault) -> N
         assert not index_next_names(session, vault)
         assert found(session, vault, "öberg") == [asa.id]
         assert session.scalar(select(func.count()).select_from(NameWord)) == 3
+
+
+def test_other_requests_run_while_long_names_are_indexed(database: Database, vault: Vault) -> None:
+    name = " ".join(chr(0x4E00 + n) for n in range(100))
+    requests = [joining(name=name) for _ in range(30)]
+    with database.transaction() as session, count_switches() as switches:
+        join_all(session, lock_tree(session), requests, vault)
+        assert switches.call_count == 2
+        assert len(found(session, vault, name[-1])) == 30

@@ -16,6 +16,7 @@ import random
 import secrets
 from base64 import b64encode
 from collections.abc import Callable, Iterator
+from datetime import timedelta
 from pathlib import Path
 from typing import Any
 from urllib.parse import quote
@@ -153,6 +154,45 @@ def write_texts(site: Site, person: Person, text: str) -> None:
     assert site.ask("POST", "membership", "/follow-ups", agreed).status_code == 201
 
 
+def use_public_form(site: Site, person: Person) -> str:
+    """A curious person who leaves their details and withdraws them; returns their key."""
+    personal, key = person.personal(), secrets.token_urlsafe(24)
+    body = {name: personal[name] for name in ("name", "email", "phone")}
+    body |= {"key": key, "unit": site.unit, "wish": "join", "consent": True}
+    for wrong, status in (({"wish": person.name}, 422), ({}, 200)):
+        assert site.tell("POST", "membership", "/interest", body | wrong).status_code == status
+    assert site.tell("POST", "membership", "/interest/withdraw", {"key": key}).ok
+    return key
+
+
+def search_and_report(site: Site, person: Person, member_id: str) -> None:
+    """A search for a member by each detail, and a report of harassment that names them."""
+    for field in ("name", "email", "phone", "personal_number"):
+        search = {field: person.personal()[field]}
+        assert member_id in site.ask("POST", "membership", "/members/search", search, **WHY).text
+        assert site.tell("POST", "membership", "/members/search", search).status_code == 422
+    members = site.tell("GET", "membership", f"/members?unit={site.unit}").json()["items"]
+    contacts = {"members": [member["id"] for member in members[:2]]}
+    assert site.tell("PUT", "membership", "/units/skane/harassment-contacts", contacts).ok
+    for unit, status in (("skane", 201), ("SE", 422)):
+        report = {"unit": unit, "text": f"{person.name} ringer från {person.phone}"}
+        assert site.tell("POST", "membership", "/harassment-reports", report).status_code == status
+
+
+def open_links(site: Site, member_id: str) -> list[str]:
+    """The keys of a volunteer's link and a member's link, and the secret of a session's cookie."""
+    until = clock.rfc3339(clock.now() + timedelta(days=1))
+    link = {"role": "volunteer", "unit": site.unit, "until": until}
+    key = site.ask("POST", "access", "/links", link).json()["key"]
+    opened = site.ask("POST", "access", "/sessions", {"key": key, "id": str(uuid4())})
+    cookie = opened.headers["Set-Cookie"].partition(";")[0]
+    assert site.tell("POST", "access", "/token", {}, Cookie=cookie).ok
+    asked = {"consultation_id": str(uuid4()), "member_ids": [member_id]}
+    (member,) = site.ask("POST", "access", "/consultation-links", asked).json()["links"]
+    assert site.tell("POST", "access", "/consultation-links/token", {"key": member["key"]}).ok
+    return [key, cookie.partition("=")[2], member["key"]]
+
+
 def use_secrets(site: Site) -> list[str]:
     """The keys of the installation, and what was given to callers, members and other systems."""
     token = site.system.token()
@@ -230,12 +270,13 @@ def read_all(site: Site) -> None:
 @pytest.mark.long
 def test_nothing_personal_is_found_in_what_came_out(site: Site, tmp_path: Path) -> None:
     chance = random.Random(secrets.token_hex())
-    people, text = [Person(chance) for _ in range(7)], word(chance)
+    people, text = [Person(chance) for _ in range(8)], word(chance)
     member_id = join_in_every_way(site, people[0], people[1])
     send_what_is_no_request(site, people[2])
     ask_a_prospect(site, people[5])
     write_texts(site, people[6], text)
-    keys = use_secrets(site)
+    search_and_report(site, people[0], member_id)
+    keys = [*use_secrets(site), use_public_form(site, people[7]), *open_links(site, member_id)]
     assert all(len(key) > 20 for key in keys)
     look_and_go(site, people[0], member_id)
     import_and_rotate(site, people[3], tmp_path)

@@ -131,3 +131,12 @@ def test_no_action_reveals_the_interests_of_who_is_protected(membership: Running
         shown = membership.call(method, "membership", path + action, body).json()
         assert (shown["interests"], shown["recruited_by"]) == ([], None), action
     assert ask(membership, "1280", path).json()["interests"] == ["skola"]
+
+
+def test_only_the_own_unit_voids_a_merge_into_who_is_protected(membership: Running) -> None:
+    duplicate, member = joined(membership), joined(membership, protected=True)
+    path = f"/members/{duplicate['id']}/merge"
+    assert ask(membership, "1280", path, {"into": member["id"]}).ok
+
+    assert ask(membership, "skane", f"{path}/void", {}).status_code == 403
+    assert ask(membership, "1280", f"{path}/void", {}).ok

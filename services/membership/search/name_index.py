@@ -8,7 +8,7 @@ from sqlalchemy import LargeBinary, delete, exists, select
 from sqlalchemy.orm import Mapped, Session, mapped_column
 
 from infra.database import Base, for_update, insert_ignore
-from infra.parts import in_parts
+from infra.chunks import in_chunks
 from services.membership.members.models import Member
 from services.membership.personal_data.normalisation import fold_name
 from services.membership.personal_data.vault import Vault
@@ -40,7 +40,7 @@ def index_names(session: Session, vault: Vault, names: Mapping[UUID, str]) -> No
         for member_id, name in names.items()
         for mark in marks_of_name(vault, name)
     )
-    for part in in_parts(rows, WORDS_PER_YIELD):
+    for part in in_chunks(rows, WORDS_PER_YIELD):
         insert_ignore(session, NameWord, part, "member_id")
 
 

@@ -31,6 +31,7 @@ class Request(NamedTuple):
     path: str
     body: Any = None
     has_token: bool = True
+    reads_personal_data: bool = False
 
 
 def heavy_requests() -> Iterator[Request]:
@@ -57,10 +58,24 @@ def _membership(members: Sequence[str]) -> Iterator[Request]:
         batch = {"items": joins[start : start + MAX_ITEMS]}
         yield Request("members of all branches", "membership", "POST", "/members/batch", batch)
     yield from _pages("membership", "members", "welcome", "vacancies")
+    yield from _personal_data()
     wave = {"id": wave_id, "name": "Våren", "opens_on": today, "closes_on": today}
     yield Request(None, "membership", "POST", "/panel/waves", wave)
     path, draw = f"/panel/waves/{wave_id}/invitations", {"seed": 1, "size": MAX_DRAW_SIZE}
     yield Request("invitations to the panel", "membership", "POST", path, draw)
+
+
+def _personal_data() -> Iterator[Request]:
+    name = " ".join(chr(0x4E00 + number) for number in range(100))
+    join = {"unit": BRANCH, "joined_on": clock.today(), "source": "digital", "name": name}
+    joins = {"items": [{**join, "id": uuid4()} for _ in range(2 * PART_ITEMS)]}
+    yield Request("names of 100 words", "membership", "POST", "/members/batch", joins)
+    for label, method, path, body in (
+        ("a long page of personal data", "GET", f"/members?{LONGEST_PAGE}", None),
+        ("a union without members", "GET", "/members?unit=SE&limit=1&union=Kommunal", None),
+        ("a search for a common name", "POST", "/members/search", {"name": "Anna"}),
+    ):
+        yield Request(label, "membership", method, path, body, reads_personal_data=True)
 
 
 def _training(members: Sequence[str]) -> Iterator[Request]:

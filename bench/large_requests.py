@@ -136,6 +136,8 @@ def send(running: Running, request: Request) -> tuple[int, bytes]:
     headers = {"Content-Type": "application/json"}
     if request.has_token:
         headers["Authorization"] = f"Bearer {running.token()}"
+    if request.reads_personal_data:
+        headers["X-Purpose"] = "Measuring"
     if body and body.endswith(LAST_CHUNK):
         headers["Transfer-Encoding"] = "chunked"
     connection = HTTPConnection("127.0.0.1", running.ports[request.service], timeout=300)

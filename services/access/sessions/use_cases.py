@@ -106,7 +106,7 @@ def get_session(session: Session, secret: str | None) -> tuple[DeviceSession, Li
         .join(Link, Link.id == DeviceSession.link_id)
         .where(DeviceSession.digest == digest(secret or ""))
     )
-    row = session.execute(query).tuples().one_or_none()
+    row = session.execute(query).one_or_none()
     if row is None or _is_over(*row):
         raise Unauthorized("This device is not signed in. Open a new link.")
     device, link = row

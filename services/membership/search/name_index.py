@@ -7,8 +7,8 @@ from uuid import UUID
 from sqlalchemy import LargeBinary, delete, exists, select
 from sqlalchemy.orm import Mapped, Session, mapped_column
 
-from infra.database import Base, for_update, insert_ignore
 from infra.chunks import in_chunks
+from infra.database import Base, for_update, insert_ignore
 from services.membership.members.models import Member
 from services.membership.personal_data.normalisation import fold_name
 from services.membership.personal_data.vault import Vault

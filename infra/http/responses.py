@@ -14,12 +14,15 @@ from werkzeug.exceptions import NotFound as NoSuchRoute
 from werkzeug.wrappers import Request, Response
 
 from infra import json
+from infra.chunks import one_by_one
 from infra.database import DATABASE_ERRORS
 from infra.database.paging import Page
 from infra.errors import Malformed, NotAllowed, NotFound, Problem, Unavailable
 from infra.schema import dump
 
 log = structlog.get_logger("infra.http")
+
+ITEMS_PER_YIELD = 100
 
 Body = TypeVar("Body")
 
@@ -128,7 +131,7 @@ def response_to(result: Any, response_cls: type[Any] | None = None) -> Response:
         status = 201 if result.new else 200
         result = result.body
     if isinstance(result, Page):
-        items = [_dumped(item, response_cls) for item in result.items]
+        items = [_dumped(item, response_cls) for item in one_by_one(result.items, ITEMS_PER_YIELD)]
         body = {"items": items, "next": result.next}
     else:
         body = _dumped(result, response_cls)

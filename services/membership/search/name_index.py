@@ -15,7 +15,7 @@ from services.membership.personal_data.vault import Vault
 
 WORD = re.compile(r"[^\W_]+")
 BATCH_SIZE = 500
-WORDS_PER_YIELD = 1000
+WORDS_PER_YIELD = 500
 """A name can have 100 words, and a part of a batch 200 names."""
 
 

@@ -77,5 +77,5 @@ class UnitRoutes(MembershipRoutesBase):
     def load_edition(self, body: schemas.EditionRequest) -> schemas.EditionResponse:
         """Replace the whole organisation with an edition. A wrong edition changes nothing."""
         with self.database.transaction() as session:
-            self.caller.must_reach(use_cases.lock_tree(session), ROOT)
+            self.caller.must_reach(self.units.tree(session), ROOT)
             return use_cases.load_edition(session, body.units, body.national)

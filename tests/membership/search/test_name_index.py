@@ -35,5 +35,5 @@ def test_other_requests_run_while_long_names_are_indexed(database: Database, vau
     requests = [joining(name=name) for _ in range(30)]
     with database.transaction() as session, count_switches() as switches:
         join_all(session, lock_tree(session), requests, vault)
-        assert switches.call_count == 2
+        assert switches.call_count == 5
         assert len(found(session, vault, name[-1])) == 30

@@ -59,6 +59,7 @@ class Part(NamedTuple):
 PARTS = {
     "make_run": Part(first_run.measure, first_run.rows),
     "make_test": Part(suite.measure_test, suite.rows_of_test),
+    "make_test_all": Part(suite.measure_test_all, suite.rows_of_test_all),
     "embedded": Part(embedded.measure, embedded.rows),
     "flow": Part(broker.measure_flow, flow.rows),
     "post": Part(broker.measure_posts, post.rows),

@@ -68,6 +68,6 @@ def rows_of_test_all(results: dict[str, Any]) -> Iterator[Row]:
 
 
 def row(label: str, results: dict[str, Any], limit_seconds: int) -> Row:
-    if not results.get("passed", True):
+    if not results["passed"]:
         return Row(label, "tests failed", "no failure", reached=False)
     return table.seconds(label, results["seconds"], limit_seconds * table.slowdown(results))

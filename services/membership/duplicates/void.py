@@ -59,8 +59,7 @@ def void_merge(
         raise Conflict("The merge is older than 30 days. Register the person as a new member.")
     target = members[into_id]
     must_reach(target.unit)
-    # The duplicate would show the same person without the protection.
-    target.check_visible()
+    target.check_visible()  # The duplicate would show the same person without the protection.
     if target.status not in MERGEABLE_STATUSES:
         raise Conflict("The other member was merged, too. Void that merge first.")
     if member.left_on is None:

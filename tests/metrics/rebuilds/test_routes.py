@@ -50,7 +50,7 @@ FEEDS_ALONE = pytest.mark.parametrize(
 @pytest.fixture(autouse=True)
 def small_pages(monkeypatch: pytest.MonkeyPatch) -> None:
     """Feeds are read in many pages."""
-    monkeypatch.setattr("infra.events.rebuild.job.BATCH_SIZE", 25)
+    monkeypatch.setattr("infra.events.rebuild.job.BATCH_SIZE", 50)
     monkeypatch.setattr("infra.events.rebuild.job.BATCH_PAUSE_SECONDS", 0.0)
 
 
@@ -128,7 +128,7 @@ def publish_obligation(metrics: Metrics, chance: random.Random) -> None:
 def counted(metrics: Metrics) -> Metrics:
     """Some years of facts, all of them counted live."""
     publish_units(metrics)
-    publish_facts(metrics, 60, seed=2)
+    publish_facts(metrics, 200, seed=2)
     metrics.deliver()
     return metrics
 
@@ -179,7 +179,7 @@ def damage(metrics: Metrics) -> None:
 
 def test_a_rebuild_leaves_every_row_as_it_was(counted: Metrics) -> None:
     before = rows(counted.database)
-    assert len(before["day_counter"]) > 300
+    assert len(before["day_counter"]) > 1000
     status = rebuild(counted)
     assert_done(status)
     assert rows(counted.database) == before

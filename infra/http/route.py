@@ -47,7 +47,7 @@ class Route:
     response: type[Any] | None = None
     """The fields of the response, unless the method returns a Raw."""
     many: bool = False
-    """The response is a page of `response`."""
+    """The method returns a page, and `response` describes its items."""
     creates: bool = False
     """The response may be 201."""
     anonymous: bool = False

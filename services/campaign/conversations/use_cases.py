@@ -94,7 +94,7 @@ class _ReportBatch:
             if not campaign.is_open(report.held_on):
                 raise invalid(
                     "campaign_id",
-                    "The campaign is not open on that day. Leave it out.",
+                    "The campaign is not open on that day. Leave out `campaign_id`.",
                 )
         if report.workplace is not None and report.workplace not in self._workplaces:
             raise invalid(

@@ -52,7 +52,7 @@ class GoalRoutes(WithLag):
         if board_goal is None:
             raise invalid(
                 "unit",
-                "Units of this kind do not have this goal. `GET /goals` lists theirs.",
+                "This kind of unit does not have this goal. `GET /goals` lists its goals.",
             )
         with self.database.read_only() as session:
             forecast = forecast_goal(session, goal, query.unit, period)

@@ -45,7 +45,7 @@ class TargetRoutes(Service):
             if not goal.is_followed_in(reader.tree.check_known(unit).kind):
                 raise invalid(
                     "unit",
-                    "Units of this kind do not have this goal. `GET /goals` lists theirs.",
+                    "This kind of unit does not have this goal. `GET /goals` lists its goals.",
                 )
             if body.local:
                 return use_cases.set_target(

@@ -94,5 +94,5 @@ class EnrolmentRoutes(Service):
                 for member_id in members
             ):
                 raise Forbidden(
-                    "The token does not reach the unit of every member. Leave those out."
+                    "Some members are in units that the token does not reach. Leave them out."
                 )

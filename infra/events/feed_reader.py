@@ -9,7 +9,7 @@ from collections.abc import Callable, Mapping
 from threading import Lock
 
 import structlog
-from sqlalchemy import BigInteger, String, Text
+from sqlalchemy import BigInteger, String, Text, bindparam, select
 from sqlalchemy.orm import Mapped, Session, mapped_column
 
 from infra.database import Base, upsert_all
@@ -38,12 +38,18 @@ class Cursor(Base):
     names: Mapped[str] = mapped_column(Text)
 
 
+# Built once, since every read of a feed begins with it.
+STORED_CURSOR = select(Cursor).where(
+    Cursor.subscription == bindparam("subscription"), Cursor.source == bindparam("source")
+)
+
+
 def cursor_of(session: Session, subscription: Subscription, source: str) -> Cursor:
     """The cursor of `subscription` in the feed of `source`.
 
     It is at the start if the subscription is new, or handles events of more names than before.
     """
-    stored = session.get(Cursor, (subscription.name, source))
+    stored = session.scalar(STORED_CURSOR, {"subscription": subscription.name, "source": source})
     routing_keys = subscription.routing_keys(source)
     if stored is not None and routing_keys <= {*stored.names.split()}:
         return stored

@@ -80,6 +80,7 @@ EVENTS = (
     .order_by(FEED.c.position)
     .limit(bindparam("limit"))
 )
+EVENTS_OF_NAMES = EVENTS.where(FEED.c.name.in_(bindparam("names", expanding=True)))
 
 
 class Entry(NamedTuple):
@@ -124,15 +125,18 @@ def read(
     current = epochs[0]
     # Positions have no gaps.
     last = max(after, min(current.head, after + (limit if names is None else SCAN_POSITIONS)))
-    events = EVENTS if names is None else EVENTS.where(FEED.c.name.in_(names))
-    rows = session.execute(events, {"after": after, "last": last, "limit": limit})
+    pending = current.pending if counting else 0
+    if last == after:
+        return Page([], after, current.head, current.epoch, pending)
+    events = EVENTS if names is None else EVENTS_OF_NAMES
+    bounds = {"after": after, "last": last, "limit": limit}
+    rows = session.execute(events, {**bounds, "names": list(names or ())})
     entries = []
     for position, event_id, name, body in rows:
         epoch = next(row.epoch for row in epochs if row.since <= position)
         message = with_position(body, position, epoch)
         entries.append(Entry(position, event_id, name, message, epoch))
     reached = entries[-1].position if len(entries) == limit else last
-    pending = current.pending if counting else 0
     return Page(entries, reached, current.head, current.epoch, pending)
 
 

@@ -6,11 +6,12 @@ need 16,000 rows. Marks are never deleted, so events of any age are recognised.
 
 from collections import defaultdict
 from collections.abc import Iterable, Mapping, Sequence
+from typing import cast
 
-from sqlalchemy import BigInteger, LargeBinary, String, select, text, tuple_
+from sqlalchemy import BigInteger, LargeBinary, String, Table, bindparam, select, text, tuple_
 from sqlalchemy.orm import Mapped, Session, mapped_column
 
-from infra.database import Base, for_update, insert_ignore, upsert_all
+from infra.database import Base, insert_ignore, upsert_all
 from infra.events.event import Event
 
 BLOCK_POSITIONS = 1024
@@ -33,6 +34,26 @@ class Handled(Base):
     epoch: Mapped[str] = mapped_column(String(36), primary_key=True)
     block: Mapped[int] = mapped_column(BigInteger, primary_key=True)
     bits: Mapped[bytes] = mapped_column(LargeBinary)
+
+
+# Built once, since that takes SQLAlchemy longer than to execute them.
+HANDLED = cast("Table", Handled.__table__)
+FEED_COLUMNS = tuple_(HANDLED.c.source, HANDLED.c.epoch)
+FEED_PARAMETERS = tuple_(bindparam("source", type_=String), bindparam("epoch", type_=String))
+BLOCKS = select(HANDLED).where(HANDLED.c.subscription == bindparam("subscription"))
+LAST_BLOCK = BLOCKS.order_by(
+    HANDLED.c.source.desc(), HANDLED.c.epoch.desc(), HANDLED.c.block.desc()
+).limit(1)
+LAST_BLOCK_OF_PREVIOUS_FEED = LAST_BLOCK.where(FEED_COLUMNS < FEED_PARAMETERS)
+LOCK_BLOCKS = (
+    BLOCKS.where(
+        HANDLED.c.source == bindparam("source"),
+        HANDLED.c.epoch == bindparam("epoch"),
+        HANDLED.c.block.in_(bindparam("numbers", expanding=True)),
+    )
+    .order_by(HANDLED.c.block)
+    .with_for_update()
+)
 
 
 def mark_handled(session: Session, subscription: str, events: Iterable[Event]) -> list[Event]:
@@ -86,19 +107,13 @@ def lock_marks(session: Session) -> None:
 
 def last_positions(session: Session, subscription: str) -> dict[Feed, int]:
     # One index lookup for each feed, since PostgreSQL would read all rows to group them.
-    feed = tuple_(Handled.source, Handled.epoch)
-    query = (
-        select(Handled)
-        .where(Handled.subscription == subscription)
-        .order_by(Handled.source.desc(), Handled.epoch.desc(), Handled.block.desc())
-        .limit(1)
-    )
     positions: dict[Feed, int] = {}
-    row = session.scalar(query)
+    row = session.execute(LAST_BLOCK, {"subscription": subscription}).first()
     while row is not None:
         last_bit = int.from_bytes(row.bits, "little").bit_length()
         positions[row.source, row.epoch] = row.block * BLOCK_POSITIONS + last_bit
-        row = session.scalar(query.where(feed < (row.source, row.epoch)))
+        feed = {"subscription": subscription, "source": row.source, "epoch": row.epoch}
+        row = session.execute(LAST_BLOCK_OF_PREVIOUS_FEED, feed).first()
     return positions
 
 
@@ -136,18 +151,8 @@ def _read_blocks(session: Session, subscription: str, keys: set[Key]) -> dict[Ke
         by_feed[source, epoch].append(block)
     blocks: dict[Key, bytearray] = {}
     for (source, epoch), numbers in sorted(by_feed.items()):
-        query = (
-            select(Handled)
-            .where(
-                Handled.subscription == subscription,
-                Handled.source == source,
-                Handled.epoch == epoch,
-                Handled.block.in_(numbers),
-            )
-            .order_by(Handled.block)
-            .execution_options(populate_existing=True)
-        )
-        for row in session.scalars(for_update(session, query)):
+        feed = {"subscription": subscription, "source": source, "epoch": epoch}
+        for row in session.execute(LOCK_BLOCKS, {**feed, "numbers": numbers}):
             blocks[source, epoch, row.block] = bytearray(row.bits)
     return blocks
 

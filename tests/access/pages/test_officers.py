@@ -7,7 +7,7 @@ from typing import Any
 from uuid import uuid4
 
 import pytest
-from playwright.sync_api import Browser, Page, Playwright, expect
+from playwright.sync_api import Browser, Page, Playwright, Route, expect
 
 from infra.clock import today
 from tests.access.pages.conftest import check
@@ -96,6 +96,28 @@ def test_a_curious_person_is_called_and_becomes_a_member(
     expect(page.get_by_role("listitem").filter(has_text="medlem ·")).to_contain_text(name)
 
 
+def test_a_new_member_is_listed_before_training_has_heard_of_the_join(
+    page: Page, embedded: System, new_link: NewLink
+) -> None:
+    person = Person(random.Random())
+    body = {**person.joining(UNIT), "joined_on": str(today())}
+    embedded.call("POST", "membership", "/members", body).raise_for_status()
+
+    def without_obligations(route: Route) -> None:
+        welcome = route.fetch().json()
+        for member in welcome["items"]:
+            member.update(introduction=None, education=None)
+        route.fulfill(json=welcome)
+
+    page.route("**/membership/welcome?*", without_obligations)
+    sign_in(page, embedded, new_link(role="leader", unit=UNIT))
+    page.goto(f"{embedded.url('access')}/folk")
+    row = page.get_by_role("listitem").filter(has_text=person.name)
+    expect(row).to_contain_text("ny medlem")
+    expect(row).not_to_contain_text("saknar")
+    page.unroute_all(behavior="ignoreErrors")
+
+
 def test_an_officers_browser_stores_nothing_about_a_member(
     playwright: Playwright, embedded: System, new_link: NewLink, tmp_path: Path
 ) -> None:
@@ -143,6 +165,7 @@ def test_curious_people_can_delete_their_details(page: Page, embedded: System) -
     assert count() == before - 1
 
 
+@pytest.mark.long
 def test_an_evening_gives_each_phone_an_area(
     browser: Browser, page: Page, embedded: System, new_link: NewLink
 ) -> None:
@@ -215,6 +238,7 @@ def test_a_member_answers_the_panel_once(page: Page, embedded: System) -> None:
         expect(page.get_by_text(answer)).to_be_visible()
 
 
+@pytest.mark.long
 def test_a_district_agrees_on_something_with_a_branch(
     page: Page, embedded: System, new_link: NewLink
 ) -> None:

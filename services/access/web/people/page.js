@@ -86,7 +86,10 @@ async function readMeeting(id) {
 
 const isOver = ({ ends_at: end }) => Date.parse(end) < Date.now();
 
-const lacksSomething = (member) => missingSteps(member).length > 0;
+/** Training opens what a member is owed a moment after the join. Until then, the member must not leave the list. */
+const hasJustJoined = (member) => member.joined_on === dayIn() && !member.introduction && !member.education;
+
+const lacksSomething = (member) => hasJustJoined(member) || missingSteps(member).length > 0;
 
 const wantsToLeave = ({ call: last }) => last?.answer === "wants_to_leave";
 const wasCalledToday = (row) => (row.call?.called_on ?? row.last_asked_on) === dayIn();
@@ -107,8 +110,9 @@ function reasonOf(row) {
     return row.call ? `${fee} · ${text(`said_${row.call.answer}`, { day: showDay(row.call.called_on) })}` : fee;
   }
   if (row.kind === "new") {
+    const joined = text("new_member", { day: showDay(row.joined_on) });
     const what = missingSteps(row).map((name) => text(name)).join(", ");
-    return `${text("new_member", { day: showDay(row.joined_on) })} · ${text("lacks", { what })}`;
+    return what ? `${joined} · ${text("lacks", { what })}` : joined;
   }
   const asked = row.last_asked_on ? ` · ${text("asked", { day: showDay(row.last_asked_on) })}` : "";
   return `${wishOf(row)}${asked}`;

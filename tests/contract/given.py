@@ -178,11 +178,11 @@ class Given:
         """A new wave of the panel, open today."""
         return str(self._done("POST", "membership", "/panel/waves", _wave(self))["id"])
 
-    def tokens(self, wave_id: str, size: int = 1) -> list[str]:
-        """Tokens of a new wave, of the members who are drawn."""
+    def token(self, wave_id: str) -> str:
+        """The token of the first member who is drawn for a new wave."""
         path = f"/panel/waves/{wave_id}/invitations"
-        drawn = self._done("POST", "membership", path, {"seed": 1, "size": size})
-        return [invitation["token"] for invitation in drawn["invitations"]]
+        drawn = self._done("POST", "membership", path, {"seed": 1, "size": 1})
+        return str(drawn["invitations"][0]["token"])
 
     def follow_up(self) -> str:
         """Support agreed on."""
@@ -449,7 +449,7 @@ def _wave(_: Given) -> Body:
 
 def _panel_answer(given: Given) -> Body:
     return {
-        "token": given.tokens(given.wave())[0],
+        "token": given.token(given.wave()),
         "participated": True,
         "rewarding": 4,
         "voice_matters": 5,

@@ -20,6 +20,7 @@ from samtal.published import documents
 from tests.conftest import System
 from tests.contract.api import Api
 from tests.contract.given import LONG_AGO, RECENT, TODAY, TOMORROW, Body, Given
+from tests.panel import answered_wave
 from tests.process import PROJECT, eventually
 from tests.servers import PostgresServer, RabbitServer
 
@@ -309,6 +310,12 @@ IN_THEIR_TIME = {
 }
 """What is published whatever anybody does, though perhaps not while these tests run."""
 
+ONCE_A_MINUTE = {
+    "campaign.volunteers_counted.v1",
+    "training.obligation_due_soon.v1",
+    "training.obligation_overdue.v1",
+}
+
 ENVELOPE: Body = {
     "id": "id",
     "time": "instant",
@@ -391,7 +398,10 @@ def driven(given: Given, modes: set[str]) -> Given:
 def drive(given: Given) -> None:
     """Let everything happen that publishes an event."""
     api = given.api
-    member, report, answer = given.member(), given.conversation(), _answered(given)
+    member, report = given.member(), given.conversation()
+    wave_id = answered_wave(
+        api.system, given.branch, MIN_PANEL_ANSWERS, participated=True, rewarding=4
+    )
     # Closed a few seconds later.
     given.consultation(closes_at=clock.rfc3339(clock.now() + timedelta(seconds=1)))
     assignment, mentorship = given.assignment(), given.mentorship()
@@ -411,7 +421,7 @@ def drive(given: Given) -> None:
         ("membership POST /assignments/{assignment_id}/end", {"assignment_id": assignment}),
         ("membership POST /assignments/{assignment_id}/void", {"assignment_id": assignment}),
         ("membership POST /mentorships/{mentorship_id}/end", {"mentorship_id": mentorship}),
-        ("membership POST /panel/waves/{wave_id}/close", {"wave_id": answer}),
+        ("membership POST /panel/waves/{wave_id}/close", {"wave_id": wave_id}),
         (
             "membership POST /units/{code}/commitments/{commitment}",
             {"code": given.unit(), "commitment": "organise.delegate_roles"},
@@ -450,17 +460,6 @@ def drive(given: Given) -> None:
     ):
         op = api.operation(name)
         assert api.send(op, path or given.path_values(op), given.body(op)).ok, name
-
-
-def _answered(given: Given) -> str:
-    """A wave of the panel with enough answers to be published."""
-    op, wave_id = given.api.operation("membership POST /panel/answers"), given.wave()
-    for _ in range(MIN_PANEL_ANSWERS):
-        given.member()
-    body = given.body(op)
-    for token in given.tokens(wave_id, MIN_PANEL_ANSWERS):
-        assert given.api.send(op, body={**body, "token": token}, token="").ok
-    return wave_id
 
 
 def test_no_personal_data_leaves_the_sealed_column(
@@ -638,9 +637,24 @@ def real_event(api: Api, service: str, body: bytes) -> Body:
     return delivered
 
 
-def test_each_event_of_the_contract_is_published_and_no_other(driven: Given, api: Api) -> None:
+@pytest.mark.parametrize(
+    "not_awaited",
+    [
+        pytest.param(IN_THEIR_TIME | ONCE_A_MINUTE, id="at_once"),
+        pytest.param(IN_THEIR_TIME, id="with_timers", marks=pytest.mark.long),
+    ],
+)
+def test_each_event_of_the_contract_is_published_and_no_other(
+    driven: Given, api: Api, not_awaited: set[str]
+) -> None:
+    types, positions = set(not_awaited), dict.fromkeys(SERVICES, 0)
+
     def published() -> set[str]:
-        return IN_THEIR_TIME | {e["type"] for name in SERVICES for e in api.feed(name)}
+        for name in SERVICES:
+            for event in api.feed(name, positions[name]):
+                types.add(event["type"])
+                positions[name] = event["position"]
+        return types
 
     # Overdue obligations are marked once a minute. Volunteers are counted as often, 52 weeks at a
     # time, and other tests may have reported conversations of many years.

@@ -43,11 +43,6 @@ ELSEWHERE = {
 Told = tuple[str, dict[str, Any]]
 
 
-def last_wave() -> str:
-    """An id for a wave that is the last of its day: other tests have theirs close today as well."""
-    return f"ffffffff-ffff-4fff-bfff-{uuid4().hex[:12]}"
-
-
 def made(folder: str | Path) -> Metrics:
     """Metrics on a database of its own, that knows no unit yet."""
     database = new_database(f"sqlite:///{folder}/metrics.db", "metrics")

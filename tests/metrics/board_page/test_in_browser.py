@@ -6,7 +6,6 @@ Leaves pictures of the page in build/page/, for eyes to judge what no test can.
 import os
 import re
 from collections.abc import Iterator
-from typing import Any
 from uuid import NAMESPACE_URL, uuid4, uuid5
 
 import pytest
@@ -16,7 +15,7 @@ from playwright.sync_api import Browser, Dialog, Page, ViewportSize, expect
 from services.access.roles import LEADER, VOLUNTEER
 from tests.browser import installed, launched
 from tests.conftest import System
-from tests.metrics.sample_events import last_wave
+from tests.panel import answered_wave
 from tests.process import PROJECT
 
 PICTURES = PROJECT / "build" / "page"
@@ -121,6 +120,7 @@ def test_a_link_to_the_leavers_shows_a_volunteer_the_first_goal(
     expect(page.get_by_role("alert")).to_be_empty()
 
 
+@pytest.mark.long
 def test_the_keyboard_reaches_every_branch_and_goal(page: Page, embedded: System) -> None:
     visit(page, embedded)
     for _ in ("to the content", "the whole board", "search"):
@@ -193,6 +193,7 @@ def test_the_last_numbers_stay_while_the_server_is_away(page: Page, embedded: Sy
     expect(page.get_by_role("alert")).to_be_empty()
 
 
+@pytest.mark.long
 def test_it_speaks_english_too(page: Page, embedded: System) -> None:
     visit(page, embedded)
     page.get_by_role("button", name="English").click()
@@ -202,7 +203,8 @@ def test_it_speaks_english_too(page: Page, embedded: System) -> None:
     expect(page.locator("#goals-title")).to_have_text("The goals")
 
 
-@pytest.mark.parametrize("scheme", ["light", pytest.param("dark", marks=pytest.mark.long)])
+@pytest.mark.parametrize("scheme", ["light", "dark"])
+@pytest.mark.long
 def test_it_hinders_nobody_and_fits_every_screen(
     browser: Browser, embedded: System, scheme: str
 ) -> None:
@@ -224,28 +226,11 @@ def test_it_hinders_nobody_and_fits_every_screen(
 
 
 def ask_the_panel(system: System, members: int) -> str:
-    """A wave, by its id, in which everybody who is asked agrees."""
-
-    def done(path: str, body: dict[str, Any]) -> dict[str, Any]:
-        answer = system.call("POST", "membership", path, body)
-        assert answer.ok, answer.text
-        found: dict[str, Any] = answer.json()
-        return found
-
-    today = system.call("GET", "metrics", "/goals").json()["as_of"]
-    joined = {"unit": "2523", "joined_on": today, "source": "digital"}
-    for number in range(members):
-        done("/members", {**joined, "name": f"Kim Ask {number}"})
-    wave = last_wave()
-    done("/panel/waves", {"id": wave, "name": "Nu", "opens_on": today, "closes_on": today})
-    drawn = done(f"/panel/waves/{wave}/invitations", {"seed": 1, "size": members})
-    asked = ("voice_matters", "influence_local", "influence_regional", "influence_national")
-    for invitation in drawn["invitations"]:
-        grades = dict.fromkeys(asked, 5)
-        done("/panel/answers", {"token": invitation["token"], "participated": False, **grades})
-    done(f"/panel/waves/{wave}/close", {})
+    """A closed wave, by its id, in which everybody who answers agrees."""
+    wave_id = answered_wave(system, "2523", members, participated=False)
+    assert system.call("POST", "membership", f"/panel/waves/{wave_id}/close", {}).ok
     system.settle()
-    return wave
+    return wave_id
 
 
 def talk_everywhere(system: System) -> None:

@@ -25,7 +25,8 @@ from tests.example_counts import tried
 from tests.membership.concurrency import during
 from tests.metrics.feeds import Metrics, rows
 from tests.metrics.goals.test_board import one
-from tests.metrics.sample_events import TODAY, board, handling, knowing, last_wave
+from tests.metrics.sample_events import TODAY, board, handling, knowing
+from tests.panel import answered_wave
 
 WAVES = {UUID(int=n): date(2025, 1, 31) + timedelta(days=200 * n) for n in range(1, 4)}
 FIRST, SECOND, THIRD = WAVES
@@ -228,18 +229,8 @@ def test_two_batches_of_one_wave_at_once_hide_what_both_together_give_away(
 
 def test_what_members_answer_is_on_the_board_when_the_wave_closes(system: System) -> None:
     today = clock.today()
-    for _ in range(12):
-        body = {"unit": "1280", "joined_on": "2025-01-01", "source": "digital", "name": "Bo Ek"}
-        assert system.call("POST", "membership", "/members", body).ok
-    days = {"opens_on": str(today), "closes_on": str(today)}
-    wave = {"id": last_wave(), "name": "Hösten", **days}
-    path = f"/panel/waves/{system.call('POST', 'membership', '/panel/waves', wave).json()['id']}"
-    drawn = system.call("POST", "membership", f"{path}/invitations", {"seed": 1, "size": 12}).json()
-    said = {"participated": True, "rewarding": 5, **dict.fromkeys(OTHERS, 4)}
-    for invitation in drawn["invitations"]:
-        given_ = {**said, "token": invitation["token"]}
-        assert system.call("POST", "membership", "/panel/answers", given_).ok
-    assert system.call("POST", "membership", f"{path}/close", {}).ok
+    wave_id = answered_wave(system, "1280", 12, participated=True, rewarding=5)
+    assert system.call("POST", "membership", f"/panel/waves/{wave_id}/close", {}).ok
     system.settle()
 
     goal = one(system, "voice_matters", "SE", TODAY.year)

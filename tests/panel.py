@@ -1,0 +1,36 @@
+"""A wave of the member panel, in a system that other tests share."""
+
+import time
+from typing import Any
+
+from infra import clock
+from services.membership.panel.schemas import MAX_DRAW_SIZE
+from tests.conftest import System
+
+GRADED = ("voice_matters", "influence_local", "influence_regional", "influence_national")
+
+
+def answered_wave(system: System, unit: str, members: int, **answer: object) -> str:
+    """The id of an open wave in which so many new members of `unit` have given `answer`.
+
+    Everybody is invited, and only the new members answer. A smaller draw could pick members whom a
+    branch has registered, and their answers do not count towards the minimum for publishing.
+    """
+
+    def post(path: str, body: dict[str, object]) -> Any:
+        response = system.call("POST", "membership", path, body)
+        assert response.ok, response.text
+        return response.json()
+
+    today = str(clock.today())
+    join = {"unit": unit, "joined_on": today, "source": "digital"}
+    new = {post("/members", {**join, "name": f"Kim Ask {n}"})["id"] for n in range(members)}
+    # Waves that close on the same day are ordered by id, and this one is to be the last.
+    wave_id = f"ffffffff-ffff-4fff-bfff-{time.time_ns() // 1_000_000:012x}"
+    post("/panel/waves", {"id": wave_id, "name": "Nu", "opens_on": today, "closes_on": today})
+    draw = post(f"/panel/waves/{wave_id}/invitations", {"seed": 1, "size": MAX_DRAW_SIZE})
+    tokens = [each["token"] for each in draw["invitations"] if each["member_id"] in new]
+    assert len(tokens) == members
+    for token in tokens:
+        post("/panel/answers", {"token": token, **dict.fromkeys(GRADED, 5), **answer})
+    return wave_id

@@ -1,6 +1,7 @@
 MAKEFLAGS += --no-print-directory
 PYTEST_ARGS ?=
-PYTEST = .venv/bin/pytest --numprocesses 2 --dist loadfile --no-loadscope-reorder
+# Three workers keep two cores busy, since tests often wait for a server.
+PYTEST = .venv/bin/pytest --numprocesses 3 --dist loadfile --no-loadscope-reorder
 CHAOS_ARGS ?=
 MUTANTS_ARGS ?=
 # Where the tests' servers keep their files: in memory, if there is room, since each commit waits for the disk.

@@ -14,7 +14,7 @@ from hypothesis import HealthCheck, settings
 from xdist.scheduler import LoadFileScheduling
 
 from infra.config import SERVICES
-from tests import fork_server, process
+from tests import fork_server, process, statement_cache
 from tests.process import Running, eventually
 from tests.servers import PostgresServer, RabbitServer, free_ports, managed, postgres
 
@@ -24,22 +24,39 @@ settings.load_profile("unhurried")
 
 # As in `samtal` itself: garbage collection took a seventh of the time.
 gc.set_threshold(50_000, 20, 20)
+statement_cache.share_between_engines()
 
-ON_REAL_SERVERS = re.compile(
-    r"tests/e2e/test_(?!kill|permissions|rebuild|traces)"
-    r"|tests/infra/(events/test_unroutable|rabbitmq/test_connections)"
-    r"|tests/samtal/(dead_letters/test_broker_queue|doctor/test_(broker|permissions))"
-    r"|tests/samtal/test_subscriber"
-    r"|.*[\[-]real[\]-]"
-)
-"""The tests that share the broker or the real mode, which take half a minute of a core to start."""
+SHARED_SYSTEMS = {
+    "platform": re.compile(r"tests/e2e/test_(deaths|losses|outages|real|repeats)\.py"),
+    "real": re.compile(
+        r"tests/e2e/test_(?!kill|permissions|rebuild|traces)"
+        r"|tests/infra/(events/test_unroutable|rabbitmq/test_connections)"
+        r"|tests/samtal/(dead_letters/test_broker_queue|doctor/test_(broker|permissions))"
+        r"|tests/samtal/test_subscriber"
+        r"|.*[\[-]real[\]-]"
+    ),
+    "embedded": re.compile(
+        r"tests/access/(?!party_accounts)"
+        r"|tests/contract/test_linted"
+        r"|tests/infra/http/test_(docs_page|http)\.py"
+        r"|tests/membership/interest_form/test_routes"
+        r"|tests/metrics/board_page/"
+        r"|tests/samtal/(test_board|webhook/test_cli)\.py"
+        r"|.*[\[-]embedded[\]-]"
+    ),
+}
+"""The tests that share each running system. A test that is missing here only costs time."""
 
 
 class Scheduling(LoadFileScheduling):
-    """Gives each file to one worker, and everything that needs the real mode to one as well."""
+    """Gives each file to one worker, and all tests of a shared system to one as well.
+
+    So each system starts once, and its tests find each other's data in the same order in each run.
+    """
 
     def _split_scope(self, nodeid: str) -> str:
-        return "real" if ON_REAL_SERVERS.match(nodeid) else super()._split_scope(nodeid)
+        systems = (name for name, tests in SHARED_SYSTEMS.items() if tests.match(nodeid))
+        return next(systems, super()._split_scope(nodeid))
 
 
 @pytest.hookimpl(optionalhook=True)
@@ -58,7 +75,8 @@ def broker() -> Iterator[RabbitServer]:
 @pytest.fixture(scope="session")
 def databases() -> Iterator[PostgresServer]:
     """One PostgreSQL server with a database for each service."""
-    with postgres() as server:
+    # Tests leave hundreds of databases, and autovacuum would start a process for each every minute.
+    with postgres(settings={"autovacuum": "off"}) as server:
         server.create_databases(SERVICES)
         yield server
 

@@ -1,4 +1,4 @@
-"""The number of examples in property tests: `make test-all` runs all, `make test` a quarter."""
+"""The number of examples in property tests: `make test-all` runs all, `make test` an eighth."""
 
 import os
 from collections.abc import Callable, Iterable, Iterator
@@ -8,7 +8,7 @@ from typing import Any, TypeVar
 import pytest
 from hypothesis import settings
 
-SHARE = 1.0 if os.environ.get("EXAMPLES") == "all" else 0.25
+SHARE = 1.0 if os.environ.get("EXAMPLES") == "all" else 0.125
 Case = TypeVar("Case")
 
 
@@ -20,10 +20,11 @@ def examples(maximum: int) -> int:
 def some(cases: Iterable[Case], mode: str = "real") -> Iterator[Case]:
     """The cases that are tried in this run, evenly spread over all.
 
-    Every second one is tried at most, since they take minutes. In embedded mode it is every fourth:
-    PostgreSQL refuses more than SQLite does.
+    `make test` tries every eighth. `make test-all` tries every second, since they take minutes, and
+    every fourth in embedded mode: PostgreSQL refuses more than SQLite does.
     """
-    return islice(cases, 0, None, 2 if SHARE == 1 and mode == "real" else 4)
+    step = 2 if mode == "real" else 4
+    return islice(cases, 0, None, step if SHARE == 1 else 8)
 
 
 def tried(maximum: int) -> Callable[[Any], Any]:

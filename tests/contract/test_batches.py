@@ -103,6 +103,7 @@ def test_an_empty_batch_is_answered(batch: Batch, unchanged: Unchanged) -> None:
         assert batch.post([]).json() == expected
 
 
+@pytest.mark.long
 def test_a_thousand_good_items_are_created_in_order_and_are_there_the_second_time(
     batch: Batch,
 ) -> None:

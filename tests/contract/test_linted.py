@@ -23,15 +23,15 @@ def node_version() -> tuple[int, ...]:
     return tuple(int(part) for part in said.strip().lstrip("v").split("."))
 
 
-@pytest.mark.parametrize("service", SERVICES)
-def test_the_document_passes_the_linter(embedded: System, service: str, tmp_path: Path) -> None:
+def test_the_documents_pass_the_linter(embedded: System, tmp_path: Path) -> None:
     if node_version() < OLDEST:
         pytest.skip("the linter needs Node.js 20.19")
-    document = requests.get(f"{embedded.url(service)}/openapi.json", timeout=30)
-    (tmp_path / "openapi.json").write_bytes(document.content)
+    for service in SERVICES:
+        document = requests.get(f"{embedded.url(service)}/openapi.json", timeout=30)
+        (tmp_path / f"{service}.json").write_bytes(document.content)
     (tmp_path / "redocly.yaml").write_text(RULES, "utf-8")
     done = subprocess.run(
-        [str(LINTER), "lint", "openapi.json", "--max-problems", "20"],
+        [str(LINTER), "lint", *(f"{service}.json" for service in SERVICES), "--max-problems", "20"],
         cwd=tmp_path,
         env={"PATH": os.environ["PATH"], "REDOCLY_SUPPRESS_UPDATE_NOTICE": "true"},
         capture_output=True,

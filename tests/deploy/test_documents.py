@@ -107,6 +107,7 @@ def test_an_upgrade_replaces_everything_that_runs_our_code() -> None:
     assert {name for name in ours if name not in listing} == {"organisation"}
 
 
+@pytest.mark.long
 def test_the_site_is_built_without_a_warning(tmp_path: Path) -> None:
     # As `make docs`, whose --quiet would keep warnings to itself.
     command = [sys.executable, "-m", "mkdocs", "build", "--site-dir", str(tmp_path)]

@@ -80,6 +80,7 @@ def test_unfinished_uploads_are_limited_and_small_requests_go_on(
         assert requests.get(f"{url}/metrics/goals", timeout=60).status_code == 503
 
 
+@pytest.mark.long
 def test_a_download_waits_for_its_client_in_the_service(tmp_path: Path) -> None:
     with socket.create_server(("127.0.0.1", 0)) as service:
         ports = {"campaign": service.getsockname()[1]}

@@ -2,6 +2,7 @@
 
 import json
 import os
+import shutil
 import subprocess
 import time
 from collections.abc import Iterator
@@ -33,11 +34,17 @@ WITH_SIGNING_KEY = {"access", "migrate", "organisation"}
 HBA = f"host all {SUPERUSER} all trust\nhost all all all scram-sha-256"
 
 
+@pytest.fixture(scope="module")
+def new_secrets(tmp_path_factory: pytest.TempPathFactory) -> Path:
+    secrets = tmp_path_factory.mktemp("new") / "secrets"
+    make(secrets)
+    return secrets
+
+
 @pytest.fixture
-def folder(tmp_path: Path) -> Path:
+def folder(new_secrets: Path, tmp_path: Path) -> Path:
     """The secrets of a new installation."""
-    make(tmp_path / "secrets")
-    return tmp_path / "secrets"
+    return shutil.copytree(new_secrets, tmp_path / "secrets")
 
 
 @pytest.fixture(scope="module")
@@ -119,6 +126,7 @@ def test_keys_and_passwords_stay_and_the_folder_is_closed_to_others(folder: Path
 
 
 @pytest.mark.parametrize("name", ["tls_key", "tls_certificate"])
+@pytest.mark.long
 def test_a_certificate_without_its_key_is_refused(folder: Path, tmp_path: Path, name: str) -> None:
     make(tmp_path / "other")
     for content in ((tmp_path / "other" / name).read_bytes(), b"\x30\x82\xff", b""):
@@ -218,6 +226,7 @@ def test_a_service_owns_what_the_operator_migrates(
         session.execute(text("DROP TABLE outbox"))
 
 
+@pytest.mark.long
 def test_an_installation_of_0_2_0_is_upgraded_and_then_separated(
     folder: Path, server: PostgresServer, monkeypatch: pytest.MonkeyPatch
 ) -> None:

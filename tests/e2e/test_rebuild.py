@@ -149,6 +149,7 @@ def test_a_rebuild_shows_the_same_boards_in_every_unit_and_publishes_nothing(
         assert {event["type"] for event in news} <= TIMERS
 
 
+@pytest.mark.long
 def test_reads_go_on_and_what_is_reported_meanwhile_is_counted_once(system: System) -> None:
     load(system, 2)
     system.settle()
@@ -167,6 +168,7 @@ def test_reads_go_on_and_what_is_reported_meanwhile_is_counted_once(system: Syst
     assert values == sorted(values), "the number never goes back"
 
 
+@pytest.mark.long
 def test_a_second_rebuild_is_refused_while_one_runs(system: System) -> None:
     load(system, 1)
     system.settle()
@@ -233,6 +235,7 @@ def test_a_kill_while_a_rebuild_runs_leaves_the_old_counters_and_the_next_is_cle
         again.close()
 
 
+@pytest.mark.long
 def test_the_command_ends_with_the_rebuild_and_says_what_it_read(system: System) -> None:
     system.settle()
     metrics = system.running["metrics"]

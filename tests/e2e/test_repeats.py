@@ -40,6 +40,7 @@ def test_a_stop_in_the_midst_of_a_flow_loses_and_repeats_nothing(
     platform.counts(before + reported)
 
 
+@pytest.mark.long
 def test_crashes_of_a_consumer_set_no_innocent_message_aside(
     platform: Platform, before: int
 ) -> None:

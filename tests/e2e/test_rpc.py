@@ -8,6 +8,7 @@ from typing import Any
 from uuid import uuid4
 
 from services.metrics.goals.programme import GOALS
+from tests import fork_server
 from tests.conftest import System
 from tests.process import TIMEOUT_SECONDS
 from tests.servers import RabbitServer
@@ -109,14 +110,7 @@ def test_requests_that_kill_a_plain_container_do_not_kill_ours(
 
 def test_embedded_a_method_is_called_directly(tmp_path: Path) -> None:
     script = Path(__file__).parent / "direct_call.py"
-    done = subprocess.run(
-        [sys.executable, str(script), str(tmp_path)],
-        capture_output=True,
-        text=True,
-        timeout=TIMEOUT_SECONDS,
-        check=False,
-    )
-    assert done.returncode == 0, done.stderr
+    done = fork_server.samtal([str(script), str(tmp_path)], tmp_path, {})
     answers = json.loads(done.stdout.strip().splitlines()[-1])
     assert answers["unit"] == "1280"
     assert answers["board"] == len(GOALS)

@@ -136,6 +136,7 @@ def collector() -> Iterator[tuple[str, list[bytes]]]:
         server.shutdown()
 
 
+@pytest.mark.long
 def test_spans_are_sent_to_a_collector_with_what_the_lock_installs(
     tmp_path: Path, collector: tuple[str, list[bytes]]
 ) -> None:

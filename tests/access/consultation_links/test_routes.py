@@ -103,6 +103,7 @@ def test_an_incomplete_link_says_so(asked: Asked) -> None:
     assert asked.open().status_code == 404
 
 
+@pytest.mark.long
 def test_after_the_close_the_member_reads_the_results(embedded: System) -> None:
     closes_at = clock.now() + timedelta(seconds=3)
     asked = Asked(embedded, closes_at=clock.rfc3339(closes_at))

@@ -31,7 +31,13 @@ def ended(system: System) -> Asked:
     ("language", "scheme", "send", "thanks"),
     [
         ("sv-SE", "light", "Skicka svaret", "Tack. Ditt svar är sparat."),
-        ("en-GB", "dark", "Send the answer", "Thank you. Your answer is saved."),
+        pytest.param(
+            "en-GB",
+            "dark",
+            "Send the answer",
+            "Thank you. Your answer is saved.",
+            marks=pytest.mark.long,
+        ),
     ],
 )
 def test_a_member_answers_with_a_tap_and_a_confirmation(
@@ -59,6 +65,7 @@ def test_a_member_answers_with_a_tap_and_a_confirmation(
     context.close()
 
 
+@pytest.mark.long
 def test_an_answer_waits_for_coverage_and_counts_once(page: Page, embedded: System) -> None:
     asked = Asked(embedded)
     sent: list[str | None] = []
@@ -86,6 +93,7 @@ def test_an_answer_waits_for_coverage_and_counts_once(page: Page, embedded: Syst
     assert sent[0] == sent[1]
 
 
+@pytest.mark.long
 def test_the_first_of_two_phones_counts(browser: Browser, page: Page, embedded: System) -> None:
     asked = Asked(embedded)
     other = browser.new_context(locale="sv-SE").new_page()

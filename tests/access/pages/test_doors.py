@@ -86,6 +86,7 @@ def test_two_tabs_send_each_report_once(phone: Phone) -> None:
     assert phone.moved() == 3
 
 
+@pytest.mark.long
 def test_a_full_phone_says_so_and_sends_from_memory(phone: Phone) -> None:
     phone.proxy.cut()
     full = (
@@ -99,6 +100,7 @@ def test_a_full_phone_says_so_and_sends_from_memory(phone: Phone) -> None:
     assert phone.moved() == 2
 
 
+@pytest.mark.long
 def test_undo_takes_back_a_report_before_and_after_it_is_sent(phone: Phone) -> None:
     undo = phone.page.get_by_role("button", name="Ångra")
     phone.proxy.cut()
@@ -115,6 +117,7 @@ def test_undo_takes_back_a_report_before_and_after_it_is_sent(phone: Phone) -> N
     assert phone.moved() == 0
 
 
+@pytest.mark.long
 def test_doors_of_an_area_count_and_conversations_outlive_it(phone: Phone) -> None:
     area = {"id": str(uuid4()), "unit": UNIT, "name": "Centrum", "households": 40}
     assert phone.system.call("POST", "campaign", "/areas", area).ok
@@ -154,6 +157,7 @@ def check_at_end(page: Page) -> None:
     check(page)
 
 
+@pytest.mark.long
 def test_each_door_is_reported_where_the_area_says_so(phone: Phone) -> None:
     campaign = {"id": str(uuid4()), "unit": UNIT, "name": "Våren", "method": "door_knocking"}
     campaign |= {"starts_on": str(clock.today()), "text": "Fråga om skolan."}
@@ -209,6 +213,7 @@ def test_each_door_is_reported_where_the_area_says_so(phone: Phone) -> None:
     assert phone.system.call("POST", "campaign", path, somebody).ok
 
 
+@pytest.mark.long
 def test_a_volunteer_sees_the_next_door_and_every_answer_of_the_page(phone: Phone) -> None:
     entrances = [{"label": "Höghuset", "floors": 12, "doors": 2}]
     area = {"id": str(uuid4()), "unit": UNIT, "name": "Höjden", "entrances": entrances}
@@ -234,6 +239,7 @@ def test_a_volunteer_sees_the_next_door_and_every_answer_of_the_page(phone: Phon
     assert ["bostad"] in [each["topics"] for each in stored]
 
 
+@pytest.mark.long
 def test_a_door_where_somebody_else_was_counts_once(phone: Phone) -> None:
     entrances = [{"label": "Storgatan 5", "floors": 1, "doors": 2}]
     area = {"id": str(uuid4()), "unit": UNIT, "name": "Kajen", "entrances": entrances}
@@ -252,6 +258,7 @@ def test_a_door_where_somebody_else_was_counts_once(phone: Phone) -> None:
     assert phone.moved() == 1
 
 
+@pytest.mark.long
 def test_a_conversation_that_was_undone_can_be_reported_again(phone: Phone) -> None:
     entrances = [{"label": "Storgatan 6", "floors": 1, "doors": 2}]
     area = {"id": str(uuid4()), "unit": UNIT, "name": "Piren", "entrances": entrances}
@@ -268,6 +275,7 @@ def test_a_conversation_that_was_undone_can_be_reported_again(phone: Phone) -> N
     assert phone.moved() == 1
 
 
+@pytest.mark.long
 def test_a_high_rise_shows_each_door_and_nothing_else(phone: Phone) -> None:
     entrances = [{"label": "Turning Torso", "floors": 21, "doors": 10}]
     area = {"id": str(uuid4()), "unit": UNIT, "name": "Tornet", "entrances": entrances}
@@ -279,6 +287,7 @@ def test_a_high_rise_shows_each_door_and_nothing_else(phone: Phone) -> None:
     expect(phone.page.locator(".area")).to_contain_text("0 av 210 dörrar")
 
 
+@pytest.mark.long
 def test_a_new_version_of_the_page_goes_on_with_an_old_area(phone: Phone) -> None:
     area = {"id": str(uuid4()), "unit": UNIT, "name": "Dockan", "households": 40}
     assert phone.system.call("POST", "campaign", "/areas", area).ok
@@ -293,6 +302,7 @@ def test_a_new_version_of_the_page_goes_on_with_an_old_area(phone: Phone) -> Non
     assert phone.moved() == 1
 
 
+@pytest.mark.long
 def test_a_conversation_outlives_its_door(phone: Phone) -> None:
     entrance = {"label": "Storgatan 7", "floors": 1, "doors": 2}
     area = {"id": str(uuid4()), "unit": UNIT, "name": "Varvet", "entrances": [entrance]}

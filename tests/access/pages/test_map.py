@@ -88,6 +88,7 @@ def drag(page: Page, corner: int, x: float, y: float) -> None:
     page.mouse.up()
 
 
+@pytest.mark.long
 def test_a_border_that_crosses_a_neighbour_is_corrected_and_snaps_to_it(
     page: Page, embedded: System, new_link: NewLink
 ) -> None:
@@ -124,6 +125,7 @@ def test_a_border_that_crosses_a_neighbour_is_corrected_and_snaps_to_it(
     assert [point for point in ring_beside[1:3] if point in ring] == ring_beside[1:3]
 
 
+@pytest.mark.long
 def test_a_keyboard_draws_too_and_a_border_can_be_corrected_later(
     page: Page, embedded: System, new_link: NewLink
 ) -> None:

@@ -54,6 +54,7 @@ def sign_up(browser: Browser, address: str, name: str) -> None:
     curious.context.close()
 
 
+@pytest.mark.long
 def test_who_comes_to_a_meeting_reaches_both_officers(
     browser: Browser, page: Page, embedded: System, new_link: NewLink
 ) -> None:
@@ -135,6 +136,7 @@ def test_half_a_link_from_a_conversation_is_enough(page: Page, embedded: System)
     expect(page.get_by_text("hör av sig inom 7 dagar")).to_be_visible()
 
 
+@pytest.mark.long
 def test_who_chooses_another_meeting_after_a_lost_answer_comes_to_that_one(
     page: Page, embedded: System
 ) -> None:
@@ -163,6 +165,7 @@ def test_who_chooses_another_meeting_after_a_lost_answer_comes_to_that_one(
     assert [counts[each] for each in activities] == [0, 1]
 
 
+@pytest.mark.long
 def test_a_meeting_is_changed_and_cancelled(
     page: Page, embedded: System, new_link: NewLink
 ) -> None:
@@ -199,6 +202,7 @@ def test_a_meeting_is_changed_and_cancelled(
     expect(page.get_by_text("Mötet har varit, eller är inställt.")).to_be_visible()
 
 
+@pytest.mark.long
 def test_the_calendar_has_an_address(page: Page, embedded: System, new_link: NewLink) -> None:
     plan_meeting(embedded, "Höstfest")
     open_page(page, embedded, new_link(role="leader", unit=UNIT), "/plan")
@@ -208,6 +212,7 @@ def test_the_calendar_has_an_address(page: Page, embedded: System, new_link: New
     assert "SUMMARY:Höstfest" in page.request.get(address).text()
 
 
+@pytest.mark.long
 def test_what_came_of_a_call_about_the_fee_is_recorded(
     page: Page, embedded: System, new_link: NewLink
 ) -> None:

@@ -19,7 +19,10 @@ HAS_ASKED = """async () => {
 }"""
 
 
-@pytest.mark.parametrize(("language", "scheme"), [("sv-SE", "light"), ("en-GB", "dark")])
+@pytest.mark.parametrize(
+    ("language", "scheme"),
+    [("sv-SE", "light"), pytest.param("en-GB", "dark", marks=pytest.mark.long)],
+)
 def test_every_state_hinders_nobody(
     browser: Browser, embedded: System, new_link: NewLink, language: str, scheme: str
 ) -> None:
@@ -43,6 +46,7 @@ def test_every_state_hinders_nobody(
     context.close()
 
 
+@pytest.mark.long
 def test_a_report_from_before_the_first_area_can_be_undone(
     page: Page, embedded: System, new_link: NewLink
 ) -> None:
@@ -82,6 +86,7 @@ def test_the_board_opens_with_the_session_at_its_unit(
     expect(page.locator("h1#unit")).to_have_text("Skåne")
 
 
+@pytest.mark.long
 def test_a_used_link_says_so_and_leads_its_own_device_on(
     browser: Browser, page: Page, embedded: System, new_link: NewLink
 ) -> None:

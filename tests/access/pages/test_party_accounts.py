@@ -30,6 +30,7 @@ def visited(page: Page) -> str:
     return " ".join(entry["url"] for entry in history["entries"])
 
 
+@pytest.mark.long
 def test_an_officer_connects_the_account_and_needs_no_link_again(page: Page, site: Site) -> None:
     page.goto(f"{site.url('access')}/#k={site.new_key('anna', 'welcome_officer')}")
     expect(page.get_by_text("behöver du inte länken nästa gång")).to_be_visible()
@@ -54,6 +55,7 @@ def test_an_officer_connects_the_account_and_needs_no_link_again(page: Page, sit
     assert "problem" not in visited(page)
 
 
+@pytest.mark.long
 def test_back_from_the_provider_the_buttons_work(page: Page, site: Site) -> None:
     page.goto(site.url("access"))
     page.get_by_role("button", name=SIGN_IN).click()
@@ -62,6 +64,7 @@ def test_back_from_the_provider_the_buttons_work(page: Page, site: Site) -> None
     expect(page.get_by_role("button", name=SIGN_IN)).to_be_enabled()
 
 
+@pytest.mark.long
 def test_another_name_of_the_address_leads_to_the_public_one(page: Page, site: Site) -> None:
     address = site.url("access")
     page.goto(address.replace("127.0.0.1", "localhost"))

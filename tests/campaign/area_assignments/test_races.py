@@ -40,12 +40,13 @@ from tests.campaign.areas.sample_areas import (
     release,
     square,
 )
+from tests.example_counts import examples
 from tests.process import eventually
 from tests.servers import PostgresServer
 
 NAME = "campaign_area_races"
 CROWD = 200
-TIMES = 3
+TIMES = examples(3)
 WAITING = """
 SELECT count(*) FROM pg_stat_activity
 WHERE wait_event_type = 'Lock' AND datname = current_database()

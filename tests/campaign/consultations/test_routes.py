@@ -115,6 +115,7 @@ def test_a_consultation_is_shown_to_those_it_concerns(campaign: Running) -> None
     assert get(campaign, f"/consultations/{uuid4()}")[0] == 404
 
 
+@pytest.mark.long
 def test_one_that_closes_is_told_by_the_timer_and_takes_no_more(campaign: Running) -> None:
     soon = clock.rfc3339(clock.now() + timedelta(seconds=1))
     path = ask(campaign, closes_at=soon)
@@ -184,6 +185,7 @@ def test_an_input_is_answered_and_its_branch_sees_the_answer_of_its_own(campaign
     assert (answered[1]["status"], answered[1]["from"]) == ("answered", "meeting")
 
 
+@pytest.mark.long
 def test_topics_are_shown_by_month(campaign: Running) -> None:
     said = {"unit": "0003", "arena": "door", "held_on": str(TODAY), "count": 3}
     for topics in (["skola", "vård"], ["skola"]):

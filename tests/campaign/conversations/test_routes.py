@@ -271,6 +271,7 @@ def test_an_import_answers_every_row_and_again_changes_nothing(
     assert (row["topics"], row["logged_by"]) == (["vård", "skola"], "v-1")
 
 
+@pytest.mark.long
 def test_an_import_that_was_killed_goes_on(campaign: Running, tmp_path: Path) -> None:
     file, all_of_them = tmp_path / "many.csv", 4000
     rows = [f"{uuid4()},1281,door,2020-03-01,1" for _ in range(all_of_them)]

@@ -6,11 +6,14 @@ import sys
 from pathlib import Path
 from typing import Any
 
+import pytest
+
 from tests.servers import postgres
 
 SCRIPT = Path(__file__).parent / "green_silence.py"
 
 
+@pytest.mark.long
 def test_a_frozen_database_ends_the_wait_as_one_that_is_away() -> None:
     with postgres() as server:
         url = server.url("postgres").replace("postgresql://", "postgresql+psycopg2://")

@@ -9,6 +9,7 @@ from tests.browser import installed, launched
 from tests.conftest import System
 
 
+@pytest.mark.long
 def test_the_page_shows_the_routes_and_breaks_no_rule(embedded: System) -> None:
     if installed() is None and "CI" not in os.environ:
         pytest.skip("needs Chromium or Chrome")

@@ -39,6 +39,7 @@ def test_every_series_is_served_and_documented(system: System, service: str) -> 
 
 
 @IN_BOTH_MODES
+@pytest.mark.long
 def test_a_report_raises_its_goal_and_leaves_nothing_waiting(system: System) -> None:
     before = system.call("GET", "metrics", "/goals/conversations?unit=skane").json()["value"]
     today = clock.today().isoformat()

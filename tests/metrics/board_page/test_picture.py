@@ -4,6 +4,8 @@ import re
 from importlib import metadata
 from pathlib import Path
 
+import pytest
+
 from tests.browser import launched
 from tests.conftest import System
 from tests.metrics.picture import NOTE, PICTURE, draw
@@ -20,6 +22,7 @@ def version_of(picture: Path) -> str:
     return found[1].decode()
 
 
+@pytest.mark.long
 def test_a_running_board_is_drawn_with_its_version(embedded: System, tmp_path: Path) -> None:
     picture = tmp_path / "board.png"
     address = f"{embedded.url('metrics')}/#token={embedded.token('metrics:read')}"

@@ -133,6 +133,15 @@ def counted(metrics: Metrics) -> Metrics:
     return metrics
 
 
+@pytest.fixture
+def briefly_counted(metrics: Metrics) -> Metrics:
+    """Two pages of campaign's feed, for tests of how a rebuild begins and fails."""
+    publish_units(metrics)
+    publish_facts(metrics, 50, seed=2)
+    metrics.deliver()
+    return metrics
+
+
 def at_once(work: Callable[[], None]) -> None:
     work()
 
@@ -230,6 +239,7 @@ def test_what_a_rebuild_counted_before_it_was_delivered_counts_once(
 
 
 @FEEDS_ALONE
+@pytest.mark.long
 def test_what_is_counted_live_while_a_rebuild_reads_is_neither_lost_nor_doubled(
     counted: Metrics, tmp_path: Path
 ) -> None:
@@ -287,6 +297,7 @@ def test_a_live_batch_waits_for_a_swap_that_has_begun(
     assert rows(counted.database) == truth(counted, tmp_path)
 
 
+@pytest.mark.long
 def test_live_batches_that_come_at_the_swap_wait_for_it(counted: Metrics, tmp_path: Path) -> None:
     done = threading.Event()
 
@@ -321,28 +332,31 @@ def test_events_handled_in_another_order_and_twice_give_the_same_after_a_rebuild
 
 
 def test_a_second_rebuild_is_refused_while_one_runs_also_by_another_replica(
-    counted: Metrics,
+    briefly_counted: Metrics,
 ) -> None:
-    replica = Database(counted.database.engine.url.render_as_string(hide_password=False), "metrics")
-    other = Rebuilds(replica, counted.plan, at_once)
+    replica = Database(
+        briefly_counted.database.engine.url.render_as_string(hide_password=False), "metrics"
+    )
+    other = Rebuilds(replica, briefly_counted.plan, at_once)
     seen: list[str] = []
 
     def ask(_: int) -> None:
-        for found in (rebuilds(counted), other):
+        for found in (rebuilds(briefly_counted), other):
             with pytest.raises(Conflict):
                 found.begin(uuid4())
             seen.append(found.status().state)
 
-    counted.feeds["campaign"].before_read = ask
-    assert_done(rebuild(counted))
+    briefly_counted.feeds["campaign"].before_read = ask
+    assert_done(rebuild(briefly_counted))
     assert set(seen) == {"running"}
-    counted.feeds["campaign"].before_read = lambda _: None
-    assert_done(rebuild(counted))
+    briefly_counted.feeds["campaign"].before_read = lambda _: None
+    assert_done(rebuild(briefly_counted))
     replica.close()
 
 
-def test_a_rebuild_asked_for_again_by_its_id_is_the_one_that_was(counted: Metrics) -> None:
-    found, key = rebuilds(counted), uuid4()
+@FEEDS_ALONE
+def test_a_rebuild_asked_for_again_by_its_id_is_the_one_that_was(briefly_counted: Metrics) -> None:
+    found, key = rebuilds(briefly_counted), uuid4()
     assert found.begin(key)[1]
     again, new = found.begin(key)
     assert (again.id, again.state, new) == (key, "done", False)
@@ -353,18 +367,18 @@ def test_before_the_first_rebuild_the_state_is_idle(metrics: Metrics) -> None:
 
 
 def test_a_rebuild_whose_process_died_is_failed_and_does_not_block_the_next(
-    counted: Metrics,
+    briefly_counted: Metrics,
 ) -> None:
-    before = rows(counted.database)
+    before = rows(briefly_counted.database)
     dead = UUID(int=1)
-    with counted.database.transaction() as session:
+    with briefly_counted.database.transaction() as session:
         model.begin(session, dead)
-    ShadowDatabase(counted.database, dead.hex).create()
-    status = rebuilds(counted).status()
+    ShadowDatabase(briefly_counted.database, dead.hex).create()
+    status = rebuilds(briefly_counted).status()
     assert (status.state, status.error) == ("failed", model.PROCESS_GONE)
-    assert_done(rebuild(counted))
-    assert rows(counted.database) == before
-    assert left_behind(counted.database) == []
+    assert_done(rebuild(briefly_counted))
+    assert rows(briefly_counted.database) == before
+    assert left_behind(briefly_counted.database) == []
 
 
 def left_behind(database: Database) -> list[str]:
@@ -388,15 +402,19 @@ def failed(counted: Metrics, why: str, *, spoil: Callable[[], object]) -> None:
     assert left_behind(counted.database) == []
 
 
-def test_an_event_that_was_counted_and_cannot_be_again_fails_the_rebuild(counted: Metrics) -> None:
+@FEEDS_ALONE
+def test_an_event_that_was_counted_and_cannot_be_again_fails_the_rebuild(
+    briefly_counted: Metrics,
+) -> None:
     kind = "campaign.conversation_voided.v1"
     failed(
-        counted,
+        briefly_counted,
         "could not be counted again: RuntimeError: broken since",
-        spoil=lambda: counted.failing_once(kind, RuntimeError("broken since")),
+        spoil=lambda: briefly_counted.failing_once(kind, RuntimeError("broken since")),
     )
 
 
+@FEEDS_ALONE
 def test_an_event_that_never_could_be_counted_does_not_stop_a_rebuild(metrics: Metrics) -> None:
     kind = "campaign.conversation_voided.v1"
     good = metrics.failing_once(kind, RuntimeError("broken"))
@@ -411,12 +429,20 @@ def test_an_event_that_never_could_be_counted_does_not_stop_a_rebuild(metrics: M
     assert rows(metrics.database) != before
 
 
-def test_a_feed_that_ends_before_what_was_counted_fails_the_rebuild(counted: Metrics) -> None:
-    failed(counted, "without a new epoch", spoil=counted.feeds["campaign"].entries.pop)
+@FEEDS_ALONE
+def test_a_feed_that_ends_before_what_was_counted_fails_the_rebuild(
+    briefly_counted: Metrics,
+) -> None:
+    failed(
+        briefly_counted, "without a new epoch", spoil=briefly_counted.feeds["campaign"].entries.pop
+    )
 
 
-def test_a_feed_that_begins_a_new_epoch_meanwhile_fails_the_rebuild(counted: Metrics) -> None:
-    feed = counted.feeds["campaign"]
+@FEEDS_ALONE
+def test_a_feed_that_begins_a_new_epoch_meanwhile_fails_the_rebuild(
+    briefly_counted: Metrics,
+) -> None:
+    feed = briefly_counted.feeds["campaign"]
 
     def restore(after: int) -> None:
         if after == 50:
@@ -425,11 +451,12 @@ def test_a_feed_that_begins_a_new_epoch_meanwhile_fails_the_rebuild(counted: Met
     def spoil() -> None:
         feed.before_read = restore
 
-    failed(counted, "new epoch", spoil=spoil)
+    failed(briefly_counted, "new epoch", spoil=spoil)
 
 
+@FEEDS_ALONE
 def test_a_source_that_cannot_be_asked_fails_the_rebuild(
-    counted: Metrics, monkeypatch: pytest.MonkeyPatch
+    briefly_counted: Metrics, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setattr("infra.events.rebuild.job.BACKOFF_SECONDS", (0.0,))
 
@@ -437,33 +464,35 @@ def test_a_source_that_cannot_be_asked_fails_the_rebuild(
         raise ConnectionError("nobody answers")
 
     def spoil() -> None:
-        counted.feeds["training"].before_read = refuse
+        briefly_counted.feeds["training"].before_read = refuse
 
-    failed(counted, "nobody answers", spoil=spoil)
+    failed(briefly_counted, "nobody answers", spoil=spoil)
 
 
-def test_a_rebuild_that_is_stopped_has_no_effect(counted: Metrics) -> None:
-    found = rebuilds(counted)
+def test_a_rebuild_that_is_stopped_has_no_effect(briefly_counted: Metrics) -> None:
+    found = rebuilds(briefly_counted)
 
     def stop(_: int) -> None:
         found.stop()
 
-    counted.feeds["campaign"].before_read = stop
-    damage(counted)
-    before = rows(counted.database)
+    briefly_counted.feeds["campaign"].before_read = stop
+    damage(briefly_counted)
+    before = rows(briefly_counted.database)
     found.begin(uuid4())
     assert found.status().state == "failed"
-    assert rows(counted.database) == before
+    assert rows(briefly_counted.database) == before
 
 
-def test_marks_of_what_is_in_no_feed_any_more_are_kept(counted: Metrics) -> None:
+@FEEDS_ALONE
+def test_marks_of_what_is_in_no_feed_any_more_are_kept(briefly_counted: Metrics) -> None:
     lost = [
-        entry.body.replace(b'"first"', b'"lost"') for entry in counted.feeds["campaign"].entries
+        entry.body.replace(b'"first"', b'"lost"')
+        for entry in briefly_counted.feeds["campaign"].entries
     ]
-    counted.subscription.process(lost)
-    assert_done(rebuild(counted))
-    expected = rows(counted.database)
-    counted.subscription.process(lost)
-    assert rows(counted.database) == expected
-    with counted.database.read_only() as session:
+    briefly_counted.subscription.process(lost)
+    assert_done(rebuild(briefly_counted))
+    expected = rows(briefly_counted.database)
+    briefly_counted.subscription.process(lost)
+    assert rows(briefly_counted.database) == expected
+    with briefly_counted.database.read_only() as session:
         assert ("campaign", "lost") in inbox.last_positions(session, "metrics")

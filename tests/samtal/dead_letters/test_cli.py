@@ -128,7 +128,12 @@ def test_without_a_clear_selection_nothing_happens(running: Running, verb: str) 
 
 
 @pytest.mark.parametrize(
-    "selection", [["--all"], ["--type", LOGGED], ["--subscription", "metrics"]]
+    "selection",
+    [
+        ["--all"],
+        pytest.param(["--type", LOGGED], marks=pytest.mark.long),
+        pytest.param(["--subscription", "metrics"], marks=pytest.mark.long),
+    ],
 )
 def test_letters_are_tried_again_as_often_as_one_likes(
     running: Running, selection: list[str]
@@ -147,6 +152,7 @@ def test_the_letters_with_these_ids_are_discarded(running: Running) -> None:
     assert [letter["id"] for letter in letters(running)] == [second]
 
 
+@pytest.mark.long
 def test_on_a_terminal_a_discard_asks_first(running: Running) -> None:
     poisoned(running, 2)
     status, output = on_a_terminal(running, "n", "discard", "--all")

@@ -1,5 +1,6 @@
 """`samtal demo` as its users run it: the board shows what was played, and goes on serving."""
 
+import shutil
 import signal
 import subprocess
 import sys
@@ -13,7 +14,7 @@ import requests
 from infra import clock
 from infra.config import SERVICES
 from tests import fork_server, process
-from tests.process import Running, eventually
+from tests.process import TIMEOUT_SECONDS, Running, eventually
 from tests.servers import free_ports
 
 SMALL = ["demo", "--scale", "0.002"]
@@ -27,20 +28,54 @@ PLAYED = (
 AS_PLAYED = "The board shows every number that was played, in every unit."
 
 
-@pytest.fixture
-def addresses() -> dict[str, str]:
-    """The variables for four free ports."""
+def free_addresses() -> dict[str, str]:
+    """The variables for a free port of each service."""
     ports = zip(SERVICES, free_ports(len(SERVICES)), strict=True)
     return {f"SAMTAL_{name.upper()}_ADDRESS": f"127.0.0.1:{port}" for name, port in ports}
 
 
+@pytest.fixture
+def addresses() -> dict[str, str]:
+    return free_addresses()
+
+
+def serve_and_stop(home: Path, number: signal.Signals) -> str:
+    """Run the demo until it serves, and stop it with the signal; returns its output."""
+    output, addresses = home / "output", free_addresses()
+    with output.open("wb") as file:
+        demo = subprocess.Popen(
+            [sys.executable, "-m", "samtal", *SMALL],
+            env=process.environment(home, {}, addresses),
+            cwd=process.PROJECT,
+            stdout=file,
+            stderr=file,
+        )
+    try:
+        eventually(lambda: b"Serving" in output.read_bytes(), "the demo serves")
+        address = addresses["SAMTAL_METRICS_ADDRESS"]
+        assert requests.get(f"http://{address}/health/ready", timeout=TIMEOUT_SECONDS).ok
+        demo.send_signal(number)
+        assert demo.wait(TIMEOUT_SECONDS) == 0
+        with pytest.raises(requests.ConnectionError):
+            requests.get(f"http://{address}/health/live", timeout=5)
+    finally:
+        demo.kill()
+    return output.read_text("utf-8")
+
+
 @pytest.fixture(scope="module")
-def played(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Running]:
+def first_run(tmp_path_factory: pytest.TempPathFactory) -> Path:
+    """The folder of a first `make run` that ended with Ctrl-C. Tests use copies of it."""
+    home = tmp_path_factory.mktemp("first_run")
+    assert AS_PLAYED in serve_and_stop(home, signal.SIGINT)
+    return home
+
+
+@pytest.fixture(scope="module")
+def played(first_run: Path, tmp_path_factory: pytest.TempPathFactory) -> Iterator[Running]:
     """Services at which the demo was played."""
-    home = tmp_path_factory.mktemp("played")
+    home = shutil.copytree(first_run, tmp_path_factory.mktemp("played"), dirs_exist_ok=True)
     running = fork_server.start(SERVICES, home)
-    done = fork_server.samtal([*SMALL, "--exit"], home, running.env)
-    assert AS_PLAYED in done.stdout
     yield running
     running.close()
 
@@ -61,31 +96,10 @@ def test_the_demo_starts_the_services_and_stops_them(
             requests.get(f"http://{addresses['SAMTAL_METRICS_ADDRESS']}/health/live", timeout=5)
 
 
-@pytest.mark.parametrize(
-    "number", [signal.SIGINT, pytest.param(signal.SIGTERM, marks=pytest.mark.long)]
-)
-def test_without_exit_it_serves_until_it_is_told_to_stop(
-    tmp_path: Path, addresses: Mapping[str, str], number: signal.Signals
-) -> None:
-    output = tmp_path / "output"
-    with output.open("wb") as file:
-        demo = subprocess.Popen(
-            [sys.executable, "-m", "samtal", *SMALL],
-            env=process.environment(tmp_path, {}, addresses),
-            cwd=process.PROJECT,
-            stdout=file,
-            stderr=file,
-        )
-    try:
-        eventually(lambda: b"Serving" in output.read_bytes(), "the demo serves", 60)
-        address = addresses["SAMTAL_METRICS_ADDRESS"]
-        assert requests.get(f"http://{address}/health/ready", timeout=5).ok
-        demo.send_signal(number)
-        assert demo.wait(30) == 0
-        with pytest.raises(requests.ConnectionError):
-            requests.get(f"http://{address}/health/live", timeout=5)
-    finally:
-        demo.kill()
+@pytest.mark.long
+def test_a_second_run_serves_until_it_is_terminated(first_run: Path, tmp_path: Path) -> None:
+    shutil.copytree(first_run, tmp_path, dirs_exist_ok=True)
+    assert "Members recruited" in serve_and_stop(tmp_path, signal.SIGTERM)
 
 
 def facts(played: Running) -> Counter[str]:
@@ -101,7 +115,7 @@ def facts(played: Running) -> Counter[str]:
 def test_played_again_it_adds_nothing(played: Running) -> None:
     before = facts(played)
     assert all(before.values())
-    fork_server.samtal([*SMALL, "--exit"], home_of(played), played.env)
+    assert AS_PLAYED in fork_server.samtal([*SMALL, "--exit"], home_of(played), played.env).stdout
     assert facts(played) == before
 
 
@@ -162,6 +176,7 @@ def test_another_installations_services_are_not_mixed_in(
     assert f"can't listen on {taken['SAMTAL_METRICS_ADDRESS']} (metrics)" in done.stderr
 
 
+@pytest.mark.long
 def test_services_that_cannot_start_say_why(tmp_path: Path, addresses: Mapping[str, str]) -> None:
     (tmp_path / "membership.db").write_bytes(b"no database" * 1000)
     done = fork_server.samtal([*SMALL, "--exit"], tmp_path, addresses, ok=False)

@@ -175,6 +175,7 @@ def test_a_user_without_the_vhosts_permission_is_told_the_way_out(site: Site) ->
     assert "no access to the vhost: rabbitmqctl set_permissions" in said
 
 
+@pytest.mark.long
 def test_dead_letters_that_grow_are_found(site: Site, channel: BlockingChannel) -> None:
     channel.basic_publish("", QUEUE, b"no event at all")
     said = site.says("metrics dead letters", ok=False)
@@ -187,6 +188,7 @@ def test_dead_letters_that_grow_are_found(site: Site, channel: BlockingChannel) 
     site.says("metrics dead letters", ok=True)
 
 
+@pytest.mark.long
 def test_a_subscriber_that_does_not_read_is_found(site: Site, channel: BlockingChannel) -> None:
     env = {**site.env, "SAMTAL_BROKER_API": site.api}
     add = [

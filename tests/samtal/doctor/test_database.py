@@ -108,6 +108,7 @@ def test_a_service_that_has_not_published_for_a_while_is_found(site: Site) -> No
     site.server.execute("DELETE FROM outbox", database="aches_campaign")
 
 
+@pytest.mark.long
 def test_a_clock_that_is_off_is_found(site: Site) -> None:
     ours = Clock(site.home)
     with ours.moved(2):
@@ -126,6 +127,7 @@ def late(tmp_path: Path) -> Iterator[Running]:
         running.close()
 
 
+@pytest.mark.long
 def test_a_service_whose_clock_is_off_is_found(late: Running) -> None:
     env = {name: value for name, value in late.env.items() if name.startswith("SAMTAL_")}
     said = fork_server.samtal(["doctor"], Path(env["SAMTAL_HOME"]), env, ok=False).stdout

@@ -1,7 +1,5 @@
 MAKEFLAGS += --no-print-directory
 PYTEST_ARGS ?=
-# Three workers keep two cores busy, since tests often wait for a server.
-PYTEST = .venv/bin/pytest --numprocesses 3 --dist loadfile --no-loadscope-reorder
 CHAOS_ARGS ?=
 MUTANTS_ARGS ?=
 # Where the tests' servers keep their files: in memory, if there is room, since each commit waits for the disk.
@@ -24,7 +22,7 @@ run: ## start all services in one process, play the demo and serve the goal boar
 
 test: setup ## run the short tests; starts RabbitMQ and PostgreSQL
 	@scripts/servers-install
-	@TMPDIR=$(TMPDIR) $(PYTEST) -m "not long" $(PYTEST_ARGS)
+	@TMPDIR=$(TMPDIR) scripts/run-tests -m "not long" $(PYTEST_ARGS)
 
 test-all: setup ## run all tests, including upgrades and faults; with Docker, also the containers
 	@scripts/servers-install
@@ -33,7 +31,7 @@ test-all: setup ## run all tests, including upgrades and faults; with Docker, al
 	if docker version >/dev/null 2>&1 && docker compose version >/dev/null 2>&1; then $(MAKE) containers || failed=1; \
 	else echo "No Docker engine with Compose answers, so the compose files are not tested."; fi; \
 	servers=$$(scripts/current-servers) || failed=1; \
-	TMPDIR=$(TMPDIR) SERVERS=$$servers EXAMPLES=all $(PYTEST) --ignore tests/containers $(PYTEST_ARGS) || failed=1; \
+	TMPDIR=$(TMPDIR) SERVERS=$$servers EXAMPLES=all scripts/run-tests --ignore tests/containers $(PYTEST_ARGS) || failed=1; \
 	exit $$failed
 
 containers: setup ## test the Compose files with Docker

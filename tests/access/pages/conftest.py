@@ -6,6 +6,7 @@ import signal
 import subprocess
 from collections.abc import Callable, Iterator
 from contextlib import ExitStack
+from datetime import timedelta
 from pathlib import Path
 from typing import Any
 
@@ -13,7 +14,7 @@ import pytest
 from axe_playwright_python.sync_playwright import Axe  # type: ignore[import-untyped]
 from playwright.sync_api import Browser, Page, Playwright, expect, sync_playwright
 
-from infra.clock import today
+from infra.clock import now, rfc3339, today
 from tests.browser import OPTIONS, installed
 from tests.chaos.proxy import Network, Proxy
 from tests.conftest import System
@@ -153,6 +154,12 @@ def page(browser: Browser) -> Iterator[Page]:
     yield page
     context.close()
     assert errors == []
+
+
+def just_ended() -> dict[str, str]:
+    """The times of a meeting that ended a minute ago."""
+    starts_at, ends_at = (now() - timedelta(minutes=minutes) for minutes in (2, 1))
+    return {"starts_at": rfc3339(starts_at), "ends_at": rfc3339(ends_at)}
 
 
 def check(page: Page) -> None:

@@ -9,7 +9,7 @@ import pytest
 from playwright.sync_api import Browser, Locator, Page, Route, expect
 
 from infra.clock import today
-from tests.access.pages.conftest import check
+from tests.access.pages.conftest import check, just_ended
 from tests.access.pages.test_officers import sign_in
 from tests.conftest import System
 
@@ -75,7 +75,7 @@ def test_who_comes_to_a_meeting_reaches_both_officers(
     expect(row_of(page, "Kim Strand")).to_contain_text("vill komma på Kaffe i hamnen")
     check(page)
 
-    day = {"starts_at": f"{today()}T00:00:00Z", "ends_at": f"{today()}T00:01:00Z"}
+    day = just_ended()
     assert embedded.call("PATCH", "campaign", f"/activities/{activity_id}", day).ok
     page.goto(f"{embedded.url('access')}/plan")
     page.get_by_label("De anmälda nyfikna kom (2)").check()
@@ -102,7 +102,7 @@ def test_members_count_behind_any_number_of_curious_people(
     path = f"/activities/{activity_id}/signups"
     for person in (*({"prospect_id": str(uuid4())} for _ in range(500)), {"member_id": member_id}):
         assert embedded.call("POST", "campaign", path, person).ok
-    day = {"starts_at": f"{today()}T00:00:00Z", "ends_at": f"{today()}T00:01:00Z"}
+    day = just_ended()
     assert embedded.call("PATCH", "campaign", f"/activities/{activity_id}", day).ok
 
     open_page(page, embedded, new_link(role="leader", unit=UNIT), "/plan")

@@ -10,7 +10,7 @@ import pytest
 from playwright.sync_api import Browser, Page, Playwright, Route, expect
 
 from infra.clock import today
-from tests.access.pages.conftest import check
+from tests.access.pages.conftest import check, just_ended
 from tests.attacks.marks import Person, Search, word
 from tests.browser import OPTIONS, WHOLE_BROWSERS, installed
 from tests.conftest import System
@@ -209,7 +209,7 @@ def test_a_meeting_is_planned_and_reported(page: Page, embedded: System, new_lin
     expect(page.get_by_role("listitem").filter(has_text="Samtal om skolan")).to_be_visible()
     path = f"/activities?unit={UNIT}&status=planned"
     (activity,) = embedded.call("GET", "campaign", path).json()["items"]
-    day = {"starts_at": f"{today()}T00:00:00Z", "ends_at": f"{today()}T00:01:00Z"}
+    day = just_ended()
     changed = embedded.call("PATCH", "campaign", f"/activities/{activity['id']}", day)
     assert changed.ok, changed.text
     page.reload()

@@ -71,6 +71,29 @@ def test_each_failure_in_a_row_is_waited_out_longer_until_one_round_succeeds(
     assert waits == [1000, 2000, 3000, 3000, 9000, 1000]
     # One line for each time that it begins, and ends.
     assert [line["event"] for line in logs] == ["relay_paused", "relay_recovered"] * 2
+    assert logs[0]["away"] == "broker"
+
+
+def test_a_commit_with_an_event_ends_the_wait(quiet: Database) -> None:
+    waiting = Relay(quiet)
+    with quiet.transaction():
+        pass
+    assert not waiting._signal.woken
+    with quiet.transaction() as session:
+        outbox.append(session, ThingHappened(1))
+    assert waiting._signal.woken
+
+
+def test_a_stop_ends_the_wait(quiet: Database) -> None:
+    waiting = Relay(quiet)
+    waiting.stop()
+    assert waiting._signal.woken
+
+
+def test_without_a_publisher_a_round_only_assigns_positions(quiet: Database) -> None:
+    with quiet.transaction() as session:
+        outbox.append(session, ThingHappened(1))
+    assert Relay(quiet).round() == 1
 
 
 def test_an_error_that_no_waiting_mends_ends_the_relay(quiet: Database) -> None:

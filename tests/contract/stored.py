@@ -81,6 +81,12 @@ class Stored:
             cursor.execute(COUNT.format(name="outbox"))
             return bool(cursor.fetchone()[0])
 
+    def has_counted_topics(self) -> bool:
+        """Whether the job that sums topics by month has read all of campaign's feed."""
+        with closing(self._open("campaign")) as connection, closing(connection.cursor()) as cursor:
+            cursor.execute("SELECT position >= head FROM topic_count, feed_head")
+            return bool(cursor.fetchone()[0])
+
 
 def _is_plumbing(table: str) -> bool:
     # PostgreSQL's partitions of the feed, to which the timers add, have names of their own.

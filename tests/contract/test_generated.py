@@ -6,7 +6,7 @@ from collections.abc import Iterator
 import pytest
 
 from infra.config import SERVICES
-from tests import process
+from tests import fork_server
 from tests.conftest import System
 from tests.contract.cases import send_many
 
@@ -18,7 +18,7 @@ CASES = int(os.environ.get("GENERATED_CASES", "1000"))
 @pytest.fixture(scope="module")
 def target(tmp_path_factory: pytest.TempPathFactory) -> Iterator[System]:
     """A system of its own: what is sent here moves units and closes them."""
-    running = process.start(SERVICES, tmp_path_factory.mktemp("generated"))
+    running = fork_server.start(SERVICES, tmp_path_factory.mktemp("generated"))
     yield System(dict.fromkeys(SERVICES, running), "embedded")
     running.close()
 

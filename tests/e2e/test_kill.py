@@ -13,7 +13,7 @@ import pytest
 import requests
 
 from infra.config import SERVICES
-from tests import process
+from tests import fork_server
 from tests.example_counts import examples
 from tests.process import Running, eventually
 from tests.servers import free_ports
@@ -124,13 +124,14 @@ def is_current(running: Running) -> bool:
 def test_kills_under_load_lose_nothing_and_count_nothing_twice(tmp_path: Path) -> None:
     chance = random.Random(SEED)
     ports = dict(zip(SERVICES, free_ports(len(SERVICES)), strict=True))
-    running = process.start(SERVICES, tmp_path, ports=ports)
+    running = fork_server.start(SERVICES, tmp_path, ports=ports)
     try:
         with reporters(running) as busy:
             for _ in range(examples(KILLS)):
                 time.sleep(chance.uniform(0.05, 1.0))  # A random moment, not a wait for something.
                 running.kill()
-                running = process.start(SERVICES, tmp_path, ports=ports, probe="live")
+                running = fork_server.launch(SERVICES, tmp_path, ports=ports)
+                running.wait_ready("live")
         running.wait_ready()
         eventually(lambda: is_current(running), "the board is current")
         conversations = sum(reporter.conversations for reporter in busy)

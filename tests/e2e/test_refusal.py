@@ -3,6 +3,7 @@
 import json
 import subprocess
 from collections.abc import Iterator
+from functools import partial
 from pathlib import Path
 from typing import Any
 
@@ -122,6 +123,14 @@ def test_a_producer_refuses_an_exchange_of_another_type(site: Site) -> None:
     assert site.said()[-1].startswith("samtal: The broker has another exchange campaign.events ")
 
 
+def is_ready(port: int) -> bool:
+    """False also while the port is closed: one service may refuse before the others listen."""
+    try:
+        return requests.get(f"http://127.0.0.1:{port}/health/ready", timeout=5).ok
+    except (requests.ConnectionError, requests.Timeout):
+        return False
+
+
 def test_the_other_services_of_the_process_go_on(site: Site) -> None:
     queue_of_another_type(site)
     others = [name for name in SERVICES if name != "metrics"]
@@ -130,8 +139,7 @@ def test_the_other_services_of_the_process_go_on(site: Site) -> None:
         eventually(site.refusals, "metrics refuses")
         ports = site.ports
         for name in others:
-            url = f"http://127.0.0.1:{ports[name]}/health/ready"
-            eventually(lambda u=url: requests.get(u, timeout=5).ok, f"{name} is ready")
+            eventually(partial(is_ready, ports[name]), f"{name} is ready")
         with pytest.raises(requests.ConnectionError):
             requests.get(f"http://127.0.0.1:{ports['metrics']}/health/live", timeout=5)
         eventually(lambda: consumers(site, "rpc-campaign") == 1, "RPC of the others is answered")

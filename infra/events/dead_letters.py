@@ -16,17 +16,7 @@ from dataclasses import dataclass
 from datetime import datetime, timedelta
 from uuid import UUID, uuid5
 
-from sqlalchemy import (
-    ColumnElement,
-    LargeBinary,
-    String,
-    Text,
-    bindparam,
-    delete,
-    func,
-    select,
-    update,
-)
+from sqlalchemy import ColumnElement, LargeBinary, String, Text, delete, func, select, update
 from sqlalchemy.orm import Mapped, Session, defer, mapped_column
 
 from infra import clock
@@ -125,20 +115,15 @@ def stored_among(session: Session, subscription: str, entries: Sequence[Entry]) 
     }
 
 
-# Built once, since every subscription runs it once a second.
-DUE = (
-    select(DeadLetter.id)
-    .where(DeadLetter.subscription == bindparam("subscription"))
-    .where(DeadLetter.retry_at <= bindparam("now"))
-    .order_by(DeadLetter.retry_at)
-    .limit(bindparam("limit"))
-)
-
-
 def due(session: Session, subscription: str, limit: int = 100) -> list[UUID]:
     """The letters to retry now, the longest overdue first."""
-    parameters = {"subscription": subscription, "now": clock.now(), "limit": limit}
-    return list(session.scalars(DUE, parameters))
+    query = (
+        select(DeadLetter.id)
+        .where(DeadLetter.subscription == subscription, DeadLetter.retry_at <= clock.now())
+        .order_by(DeadLetter.retry_at)
+        .limit(limit)
+    )
+    return list(session.scalars(query))
 
 
 def lock_due(session: Session, letter_id: UUID) -> DeadLetter | None:

@@ -124,22 +124,23 @@ def publish_obligation(metrics: Metrics, chance: random.Random) -> None:
         metrics.feeds["training"].publish("obligation_met", met)
 
 
+def count_live(metrics: Metrics, facts: int) -> Metrics:
+    publish_units(metrics)
+    publish_facts(metrics, facts, seed=2)
+    metrics.deliver()
+    return metrics
+
+
 @pytest.fixture
 def counted(metrics: Metrics) -> Metrics:
     """Some years of facts, all of them counted live."""
-    publish_units(metrics)
-    publish_facts(metrics, 200, seed=2)
-    metrics.deliver()
-    return metrics
+    return count_live(metrics, 200)
 
 
 @pytest.fixture
 def briefly_counted(metrics: Metrics) -> Metrics:
     """Two pages of campaign's feed, for tests of how a rebuild begins and fails."""
-    publish_units(metrics)
-    publish_facts(metrics, 50, seed=2)
-    metrics.deliver()
-    return metrics
+    return count_live(metrics, 50)
 
 
 def at_once(work: Callable[[], None]) -> None:
@@ -470,16 +471,16 @@ def test_a_source_that_cannot_be_asked_fails_the_rebuild(
 
 
 def test_a_rebuild_that_is_stopped_has_no_effect(briefly_counted: Metrics) -> None:
-    found = rebuilds(briefly_counted)
+    rebuilder = rebuilds(briefly_counted)
 
     def stop(_: int) -> None:
-        found.stop()
+        rebuilder.stop()
 
     briefly_counted.feeds["campaign"].before_read = stop
     damage(briefly_counted)
     before = rows(briefly_counted.database)
-    found.begin(uuid4())
-    assert found.status().state == "failed"
+    rebuilder.begin(uuid4())
+    assert rebuilder.status().state == "failed"
     assert rows(briefly_counted.database) == before
 
 

@@ -55,7 +55,7 @@ def serve_and_stop(home: Path, number: signal.Signals) -> str:
         address = addresses["SAMTAL_METRICS_ADDRESS"]
         assert requests.get(f"http://{address}/health/ready", timeout=TIMEOUT_SECONDS).ok
         demo.send_signal(number)
-        assert demo.wait(TIMEOUT_SECONDS) == 0
+        assert demo.wait(30) == 0
         with pytest.raises(requests.ConnectionError):
             requests.get(f"http://{address}/health/live", timeout=5)
     finally:

@@ -33,9 +33,16 @@ class Container(ServiceContainer):
         self.gauges = Gauges(self.about)
         self.store = Database(config.database(name), name)
         self.store.after_commit(TREE_CHANGED, self.units.invalidate)
+        self._all_started = eventlet.Event()
+
+    def start(self) -> None:
+        """As nameko's, which starts the parts in any order. So all work waits for the last one."""
+        super().start()
+        self._all_started.send()
 
     def new_service(self, entrypoint: Any, caller: Caller | None = None) -> Any:
         """An instance of the service with its dependencies, for one request, call or batch."""
+        self._all_started.wait()
         service = self.service_cls()
         worker_ctx = WorkerContext(self, service, entrypoint, data={"caller": caller})
         for provider in self.dependencies:
@@ -46,6 +53,7 @@ class Container(ServiceContainer):
         """As nameko's. Log lines of the thread name the service."""
 
         def run() -> Any:
+            self._all_started.wait()
             context.begin(self.about)
             try:
                 return fn()

@@ -1,0 +1,50 @@
+"""A service does no work until all its parts have started, in whatever order they start."""
+
+from pathlib import Path
+from typing import Any
+
+import eventlet
+import pytest
+from nameko.extensions import DependencyProvider
+
+from infra import config
+from infra.service import Container
+
+
+class LatePart(DependencyProvider):
+    """Has no value until the test lets it start."""
+
+    def setup(self) -> None:
+        self.value: str | None = None
+
+    def start(self) -> None:
+        self.container.service_cls.may_start.wait()
+        self.value = "started"
+
+    def get_dependency(self, worker_ctx: Any) -> str | None:
+        return self.value
+
+
+@pytest.mark.parametrize("work", ["call", "thread"])
+def test_work_that_comes_during_the_start_waits_for_every_part(
+    tmp_path: Path, monkeypatch: pytest.MonkeyPatch, work: str
+) -> None:
+    class Slow:
+        name = "metrics"
+        may_start = eventlet.Event()
+        part = LatePart()
+
+    monkeypatch.setenv("SAMTAL_HOME", str(tmp_path))
+    container = Container(Slow, config.load())
+    (part,) = container.dependencies
+    part.setup()
+    starting = eventlet.spawn(container.start)
+    if work == "call":
+        working = eventlet.spawn(lambda: container.new_service(None).part)
+    else:
+        working = container.spawn_managed_thread(lambda: part.value)
+    # Both green threads run until they wait or end.
+    eventlet.sleep(0)
+    Slow.may_start.send()
+    starting.wait()
+    assert working.wait() == "started"

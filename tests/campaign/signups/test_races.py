@@ -17,7 +17,7 @@ from services.campaign.activities.models import Activity
 from services.campaign.activities.queries import get_activity
 from services.campaign.members.member_events import erase_members, merge_members
 from services.campaign.signups.models import Signup
-from services.campaign.signups.use_cases import cancel_signup
+from services.campaign.signups.use_cases import cancel_signup, sign_up_prospect
 from tests.campaign.activities.sample_activities import (
     ANNA,
     BO,
@@ -100,6 +100,19 @@ def test_of_many_at_once_as_many_get_a_place_as_there_are(database: Database) ->
     with database.read_only() as session:
         numbers = session.scalars(select(Signup.number).order_by(Signup.number)).all()
     assert numbers == list(range(1, 25))
+
+
+def test_a_prospect_who_is_signed_up_twice_at_once_has_one_sign_up(database: Database) -> None:
+    activity_id, prospect_id = planned(database, open=True), uuid4()
+
+    def sign_up_publicly(session: Session) -> None:
+        sign_up_prospect(session, activity_id, prospect_id)
+        session.flush()
+
+    during(database, sign_up_publicly, sign_up_publicly).result()
+
+    with database.read_only() as session:
+        assert session.scalars(select(Signup.prospect_id)).all() == [prospect_id]
 
 
 def test_two_with_one_id_are_one_sign_up(database: Database) -> None:

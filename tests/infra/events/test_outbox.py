@@ -1,6 +1,9 @@
 """Facts and changes are one commit; positions are dense, in order, and never change."""
 
+import json
 import threading
+from unittest.mock import Mock
+from uuid import uuid4
 
 import pytest
 from sqlalchemy import func, select
@@ -113,3 +116,17 @@ def test_what_is_pending_is_counted_when_that_is_asked_for(database: Database) -
         assert feed_table.read(session, 0, 10).pending == 2
         page = feed_table.read(session, 0, 10, counting=False)
     assert (page.pending, page.head, len(page.entries)) == (0, 1, 1)
+
+
+def test_readers_are_woken_only_if_events_got_positions(database: Database) -> None:
+    wake = Mock()
+    database.after_commit(outbox.SEQUENCED, wake)
+    published(database)
+    wake.assert_not_called()
+    published(database, 1)
+    wake.assert_called_once()
+
+
+def test_an_event_leaves_out_the_attributes_that_have_no_value() -> None:
+    envelope = json.loads(outbox.encode(ThingHappened(1), uuid4(), clock.now()))
+    assert not {"causationid", "traceparent"} & envelope.keys()

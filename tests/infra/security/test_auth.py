@@ -210,3 +210,8 @@ def test_a_service_knows_when_its_own_token_expires() -> None:
     expires = Tokens(Secrets(token_jwks="x", service_token=token)).service_token_expires_at()
     assert expires is not None
     assert 3500 < expires.timestamp() - time.time() <= 3600
+
+
+def test_a_service_token_that_cannot_be_read_has_no_known_expiry() -> None:
+    tokens = Tokens(Secrets(token_jwks="x", service_token="no token"))
+    assert tokens.service_token_expires_at() is None

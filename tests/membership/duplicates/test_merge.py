@@ -249,13 +249,15 @@ def test_what_the_mistake_knew_and_the_other_lacks_is_kept(session: Session, vau
 
 
 def test_nothing_personal_stays_with_the_mistake(session: Session, vault: Vault) -> None:
-    mistake, into = join(session, vault, interests=["skola"]), join(session, vault)
+    mistake = join(session, vault, interests=["skola"], competences=["ekonomi"])
+    into = join(session, vault)
 
     merge(session, vault, mistake.id, into.id)
     session.flush()
     session.refresh(mistake)
 
     assert (mistake.personal, mistake.interests, mistake.recruited_by) == (b"", [], None)
+    assert mistake.competences == []
 
 
 def test_the_request_by_which_the_mistake_joined_is_still_known(

@@ -121,6 +121,7 @@ def test_a_wave_that_few_answered_is_hidden_from_all(metrics: Metrics) -> None:
     assert by_wave(metrics, "SE")[0].hidden
     answer(metrics, FIRST, SE=[4])
     assert by_wave(metrics, "SE")[0].answers == 10
+    assert board(metrics, "SE")["voice_matters"].value == 1.0
 
 
 def test_a_change_is_told_from_noise(metrics: Metrics) -> None:

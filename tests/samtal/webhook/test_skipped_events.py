@@ -18,7 +18,7 @@ def test_a_feed_that_ends_with_what_is_not_wanted_is_read_to_its_end(tmp_path: P
     database = with_atlas(f"sqlite:///{tmp_path}/webhooks.db", cipher)
     events = [
         {"type": "campaign.area_assigned.v1", "position": position, "epoch": "one"}
-        for position in range(1, 5)
+        for position in range(1, 7)
     ]
 
     def read(source: str, after: int, epoch: str) -> dict[str, Any]:
@@ -27,5 +27,5 @@ def test_a_feed_that_ends_with_what_is_not_wanted_is_read_to_its_end(tmp_path: P
     deliverer = Deliverer(database, cipher, read, [])
     assert [deliverer.deliver(FEED) for _ in range(3)] == [True, True, False]
     with database.read_only() as session:
-        assert session.get_one(FeedPosition, FEED).position == 4
+        assert session.get_one(FeedPosition, FEED).position == 6
     database.close()

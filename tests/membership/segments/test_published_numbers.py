@@ -1,0 +1,64 @@
+"""Which districts have numbers of their own, and when published numbers are replaced."""
+
+from infra.cell_suppression import Numbers
+from services.membership.segments.published_numbers import (
+    Cell,
+    Place,
+    Publication,
+    PublishedNumbers,
+)
+
+EARLIER, RECRUITED = Cell("earlier", "union_active"), Cell("recruited", "union_active")
+NumbersByPlace = dict[Place, Numbers]
+
+
+def district(code: str, in_union: int, others: int, branches: int = 6) -> NumbersByPlace:
+    """Branches that each have so many members in a union, and so many others."""
+    return {Place(code, f"{code}{n}"): (in_union, others) for n in range(branches)}
+
+
+def counted(
+    earlier: NumbersByPlace, recruited: NumbersByPlace | None = None
+) -> dict[Cell, NumbersByPlace]:
+    """The cells of a daily run: these numbers, and the members of each place in all."""
+    cells = {EARLIER: earlier, RECRUITED: recruited or {}}
+    everybody: dict[Cell, NumbersByPlace] = {
+        Cell(cell.population, ""): {place: (sum(parts),) for place, parts in numbers.items()}
+        for cell, numbers in cells.items()
+    }
+    return everybody | cells
+
+
+def test_a_district_keeps_its_own_numbers_when_they_are_stored_and_read() -> None:
+    publication = Publication()
+    publication.update(counted(district("a", 100, 100) | district("b", 50, 100)))
+
+    stored = Publication(PublishedNumbers(**row) for row in publication.rows())
+
+    assert stored.sums("a", EARLIER) == (600, 600)
+
+
+def test_new_recruits_are_no_reason_to_compare_the_earlier_members() -> None:
+    publication = Publication()
+    # Each part is large, but a caller may know the members of three branches.
+    earlier = district("a", 6, 6, branches=3)
+
+    publication.update(counted(earlier, recruited=district("a", 4, 4)))
+
+    assert publication.sums("SE", RECRUITED) == (24, 24)
+    assert publication.sums("SE", EARLIER) == ()
+
+
+def test_a_large_district_whose_published_segment_is_small_gets_no_numbers_of_its_own() -> None:
+    numbers = district("a", 100, 100) | district("b", 0, 200) | district("c", 100, 100)
+    publication = Publication(
+        PublishedNumbers(
+            **EARLIER._asdict(), **place._asdict(), alone=place.district == "a", numbers=list(parts)
+        )
+        for place, parts in numbers.items()
+    )
+
+    publication.update(counted(numbers))
+
+    assert publication.sums("a", EARLIER) == (600, 600)
+    assert publication.sums("b", EARLIER) == publication.sums("c", EARLIER) == ()

@@ -102,17 +102,17 @@ def test_of_many_at_once_as_many_get_a_place_as_there_are(database: Database) ->
     assert numbers == list(range(1, 25))
 
 
-def test_a_prospect_who_is_signed_up_twice_at_once_has_one_sign_up(database: Database) -> None:
-    activity_id, prospect_id = planned(database, open=True), uuid4()
+def test_two_prospects_at_once_get_a_number_each(database: Database) -> None:
+    activity_id = planned(database, open=True)
 
     def sign_up_publicly(session: Session) -> None:
-        sign_up_prospect(session, activity_id, prospect_id)
+        sign_up_prospect(session, activity_id, uuid4())
         session.flush()
 
     during(database, sign_up_publicly, sign_up_publicly).result()
 
     with database.read_only() as session:
-        assert session.scalars(select(Signup.prospect_id)).all() == [prospect_id]
+        assert sorted(session.scalars(select(Signup.number))) == [1, 2]
 
 
 def test_two_with_one_id_are_one_sign_up(database: Database) -> None:

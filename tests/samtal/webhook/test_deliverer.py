@@ -351,3 +351,10 @@ def test_the_certificate_is_that_of_the_name_not_of_the_address(
 def test_nothing_but_https_without_a_user_is_an_address(url: str) -> None:
     with pytest.raises(UrlRefused):
         parse(url, [])
+
+
+def test_a_webhook_that_is_being_removed_is_sent_nothing(site: Site, database: Database) -> None:
+    with database.transaction() as session:
+        session.delete(session.get_one(FeedPosition, FEED))
+    assert not Deliverer(database, CIPHER, Feed([event(1)]).read, HERE).deliver(FEED)
+    assert site.events == []

@@ -196,6 +196,10 @@ def test_bytes_that_are_no_text_are_shown_in_base64(shared: Site, broker: Rabbit
     assert shared.call("POST", "/retry", {"ids": [letter["id"]]}).json() == {"retried": 1}
     assert shared.kept()["attempts"] == 2
     assert shared.call("POST", "/discard", {"all": True}).json() == {"discarded": 1}
+    # Membership gets the same message, and is not current for later tests while it has the letter.
+    discard = partial(shared.call, "POST", "/discard", {"all": True}, "membership")
+    eventually(lambda: discard().json()["discarded"], "membership has discarded its letter")
+    shared.system.settle()
 
 
 def test_a_service_that_is_killed_still_has_its_letters(own: Site) -> None:

@@ -143,7 +143,9 @@ def test_a_door_is_not_reported_after_the_end(embedded: System) -> None:
     area = {"id": str(uuid4()), "unit": "1280", "name": "D", "entrances": entrances}
     body = {**area, "mode": "visits"}
     assert embedded.call("POST", "campaign", "/areas", body).status_code == 201
-    since = {"assigned_at": two_hours_ago.isoformat(), "until": (now + timedelta(1)).isoformat()}
+    # Shorter than a day, or a job publishes its reminder while another test expects no events.
+    until = now + timedelta(hours=5)
+    since = {"assigned_at": two_hours_ago.isoformat(), "until": until.isoformat()}
     path = f"/areas/{area['id']}/assignments"
     assert embedded.call("POST", "campaign", path, {"assignee": "test", **since}).ok
     token = embedded.running["campaign"].token("campaign:report", "1280", before=an_hour_ago)

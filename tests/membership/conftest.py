@@ -3,6 +3,7 @@
 import shutil
 from collections.abc import Iterator
 from pathlib import Path
+from uuid import uuid4
 
 import pytest
 from cryptography.fernet import Fernet
@@ -13,7 +14,7 @@ from services.membership.personal_data.vault import Vault
 from services.membership.units.organisation_file import reference_units
 from services.membership.units.use_cases import load_edition
 from tests import fork_server
-from tests.databases import new_database
+from tests.databases import copied, new_database
 from tests.membership.sample_members import clear_published
 from tests.process import Running
 from tests.servers import PostgresServer
@@ -47,11 +48,10 @@ def database(national: Path, tmp_path: Path) -> Iterator[Database]:
     made.close()
 
 
-@pytest.fixture(scope="session")
+@pytest.fixture(scope="module")
 def postgresql(databases: PostgresServer) -> Iterator[Database]:
-    """A database on a real server with the national edition, whose events are gone; shared."""
-    databases.create_databases(["membership_shared"])
-    url = databases.url("membership_shared").replace("postgresql://", "postgresql+psycopg2://")
+    """The same on a real server. The tests of one file share it."""
+    url = copied(databases, f"membership_{uuid4().hex}", "membership")
     made = new_database(url, "membership")
     with made.transaction() as session:
         load_edition(session, reference_units(), national=True)
@@ -74,9 +74,9 @@ def vault() -> Vault:
     return Vault(Cipher([Fernet.generate_key().decode()]), BlindIndex(b"a key for tests"))
 
 
-@pytest.fixture(scope="session")
+@pytest.fixture(scope="module")
 def membership(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Running]:
-    """The service in a process of its own."""
+    """The service, started for each file: which files a worker has run before differs by run."""
     running = fork_server.start(["membership"], tmp_path_factory.mktemp("membership"))
     yield running
     running.close()

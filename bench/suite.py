@@ -36,6 +36,8 @@ def measure_test(folder: Path) -> dict[str, Any]:
         print(f"make test: run {number} of {RUNS}", file=sys.stderr)
         with busy_process() if is_busy else nullcontext():
             runs.append({**run_tests(clone, "test"), "beside_busy_process": is_busy})
+        # Also a series that is ended early leaves its figures.
+        print(runs[-1], file=sys.stderr)
     worker_seconds, *_ = [run.pop("worker_seconds") for run in runs]
     undisturbed = [run for run in runs if not run["beside_busy_process"]]
     return {

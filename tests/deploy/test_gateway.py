@@ -4,6 +4,7 @@ import re
 import socket
 import subprocess
 from pathlib import Path
+from select import select
 
 import pytest
 import requests
@@ -70,12 +71,14 @@ def test_unfinished_uploads_are_limited_and_small_requests_go_on(
     tmp_path: Path, size: bytes
 ) -> None:
     beginning = b"POST /campaign/conversations HTTP/1.1\r\nHost: slow\r\n%s\r\n\r\n" % size
-    with gateway(tmp_path) as (url, _), crowd(url, 40, beginning):
+    with gateway(tmp_path) as (url, _), crowd(url, 40, beginning) as clients:
 
         def status(length: int) -> int:
             return requests.post(f"{url}/campaign/visits", b"x" * length, timeout=60).status_code
 
-        eventually(lambda: status(100_000) == 429, "one more upload is refused")
+        # An earlier upload could take one of the 32 places from the crowd, and leave it free.
+        eventually(lambda: len(select(clients, [], [], 0)[0]) == 8, "the other eight are refused")
+        assert status(100_000) == 429
         assert status(100) == 503
         assert requests.get(f"{url}/metrics/goals", timeout=60).status_code == 503
 

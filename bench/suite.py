@@ -98,7 +98,7 @@ def seconds_by_folder(report: Path) -> dict[str, int]:
 
 def rows_of_test(results: dict[str, Any]) -> Iterator[Row]:
     yield row("make test, with everything installed: the median", results, TEST_LIMIT_SECONDS)
-    runs = results.get("runs", [])
+    runs = results["runs"]
     passed = sum(run["passed"] for run in runs)
     label, required = "… in a row, two of them beside a busy process", f"{REQUIRED_RUNS} pass"
     yield Row(

@@ -31,7 +31,6 @@ SHARED_SYSTEMS = {
     "real": re.compile(
         r"tests/e2e/test_(?!kill|permissions|rebuild|traces)"
         r"|tests/infra/(events/test_unroutable|rabbitmq/test_connections)"
-        r"|tests/infra/service/test_dead_letters\.py::test_bytes"
         r"|tests/samtal/(dead_letters/test_broker_queue|doctor/test_(broker|permissions))"
         r"|tests/samtal/test_subscriber"
         r"|.*[\[-]real[\]-]"

@@ -185,21 +185,22 @@ def test_every_service_has_a_list_of_its_own(site: Site, service: str) -> None:
         assert answer.json() == {"discarded": 0}
 
 
-def test_bytes_that_are_no_text_are_shown_in_base64(shared: Site, broker: RabbitServer) -> None:
+@pytest.mark.parametrize("site", [pytest.param("shared", id="real")], indirect=True)
+def test_bytes_that_are_no_text_are_shown_in_base64(site: Site, broker: RabbitServer) -> None:
     body = b"\x00\xff\xfe no event"
     poison.onto_exchange(broker.uri, body)
-    letter = shared.kept()
+    letter = site.kept()
     assert (letter["type"], letter["set_aside"]) == (None, True)
-    shown = shared.shown(letter)
+    shown = site.shown(letter)
     assert shown["body_is_base64"]
     assert b64decode(shown["body"]) == body
-    assert shared.call("POST", "/retry", {"ids": [letter["id"]]}).json() == {"retried": 1}
-    assert shared.kept()["attempts"] == 2
-    assert shared.call("POST", "/discard", {"all": True}).json() == {"discarded": 1}
+    assert site.call("POST", "/retry", {"ids": [letter["id"]]}).json() == {"retried": 1}
+    assert site.kept()["attempts"] == 2
+    assert site.call("POST", "/discard", {"all": True}).json() == {"discarded": 1}
     # Membership gets the same message, and is not current for later tests while it has the letter.
-    discard = partial(shared.call, "POST", "/discard", {"all": True}, "membership")
+    discard = partial(site.call, "POST", "/discard", {"all": True}, "membership")
     eventually(lambda: discard().json()["discarded"], "membership has discarded its letter")
-    shared.system.settle()
+    site.system.settle()
 
 
 def test_a_service_that_is_killed_still_has_its_letters(own: Site) -> None:

@@ -29,14 +29,14 @@ BUSY_RUNS = (3, 7)
 
 
 def measure_test(folder: Path) -> dict[str, Any]:
-    """Runs in a row. The folders' times are those of the first, which has no caches."""
+    """Run `make test` repeatedly. The times by folder are from the first run."""
     clone, runs = install(folder), []
     for number in range(1, RUNS + 1):
         is_busy = number in BUSY_RUNS
         print(f"make test: run {number} of {RUNS}", file=sys.stderr)
         with busy_process() if is_busy else nullcontext():
             runs.append({**run_tests(clone, "test"), "beside_busy_process": is_busy})
-        # Also a series that is ended early leaves its figures.
+        # Printed now, since the series may be interrupted.
         print(runs[-1], file=sys.stderr)
     worker_seconds, *_ = [run.pop("worker_seconds") for run in runs]
     undisturbed = [run for run in runs if not run["beside_busy_process"]]

@@ -36,12 +36,13 @@ class Container(ServiceContainer):
         self._all_started = eventlet.Event()
 
     def start(self) -> None:
-        """As nameko's, which starts the parts in any order. So all work waits for the last one."""
+        """Start all parts. They start in any order, so threads and calls wait for the last one."""
         super().start()
         self._all_started.send()
 
     def new_service(self, entrypoint: Any, caller: Caller | None = None) -> Any:
         """An instance of the service with its dependencies, for one request, call or batch."""
+        # In embedded mode, a call can come from a thread that is not this container's.
         self._all_started.wait()
         service = self.service_cls()
         worker_ctx = WorkerContext(self, service, entrypoint, data={"caller": caller})

@@ -76,7 +76,7 @@ def test_unfinished_uploads_are_limited_and_small_requests_go_on(
         def status(length: int) -> int:
             return requests.post(f"{url}/campaign/visits", b"x" * length, timeout=60).status_code
 
-        # An earlier upload could take one of the 32 places from the crowd, and leave it free.
+        # The crowd must hold all 32 places first. Otherwise our upload could take one of them.
         eventually(lambda: len(select(clients, [], [], 0)[0]) == 8, "the other eight are refused")
         assert status(100_000) == 429
         assert status(100) == 503

@@ -50,7 +50,7 @@ def database(national: Path, tmp_path: Path) -> Iterator[Database]:
 
 @pytest.fixture(scope="module")
 def postgresql(databases: PostgresServer) -> Iterator[Database]:
-    """The same on a real server. The tests of one file share it."""
+    """Like `database`, on PostgreSQL. The tests of one file share it."""
     url = copied(databases, f"membership_{uuid4().hex}", "membership")
     made = new_database(url, "membership")
     with made.transaction() as session:
@@ -76,7 +76,7 @@ def vault() -> Vault:
 
 @pytest.fixture(scope="module")
 def membership(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Running]:
-    """The service, started for each file: which files a worker has run before differs by run."""
+    """The service in its own process. Each file gets a new one, without other files' members."""
     running = fork_server.start(["membership"], tmp_path_factory.mktemp("membership"))
     yield running
     running.close()

@@ -143,7 +143,7 @@ def test_a_door_is_not_reported_after_the_end(embedded: System) -> None:
     area = {"id": str(uuid4()), "unit": "1280", "name": "D", "entrances": entrances}
     body = {**area, "mode": "visits"}
     assert embedded.call("POST", "campaign", "/areas", body).status_code == 201
-    # Shorter than a day, or a job publishes its reminder while another test expects no events.
+    # An assignment of more than a day gets its reminder from a job, during some later test.
     until = now + timedelta(hours=5)
     since = {"assigned_at": two_hours_ago.isoformat(), "until": until.isoformat()}
     path = f"/areas/{area['id']}/assignments"

@@ -35,6 +35,17 @@ DRAIN_TIMEOUT_SECONDS = 8.0
 """Time that a stopping service gives its requests: supervisors kill it after ten seconds."""
 
 
+class MatchingRule(Rule):
+    """A rule that matches addresses, and builds none."""
+
+    def _compile_builder(self, append_unknown: bool = True) -> Any:
+        # werkzeug would compile two functions per rule, which took a tenth of a service's start.
+        return MatchingRule._refuse_to_build
+
+    def _refuse_to_build(self, **_: Any) -> None:
+        raise NotImplementedError
+
+
 class HttpServer(SharedExtension):
     """Accepts connections, and answers their requests with the routes of the service."""
 
@@ -46,7 +57,7 @@ class HttpServer(SharedExtension):
 
     def add_route(self, method: str, url: str, endpoint: Any) -> None:
         """Answer these requests with `endpoint`; as in `Application`."""
-        self._rules.append(Rule(url, methods=[method], endpoint=endpoint))
+        self._rules.append(MatchingRule(url, methods=[method], endpoint=endpoint))
 
     def start(self) -> None:
         container = self.container

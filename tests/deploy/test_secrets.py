@@ -211,6 +211,7 @@ def test_with_the_secrets_of_a_service_only_its_own_database_opens(
     assert all(opens(server, secrets["database_url"], name) for name in DATABASES)
 
 
+@pytest.mark.long
 def test_a_service_owns_what_the_operator_migrates(
     folder: Path, server: PostgresServer, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:

@@ -62,6 +62,7 @@ def test_it_begins_with_the_set_up() -> None:
     assert START.startswith(SET_UP)
 
 
+@pytest.mark.long
 def test_each_step_answers_what_is_shown(env: dict[str, str], ports: dict[str, int]) -> None:
     script = f"\necho; echo '{MARK}'\n".join(commands for commands, _ in STEPS)
     script = script.replace(HOME, env["SAMTAL_HOME"])

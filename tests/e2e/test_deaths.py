@@ -35,6 +35,7 @@ def test_headers_that_mean_something_to_nameko_kill_nobody(
     assert lives(metrics)
 
 
+@pytest.mark.long
 def test_a_database_that_is_down_kills_no_subscriber(
     platform: Platform, before: int, metrics: Running
 ) -> None:
@@ -91,6 +92,7 @@ def consumers(platform: Platform) -> int:
         return int(declared.method.consumer_count)
 
 
+@pytest.mark.long
 def test_a_broker_that_stops_answering_holds_up_no_request_and_no_publishing_for_ever(
     platform: Platform, before: int
 ) -> None:

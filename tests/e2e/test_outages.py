@@ -13,6 +13,7 @@ from tests.stuck_request import unanswered
 REQUESTS = 300
 
 
+@pytest.mark.long
 def test_requests_refused_in_an_outage_are_counted_not_listed(
     platform: Platform, before: int
 ) -> None:
@@ -34,6 +35,7 @@ def test_requests_refused_in_an_outage_are_counted_not_listed(
     platform.counts(before)
 
 
+@pytest.mark.long
 def test_a_scrape_is_answered_while_the_database_is_away(platform: Platform, before: int) -> None:
     platform.database.kill()
     try:

@@ -6,6 +6,7 @@ from tests.e2e.shared import Platform
 from tests.process import eventually
 
 
+@pytest.mark.long
 def test_what_is_reported_while_the_broker_is_down_is_counted_when_it_is_back(
     platform: Platform, before: int
 ) -> None:
@@ -29,7 +30,8 @@ def test_services_start_and_are_ready_without_a_broker(platform: Platform, befor
     platform.counts(before + 5)
 
 
-@pytest.mark.parametrize("service", [pytest.param("campaign", marks=pytest.mark.long), "metrics"])
+@pytest.mark.parametrize("service", ["campaign", "metrics"])
+@pytest.mark.long
 def test_a_service_killed_under_load_comes_back_and_nothing_is_lost_or_doubled(
     platform: Platform, before: int, service: str
 ) -> None:

@@ -99,7 +99,8 @@ def units(system: System, service: str) -> int:
     return int(requests.get(f"{system.url(service)}/health/ready", timeout=30).json()["units"])
 
 
-@pytest.mark.parametrize("mode", ["embedded", pytest.param("real", marks=pytest.mark.long)])
+@pytest.mark.parametrize("mode", ["embedded", "real"])
+@pytest.mark.long
 def test_one_post_is_one_trace_over_the_four_services(
     request: pytest.FixtureRequest, mode: str
 ) -> None:

@@ -14,7 +14,7 @@ from infra.errors import Forbidden
 from infra.security.auth import Tokens
 from infra.security.secrets import Secrets
 from samtal.subscriber import command
-from tests.conftest import IN_BOTH_MODES, System
+from tests.conftest import System
 from tests.process import DATA_KEY, TOKEN_KEY, eventually
 from tests.samtal.broker_admin import manage, virtual_host
 from tests.servers import RabbitServer, free_ports
@@ -64,10 +64,10 @@ class Operator:
 
 @pytest.fixture(scope="module")
 def operator(
-    tmp_path_factory: pytest.TempPathFactory, broker: RabbitServer, embedded: System
+    tmp_path_factory: pytest.TempPathFactory, broker: RabbitServer, real: System
 ) -> Iterator[Operator]:
     with virtual_host(broker, VHOST):
-        yield Operator(tmp_path_factory.mktemp("subscribers"), broker, embedded)
+        yield Operator(tmp_path_factory.mktemp("subscribers"), broker, real)
 
 
 def taken(uri: str, queue: str, count: int) -> list[bytes]:
@@ -125,9 +125,9 @@ def test_added_again_it_gets_more_events_and_keeps_its_password(operator: Operat
     assert "has another limit" in said
 
 
-def test_it_is_told_where_it_reaches_us_from_outside(operator: Operator, embedded: System) -> None:
+def test_it_is_told_where_it_reaches_us_from_outside(operator: Operator, real: System) -> None:
     ours = operator.add("delta")
-    assert ours["CAMPAIGN_URL"] == embedded.url("campaign")
+    assert ours["CAMPAIGN_URL"] == real.url("campaign")
     outside = ["--broker", "amqps://broker.example", "--gateway", "https://samtal.example/"]
     given = operator.add("delta", "--new-password", *outside)
     assert re.fullmatch(rf"amqps://delta:[\w-]+@broker\.example/{VHOST}", given["AMQP_URI"])
@@ -153,7 +153,9 @@ def test_a_token_for_more_than_a_year_or_for_a_revoked_name_is_refused(operator:
     assert "Use another name" in revoked.stderr
 
 
-@IN_BOTH_MODES
+@pytest.mark.parametrize(
+    "system", [pytest.param("embedded", marks=pytest.mark.long), "real"], indirect=True
+)
 def test_a_token_ends_when_it_is_replaced_or_its_subscriber_is_removed(
     operator: Operator, system: System, broker: RabbitServer, tmp_path: Path
 ) -> None:
@@ -171,13 +173,13 @@ def test_a_token_ends_when_it_is_replaced_or_its_subscriber_is_removed(
 
 
 def test_a_token_of_an_earlier_release_ends_for_every_feed(
-    operator: Operator, embedded: System
+    operator: Operator, real: System
 ) -> None:
     operator.add("iris")
-    token = embedded.token("events:read", subject="iris")
-    assert embedded.call("GET", "membership", "/events?limit=1", token=token).status_code == 200
+    token = real.token("events:read", subject="iris")
+    assert real.call("GET", "membership", "/events?limit=1", token=token).status_code == 200
     operator.says("remove", "iris")
-    assert embedded.call("GET", "membership", "/events?limit=1", token=token).status_code == 401
+    assert real.call("GET", "membership", "/events?limit=1", token=token).status_code == 401
 
 
 def test_a_subscriber_stays_until_its_token_can_be_revoked(operator: Operator) -> None:

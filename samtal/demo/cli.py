@@ -36,9 +36,9 @@ NOT_FOUND = 404
 def command(scale: float | None, seed: int | None, exits: bool) -> None:
     """Play last year and this year up to today, through the HTTP APIs.
 
-    If no services are running, the demo starts them, embedded, and keeps serving. It compares the
-    goal board with the facts it played. On a difference, the exit status is 1. A later run adds
-    only what is new. If nothing is new, it compares only with --exit.
+    If no services are running, the demo starts them, embedded, and keeps serving. A later run adds
+    only what is new. After playing, it compares the party's goal board with the facts. With --exit
+    it always compares, in every unit. On a difference, the exit status is 1.
     """
     settings = config.load()
     client = Client(settings, SCOPES)
@@ -48,7 +48,7 @@ def command(scale: float | None, seed: int | None, exits: bool) -> None:
             run = import_module("samtal.demo.run")
             if process is not None:
                 _wait_for_services(process, client, settings)
-            is_right = run.play(settings.home, client, scale, seed, always_compare=exits)
+            is_right = run.play(settings.home, client, scale, seed, every_unit=exits)
             if not exits:
                 _print_address(settings, is_new=process is not None)
                 if process is not None:

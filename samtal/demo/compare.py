@@ -39,10 +39,10 @@ class Difference(NamedTuple):
         return f"{self.unit} {self.year} {self.name}: board {self.board}, expected {self.expected}"
 
 
-def wait_until_counted(client: Client, expected: Expected, bars: Progress) -> None:
+def wait_until_counted(client: Client, expected: Expected, bars: Progress) -> list[Difference]:
     """Wait until every event is handled and the party's numbers are right.
 
-    Also returns if nothing has changed for a while: the numbers will stay wrong.
+    If nothing has changed for a while, it returns the numbers that stay wrong.
     """
     task = bars.add_task("Waiting for the board", total=None)
     last_state: object = None
@@ -60,6 +60,7 @@ def wait_until_counted(client: Client, expected: Expected, bars: Progress) -> No
             break
         time.sleep(POLL_SECONDS)
     bars.update(task, total=1, completed=1)
+    return wrong
 
 
 def find_differences(

@@ -18,9 +18,12 @@ MAX_PRINTED_DIFFERENCES = 20
 
 
 def play(
-    home: Path, client: Client, scale: float | None, seed: int | None, *, always_compare: bool
+    home: Path, client: Client, scale: float | None, seed: int | None, *, every_unit: bool
 ) -> bool:
-    """Returns False if a number on the board differs from what was played."""
+    """Returns False if a number on the board differs from what was played.
+
+    Without `every_unit`, only the party's numbers are compared, and only if something is new.
+    """
     today = clock.today()
     differences = None
     with progress() as bars:
@@ -28,14 +31,15 @@ def play(
         empty = not client.get("membership", "/members", unit=ROOT, limit=1)["items"]
         run = state.load(home, scale, seed, today, empty=empty)
         plan = Plan(run.scale, run.seed, run.first_year, today, run.imported_on, branches)
-        if always_compare or run.played_until != today:
+        if every_unit or run.played_until != today:
             expected = Player(client, bars, run.played_until).play(plan).expected
-            compare.wait_until_counted(client, expected, bars)
-            differences = compare.find_differences(client, expected, plan, bars)
+            differences = compare.wait_until_counted(client, expected, bars)
+            if every_unit:
+                differences = compare.find_differences(client, expected, plan, bars)
     run.finished(today).save(home)
     _print_boards(client, plan)
     if differences is not None:
-        _print_differences(differences)
+        _print_differences(differences, "in every unit" if every_unit else "for the whole party")
     return not differences
 
 
@@ -47,9 +51,9 @@ def _print_boards(client: Client, plan: Plan) -> None:
     console.print(f"The demo plays the programme's real figures at {plan.scale * 100:g} % scale.")
 
 
-def _print_differences(differences: list[Difference]) -> None:
+def _print_differences(differences: list[Difference], where: str) -> None:
     if not differences:
-        click.echo("The board shows every number that was played, in every unit.")
+        click.echo(f"The board shows every number that was played, {where}.")
         return
     click.echo(
         f"{len(differences)} numbers on the board differ from what the demo played. This is "

@@ -26,6 +26,7 @@ PLAYED = (
     "obligation_met",
 )
 AS_PLAYED = "The board shows every number that was played, in every unit."
+PARTY_AS_PLAYED = "The board shows every number that was played, for the whole party."
 
 
 def free_addresses() -> dict[str, str]:
@@ -67,7 +68,7 @@ def serve_and_stop(home: Path, number: signal.Signals) -> str:
 def first_run(tmp_path_factory: pytest.TempPathFactory) -> Path:
     """The folder of a first `make run` that ended with Ctrl-C. Tests use copies of it."""
     home = tmp_path_factory.mktemp("first_run")
-    assert AS_PLAYED in serve_and_stop(home, signal.SIGINT)
+    assert PARTY_AS_PLAYED in serve_and_stop(home, signal.SIGINT)
     return home
 
 
@@ -123,7 +124,7 @@ def test_with_nothing_new_it_shows_the_board_without_comparing(played: Running) 
     output = fork_server.samtal(SMALL, home_of(played), played.env).stdout
     assert "Members recruited" in output
     assert "Samtal was running already" in output
-    assert AS_PLAYED not in output
+    assert "every number" not in output
 
 
 def test_the_targets_are_broken_down_once(played: Running) -> None:
@@ -166,6 +167,19 @@ def test_a_number_that_was_not_played_is_shown(played: Running) -> None:
     assert f"1280 {year} conversations:" in done.stderr
     played.call("POST", "campaign", f"/conversations/{logged['id']}/void", {})
     fork_server.samtal([*SMALL, "--exit"], home_of(played), played.env)
+
+
+@pytest.mark.long
+def test_without_exit_a_wrong_number_of_the_party_is_shown(tmp_path: Path) -> None:
+    running = fork_server.start(SERVICES, tmp_path)
+    year = clock.today().year - 1
+    body = {"unit": "1280", "arena": "door", "held_on": f"{year}-01-15", "count": 3}
+    try:
+        eventually(lambda: running.call("POST", "campaign", "/conversations", body).ok, "logged")
+        done = fork_server.samtal(SMALL, tmp_path, running.env, ok=False)
+    finally:
+        running.close()
+    assert f"SE {year} conversations, door:" in done.stderr
 
 
 def test_another_installations_services_are_not_mixed_in(

@@ -75,14 +75,23 @@ def bar(goal: Mapping[str, Any]) -> str:
 def _row(goal: Mapping[str, Any]) -> tuple[RenderableType, ...]:
     has_no_value = goal["status"] == "no_target" and goal["target"] is not None
     status, colour = STATUSES["nothing" if has_no_value else goal["status"]]
-    limit = "at most " if goal["kind"] == "ceiling" else ""
-    target = "" if goal["target"] is None else f" / {limit}{format_value(goal, goal['target'])}"
     return (
         GOAL_NAMES.get(goal["key"], goal["key"].replace("_", " ")),
-        format_value(goal, goal["value"]) + target,
+        format_value(goal, goal["value"]) + _describe_target(goal),
         Text(bar(goal), style=colour),
         Text(status, style=colour),
     )
+
+
+def _describe_target(goal: Mapping[str, Any]) -> str:
+    if goal["target"] is None:
+        return ""
+    target = format_value(goal, goal["target"])
+    if goal["kind"] == "ceiling":
+        return f" / at most {target}"
+    # Some targets must be exceeded. Without the word, "30 / 30 behind" would look wrong.
+    is_unmet_tie = goal["value"] == goal["target"] and goal["status"] != "met"
+    return f" / over {target}" if is_unmet_tie else f" / {target}"
 
 
 def _cells(value: float, target: float) -> int:
@@ -92,6 +101,9 @@ def _cells(value: float, target: float) -> int:
 
 def _describe_pace(goal: Mapping[str, Any]) -> str:
     gap, parts = goal["gap"], []
+    if gap is not None and goal["status"] in ("met", "missed"):
+        # These are judged by the target, while `gap` is to what is due by now.
+        gap = goal["target"] - goal["value"]
     if gap:
         # Counts are whole numbers.
         size = abs(gap) if goal["kind"] in SHARES else math.ceil(abs(gap))

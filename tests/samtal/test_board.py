@@ -60,6 +60,26 @@ def test_a_wide_terminal_tells_the_pace_too() -> None:
     assert "heads for 190" in line
 
 
+@pytest.mark.parametrize(
+    ("change", "ending"),
+    [
+        ({"status": "met", "value": 41, "target": 37, "gap": -4.5}, "✔ met by 4"),
+        ({"status": "met", "value": 3, "target": 3, "gap": -0.04}, "✔ met"),
+        ({"status": "missed", "kind": "ceiling", "value": 2, "target": 1, "gap": -1.01}, "by 1"),
+    ],
+)
+def test_met_and_missed_are_measured_from_the_target(change: dict[str, Any], ending: str) -> None:
+    goal = {**GOAL, "rate_needed": None, "forecast": None, **change}
+    (line,) = [line for line in printed(140, [goal]) if "Conversations" in line]
+    assert line.rstrip().endswith(ending)
+
+
+@pytest.mark.parametrize(("status", "shown"), [("behind", "30 / over 30"), ("met", "30 / 30")])
+def test_a_target_that_must_be_exceeded_says_so_at_a_tie(status: str, shown: str) -> None:
+    goal = {**GOAL, "value": 30, "target": 30, "status": status}
+    assert shown in "".join(printed(80, [goal]))
+
+
 def test_every_goal_has_a_name() -> None:
     assert set(GOALS) <= set(GOAL_NAMES)
 

@@ -14,12 +14,13 @@ MIN_FREE_MB = 100
 def check(config: Config, services: Sequence[str]) -> None:
     """Raise ConfigError with a remedy, unless the services can start."""
     if config.embedded:
-        _check_home(config)
+        check_home(config)
     _check_ports(config, services)
 
 
-def _check_home(config: Config) -> None:
-    for path in (config.home, *config.home.glob("*.db")):
+def check_home(config: Config) -> None:
+    """Raise ConfigError with a remedy, unless the databases and the log can be written."""
+    for path in (config.home, *config.home.glob("*.db"), *config.home.glob("*.log")):
         if not os.access(path, os.W_OK):
             raise ConfigError(f"can't write to {path}. Set SAMTAL_HOME to a folder that you own.")
     free_mb = shutil.disk_usage(config.home).free // 1_000_000

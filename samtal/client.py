@@ -48,6 +48,7 @@ class Refused(click.ClickException):
         if not isinstance(problem, dict):
             problem = {"detail": response.reason}
         self.status = response.status_code
+        self.is_from_samtal = response.headers.get("Content-Type") == "application/problem+json"
         detail = problem.get("detail") or problem.get("title") or "no reason given"
         reason = describe_errors(detail, problem.get("errors") or {})
         super().__init__(f"{service} refused {request} ({self.status}): {reason}")
@@ -193,5 +194,8 @@ def describe_errors(detail: str, errors: Mapping[str, Sequence[str]]) -> str:
 def _content(service: str, request: str, response: requests.Response) -> Json:
     if response.status_code >= 400:
         raise Refused(service, request, response)
-    content: Json = orjson.loads(response.content)
+    try:
+        content: Json = orjson.loads(response.content)
+    except orjson.JSONDecodeError as error:
+        raise Refused(service, request, response) from error
     return content

@@ -98,11 +98,11 @@ def _create(path: Path) -> None:
     )
     draft = path.with_suffix(f".{os.getpid()}")
     descriptor = os.open(draft, os.O_WRONLY | os.O_CREAT | os.O_TRUNC, 0o600)
-    with os.fdopen(descriptor, "w", encoding="utf-8") as file:
-        json.dump(asdict(secrets), file)
-        file.flush()
-        os.fsync(file.fileno())
     try:
+        with os.fdopen(descriptor, "w", encoding="utf-8") as file:
+            json.dump(asdict(secrets), file)
+            file.flush()
+            os.fsync(file.fileno())
         # Fails if the file exists: when two processes start first, one of them creates the keys.
         os.link(draft, path)
     except FileExistsError:

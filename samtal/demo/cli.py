@@ -68,7 +68,12 @@ def _services(settings: Config, client: Client) -> Iterator[Process | None]:
         return
     preflight.check(settings, SERVICES)
     with serving(settings) as process:
-        yield process
+        try:
+            yield process
+        except click.ClickException:
+            # If the disk has filled up, the services only say that their database is unavailable.
+            preflight.check_home(settings)
+            raise
 
 
 def _wait_for_services(process: Process, client: Client, settings: Config) -> None:
@@ -82,10 +87,10 @@ def _check_installation(client: Client) -> None:
     try:
         client.get_once("membership", "/vocabulary")
     except Refused as refusal:
-        if refusal.status not in (UNAUTHORIZED, NOT_FOUND):
+        if refusal.is_from_samtal and refusal.status not in (UNAUTHORIZED, NOT_FOUND):
             raise
         other = "Another program"
-        if refusal.status == UNAUTHORIZED:
+        if refusal.is_from_samtal and refusal.status == UNAUTHORIZED:
             other = "Another installation of Samtal"
         raise click.ClickException(
             f"{other} answers at {client.address('membership')}. Stop it, or set "

@@ -6,7 +6,9 @@ import subprocess
 import sys
 from collections import Counter
 from collections.abc import Iterator, Mapping
+from http.server import BaseHTTPRequestHandler, HTTPServer
 from pathlib import Path
+from threading import Thread
 
 import pytest
 import requests
@@ -188,6 +190,22 @@ def test_another_installations_services_are_not_mixed_in(
     taken = {"SAMTAL_METRICS_ADDRESS": f"127.0.0.1:{played.ports['metrics']}"}
     done = fork_server.samtal([*SMALL, "--exit"], tmp_path, {**addresses, **taken}, ok=False)
     assert f"can't listen on {taken['SAMTAL_METRICS_ADDRESS']} (metrics)" in done.stderr
+
+
+@pytest.mark.parametrize("status", [200, 401, 403, 404])
+def test_another_web_server_on_the_port_is_named(tmp_path: Path, status: int) -> None:
+    class Page(BaseHTTPRequestHandler):
+        def do_GET(self) -> None:
+            self.send_response(status)
+            self.end_headers()
+            self.wfile.write(b"<html></html>")
+
+    with HTTPServer(("127.0.0.1", 0), Page) as server:
+        Thread(target=server.serve_forever, daemon=True).start()
+        address = f"127.0.0.1:{server.server_port}"
+        done = fork_server.samtal(SMALL, tmp_path, {"SAMTAL_MEMBERSHIP_ADDRESS": address}, ok=False)
+        server.shutdown()
+    assert done.stderr.startswith(f"Error: Another program answers at {address}. Stop it")
 
 
 @pytest.mark.long

@@ -6,11 +6,12 @@ On PostgreSQL it is an advisory lock of a connection, on SQLite a lock on a file
 import fcntl
 import os
 from collections.abc import Callable
+from contextlib import suppress
 from functools import partial
 
-from sqlalchemy import func, select
+from sqlalchemy import Connection, func, select
 
-from infra.database import Database
+from infra.database import DATABASE_ERRORS, Database
 
 LOCK_ID = 20_210_322
 
@@ -38,7 +39,13 @@ def _lock_connection(database: Database) -> Release | None:
     if not is_acquired:
         connection.close()
         return None
-    return connection.close
+    return partial(_unlock, connection)
+
+
+def _unlock(connection: Connection) -> None:
+    # Closing alone would release the lock a moment later, and the next rebuild could be refused.
+    with connection, suppress(*DATABASE_ERRORS):
+        connection.execute(select(func.pg_advisory_unlock(LOCK_ID)))
 
 
 def _lock_file(database: Database) -> Release | None:

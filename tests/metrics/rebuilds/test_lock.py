@@ -1,0 +1,31 @@
+"""The lock of a rebuild is free as soon as it is released."""
+
+from sqlalchemy import func, select
+
+from infra.events.rebuild import lock
+from tests.metrics.feeds import Metrics
+
+
+def test_a_released_lock_can_be_taken_at_once(postgresql: Metrics) -> None:
+    # An open connection asks sooner than the server ends the one that was closed.
+    with postgresql.database.engine.connect() as other:
+        for _ in range(30):
+            release = lock.acquire(postgresql.database)
+            assert release is not None
+            release()
+            assert other.scalar(select(func.pg_try_advisory_xact_lock(lock.LOCK_ID)))
+            other.rollback()
+
+
+def test_a_lock_whose_connection_is_lost_is_released_without_an_error(postgresql: Metrics) -> None:
+    release = lock.acquire(postgresql.database)
+    assert release is not None
+    with postgresql.database.engine.connect() as other:
+        ended = other.exec_driver_sql(
+            "SELECT pg_terminate_backend(pid, 60000) FROM pg_locks "
+            f"WHERE locktype = 'advisory' AND objid = {lock.LOCK_ID} AND database = "
+            "(SELECT oid FROM pg_database WHERE datname = current_database())"
+        )
+        assert ended.scalars().all() == [True]
+    release()
+    assert not lock.is_held(postgresql.database)

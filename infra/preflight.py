@@ -19,8 +19,8 @@ def check(config: Config, services: Sequence[str]) -> None:
 
 
 def check_home(config: Config) -> None:
-    """Raise ConfigError with a remedy, unless the databases and the log can be written."""
-    for path in (config.home, *config.home.glob("*.db"), *config.home.glob("*.log")):
+    """Raise ConfigError with a remedy, unless the databases can be written."""
+    for path in (config.home, *config.home.glob("*.db")):
         if not os.access(path, os.W_OK):
             raise ConfigError(f"can't write to {path}. Set SAMTAL_HOME to a folder that you own.")
     free_mb = shutil.disk_usage(config.home).free // 1_000_000

@@ -8,6 +8,7 @@ from collections.abc import Iterator
 from contextlib import contextmanager
 from pathlib import Path
 from types import FrameType
+from typing import BinaryIO
 
 import click
 
@@ -31,7 +32,7 @@ class Stopped(BaseException):
 def serving(settings: Config) -> Iterator[Process]:
     """Run the services during the block. A signal ends the block with Stopped."""
     settings.home.mkdir(parents=True, exist_ok=True)
-    with (settings.home / LOG_FILE).open("ab") as log:
+    with _open_log(settings.home / LOG_FILE) as log:
         # In its own session, the process gets no Ctrl-C from the terminal, only our SIGTERM.
         process = subprocess.Popen(
             [sys.executable, "-m", "samtal", "run"],
@@ -68,6 +69,16 @@ def wait_until_ready(process: Process, client: Client, log: Path) -> None:
         if time.monotonic() > deadline:
             raise click.ClickException(f"The services were not ready within a minute. See {log}.")
         time.sleep(POLL_SECONDS)
+
+
+def _open_log(path: Path) -> BinaryIO:
+    try:
+        return path.open("ab")
+    except OSError as error:
+        raise click.ClickException(
+            f"Can't write to {path}: {error.strerror}. Remove it, or set SAMTAL_HOME to a folder "
+            "that you own."
+        ) from error
 
 
 def _all_ready(client: Client) -> bool:

@@ -60,14 +60,6 @@ def test_a_folder_of_somebody_else_is_refused(
         preflight.check(config, ["metrics"])
 
 
-def test_a_log_of_somebody_else_is_refused(config: Config, monkeypatch: pytest.MonkeyPatch) -> None:
-    log = config.home / "samtal.log"
-    log.touch()
-    monkeypatch.setattr(os, "access", lambda path, mode: path != log)
-    with pytest.raises(ConfigError, match=f"can't write to {log}"):
-        preflight.check(config, ["metrics"])
-
-
 def test_a_home_that_is_a_file_is_one_sentence(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:

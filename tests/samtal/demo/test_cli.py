@@ -208,6 +208,16 @@ def test_another_web_server_on_the_port_is_named(tmp_path: Path, status: int) ->
     assert done.stderr.startswith(f"Error: Another program answers at {address}. Stop it")
 
 
+def test_a_log_that_cannot_be_written_is_named(
+    tmp_path: Path, addresses: Mapping[str, str]
+) -> None:
+    # Root may write to every file, but not to a folder.
+    log = tmp_path / "samtal.log"
+    log.mkdir()
+    done = fork_server.samtal(SMALL, tmp_path, addresses, ok=False)
+    assert done.stderr.startswith(f"Error: Can't write to {log}: Is a directory. Remove it")
+
+
 @pytest.mark.long
 def test_services_that_cannot_start_say_why(tmp_path: Path, addresses: Mapping[str, str]) -> None:
     (tmp_path / "membership.db").write_bytes(b"no database" * 1000)

@@ -26,6 +26,7 @@ SINGLE_TRY_TIMEOUTS = (2.0, 5.0)
 TOKEN_LIFE_SECONDS = 3600
 BATCH_SIZE = 1000
 PAGE_SIZE = 500
+NOT_JSON = "The answer is not JSON. Check that no other program uses the service's port."
 
 Json = dict[str, Any]
 
@@ -46,7 +47,7 @@ class Refused(click.ClickException):
         except orjson.JSONDecodeError:
             problem = None
         if not isinstance(problem, dict):
-            problem = {"detail": response.reason}
+            problem = {"detail": NOT_JSON if response.ok else response.reason}
         self.status = response.status_code
         self.is_from_samtal = response.headers.get("Content-Type") == "application/problem+json"
         detail = problem.get("detail") or problem.get("title") or "no reason given"

@@ -1,6 +1,7 @@
 """The gateway's configuration in an nginx of this machine."""
 
 import re
+import shutil
 import subprocess
 from collections.abc import Callable, Iterator, Mapping
 from contextlib import contextmanager
@@ -11,6 +12,7 @@ import requests
 from infra.config import SERVICES
 from tests.process import PROJECT, eventually
 from tests.servers import free_ports
+from tests.servers.process import clean_env
 
 GATEWAY = PROJECT / "infra/deploy/gateway"
 CONFIGURATION = (GATEWAY / "nginx.conf").read_text(encoding="utf-8")
@@ -36,7 +38,9 @@ def gateway(
     path.write_text(text, encoding="utf-8")
     # Started by root, nginx would change to a user who cannot write uploads to the folder.
     settings = "daemon off; user root;"
-    command = ["nginx", "-e", "stderr", "-p", str(folder), "-c", str(path), "-g", settings]
+    # Debian keeps nginx in /usr/sbin, which is not on an ordinary user's PATH.
+    nginx = shutil.which("nginx", path=clean_env()["PATH"]) or "nginx"
+    command = [nginx, "-e", "stderr", "-p", str(folder), "-c", str(path), "-g", settings]
     with log.open("ab") as output, subprocess.Popen(command, stdout=output, stderr=output) as nginx:
         url = f"http://127.0.0.1:{port}"
         try:

@@ -39,6 +39,13 @@ def environment(home: Path, ports: Mapping[str, int], extra: Mapping[str, str]) 
     }
 
 
+def answer_token(member_id: object, consultation_id: object) -> str:
+    """The token that a member gets by opening the link of a consultation."""
+    return Tokens(Secrets(token_key=TOKEN_KEY)).sign(
+        str(member_id), "campaign:answer", "SE", 3600, ["campaign"], resource=str(consultation_id)
+    )
+
+
 def eventually(condition: Callable[[], Any], what: str, seconds: float = TIMEOUT_SECONDS) -> Any:
     """Poll `condition`, and return its first true result. A timeout fails with the text `what`."""
     deadline, pause = time.monotonic() + seconds, 0.01

@@ -27,6 +27,7 @@ SCOPES = (
     "membership:prospect",
     "membership:join",
     "membership:erase",
+    "membership:panel",
     "campaign:read",
     "campaign:write",
     "campaign:report",
@@ -41,7 +42,7 @@ SCOPES = (
     "ops",
 )
 INCLUDED_SCOPES = {
-    "campaign:write": ("campaign:report", "campaign:answer"),
+    "campaign:write": ("campaign:report",),
     "membership:personal": ("membership:contacts",),
     "membership:welcome": ("membership:prospect", "membership:join"),
     "membership:write": (

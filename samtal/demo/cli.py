@@ -15,6 +15,7 @@ from samtal.terminal import progress
 SCOPES = (
     *("membership:read", "membership:write", "campaign:write", "training:read", "training:write"),
     *("metrics:read", "metrics:targets", "events:read"),
+    *("access:invite", "campaign:answer", "membership:panel"),
 )
 INTERRUPTED = 130
 UNAUTHORIZED = 401

@@ -1,10 +1,12 @@
 """Consultations: questions to the members, and their answers."""
 
-from collections.abc import Iterable, Iterator
+from collections.abc import Iterable, Iterator, Mapping
 from datetime import timedelta
+from functools import partial
 from typing import NamedTuple
 
 from infra.organisation.tree import ROOT
+from samtal.client import Client
 from samtal.demo.facts import Fact, Request
 from samtal.demo.members import Member
 from samtal.demo.plan import Plan
@@ -54,15 +56,22 @@ def answers(plan: Plan, members: Iterable[Member]) -> Iterator[Fact]:
     ]
     for question in questions(plan):
         rng = plan.random(question.unit, "consultation")
-        path = f"/consultations/{plan.id('consultation', question.unit)}/answers"
+        consultation_id = plan.id("consultation", question.unit)
         weights = range(len(question.options) + 1, 1, -1)
         invited = [each for each in present if question.unit in each.branch_on(day).path]
         for member in rng.sample(invited, min(len(invited), plan.scaled(question.answers))):
             (option,) = rng.choices(range(len(question.options)), weights)
-            body = {
-                "id": plan.id("consultation answer", question.unit, member.id),
-                "member_id": member.id,
-                "unit": member.branch_on(day).code,
-                "option": option,
-            }
-            yield Fact(day, [Request("campaign", path, body)])
+            answer_id = plan.id("consultation answer", question.unit, member.id)
+            body = {"id": answer_id, "option": option}
+            yield Fact(day, [partial(_answer, consultation_id, member.id, body)])
+
+
+def _answer(
+    consultation_id: str, member_id: str, body: Mapping[str, object], client: Client
+) -> None:
+    """Create the member's link, open it, and answer with its token."""
+    asked = {"consultation_id": consultation_id, "member_ids": [member_id]}
+    [link] = client.post("access", "/consultation-links", asked)["links"]
+    token = client.post("access", "/consultation-links/token", {"key": link["key"]})["token"]
+    headers = {"Authorization": f"Bearer {token}"}
+    client.post("campaign", f"/consultations/{consultation_id}/answers", body, headers)

@@ -25,7 +25,7 @@ POSTS = ("welcome_officer", "programme_officer")
 
 
 RESPONDENT = "campaign:answer"
-"""The scope of a member who opens a consultation link."""
+"""The scope of a member who opens a consultation link. No role has it."""
 
 
 def require_role(caller: Caller, role: str) -> None:

@@ -116,9 +116,10 @@ def test_nothing_of_another_district_is_told_or_changed(
 
 
 def attacked(api: Api) -> list[Operation]:
-    """The routes that act in a part of the organisation."""
+    """The routes that act in a part of the organisation, with a token for that part."""
     open_to_all = FROM_ANY_UNIT | FROM_THE_ROOT
-    return [op for op in api.operations if op.scope and place(op) not in open_to_all]
+    with_token = [op for op in api.operations if op.scope not in (None, "campaign:answer")]
+    return [op for op in with_token if place(op) not in open_to_all]
 
 
 def send(caller: Given, op: Operation, request: Request) -> Answer:

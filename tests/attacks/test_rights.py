@@ -107,6 +107,7 @@ FROM_THE_ROOT = {
     "POST /dead-letters/retry",
     "POST /dead-letters/discard",
     "POST /events/revoke",
+    "POST /consultation-links",
 }
 """What is of the whole organisation."""
 

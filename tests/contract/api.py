@@ -6,6 +6,7 @@ from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass, field
 from typing import Any
 from urllib.parse import quote, urlencode
+from uuid import uuid4
 
 import requests
 
@@ -13,6 +14,7 @@ from infra.config import SERVICES
 from infra.security.auth import SCOPES
 from tests.conftest import System
 from tests.contract.client import Answer, Client
+from tests.process import answer_token
 
 JSON_TYPES: dict[type, str] = {
     type(None): "null",
@@ -77,6 +79,8 @@ class Api:
         self.system = system
         self.documents = {name: self._document(name) for name in SERVICES}
         self.operations = [op for name in SERVICES for op in self._operations(name)]
+        self.respondents: dict[str, str] = {}
+        """By the id of a consultation, the member who answers it."""
         self._tokens: dict[tuple[str, str], str] = {}
         self._clients: dict[str, Client] = {}
 
@@ -100,6 +104,9 @@ class Api:
         more_headers: Mapping[str, str] | None = None,
     ) -> Answer:
         """One request; the values of the path are quoted here. Token "" is none."""
+        if token is None and op.scope == "campaign:answer":
+            asked_in = (path_values or {}).get("consultation_id", "").lower()
+            token = answer_token(self.respondents.get(asked_in, uuid4()), asked_in)
         quoted = {name: quote(value, safe="") for name, value in (path_values or {}).items()}
         asked = query if isinstance(query, str) else urlencode(query or {})
         address = op.path.format_map(quoted) + (f"?{asked}" if asked else "")

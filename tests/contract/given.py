@@ -242,7 +242,9 @@ class Given:
     def consultation(self, **changes: Any) -> str:
         """A new consultation that is open."""
         body = {**_consultation(self), **changes}
-        return str(self._done("POST", "campaign", "/consultations", body)["id"])
+        consultation_id = str(self._done("POST", "campaign", "/consultations", body)["id"])
+        self.api.respondents[consultation_id] = self.member_id
+        return consultation_id
 
     def policy_input(self) -> str:
         """What was heard."""
@@ -591,13 +593,8 @@ def _consultation(given: Given) -> Body:
     }
 
 
-def _consultation_answer(given: Given) -> Body:
-    return {
-        "id": str(uuid4()),
-        "member_id": given.known_member(),
-        "unit": given.home,
-        "option": 0,
-    }
+def _consultation_answer(_: Given) -> Body:
+    return {"id": str(uuid4()), "option": 0}
 
 
 def _policy_input(given: Given) -> Body:

@@ -15,6 +15,7 @@ from tests.contract.api import WHY, Api, Operation
 from tests.contract.client import Answer
 from tests.contract.conftest import Unchanged
 from tests.contract.given import NOT_THERE, RECENT, TODAY, Given
+from tests.process import answer_token
 
 FORMATS = FormatChecker(formats=("date", "uuid"))
 INSTANT = re.compile(r"\d{4}-\d{2}-\d{2}T\d{2}:\d{2}:\d{2}(\.\d+)?Z")
@@ -177,8 +178,6 @@ MORE_SCOPES = {
     "access POST /links/{link_id}/revoke": "campaign:report metrics:read",
     "access POST /sessions/{session_id}/revoke": "campaign:report metrics:read",
     "access POST /consultation-links": "campaign:answer",
-    "campaign GET /consultations/{consultation_id}/question": "campaign:write",
-    "campaign POST /consultations/{consultation_id}/answers": "campaign:write",
     "membership POST /members": "membership:write",
     "membership PATCH /members/{member_id}": "membership:write",
     "membership POST /assignments": "membership:appoint",
@@ -220,7 +219,8 @@ def ask(given: Given, op: Operation) -> Answer:
     body = None if op.body is None else given.body(op)
     unit = "SE" if place(op) in FROM_THE_ROOT else "skane"
     scopes = f"{op.scope} {MORE_SCOPES.get(str(op), '')}"
-    token = op.scope and given.api.token(scopes, unit)
+    # Without a token, `send` takes that of the member who is asked.
+    token = None if op.scope in (None, "campaign:answer") else given.api.token(scopes, unit)
     return given.api.send(op, given.path_values(op), body, given.query(op), token)
 
 
@@ -308,7 +308,10 @@ def test_what_is_sent_again_is_answered_alike_and_another_body_is_a_conflict(
     assert other.status_code == 409, other.text
     assert other.headers["Content-Type"] == "application/problem+json"
     if "id" in body:
-        of_another = api.send(op, path, body, token=api.system.token(subject="another"))
+        another = api.system.token(subject="another")
+        if op.scope == "campaign:answer":
+            another = answer_token(given.mentor_id, path["consultation_id"])
+        of_another = api.send(op, path, body, token=another)
         assert of_another.status_code == 409, of_another.text
         of_another_unit = api.send(op, path, body, token=api.system.token(unit="skane"))
         assert of_another_unit.status_code in (403, 409), of_another_unit.text

@@ -1,4 +1,6 @@
+from infra.errors import Forbidden
 from infra.http import route
+from infra.organisation.tree import ROOT
 from infra.service import Service
 from services.access.consultation_links import schemas, use_cases
 from services.access.roles import RESPONDENT, require_scopes
@@ -12,11 +14,14 @@ class ConsultationLinkRoutes(Service):
     ) -> schemas.ConsultationLinksResponse:
         """Create a link for each member who is asked. Its holder can answer for the member.
 
+        The token also needs `campaign:answer` for the whole party, which only the operator has.
         Only this response has the keys. A repeated request creates other links.
         """
         require_scopes(self.caller, RESPONDENT)
+        if self.caller.unit != ROOT:
+            raise Forbidden("Only the operator creates these links: `samtal consultation-links`.")
         with self.database.transaction() as session:
-            links = use_cases.create_links(session, body, self.caller.unit)
+            links = use_cases.create_links(session, body)
         return schemas.ConsultationLinksResponse(links=links)
 
     @route("POST", "/consultation-links/token", None)
@@ -25,11 +30,11 @@ class ConsultationLinkRoutes(Service):
         check_can_sign(self.settings.secrets)
         with self.database.read_only() as session:
             link, member_id = use_cases.find_link(session, body.key)
-            consultation_id, unit = link.consultation_id, link.unit
+            consultation_id = link.consultation_id
         token = self.tokens.sign(
             str(member_id),
             RESPONDENT,
-            unit,
+            ROOT,
             TOKEN_SECONDS,
             sources=["campaign"],
             resource=str(consultation_id),

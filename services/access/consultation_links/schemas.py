@@ -12,7 +12,7 @@ MAX_LINKS = 1000
 
 @dataclass(frozen=True, kw_only=True)
 class ConsultationLinksRequest:
-    """The members who are asked, up to 1,000 at a time. They belong to the caller's units."""
+    """The members who are asked, up to 1,000 at a time."""
 
     consultation_id: Annotated[UUID, Id(required=True)]
     member_ids: Annotated[list[UUID], Items(Id(), MAX_LINKS, 1, distinct=True, required=True)]

@@ -15,15 +15,12 @@ LIFETIME = timedelta(days=366)
 """Long enough to answer, and to read the results."""
 
 
-def create_links(session: Session, request: ConsultationLinksRequest, unit: str) -> list[MemberKey]:
-    """A new link for each member, from a caller with access to `unit`.
-
-    Earlier links keep working, and ended ones are deleted.
-    """
+def create_links(session: Session, request: ConsultationLinksRequest) -> list[MemberKey]:
+    """A new link for each member. Earlier links keep working, and ended ones are deleted."""
     now = clock.now()
     session.execute(delete(ConsultationLink).where(ConsultationLink.created_at <= now - LIFETIME))
     links = [MemberKey(member_id=member_id, key=new_key()) for member_id in request.member_ids]
-    common = {"consultation_id": request.consultation_id, "unit": unit, "created_at": now}
+    common = {"consultation_id": request.consultation_id, "created_at": now}
     rows = [{"digest": digest(link.key), "member_id": link.member_id, **common} for link in links]
     session.execute(insert(ConsultationLink), rows)
     return links

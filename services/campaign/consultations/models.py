@@ -80,8 +80,8 @@ class AskedUnit(Base):
 class Answer(Base):
     """A member's answer. `member_id` is None once the member is erased.
 
-    It is `independent` unless somebody with access to only a part of the party has sent it, or the
-    member was erased. Who registered or merged the member is looked up when answers are counted.
+    It is `independent` unless the member was erased. Who registered or merged the member is looked
+    up when answers are counted.
     """
 
     __tablename__ = "consultation_answer"

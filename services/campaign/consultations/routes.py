@@ -4,7 +4,7 @@ from sqlalchemy.orm import Session
 
 from infra import csv
 from infra.database.paging import Page
-from infra.errors import Forbidden, Invalid
+from infra.errors import Forbidden
 from infra.http import Created, Raw, route
 from infra.queries import get_row
 from infra.query_strings import UnitQuery
@@ -12,7 +12,7 @@ from infra.schema import from_attributes
 from infra.service import Service
 from services.campaign.consultations import schemas, use_cases
 from services.campaign.consultations.models import Consultation
-from services.campaign.consultations.respondents import answer_as_member, show_question
+from services.campaign.consultations.respondents import show_question
 from services.campaign.consultations.results import list_consultations, results_as_csv, show_results
 
 
@@ -60,26 +60,18 @@ class ConsultationRoutes(Service):
         with self.database.read_only() as session:
             consultation = self._get_consultation(session, consultation_id)
             tree = self.units.tree(session)
-            return show_question(session, tree, consultation, member_id, self.caller.unit)
+            return show_question(session, tree, consultation, member_id)
 
     @route("POST", "/consultations/<uuid:consultation_id>/answers", "campaign:answer")
     def answer_consultation(
         self, consultation_id: UUID, body: schemas.ConsultationAnswerRequest
     ) -> Created[schemas.ConsultationAnswerReply]:
-        """Answer an open consultation, once.
-
-        Members answer with their link. Callers with `campaign:write` answer for the member that
-        they name, in the member's unit.
-        """
+        """Answer an open consultation, once, with the token of the member's own link."""
         member_id = self._member_with_link()
-        _check_respondent(body, is_named=member_id is None)
-        with self.transaction_in(body.unit or self.caller.unit) as (session, tree):
-            if member_id is None:
-                answer, is_new = use_cases.answer_consultation(session, tree, consultation_id, body)
-            else:
-                answer, is_new = answer_as_member(
-                    session, tree, consultation_id, body, member_id, self.caller.unit
-                )
+        with self.database.transaction() as session:
+            answer, is_new = use_cases.answer_consultation(
+                session, self.units.tree(session), consultation_id, body, member_id
+            )
         reply = from_attributes(schemas.ConsultationAnswerReply, answer, id=body.id)
         return Created(reply, is_new)
 
@@ -99,11 +91,9 @@ class ConsultationRoutes(Service):
             consultation = self._get_consultation(session, consultation_id)
             return show_results(session, tree, consultation, unit)
 
-    def _member_with_link(self) -> UUID | None:
-        """The member who uses a link; None for callers who act for others."""
+    def _member_with_link(self) -> UUID:
         if self.caller.resource is None:
-            self.caller.require("campaign:write")
-            return None
+            raise Forbidden("Members answer for themselves. Use the token of the member's link.")
         return UUID(self.caller.subject)
 
     def _get_consultation(self, session: Session, consultation_id: UUID) -> Consultation:
@@ -111,12 +101,3 @@ class ConsultationRoutes(Service):
         if not consultation.concerns(self.units.tree(session), self.caller.unit):
             raise Forbidden("The consultation does not include the token's unit or any below it.")
         return consultation
-
-
-def _check_respondent(body: schemas.ConsultationAnswerRequest, *, is_named: bool) -> None:
-    """Raise Invalid unless the request names the member, or leaves that to the link."""
-    message = "Name the member who answers." if is_named else "Leave it out: the link has it."
-    names = ("member_id", "unit")
-    wrong = [name for name in names if bool(getattr(body, name)) != is_named]
-    if wrong:
-        raise Invalid(message, {name: [message] for name in wrong})

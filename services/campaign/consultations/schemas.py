@@ -7,7 +7,7 @@ from marshmallow import fields
 
 from infra.fields import Code, Count, Flag, Id, Items, Moment, NewId, Text, Word
 from infra.query_strings import UnitPageQuery
-from infra.schema import UNSET, nested
+from infra.schema import nested
 from services.campaign.consultations.events import MAX_OPTIONS
 from services.campaign.fields import ImpersonalText
 
@@ -51,11 +51,9 @@ class ConsultationReply(ConsultationRequest):
 
 @dataclass(frozen=True, kw_only=True)
 class ConsultationAnswerRequest:
-    """Members who answer with their link leave out `member_id` and `unit`."""
+    """The token names the member who answers."""
 
     id: Annotated[UUID, NewId()]
-    member_id: Annotated[UUID, Id()] = UNSET
-    unit: Annotated[str, Code()] = UNSET
     option: Annotated[int, Count(0, MAX_OPTIONS - 1, required=True)]
 
 

@@ -8,11 +8,10 @@ from sqlalchemy.orm import Session
 
 from infra import clock, context
 from infra.database import insert_ignore
-from infra.errors import Conflict, invalid
+from infra.errors import Conflict, Forbidden, invalid
 from infra.events import outbox
 from infra.idempotent_create import create_one
-from infra.organisation.local_members import is_caller_local
-from infra.organisation.tree import Tree
+from infra.organisation.tree import ROOT, Tree
 from infra.queries import get_row
 from services.campaign.consultations.events import (
     ConsultationAnswered,
@@ -24,7 +23,9 @@ from services.campaign.consultations.schemas import ConsultationAnswerRequest, C
 from services.campaign.members.known_members import resolve_known_members, units_of_members
 
 consultation_values = attrgetter("unit", "question", "options", "units", "opens_at", "closes_at")
-answer_values = attrgetter("consultation_id", "member_id", "unit", "option")
+answer_values = attrgetter("consultation_id", "member_id", "option")
+
+FORMER_MEMBER = "The owner of this link is no longer a member."
 
 
 def plan_consultation(
@@ -86,21 +87,29 @@ def withdraw_consultation(session: Session, consultation: Consultation, reason: 
 
 
 def answer_consultation(
-    session: Session, tree: Tree, consultation_id: UUID, request: ConsultationAnswerRequest
+    session: Session,
+    tree: Tree,
+    consultation_id: UUID,
+    request: ConsultationAnswerRequest,
+    member_id: UUID,
 ) -> tuple[Answer, bool]:
-    """Store a member's only answer. Only the caller who sent it can replay the request.
+    """Store a member's only answer. It counts in the unit where the member is now.
 
     The stored id is derived from the request's id and the caller, so nobody else learns from a
     replay how the member answered.
     """
     consultation = _lock_open(session, consultation_id)
-    [member_id] = resolve_known_members(session, {"member_id": request.member_id}).values()
+    current_id = resolve_known_members(session, {"member_id": member_id})[member_id]
+    if current_id is None:
+        raise Forbidden(FORMER_MEMBER)
+    units = units_of_members(session, [current_id, member_id])
     answer = Answer(
         id=uuid5(request.id, context.current().sender or ""),
         consultation_id=consultation_id,
-        member_id=member_id,
-        independent=member_id is not None and not is_caller_local(),
-        unit=request.unit,
+        member_id=current_id,
+        independent=True,
+        # Of a member who was merged, the join of the other one may not have arrived yet.
+        unit=units.get(current_id) or units.get(member_id, ROOT),
         option=request.option,
         answered_at=clock.now(),
     )
@@ -129,15 +138,9 @@ def _lock_open(session: Session, consultation_id: UUID) -> Consultation:
 def _check_answer(session: Session, tree: Tree, consultation: Consultation, answer: Answer) -> None:
     if consultation.status != "open":
         raise Conflict(f"The consultation is {consultation.status}, and accepts no answers.")
-    if answer.member_id is None:
-        raise invalid("member_id", "The member was erased.")
     tree.check_active_on(answer.unit, clock.today())
     if not consultation.asks(tree, answer.unit):
-        raise invalid("unit", "The members of this unit are not asked.")
-    member_unit = units_of_members(session, [answer.member_id]).get(answer.member_id)
-    # Of a member who was merged, the join of the other one may not have arrived yet.
-    if member_unit is not None and not tree.within(member_unit, answer.unit):
-        raise invalid("unit", "The member belongs to another unit. Use the member's own unit.")
+        raise Forbidden("The consultation does not ask the members of your unit.")
     if answer.option >= len(consultation.options):
         raise invalid("option", "There is no such option.")
     query = select(Answer.id).where(

@@ -36,11 +36,14 @@ class PanelRoutes(MembershipRoutesBase):
         with self.read_only_in(ROOT) as (session, _):
             return _with_counts(session, get_row(session, Wave, wave_id))
 
-    @route("POST", "/panel/waves/<uuid:wave_id>/invitations", "membership:write")
+    @route("POST", "/panel/waves/<uuid:wave_id>/invitations", "membership:panel")
     def invite(
         self, wave_id: UUID, body: schemas.InvitationsRequest
     ) -> Created[schemas.InvitationsResponse]:
-        """Draw members at random. Only the first response has their tokens."""
+        """Draw members at random. Only the first response has their tokens.
+
+        The tokens answer for the members, so no role and no other scope includes this one.
+        """
         with self.transaction_in(ROOT) as (session, tree):
             draw, tokens = invite_sample(session, tree, wave_id, body)
         invitations = [

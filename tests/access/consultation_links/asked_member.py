@@ -31,10 +31,9 @@ class Asked:
         self.key = self.new_link()
         system.settle()
 
-    def new_link(self, sender_unit: str = "SE") -> str:
+    def new_link(self) -> str:
         body = {"consultation_id": self.consultation_id, "member_ids": [self.member_id]}
-        token = self.system.token(unit=sender_unit)
-        response = self.system.call("POST", "access", "/consultation-links", body, token)
+        response = self.system.call("POST", "access", "/consultation-links", body)
         assert response.status_code == 200, response.text
         return str(response.json()["links"][0]["key"])
 

@@ -5,11 +5,12 @@ from datetime import timedelta
 from pathlib import Path
 from uuid import uuid4
 
-import jwt
 import pytest
 
 from infra import clock
 from infra.clock import today
+from infra.security.auth import SCOPES
+from services.access.roles import ROLES
 from tests.access.consultation_links.asked_member import ELSEWHERE, UNIT, Asked
 from tests.conftest import System
 from tests.process import eventually
@@ -51,16 +52,21 @@ def test_a_member_who_has_moved_answers_where_they_are_now(asked: Asked) -> None
     path = f"/members/{asked.member_id}/transfer"
     assert asked.system.call("POST", "membership", path, moved).ok
     asked.system.settle()
-    assert asked.answer().json()["unit"] == ELSEWHERE
+    assert asked.answer().status_code == 201
+    path = f"/consultations/{asked.consultation_id}/results?unit={ELSEWHERE}"
+    assert asked.system.call("GET", "campaign", path).json()["answers"] == 1
 
 
-def test_a_link_reaches_no_further_than_whoever_created_it(asked: Asked) -> None:
-    asked.key = asked.new_link(ELSEWHERE)
-    assert asked.read()["status"] == 403
-    assert asked.answer().status_code == 403
-    asked.key = asked.new_link(UNIT)
-    # By the unit, campaign knows that the answer may be made up in that branch.
-    assert jwt.decode(asked.token(), options={"verify_signature": False})["unit"] == UNIT
+@pytest.mark.parametrize("scopes", [*ROLES.values(), " ".join(SCOPES)])
+def test_token_without_link_cannot_answer(asked: Asked, scopes: str) -> None:
+    path = f"/consultations/{asked.consultation_id}"
+    token = asked.system.token(scopes, subject=asked.member_id)
+    named = {"option": 0, "member_id": asked.member_id, "unit": UNIT}
+
+    assert not asked.system.call("POST", "campaign", f"{path}/answers", named, token).ok
+    own = asked.system.call("POST", "campaign", f"{path}/answers", {"option": 0}, token)
+    assert own.status_code == 403
+    assert asked.system.call("GET", "campaign", f"{path}/question", token=token).status_code == 403
     assert asked.answer().status_code == 201
 
 
@@ -117,16 +123,16 @@ def test_after_the_close_the_member_reads_the_results(embedded: System) -> None:
     assert asked.answer().status_code == 409
 
 
-def test_links_are_for_callers_who_could_answer_themselves(asked: Asked) -> None:
+def test_only_operator_creates_answer_links(asked: Asked) -> None:
     body = {"consultation_id": asked.consultation_id, "member_ids": [asked.member_id]}
-    for scopes, status in (
-        ("access:invite", 403),
-        ("campaign:write", 403),
-        ("access:invite campaign:write", 200),
-    ):
-        token = asked.system.token(scopes)
-        response = asked.system.call("POST", "access", "/consultation-links", body, token)
-        assert response.status_code == status
+
+    def status(scopes: str, unit: str = "SE") -> int:
+        token = asked.system.token(scopes, unit)
+        return asked.system.call("POST", "access", "/consultation-links", body, token).status_code
+
+    assert {role: status(scopes) for role, scopes in ROLES.items()} == dict.fromkeys(ROLES, 403)
+    assert status("access:invite campaign:answer", UNIT) == 403
+    assert status("access:invite campaign:answer") == 200
 
 
 def test_no_log_or_event_says_who_answered(asked: Asked) -> None:

@@ -111,17 +111,18 @@ def ask(session: Session, **changes: Any) -> Consultation:
     return session.get_one(Consultation, created.id)
 
 
-def answering(**changes: Any) -> ConsultationAnswerRequest:
-    """A request to answer, of another member each time."""
-    member_id = someone(changes.get("unit", "0001"))
-    request = ConsultationAnswerRequest(id=uuid4(), member_id=member_id, unit="0001", option=0)
-    return replace(request, **changes)
+def answering(
+    unit: str = "0001", member_id: UUID | None = None, **changes: Any
+) -> tuple[ConsultationAnswerRequest, UUID]:
+    """A request to answer and its member: another one of the unit each time."""
+    request = ConsultationAnswerRequest(id=uuid4(), option=0)
+    return replace(request, **changes), member_id or someone(unit)
 
 
 def answer(session: Session, consultation_id: UUID, **changes: Any) -> Answer:
     """A new answer."""
     tree = units.load_tree(session)
-    created, _ = answer_consultation(session, tree, consultation_id, answering(**changes))
+    created, _ = answer_consultation(session, tree, consultation_id, *answering(**changes))
     return session.get_one(Answer, created.id)
 
 
@@ -130,5 +131,4 @@ def answer_all(session: Session, consultation_id: UUID, unit: str, counts: Seque
     tree = units.load_tree(session)
     for option, count in enumerate(counts):
         for _ in range(count):
-            request = answering(unit=unit, option=option)
-            answer_consultation(session, tree, consultation_id, request)
+            answer_consultation(session, tree, consultation_id, *answering(unit, option=option))

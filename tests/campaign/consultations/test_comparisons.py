@@ -14,7 +14,6 @@ from sqlalchemy import text
 from sqlalchemy.orm import Session
 
 from infra import clock
-from infra.context import Context, working_on
 from infra.database import insert_ignore
 from infra.events.event import Event
 from infra.organisation import units
@@ -94,20 +93,6 @@ def test_a_member_who_was_erased_is_protected_too(
     close(session, first, monkeypatch)
     erase_members(session, {gone})
     answer_as_before(session, again, members)
-    close(session, again, monkeypatch)
-    assert not is_shown(again)
-
-
-def test_members_for_whom_the_branch_answers_are_no_others(
-    session: Session, monkeypatch: pytest.MonkeyPatch
-) -> None:
-    first, again = ask_twice(session)
-    members, new = [someone() for _ in range(40)], someone()
-    answer_as_before(session, first, members)
-    with working_on(Context(caller="branch", unit="0001")):
-        answer_as_before(session, again, members[:10])
-    answer_as_before(session, again, [*members[10:], new])
-    close(session, first, monkeypatch)
     close(session, again, monkeypatch)
     assert not is_shown(again)
 

@@ -62,7 +62,7 @@ def work(consultation_id: UUID, **changes: Any) -> Callable[[Session], Any]:
     request = answering(**changes)
 
     def answer(session: Session) -> Any:
-        return answer_consultation(session, units.load_tree(session), consultation_id, request)
+        return answer_consultation(session, units.load_tree(session), consultation_id, *request)
 
     return answer
 

@@ -11,7 +11,6 @@ import pytest
 from sqlalchemy.orm import Session
 
 from infra import clock
-from infra.context import Context, working_on
 from infra.database import Database, insert_ignore
 from infra.errors import Invalid
 from infra.events.event import Event
@@ -193,13 +192,11 @@ def test_a_branch_does_not_learn_an_answer_with_those_that_it_made_up(
 ) -> None:
     asked = ask(session, unit="0001", options=OPTIONS)
     answer_all(session, asked.id, "0001", (1, 0))
-    invented = [someone("0001") for _ in range(9)]
+    invented = [someone("0001") for _ in range(27)]
     rows = [{"member_id": each} for each in invented]
     insert_ignore(session, LocallyRegisteredMember, rows, "member_id")
-    for each in invented:
-        answer(session, asked.id, member_id=each, option=0)
-    with working_on(Context(caller="branch", unit="0001")):
-        answer_all(session, asked.id, "0001", (9, 9))
+    for number, each in enumerate(invented):
+        answer(session, asked.id, member_id=each, option=number % 2)
     close(session, asked, monkeypatch)
     assert shown(session, asked, "0001")["0001"] == (28, None, None)
 

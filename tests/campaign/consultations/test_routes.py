@@ -7,14 +7,14 @@ from contextlib import closing
 from datetime import datetime, time, timedelta
 from pathlib import Path
 from typing import Any
-from uuid import uuid4
+from uuid import UUID, uuid4
 
 import pytest
 
 from infra import clock
 from tests import fork_server
 from tests.campaign.consultations.sample_consultations import Row, someone, sqlite
-from tests.process import Running, eventually
+from tests.process import Running, answer_token, eventually
 
 DAY = timedelta(days=1)
 TODAY = clock.today()
@@ -57,10 +57,12 @@ def ask(campaign: Running, **changes: Any) -> str:
     return f"/consultations/{found['id']}"
 
 
-def answering(**changes: Any) -> Row:
-    """An answer of somebody."""
-    member_id = str(someone(changes.get("unit", "0001")))
-    return {"member_id": member_id, "unit": "0001", "option": 0, **changes}
+def answer(
+    campaign: Running, path: str, member_id: UUID | None = None, **changes: Any
+) -> tuple[int, Row]:
+    """Answer as the member, or as another one each time."""
+    token = answer_token(member_id or someone(), path[-36:])
+    return post(campaign, f"{path}/answers", {"option": 0, **changes}, token=token)
 
 
 def events(campaign: Running, path: str) -> list[str]:
@@ -71,18 +73,18 @@ def events(campaign: Running, path: str) -> list[str]:
 
 def test_a_consultation_is_asked_answered_and_counted(campaign: Running) -> None:
     path = ask(campaign)
-    body = answering(id=str(uuid4()))
-    replies = [post(campaign, f"{path}/answers", body) for _ in range(2)]
-    other = post(campaign, f"{path}/answers", {**body, "option": 1})
+    member_id, answer_id = someone(), str(uuid4())
+    replies = [answer(campaign, path, member_id, id=answer_id) for _ in range(2)]
+    other = answer(campaign, path, member_id, id=answer_id, option=1)
     for option in (0, 0, 0, 0, 1, 1, 1, 1, 1):
-        post(campaign, f"{path}/answers", answering(option=option))
+        answer(campaign, path, option=option)
     _, found = get(campaign, f"{path}/results?unit=norr")
     table = campaign.call("GET", "campaign", f"{path}/results.csv?unit=norr")
     _, listed = get(campaign, "/consultations?unit=0001-by&status=open")
 
     assert ([status for status, _ in replies], other[0]) == ([201, 200], 409)
     assert replies[0][1] == replies[1][1]
-    assert replies[0][1]["id"] == body["id"]
+    assert replies[0][1]["id"] == answer_id
     assert (found["answers"], found["counts"], found["status"]) == (10, [None, None], "open")
     assert [(row["unit"], row["counts"]) for row in found["children"]] == [
         ("0001", [None, None]),
@@ -119,11 +121,11 @@ def test_a_consultation_is_shown_to_those_it_concerns(campaign: Running) -> None
 def test_one_that_closes_is_told_by_the_timer_and_takes_no_more(campaign: Running) -> None:
     soon = clock.rfc3339(clock.now() + timedelta(seconds=1))
     path = ask(campaign, closes_at=soon)
-    assert post(campaign, f"{path}/answers", answering())[0] == 201
+    assert answer(campaign, path)[0] == 201
     told = ["consultation_opened", "consultation_answered", "consultation_closed"]
     eventually(lambda: events(campaign, path) == told, "its closing is told")
 
-    status, refused = post(campaign, f"{path}/answers", answering())
+    status, refused = answer(campaign, path)
     assert (status, "is closed" in refused["detail"]) == (409, True)
     results = get(campaign, f"{path}/results?unit=0001")[1]
     assert (results["answers"], results["counts"]) == (1, [None, None])
@@ -131,7 +133,7 @@ def test_one_that_closes_is_told_by_the_timer_and_takes_no_more(campaign: Runnin
 
 def test_no_answer_tells_in_an_event_or_the_log_who_gave_it(campaign: Running) -> None:
     member_id = str(someone())
-    post(campaign, f"{ask(campaign)}/answers", answering(member_id=member_id))
+    assert answer(campaign, ask(campaign), UUID(member_id))[0] == 201
     feed = get(campaign, "/events?after=0&limit=5000")[1]["items"]
     log = Path(campaign.log).read_text(encoding="utf-8")
 
@@ -172,16 +174,16 @@ def test_an_input_is_answered_and_its_branch_sees_the_answer_of_its_own(campaign
         for unit in ("0001", "0002")
     ]
     statuses = [post(campaign, f"/policy-inputs/{each}/take-up", {})[0] for each in inputs]
-    answer = {"text": "Det står i manifestet.", "answered_on": str(TODAY)}
-    answered = post(campaign, f"/policy-inputs/{inputs[0]}/answer", answer)
-    another = post(campaign, f"/policy-inputs/{inputs[0]}/answer", {**answer, "text": "Nej."})
+    reply = {"text": "Det står i manifestet.", "answered_on": str(TODAY)}
+    answered = post(campaign, f"/policy-inputs/{inputs[0]}/answer", reply)
+    another = post(campaign, f"/policy-inputs/{inputs[0]}/answer", {**reply, "text": "Nej."})
     branch = campaign.token(unit="0001")
     _, listed = get(campaign, "/policy-inputs?unit=0001", token=branch)
     foreign, _ = get(campaign, "/policy-inputs?unit=0002", token=branch)
 
     assert (*statuses, answered[0], another[0], foreign) == (200, 200, 200, 409, 403)
     assert listed["items"] == [answered[1]]
-    assert answered[1]["answer"] == answer["text"]
+    assert answered[1]["answer"] == reply["text"]
     assert (answered[1]["status"], answered[1]["from"]) == ("answered", "meeting")
 
 

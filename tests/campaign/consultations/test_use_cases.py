@@ -5,7 +5,7 @@ from dataclasses import replace
 from datetime import datetime, timedelta
 from pathlib import Path
 from typing import Any
-from uuid import UUID, uuid4, uuid5
+from uuid import UUID, uuid4
 
 import pytest
 from sqlalchemy import select
@@ -14,7 +14,7 @@ from sqlalchemy.orm import Session
 from infra import clock
 from infra.context import Context, working_on
 from infra.database import Database
-from infra.errors import Conflict, Invalid, NotFound
+from infra.errors import Conflict, Forbidden, Invalid, NotFound
 from infra.organisation import units
 from services.campaign.consultations.models import Answer
 from services.campaign.consultations.results import show_results
@@ -35,7 +35,6 @@ from tests.campaign.consultations.sample_consultations import (
     ask,
     asking,
     published,
-    registered,
     someone,
     sqlite,
 )
@@ -113,20 +112,13 @@ def test_a_member_answers_once_and_nothing_tells_who(session: Session) -> None:
     asked = ask(session, unit="norr", units=["0001", "0002"])
     request = answering(id=uuid4(), unit="0001-by", option=2)
     tree = units.load_tree(session)
-    first, new = answer_consultation(session, tree, asked.id, request)
-    again, newer = answer_consultation(session, tree, asked.id, request)
+    first, new = answer_consultation(session, tree, asked.id, *request)
+    again, newer = answer_consultation(session, tree, asked.id, *request)
 
     assert (new, newer) == (True, False)
     assert again.id == first.id
     told = {"consultation_id": str(asked.id), "unit": "0001-by"}
     assert published(session)[1:] == [("consultation_answered", told)]
-
-
-def test_another_unit_does_not_learn_who_has_answered(session: Session) -> None:
-    asked, member_id = ask(session), someone()
-    answer(session, asked.id, member_id=member_id)
-    with pytest.raises(Invalid, match="another unit"):
-        answer(session, asked.id, member_id=member_id, unit="0002")
 
 
 @pytest.mark.parametrize("changes", [{}, {"option": 1}])
@@ -148,19 +140,17 @@ def test_only_the_caller_who_sent_an_answer_learns_that_a_repeat_matches(
     asked, tree = ask(session), units.load_tree(session)
     request = answering(option=1)
     with working_on(Context(caller="anna")):
-        answer_consultation(session, tree, asked.id, request)
+        answer_consultation(session, tree, asked.id, *request)
 
     for instant, reason in ((NOW, "already answered"), (NOW + HOUR, "closed")):
         at(monkeypatch, instant)
         with working_on(Context(caller="anna")):
-            assert not answer_consultation(session, tree, asked.id, request)[1]
+            assert not answer_consultation(session, tree, asked.id, *request)[1]
         for option in range(3):
-            # Without a request id, earlier releases derived the id from the member.
-            derived = uuid5(asked.id, str(request.member_id))
-            for request_id in (request.id, derived, uuid4()):
-                guess = replace(request, id=request_id, option=option)
+            for request_id in (request[0].id, uuid4()):
+                guess = answering(member_id=request[1], id=request_id, option=option)
                 with working_on(Context(caller="bo")), pytest.raises(Conflict, match=reason):
-                    answer_consultation(session, tree, asked.id, guess)
+                    answer_consultation(session, tree, asked.id, *guess)
 
 
 def test_the_id_of_one_answer_is_not_another_members(session: Session) -> None:
@@ -170,24 +160,18 @@ def test_the_id_of_one_answer_is_not_another_members(session: Session) -> None:
         answer(session, asked.id, id=key)
 
 
-@pytest.mark.parametrize(
-    ("changes", "field"),
-    [
-        ({"unit": "0003"}, "unit"),
-        ({"unit": "norr"}, "unit"),
-        ({"unit": "0002"}, "unit"),
-        ({"unit": "nowhere"}, "unit"),
-        ({"option": 3}, "option"),
-    ],
-)
-def test_an_answer_from_outside_or_to_no_option_is_refused(
-    session: Session, changes: dict[str, Any], field: str
-) -> None:
-    units.copy(session, [registered("0002", "branch", "norr", open=False, version=2)])
+@pytest.mark.parametrize("unit", ["0002", "0003", "norr"])
+def test_member_of_unit_that_is_not_asked_cannot_answer(session: Session, unit: str) -> None:
     asked = ask(session, unit="norr", units=["0001", "0001-by"])
+    with pytest.raises(Forbidden, match="does not ask"):
+        answer(session, asked.id, unit=unit)
+    assert answers(session) == []
+
+
+def test_answer_with_unknown_option_is_refused(session: Session) -> None:
     with pytest.raises(Invalid) as refused:
-        answer(session, asked.id, **changes)
-    assert list(refused.value.errors) == [field]
+        answer(session, ask(session).id, option=3)
+    assert list(refused.value.errors) == ["option"]
     assert answers(session) == []
 
 
@@ -199,13 +183,13 @@ def test_no_answer_before_opening_nor_after_closing(
     with pytest.raises(Conflict, match="planned"):
         answer(session, asked.id)
     at(monkeypatch, NOW + HOUR)
-    first, _ = answer_consultation(session, tree, asked.id, request)
+    first, _ = answer_consultation(session, tree, asked.id, *request)
     at(monkeypatch, NOW + 2 * HOUR)
     with pytest.raises(Conflict, match="closed"):
         answer(session, asked.id)
 
     # What was taken is answered alike to a telephone that sends it late once more.
-    again, new = answer_consultation(session, tree, asked.id, request)
+    again, new = answer_consultation(session, tree, asked.id, *request)
     assert (again.id, new) == (first.id, False)
     with pytest.raises(NotFound):
         answer(session, uuid4())
@@ -225,32 +209,27 @@ def test_the_opening_is_told_before_the_first_answer_even_if_no_timer_ran(
 
 def test_an_erased_member_is_forgotten_and_the_answer_counts(session: Session) -> None:
     asked, member_id = ask(session), someone()
-    request = answering(id=uuid4(), member_id=member_id)
-    tree = units.load_tree(session)
-    first, _ = answer_consultation(session, tree, asked.id, request)
+    answer(session, asked.id, member_id=member_id)
     store_erased(session, {member_id})
     erase_respondents(session, {member_id})
     session.expire_all()
 
     assert answers(session) == [(None, 0)]
-    again, new = answer_consultation(session, tree, asked.id, request)
-    assert (again.id, new) == (first.id, False)
-    with pytest.raises(Invalid) as refused:
+    with pytest.raises(Forbidden, match="no longer a member"):
         answer(session, ask(session).id, member_id=member_id)
-    assert list(refused.value.errors) == ["member_id"]
 
 
 def test_a_merged_members_answer_is_the_others(session: Session) -> None:
     asked, member_id, into_id = ask(session), someone(), someone()
     request = answering(id=uuid4(), member_id=member_id)
     tree = units.load_tree(session)
-    first, _ = answer_consultation(session, tree, asked.id, request)
+    first, _ = answer_consultation(session, tree, asked.id, *request)
     store_merge(session, member_id, into_id)
     reassign_answers(session, member_id, into_id)
     session.expire_all()
 
     assert answers(session) == [(into_id, 0)]
-    again, new = answer_consultation(session, tree, asked.id, request)
+    again, new = answer_consultation(session, tree, asked.id, *request)
     assert (again.id, new) == (first.id, False)
     with pytest.raises(Conflict):
         answer(session, asked.id, member_id=member_id, option=1)

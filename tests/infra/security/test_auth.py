@@ -36,9 +36,7 @@ def test_a_signed_token_says_who_calls_with_which_scopes_and_where() -> None:
     token = tokens.sign("kim", "campaign:read campaign:write", "skane", 60)
     holder = tokens.caller(f"Bearer {token}")
     assert (holder.subject, holder.unit) == ("kim", "skane")
-    # Who may write everything may also report and answer for themselves.
-    included = {"campaign:report", "campaign:answer"}
-    assert holder.scopes == {"campaign:read", "campaign:write", *included}
+    assert holder.scopes == {"campaign:read", "campaign:write", "campaign:report"}
 
 
 def test_a_token_for_one_thing_is_refused_where_the_address_names_another() -> None:

@@ -11,6 +11,8 @@ import requests
 
 from infra import clock
 from infra.cell_suppression import MIN_PANEL_ANSWERS
+from infra.security.auth import SCOPES
+from services.access.roles import ROLES
 from tests import fork_server
 from tests.membership.requests import post
 from tests.membership.sample_members import Row
@@ -219,9 +221,19 @@ def test_a_bad_wave_or_draw_names_the_field(
     assert (status, set(problem["errors"])) == (422, fields)
 
 
+def test_only_panel_scope_draws_members_tokens(membership: Running) -> None:
+    path = f"{wave(membership)}/invitations"
+    others = membership.token(" ".join(set(SCOPES) - {"membership:panel"}))
+
+    response = membership.call("POST", "membership", path, {"seed": 1, "size": 1}, others)
+
+    assert response.status_code == 403
+    assert not any("membership:panel" in scopes for scopes in ROLES.values())
+
+
 def test_the_panel_is_the_whole_partys(membership: Running) -> None:
     path = wave(membership)
-    token = membership.token("membership:read membership:write", "skane")
+    token = membership.token("membership:read membership:write membership:panel", "skane")
 
     def status(method: str, address: str, body: Any = None) -> int:
         return membership.call(method, "membership", address, body, token).status_code

@@ -8,14 +8,15 @@ import click
 from infra import config, preflight
 from infra.config import SERVICES, Config
 from samtal.client import Client, Refused, sign_token
+from samtal.demo import separation
 from samtal.demo.plan import DEFAULT_SCALE, DEFAULT_SEED
 from samtal.demo.server_process import LOG_FILE, Process, Stopped, serving, wait_until_ready
 from samtal.terminal import progress
 
 SCOPES = (
     *("membership:read", "membership:write", "campaign:write", "training:read", "training:write"),
-    *("metrics:read", "metrics:targets", "events:read"),
     *("access:invite", "campaign:answer", "membership:panel"),
+    *("campaign:read", "metrics:read", "metrics:targets", "events:read"),
 )
 INTERRUPTED = 130
 UNAUTHORIZED = 401
@@ -40,8 +41,11 @@ def command(scale: float | None, seed: int | None, exits: bool) -> None:
     If no services are running, the demo starts them, embedded, and keeps serving. A later run adds
     only what is new. After playing, it compares the party's goal board with the facts. With --exit
     it always compares, in every unit. On a difference, the exit status is 1.
+
+    The demo plays in embedded mode only, and refuses a folder with real data.
     """
     settings = config.load()
+    separation.check_embedded(settings)
     client = Client(settings, SCOPES)
     try:
         with _services(settings, client) as process:
@@ -49,6 +53,7 @@ def command(scale: float | None, seed: int | None, exits: bool) -> None:
             run = import_module("samtal.demo.run")
             if process is not None:
                 _wait_for_services(process, client, settings)
+            separation.check_no_real_data(settings, client)
             is_right = run.play(settings.home, client, scale, seed, every_unit=exits)
             if not exits:
                 _print_address(settings, is_new=process is not None)
@@ -63,7 +68,7 @@ def command(scale: float | None, seed: int | None, exits: bool) -> None:
 @contextmanager
 def _services(settings: Config, client: Client) -> Iterator[Process | None]:
     """Start the services unless they are running. None if they were not started here."""
-    if client.is_up("membership") or not settings.embedded:
+    if client.is_up("membership"):
         _check_installation(client)
         yield None
         return
@@ -103,7 +108,7 @@ def _check_installation(client: Client) -> None:
 def _print_address(settings: Config, *, is_new: bool) -> None:
     # Embedded, all services answer at the address of the pages.
     pages = settings.url("access")
-    metrics = f"{pages}/metrics" if settings.embedded else settings.url("metrics")
+    metrics = f"{pages}/metrics"
     status = "Serving until Ctrl-C." if is_new else "Samtal was running already, and still is."
     click.echo(f"{status} The API is described at {metrics}/docs.")
     # A token opens the board for an hour: it belongs on a screen, not in a log.
@@ -111,8 +116,7 @@ def _print_address(settings: Config, *, is_new: bool) -> None:
     if sys.stdout.isatty() and settings.secrets.can_sign:
         fragment = f"#token={sign_token(settings, 'metrics:read')}"
     click.echo(f"The goals of the whole party: {metrics}/{fragment}")
-    if settings.embedded:
-        click.echo(f"Open Samtal: {pages}")
+    click.echo(f"Open Samtal: {pages}")
 
 
 def _keep_serving(process: Process, settings: Config) -> None:

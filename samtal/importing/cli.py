@@ -11,6 +11,7 @@ import click
 from infra import clock, config
 from infra.organisation.tree import ROOT
 from samtal.client import Client
+from samtal.demo.separation import check_not_demo
 from samtal.importing import organisation, wheel
 from samtal.importing.columns import Columns, choose_columns
 from samtal.importing.importer import PROBLEM_COLUMN, Importer
@@ -35,7 +36,7 @@ def command() -> None:
 @click.option("--first", is_flag=True, help="Do nothing if there is an organisation already.")
 def units(file: Path, first: bool) -> None:
     """Load a new edition of the organisation. A file with errors changes nothing."""
-    client = Client(config.load(), ["membership:read", "membership:write"])
+    client = _client(["membership:read", "membership:write"])
     if first and client.get("membership", "/units", limit=1)["items"]:
         click.echo("There is an organisation already. Nothing was loaded.")
         return
@@ -49,7 +50,7 @@ def units(file: Path, first: bool) -> None:
 @click.option("--first", is_flag=True, help="Do nothing if there is a wheel already.")
 def national_wheel(file: Path, first: bool) -> None:
     """Create the national wheel from a TOML file of templates, by default the one of Samtal."""
-    client = Client(config.load(), ["campaign:read", "campaign:write"])
+    client = _client(["campaign:read", "campaign:write"])
     templates = wheel.read_templates(file)
     wheel.wait_for_organisation(client)
     if first and client.get("campaign", "/wheels", unit=ROOT, limit=1)["items"]:
@@ -92,7 +93,7 @@ def members(
     """
     scopes = ["membership:read", "membership:write"] + ["membership:personal"] * update
     importer = Importer(
-        Client(config.load(), scopes),
+        _client(scopes),
         "membership",
         "/members",
         ("id", "personal_number", "member_number", "email", "phone"),
@@ -112,7 +113,7 @@ def conversations(
     file: Path, columns: Path | None, encoding: str | None, rejects: Path | None
 ) -> None:
     """Import conversations. Each row needs an id."""
-    client = Client(config.load(), ["membership:read", "campaign:read", "campaign:write"])
+    client = _client(["membership:read", "campaign:read", "campaign:write"])
     importer = Importer(client, "campaign", "/conversations", ("id",))
     importer.run(*_open(importer, "conversations", file, columns, encoding), rejects)
 
@@ -135,7 +136,7 @@ def completions(
     """
     defaults = {"session_id": str(session or ""), "completed_on": on or ""}
     importer = Importer(
-        Client(config.load(), ["membership:personal", "training:read", "training:write"]),
+        _client(["membership:personal", "training:read", "training:write"]),
         "training",
         "/completions",
         ("member_number", "member_id"),
@@ -144,6 +145,12 @@ def completions(
         ("session_id", "member_number"),
     )
     importer.run(*_open(importer, "completions", file, columns, encoding), rejects)
+
+
+def _client(scopes: list[str]) -> Client:
+    settings = config.load()
+    check_not_demo(settings)
+    return Client(settings, scopes)
 
 
 def _open(

@@ -21,10 +21,15 @@ TRIALS = (
 @dataclass(frozen=True, kw_only=True)
 class HostHeader:
     host: Annotated[str, Text(0, data_key="Host", load_default="")]
+    forwarded: Annotated[str, Text(0, data_key="Forwarded", load_default="")] = ""
+    forwarded_for: Annotated[str, Text(0, data_key="X-Forwarded-For", load_default="")] = ""
+    real_ip: Annotated[str, Text(0, data_key="X-Real-IP", load_default="")] = ""
 
     @property
     def is_loopback(self) -> bool:
-        """Whether the address in the browser is this computer's own."""
+        """Whether the address in the browser is this computer's own, and no proxy is between."""
+        if self.forwarded or self.forwarded_for or self.real_ip:
+            return False
         try:
             return urlsplit(f"//{self.host}").hostname in LOOPBACK
         except ValueError:

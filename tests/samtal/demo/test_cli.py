@@ -15,6 +15,7 @@ import requests
 
 from infra import clock
 from infra.config import SERVICES
+from samtal.demo import state
 from tests import fork_server, process
 from tests.process import TIMEOUT_SECONDS, Running, eventually
 from tests.servers import free_ports
@@ -176,12 +177,56 @@ def test_without_exit_a_wrong_number_of_the_party_is_shown(tmp_path: Path) -> No
     running = fork_server.start(SERVICES, tmp_path)
     year = clock.today().year - 1
     body = {"unit": "1280", "arena": "door", "held_on": f"{year}-01-15", "count": 3}
+    # As after a first run that was interrupted.
+    state.load(tmp_path, 0.002, None, clock.today(), empty=True)
     try:
         eventually(lambda: running.call("POST", "campaign", "/conversations", body).ok, "logged")
         done = fork_server.samtal(SMALL, tmp_path, running.env, ok=False)
     finally:
         running.close()
     assert f"SE {year} conversations, door:" in done.stderr
+
+
+def test_demo_refuses_installation_with_real_member(tmp_path: Path) -> None:
+    running = fork_server.start(SERVICES, tmp_path)
+    body = {"unit": "1280", "joined_on": "2024-05-06", "source": "digital", "name": "Ada Provsson"}
+    try:
+        assert running.call("POST", "membership", "/members", body).status_code == 201
+        done = fork_server.samtal(SMALL, tmp_path, running.env, ok=False)
+        assert len(running.call("GET", "membership", "/members").json()["items"]) == 1
+        assert running.call("GET", "access", "/trials").json()["items"] == []
+    finally:
+        running.close()
+    assert "has real members" in done.stderr
+    assert f"SAMTAL_HOME={tmp_path}-demo make run" in done.stderr
+
+
+def test_demo_refuses_postgresql(tmp_path: Path) -> None:
+    real = {
+        "SAMTAL_AMQP_URI": "amqp://127.0.0.1:1/",
+        "SAMTAL_DATABASE_URL": "postgresql://127.0.0.1:1/{service}",
+    }
+    done = fork_server.samtal(SMALL, tmp_path, real, ok=False)
+    assert "does not play into PostgreSQL" in done.stderr
+
+
+@pytest.mark.parametrize("kind", ["members", "conversations", "completions", "units", "wheel"])
+def test_import_into_demo_is_refused(played: Running, tmp_path: Path, kind: str) -> None:
+    file = tmp_path / "members.csv"
+    file.write_text("Medlemsnr;Namn;Kommunkod;Medlem sedan\n7001;Ada Provsson;1280;2024-05-06\n")
+    done = fork_server.samtal(["import", kind, str(file)], home_of(played), played.env, ok=False)
+    assert "has the demo" in done.stderr
+    assert f"export SAMTAL_HOME={home_of(played)}-real" in done.stderr
+
+
+@pytest.mark.parametrize("header", ["Forwarded", "X-Forwarded-For", "X-Real-IP"])
+def test_forwarded_request_cannot_try_a_role(played: Running, header: str) -> None:
+    url, body = f"{played.url('access')}/trials/begin", {"role": "leader", "unit": "SE"}
+    assert played.http.post(url, json=body, timeout=TIMEOUT_SECONDS).ok
+    forwarded = played.http.post(
+        url, json=body, headers={header: "192.0.2.1"}, timeout=TIMEOUT_SECONDS
+    )
+    assert forwarded.status_code == 404
 
 
 def test_another_installations_services_are_not_mixed_in(

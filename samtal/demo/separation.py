@@ -1,0 +1,45 @@
+"""Keeps the demo apart from real data: anybody at the computer can sign in to the demo."""
+
+import sys
+from pathlib import Path
+
+import click
+
+from infra.config import Config
+from infra.organisation.tree import ROOT
+from samtal.client import Client
+
+LISTS = (("membership", "/members"), ("membership", "/prospects"), ("campaign", "/conversations"))
+
+
+def check_embedded(settings: Config) -> None:
+    if not settings.embedded:
+        raise click.ClickException(
+            "The demo invents members, so it does not play into PostgreSQL. Unset SAMTAL_AMQP_URI "
+            "and SAMTAL_DATABASE_URL, and run it again."
+        )
+
+
+def check_no_real_data(settings: Config, client: Client) -> None:
+    """Raises ClickException if people or conversations are stored, and not by a demo."""
+    if settings.plays_demo:
+        return
+    for service, path in LISTS:
+        if client.get(service, path, unit=ROOT, limit=1)["items"]:
+            raise click.ClickException(
+                f"{settings.home} has real {path.removeprefix('/')}, so the demo does not play "
+                "there. Stop Samtal if it runs, and give the demo its own folder:\n\n"
+                f"  SAMTAL_HOME={settings.home}-demo make run"
+            )
+
+
+def check_not_demo(settings: Config) -> None:
+    """Raises ClickException, with the commands for an empty installation, if this is the demo."""
+    if settings.plays_demo:
+        samtal = Path(sys.executable).with_name("samtal")
+        raise click.ClickException(
+            f"{settings.home} has the demo, which anybody at this computer can sign in to. Nothing "
+            "was imported. Stop the demo, and start an empty installation:\n\n"
+            f"  export SAMTAL_HOME={settings.home}-real\n  {samtal} run\n\n"
+            "Then import in a second terminal, with the same SAMTAL_HOME."
+        )

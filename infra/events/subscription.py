@@ -202,7 +202,11 @@ class Subscription:
             dead_letters.store(session, self.name, body, error, valid_type)
         telemetry.DEAD_LETTERED.labels(self.name).inc()
         log.warning(
-            "event_dead_lettered", subscription=self.name, type=valid_type, error=str(error)[:500]
+            "event_dead_lettered",
+            subscription=self.name,
+            type=valid_type,
+            error=str(error)[:500],
+            exc_info=None if isinstance(error, DecodeError) else error,
         )
 
     def _retry_one(self, letter_id: UUID) -> None:

@@ -47,6 +47,8 @@ def new_server(listener: Any, application: WSGIApplication) -> wsgi.Server:
         application,
         protocol=partial(Protocol, PendingRequests()),
         log_output=False,
+        # Otherwise an error that reaches the server is answered with its traceback.
+        debug=False,
         url_length_limit=READ_LIMIT_BYTES,
         socket_timeout=SILENCE_TIMEOUT_SECONDS,
     )

@@ -15,6 +15,7 @@ import orjson
 import structlog
 
 from infra import context
+from infra.observability import telemetry
 from infra.observability.log_dedup import LogDeduplicator
 
 # Without local variables, which may hold personal data.
@@ -66,10 +67,23 @@ def setup(level: str, form: str, replica: str, service: str | None = None) -> No
             *(_text_renderers() if as_text else _json_renderers()),
         ],
         wrapper_class=structlog.make_filtering_bound_logger(level),
-        logger_factory=structlog.WriteLoggerFactory(sys.stderr),
+        logger_factory=lambda *_: StderrLogger(),
         cache_logger_on_first_use=True,
     )
     _redirect_library_logs()
+
+
+class StderrLogger:
+    """Writes lines to standard error. It drops a line that cannot be written, and counts it."""
+
+    def msg(self, line: str) -> None:
+        try:
+            sys.stderr.write(line + "\n")
+            sys.stderr.flush()
+        except OSError:
+            telemetry.LOG_WRITE_FAILURES.inc()
+
+    debug = info = warning = error = critical = msg
 
 
 class AddContext:

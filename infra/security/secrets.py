@@ -68,9 +68,11 @@ class Secrets:
 def embedded_secrets(home: Path, configured: Secrets) -> Secrets:
     """The configured keys, completed with those stored in `home`.
 
-    Raises ConfigError when the folder cannot be used.
+    Raises ConfigError when the folder cannot be used, or has a register without its data key.
     """
     try:
+        if not configured.data_keys:
+            _check_key_is_not_lost(home)
         stored = _load_or_create(home / FILE)
     except OSError as error:
         raise ConfigError(
@@ -84,11 +86,24 @@ def embedded_secrets(home: Path, configured: Secrets) -> Secrets:
     ).checked(decrypts=True)
 
 
+def _check_key_is_not_lost(home: Path) -> None:
+    if (home / "membership.db").exists() and not (home / FILE).exists():
+        raise ConfigError(
+            f"{home / FILE} is missing. It has the data key, without which the register cannot be "
+            "read. Restore the file from your backup, or set SAMTAL_DATA_KEY to the key."
+        )
+
+
 def _load_or_create(path: Path) -> Secrets:
     if not path.exists():
         _create(path)
-    stored = json.loads(path.read_text(encoding="utf-8"))
-    return Secrets(token_key=stored["token_key"], data_keys=tuple(stored["data_keys"]))
+    try:
+        stored = json.loads(path.read_text(encoding="utf-8"))
+        return Secrets(token_key=stored["token_key"], data_keys=tuple(stored["data_keys"]))
+    except (ValueError, LookupError, TypeError) as error:
+        raise ConfigError(
+            f"{path} is damaged. It has the data key: restore the file from your backup."
+        ) from error
 
 
 def _create(path: Path) -> None:

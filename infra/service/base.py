@@ -4,6 +4,9 @@ from dataclasses import dataclass, replace
 from typing import Annotated, Any, ClassVar
 from uuid import UUID
 
+from sqlalchemy.orm import Session
+
+from infra.config import Config
 from infra.database import Database, migrate
 from infra.errors import Forbidden, Unavailable
 from infra.events import feed, feed_table
@@ -27,6 +30,7 @@ from infra.service.unit_access import UnitAccess
 
 OVERRIDABLE = (
     "batch_size",
+    "check_settings",
     "hosts_others",
     "invalidate_caches",
     "prepare",
@@ -78,6 +82,10 @@ class Service(DeadLetters, FeedRevocationRoutes, UnitAccess):
     def prepare(cls, database: Database) -> None:
         """Prepare the database of an embedded service, before its first use."""
 
+    @classmethod
+    def check_settings(cls, settings: Config, session: Session) -> None:
+        """Raise Unavailable if the settings do not fit the stored data."""
+
     @route("GET", "/health/live", None)
     def live(self) -> dict[str, str]:
         """Whether the process responds."""
@@ -89,6 +97,7 @@ class Service(DeadLetters, FeedRevocationRoutes, UnitAccess):
         with self.database.read_only() as session:
             if not migrate.is_ready(session.connection(), self.name):
                 raise Unavailable("The database is not migrated: run samtal migrate.")
+            self.check_settings(self.settings, session)
         is_loading = self.settings.embedded and self.subscription.is_catching_up("membership")
         with self.database.read_only() as session:
             units = len(self.units.tree(session))

@@ -2,6 +2,7 @@
 
 import sys
 from collections.abc import Callable
+from contextlib import suppress
 from typing import Any
 
 import eventlet
@@ -10,8 +11,8 @@ from nameko.containers import ServiceContainer, WorkerContext
 from infra import context
 from infra.config import Config
 from infra.context import Context
-from infra.database import Database
-from infra.errors import DeclarationConflict
+from infra.database import DATABASE_ERRORS, Database, migrate
+from infra.errors import ConfigError, DeclarationConflict, Unavailable
 from infra.organisation.units import TREE_CHANGED, Units
 from infra.security.auth import Caller, Tokens
 from infra.service.gauges import Gauges
@@ -37,8 +38,18 @@ class Container(ServiceContainer):
 
     def start(self) -> None:
         """Start all parts. They start in any order, so threads and calls wait for the last one."""
+        self._check_settings()
         super().start()
         self._all_started.send()
+
+    def _check_settings(self) -> None:
+        """Raises ConfigError. If the database is not ready yet, the readiness check does this."""
+        try:
+            with suppress(*DATABASE_ERRORS), self.store.read_only() as session:
+                if migrate.is_ready(session.connection(), self.service_name):
+                    self.service_cls.check_settings(self.settings, session)
+        except Unavailable as error:
+            raise ConfigError(error.detail) from error
 
     def new_service(self, entrypoint: Any, caller: Caller | None = None) -> Any:
         """An instance of the service with its dependencies, for one request, call or batch."""

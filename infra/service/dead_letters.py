@@ -79,7 +79,6 @@ class LetterSummary:
 class LetterResponse(LetterSummary):
     """A dead letter with the message as it arrived: as text if it is UTF-8, else in base64."""
 
-    traceback: Annotated[str, Text(required=True)]
     body: Annotated[str, Text(required=True)]
     body_is_base64: Annotated[bool, Flag(required=True)]
 
@@ -111,7 +110,7 @@ class DeadLetters:
 
     @route("GET", "/dead-letters/<uuid:letter_id>", "ops")
     def show_dead_letter(self, letter_id: UUID) -> LetterResponse:
-        """Get a dead letter with its error, traceback and message."""
+        """Get a dead letter with its error and message. The log has the traceback."""
         self._check_unit()
         with self.database.read_only() as session:
             letter = dead_letters.get(session, self.name, letter_id)

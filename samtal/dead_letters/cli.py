@@ -85,7 +85,7 @@ def list_letters(subscription: str | None, event_type: str | None, exhausted: bo
 @SUBSCRIPTION
 @click.option("--body", "body_only", is_flag=True, help="Print only the original bytes.")
 def show(letter_id: UUID, subscription: str | None, body_only: bool) -> None:
-    """Show a dead letter with its error, traceback and body."""
+    """Show a dead letter with its error and body. The log has the traceback."""
     letter = _find(Client(config.load(), ["ops"]), _services(subscription), letter_id)
     body = letter["body"]
     if body_only:
@@ -94,7 +94,7 @@ def show(letter_id: UUID, subscription: str | None, body_only: bool) -> None:
     for name in ("id", "subscription", "type", "attempts", "first_failed_at", "failed_at"):
         click.echo(f"{name:<16}{sanitize(str(letter[name] or 'unreadable'))}")
     click.echo(f"{'retry_at':<16}{letter['retry_at'] or 'no automatic retry'}")
-    click.echo(f"\n{sanitize(letter['traceback'])}")
+    click.echo(f"\n{sanitize(letter['error'])}\n")
     click.echo("base64:" if letter["body_is_base64"] else "body:")
     click.echo(sanitize(body))
 

@@ -6,11 +6,12 @@ from nameko.extensions import DependencyProvider
 from sqlalchemy.orm import Session
 
 from infra import context
+from infra.config import Config
 from infra.organisation.tree import Tree
 from infra.organisation.units import VersionCache, load_tree
 from infra.security.encryption import Cipher
 from infra.service import Service
-from services.membership.personal_data.vault import Vault, Vaults
+from services.membership.personal_data.vault import Vault, Vaults, check_key
 
 
 class VaultsProvider(DependencyProvider):
@@ -38,6 +39,10 @@ class MembershipRoutesBase(Service):
 
     vaults = VaultsProvider()
     tree = TreeProvider()
+
+    @classmethod
+    def check_settings(cls, settings: Config, session: Session) -> None:
+        check_key(session, Cipher(settings.secrets.data_keys))
 
     def open_vault(self) -> Vault:
         """Call it before a transaction begins: the first call may need one of its own."""

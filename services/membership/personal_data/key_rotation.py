@@ -18,12 +18,13 @@ from services.membership.personal_data.vault import BlindKey
 from services.membership.prospects.models import Prospect
 
 ENCRYPTED_COLUMNS: tuple[InstrumentedAttribute[Any], ...] = (
-    BlindKey.sealed,
     Member.personal,
     Prospect.personal,
     FollowUp.text,
     HarassmentReport.content,
     MergeDetails.details,
+    # Last: membership checks its keys against this value, so it needs the old key until the end.
+    BlindKey.sealed,
 )
 """Their tables have the primary key `id`."""
 

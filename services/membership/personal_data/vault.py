@@ -5,11 +5,23 @@ from collections.abc import Mapping
 from typing import Any, TypedDict
 
 import orjson
+from cryptography.fernet import InvalidToken
 from sqlalchemy import LargeBinary, select
-from sqlalchemy.orm import Mapped, mapped_column
+from sqlalchemy.orm import Mapped, Session, mapped_column
 
 from infra.database import Base, Database, insert_ignore
+from infra.errors import Unavailable
 from infra.security.encryption import BlindIndex, Cipher
+
+
+class WrongDataKey(Unavailable):
+    """No configured key decrypts the stored data."""
+
+    def __init__(self) -> None:
+        super().__init__(
+            "The data key does not decrypt the register. Set SAMTAL_DATA_KEY to the keys that "
+            "encrypted it, or restore secrets.json in embedded mode, and start membership again."
+        )
 
 
 class BlindKey(Base):
@@ -55,8 +67,8 @@ class Vault:
         return self._cipher.encrypt(dict(data))
 
     def decrypt(self, encrypted: bytes) -> Any:
-        """An empty object for erased data. Raises InvalidToken if no key fits."""
-        return self._cipher.decrypt(encrypted) if encrypted else {}
+        """An empty object for erased data. Raises WrongDataKey if no key fits."""
+        return _decrypt(self._cipher, encrypted) if encrypted else {}
 
     def index(self, kind: str, value: str) -> bytes:
         """The blind index of a value, by which encrypted data can be found."""
@@ -95,4 +107,18 @@ class Vaults:
             with database.transaction() as session:
                 insert_ignore(session, BlindKey, [{"id": 1, "sealed": new_key}])
                 encrypted = session.scalars(query).one()
-        return bytes.fromhex(self._cipher.decrypt(encrypted)["key"])
+        return bytes.fromhex(_decrypt(self._cipher, encrypted)["key"])
+
+
+def check_key(session: Session, cipher: Cipher) -> None:
+    """Raise WrongDataKey, unless the keys fit the register. Any key fits an unused one."""
+    encrypted = session.scalar(select(BlindKey.sealed))
+    if encrypted is not None:
+        _decrypt(cipher, encrypted)
+
+
+def _decrypt(cipher: Cipher, encrypted: bytes) -> dict[str, Any]:
+    try:
+        return cipher.decrypt(encrypted)
+    except InvalidToken as error:
+        raise WrongDataKey from error

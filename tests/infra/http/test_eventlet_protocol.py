@@ -72,3 +72,20 @@ def test_after_an_endless_line_a_body_is_read_no_further() -> None:
         reader.readline()
     with pytest.raises(OSError, match="broken"):
         reader.read(1)
+
+
+def test_error_outside_a_route_shows_no_traceback() -> None:
+    def application(*_: object) -> list[bytes]:
+        raise RuntimeError("secret")
+
+    with (
+        eventlet.listen(("127.0.0.1", 0)) as listener,
+        eventlet.connect(listener.getsockname()) as client,
+    ):
+        client.sendall(b"GET / HTTP/1.1\r\nHost: localhost\r\nConnection: close\r\n\r\n")
+        eventlet_protocol.serve_connection(
+            eventlet_protocol.new_server(listener, application), *listener.accept()
+        )
+        response = client.makefile("rb").read()
+    assert response.startswith(b"HTTP/1.1 500")
+    assert b"secret" not in response

@@ -108,7 +108,7 @@ def test_what_failed_is_counted_once_when_it_is_tried_again_after_the_cause_is_m
         again = site.kept()
         assert again["attempts"] > letter["attempts"]
         assert again["first_failed_at"] == letter["first_failed_at"] < again["failed_at"]
-        assert "Traceback" in site.shown(letter)["traceback"]
+        assert "Traceback" not in str(site.shown(letter))
     assert site.conversations() == before
     for _ in range(3):
         assert site.call("POST", "/retry", {"type": LOGGED}).status_code == 200

@@ -97,7 +97,7 @@ def test_a_letter_is_shown_without_taking_hold_of_the_terminal(running: Running)
     shown = samtal(running, "show", letter_id).stdout
     assert "metrics" in shown
     assert "no automatic retry" in shown
-    assert "Traceback" in shown
+    assert "DecodeError" in shown
     assert "many" in shown
     assert "\x1b" not in shown
     body = json.loads(samtal(running, "show", letter_id, "--body").stdout)

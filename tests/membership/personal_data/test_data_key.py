@@ -1,0 +1,83 @@
+"""A missing or wrong data key stops membership, with the remedy."""
+
+import shutil
+import sqlite3
+from collections.abc import Iterator
+from contextlib import closing, contextmanager
+from pathlib import Path
+
+import pytest
+from cryptography.fernet import Fernet
+
+from infra.config import SERVICES
+from infra.security.encryption import Cipher
+from infra.security.secrets import Secrets, embedded_secrets
+from tests import fork_server
+from tests.process import Running
+from tests.servers import free_ports
+
+STORED_KEY = {"SAMTAL_DATA_KEY": ""}
+OTHER_KEY = Fernet.generate_key().decode()
+JOIN = {"unit": "1280", "joined_on": "2024-05-06", "source": "digital", "name": "Ada Provsson"}
+
+
+@contextmanager
+def membership(home: Path) -> Iterator[Running]:
+    with closing(fork_server.start(["membership"], home, STORED_KEY)) as running:
+        yield running
+        running.stop()
+
+
+@pytest.fixture(scope="module")
+def register(tmp_path_factory: pytest.TempPathFactory) -> Path:
+    home = tmp_path_factory.mktemp("register")
+    embedded_secrets(home, Secrets())
+    with membership(home) as running:
+        assert running.call("POST", "membership", "/members", JOIN).status_code == 201
+    return home
+
+
+@pytest.fixture
+def home(register: Path, tmp_path: Path) -> Path:
+    return shutil.copytree(register, tmp_path, dirs_exist_ok=True)
+
+
+def refusal(home: Path, env: dict[str, str]) -> str:
+    ports = zip(SERVICES, free_ports(len(SERVICES)), strict=True)
+    addresses = {f"SAMTAL_{name.upper()}_ADDRESS": f"127.0.0.1:{port}" for name, port in ports}
+    done = fork_server.samtal(["run"], home, addresses | env, ok=False)
+    assert done.returncode == 2
+    assert "Traceback" not in done.stderr
+    return done.stderr
+
+
+def test_lost_secrets_file_is_not_replaced(home: Path) -> None:
+    (home / "secrets.json").unlink()
+    assert "Restore the file from your backup" in refusal(home, STORED_KEY)
+    assert not (home / "secrets.json").exists()
+
+
+@pytest.mark.parametrize("content", ["", "{}", "[]"])
+def test_damaged_secrets_file_stops_the_start(home: Path, content: str) -> None:
+    (home / "secrets.json").write_text(content)
+    assert "secrets.json is damaged" in refusal(home, STORED_KEY)
+
+
+def test_wrong_key_stops_the_start_and_changes_nothing(home: Path) -> None:
+    assert "Set SAMTAL_DATA_KEY" in refusal(home, {"SAMTAL_DATA_KEY": OTHER_KEY})
+    with membership(home) as running:
+        assert running.call("POST", "membership", "/members", JOIN).status_code == 201
+
+
+def test_register_of_another_key_fails_readiness_and_reads(home: Path) -> None:
+    with membership(home) as running:
+        with closing(sqlite3.connect(home / "membership.db", timeout=90)) as database, database:
+            foreign = [Cipher([OTHER_KEY]).encrypt({})]
+            database.execute("UPDATE blind_key SET sealed = ?", foreign)
+            database.execute("UPDATE member SET personal = ?", foreign)
+        ready = running.call("GET", "membership", "/health/ready")
+        running.http.headers["X-Purpose"] = "test"
+        members = running.call("GET", "membership", "/members")
+    for response in (ready, members):
+        assert response.status_code == 503
+        assert "SAMTAL_DATA_KEY" in response.json()["detail"]

@@ -22,6 +22,7 @@ nav:
           - operating/index.md
           - operating/install.md
           - operating/configure.md
+          - operating/import.md
           - operating/upgrade.md
           - operating/monitor.md
           - operating/runbook.md

@@ -9,7 +9,7 @@ from rich.progress import Progress
 from infra.config import SERVICES
 from samtal.client import Client
 from samtal.demo.plan import Branch
-from samtal.importing.organisation import load
+from samtal.importing.organisation import load, read_table
 from services.membership.units.organisation_file import REFERENCE
 
 TIMEOUT_SECONDS = 60.0
@@ -21,7 +21,7 @@ def prepare(client: Client, bars: Progress) -> tuple[Branch, ...]:
     task = bars.add_task("Organisation", total=len(SERVICES))
     units = list(client.pages("membership", "/units"))
     if not units:
-        load(client, REFERENCE)
+        load(client, read_table(REFERENCE))
         units = list(client.pages("membership", "/units"))
     for service in SERVICES:
         deadline = time.monotonic() + TIMEOUT_SECONDS

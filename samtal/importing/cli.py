@@ -1,7 +1,6 @@
 """The command `samtal import`: the organisation, the wheel, members, conversations, courses."""
 
 import sys
-from collections.abc import Callable
 from pathlib import Path
 from typing import Any
 from uuid import UUID
@@ -13,12 +12,27 @@ from infra.organisation.tree import ROOT
 from samtal.client import Client
 from samtal.demo.separation import check_not_demo
 from samtal.importing import organisation, wheel
-from samtal.importing.columns import Columns, choose_columns
-from samtal.importing.importer import PROBLEM_COLUMN, Importer
-from samtal.importing.tables import Table, read
-
-EXISTING_FILE = click.Path(exists=True, dir_okay=False, path_type=Path)
-Command = Callable[..., Any]
+from samtal.importing.columns import (
+    Columns,
+    choose_columns,
+    chosen_columns,
+    column_notes,
+    header_test,
+)
+from samtal.importing.importer import Importer, Reject
+from samtal.importing.items import RowRules
+from samtal.importing.options import (
+    EXISTING_FILE,
+    TableOptions,
+    file_options,
+    table_options,
+    unit_option,
+)
+from samtal.importing.rejects import rejects_file
+from samtal.importing.summary import Summary
+from samtal.importing.tables import Layout, Table, read
+from samtal.terminal import progress
+from services.membership.members.models import HOME_KINDS
 
 
 @click.group("import")
@@ -27,20 +41,23 @@ def command() -> None:
 
     Columns are named like the fields of the HTTP API, or as in common Swedish and English
     registers. On a terminal, the command asks for the meaning of other columns, shows the first
-    rows and remembers the answers. Importing a file again changes nothing.
+    rows and remembers the answers. It names everything in the file that it does not import.
+    Importing a file again changes nothing.
     """
 
 
 @command.command("units")
-@click.argument("file", type=EXISTING_FILE)
+@file_options
 @click.option("--first", is_flag=True, help="Do nothing if there is an organisation already.")
-def units(file: Path, first: bool) -> None:
+def units(file: Path, first: bool, **layout: Any) -> None:
     """Load a new edition of the organisation. A file with errors changes nothing."""
     client = _client(["membership:read", "membership:write"])
     if first and client.get("membership", "/units", limit=1)["items"]:
         click.echo("There is an organisation already. Nothing was loaded.")
         return
-    response = organisation.load(client, file)
+    table = organisation.read_table(file, Layout(**layout))
+    _print(table.notes + column_notes(organisation.columns_of(table)))
+    response = organisation.load(client, table)
     counts = ", ".join(f"{name} {n}" for name, n in response.items() if isinstance(n, int))
     click.echo(f"The organisation was loaded from {file.name}. {counts}".strip())
 
@@ -60,91 +77,64 @@ def national_wheel(file: Path, first: bool) -> None:
     click.echo(f"The wheel was created with {len(templates)} templates and {entries} entries.")
 
 
-def table_options(function: Command) -> Command:
-    """The argument and the options of commands that import rows."""
-    options = (
-        click.argument("file", type=EXISTING_FILE),
-        click.option(
-            "--columns",
-            type=EXISTING_FILE,
-            help='The field of each column, as lines of "column" = "field". "" leaves one out.',
-        ),
-        click.option("--encoding", help="The encoding of a CSV file, if it can't be detected."),
-        click.option(
-            "--rejects",
-            type=click.Path(dir_okay=False, writable=True, path_type=Path),
-            help="Write rejected rows to this CSV file, with the reason. Correct it and import it.",
-        ),
-    )
-    for option in reversed(options):
-        function = option(function)
-    return function
-
-
 @command.command("members")
 @table_options
+@unit_option
 @click.option("--update", is_flag=True, help="Change members who exist, after a summary.")
-def members(
-    file: Path, columns: Path | None, encoding: str | None, rejects: Path | None, update: bool
-) -> None:
+def members(unit: str | None, update: bool, **values: Any) -> None:
     """Import members, also former ones with `left_on` and `reason`.
 
     Each row needs an id, a personal_number, a member_number, an email or a phone.
     """
     scopes = ["membership:read", "membership:write"] + ["membership:personal"] * update
-    importer = Importer(
-        _client(scopes),
-        "membership",
-        "/members",
-        ("id", "personal_number", "member_number", "email", "phone"),
-        {"source": "import"},
-    )
-    table, chosen = _open(importer, "members", file, columns, encoding)
+    options = TableOptions(**values)
+    keys = ("personal_number", "member_number", "email", "phone", "id")
+    rules = RowRules(keys, {"source": "import"}, unit, HOME_KINDS, options.date_order)
+    importer = Importer(_client(scopes), "membership", "/members", rules)
+    table, columns = _open(importer, "members", options)
     if update:
-        click.echo(importer.preview_update(table, chosen))
+        counts = _run(importer, table, columns, {"update": True, "dry_run": True}).counts
+        click.echo(
+            f"{counts['created']} new, {counts['changed']} changed, {counts['exists']} unchanged, "
+            f"{counts['rejected']} rejected"
+        )
         if _is_terminal():
             click.confirm("Continue?", abort=True)
-    importer.run(table, chosen, rejects, update=update)
+    _import(importer, table, columns, options.rejects, update=update)
 
 
 @command.command("conversations")
 @table_options
-def conversations(
-    file: Path, columns: Path | None, encoding: str | None, rejects: Path | None
-) -> None:
+@unit_option
+def conversations(unit: str | None, **values: Any) -> None:
     """Import conversations. Each row needs an id."""
+    options = TableOptions(**values)
     client = _client(["membership:read", "campaign:read", "campaign:write"])
-    importer = Importer(client, "campaign", "/conversations", ("id",))
-    importer.run(*_open(importer, "conversations", file, columns, encoding), rejects)
+    rules = RowRules(("id",), unit=unit, date_order=options.date_order)
+    importer = Importer(client, "campaign", "/conversations", rules)
+    _import(importer, *_open(importer, "conversations", options), options.rejects)
 
 
 @command.command("completions")
 @table_options
-@click.option("--session", type=click.UUID, help="The session, unless the rows have a session_id.")
-@click.option("--on", help="The day, unless the rows have a completed_on.")
-def completions(
-    file: Path,
-    columns: Path | None,
-    encoding: str | None,
-    rejects: Path | None,
-    session: UUID | None,
-    on: str | None,
-) -> None:
+@click.option("--session", type=click.UUID, help="The session of rows without a session_id.")
+@click.option("--on", help="The day of rows without a completed_on.")
+def completions(session: UUID | None, on: str | None, **values: Any) -> None:
     """Import who completed a course. Each row needs a member_number or a member_id.
 
     A course that is always open has a session with the id of the course.
     """
+    options = TableOptions(**values)
     defaults = {"session_id": str(session or ""), "completed_on": on or ""}
     importer = Importer(
         _client(["membership:personal", "training:read", "training:write"]),
         "training",
         "/completions",
-        ("member_number", "member_id"),
-        {name: text for name, text in defaults.items() if text},
+        RowRules(("member_number", "member_id"), defaults, date_order=options.date_order),
         "/sessions/{session_id}/completions",
         ("session_id", "member_number"),
     )
-    importer.run(*_open(importer, "completions", file, columns, encoding), rejects)
+    _import(importer, *_open(importer, "completions", options), options.rejects)
 
 
 def _client(scopes: list[str]) -> Client:
@@ -153,14 +143,50 @@ def _client(scopes: list[str]) -> Client:
     return Client(settings, scopes)
 
 
-def _open(
-    importer: Importer, name: str, file: Path, columns_file: Path | None, encoding: str | None
-) -> tuple[Table, Columns]:
-    """The table of a file, and the field of each column."""
-    table = read(file, encoding, left_out=PROBLEM_COLUMN)
+def _open(importer: Importer, name: str, options: TableOptions) -> tuple[Table, Columns]:
+    """The table of a file, and the field of each column. Prints what is left out."""
     remembered = config.load().home / f"columns-{name}.toml"
-    columns = choose_columns(table, importer.fields, columns_file, remembered, _is_terminal())
+    is_header = header_test(importer.fields, chosen_columns(options.columns, remembered))
+    table = read(options.file, is_header, options)
+    _print(table.notes)
+    columns = choose_columns(table, importer.fields, options.columns, remembered, _is_terminal())
+    _print(column_notes(columns))
     return table, columns
+
+
+def _import(
+    importer: Importer, table: Table, columns: Columns, rejects: Path | None, update: bool = False
+) -> None:
+    """Import the table and print the summary. Exits with status 1 if a row was rejected."""
+    with rejects_file(rejects, table) as reject:
+        summary = _run(importer, table, columns, {"update": True} if update else {}, reject)
+    _print(summary.rejections(), err=True)
+    if summary.rejected and rejects is None:
+        click.echo("--rejects FILE writes every rejected row to a file, to correct.", err=True)
+    statuses = ("created", *(["changed"] if update else []), "exists", "rejected")
+    counts = ", ".join(f"{summary.counts[status]} {status}" for status in statuses)
+    click.echo(f"{table.path.name}: {counts}")
+    if summary.rejected:
+        sys.exit(1)
+
+
+def _run(
+    importer: Importer,
+    table: Table,
+    columns: Columns,
+    options: dict[str, bool],
+    reject: Reject = lambda row, problem: None,
+) -> Summary:
+    with progress() as bars:
+        task = bars.add_task(f"Importing {table.path.name}", total=table.last_row)
+        return importer.run(
+            table, columns, options, reject, lambda row: bars.update(task, completed=row)
+        )
+
+
+def _print(lines: list[str], *, err: bool = False) -> None:
+    for line in lines:
+        click.echo(line, err=err)
 
 
 def _is_terminal() -> bool:

@@ -3,13 +3,14 @@
 import re
 import tomllib
 from collections.abc import Collection, Mapping, Sequence
-from itertools import islice
+from itertools import combinations, islice
 from pathlib import Path
 
 import click
 import orjson
 from rich.table import Table as RichTable
 
+from samtal.importing.sheets import IsHeader
 from samtal.importing.tables import Row, Table
 from samtal.terminal import stdout_console
 
@@ -47,54 +48,81 @@ HEADERS = {
 }
 """Headers by field, besides the field's own name."""
 
+PROBLEM_COLUMN = "problem"
+"""The last column of a file of rejected rows. It is left out when the file is imported."""
+
 PREVIEW_ROWS = 10
 
 Columns = Mapping[str, str]
 """The field of each column; an empty text leaves the column out."""
 
 
+def header_test(fields: Collection[str], chosen: Columns) -> IsHeader:
+    """Recognises the headers of `fields`, and those that the user has given a field."""
+    known = _fields_by_header(fields)
+    return lambda text: text in chosen or _normalise(text) in known
+
+
 def choose_columns(
     table: Table, fields: Collection[str], file: Path | None, remembered: Path, is_terminal: bool
 ) -> Columns:
-    """The columns from `file`, or those chosen before, or the proposed ones.
+    """The columns from `file`, or else those chosen before, added to the proposed ones.
 
     On a terminal the user completes and confirms the proposal, and it is remembered. Elsewhere,
     unknown columns raise ClickException.
     """
-    if file is not None:
-        return _check(table, read_columns(file), fields)
-    if all(name in fields for name in table.columns if name):
+    if file is None and all(name in fields for name in table.columns if name):
         return {name: name for name in table.columns if name}
-    chosen_before = read_columns(remembered) if remembered.exists() else {}
-    columns: Columns = propose_columns(table.columns, fields) | chosen_before
+    chosen = chosen_columns(file, remembered)
+    columns = propose_columns(table.columns, fields, chosen)
     unknown = [name for name in table.columns if name and name not in columns]
-    if is_terminal:
-        columns = _check(table, {**columns, **_ask(unknown, fields)}, fields)
+    if is_terminal and file is None:
+        columns = _check({**columns, **_ask(unknown, fields)}, fields)
         _confirm(table, columns)
-        write_columns(remembered, {**chosen_before, **columns})
+        write_columns(remembered, {**chosen, **columns})
         return columns
     if unknown:
         raise click.ClickException(
-            f"{table.path.name} has columns that are not known: {', '.join(unknown)}. Write a file "
-            "with a line for each, and pass it with --columns. An empty text leaves a column out:\n"
-            + "\n".join(f'"{name}" = ""' for name in unknown)
+            f"{table.path.name} has columns that are not known: {', '.join(unknown)}. Write these "
+            "lines to a file, and pass it with --columns. An empty text leaves a column out, and "
+            "a field can have only one column.\n"
+            + _as_toml({name: columns.get(name, "") for name in table.columns if name}).rstrip()
         )
-    return _check(table, columns, fields)
+    return _check(columns, fields)
 
 
-def propose_columns(headers: Sequence[str], fields: Collection[str]) -> dict[str, str]:
-    """The field of each header that names one, in Swedish or English."""
-    known = {_normalise(name): name for name in (*fields, *NAME_PARTS)}
-    for field, names in HEADERS.items():
-        if field in fields or field in NAME_PARTS:
-            known |= {_normalise(name): field for name in names}
-    return {name: known[_normalise(name)] for name in headers if _normalise(name) in known}
+def chosen_columns(file: Path | None, remembered: Path) -> Columns:
+    if file is not None:
+        return read_columns(file)
+    return read_columns(remembered) if remembered.exists() else {}
+
+
+def propose_columns(headers: Sequence[str], fields: Collection[str], chosen: Columns) -> Columns:
+    """The chosen field of each header, or else the field that it names, unless that is taken."""
+    known = _fields_by_header(fields)
+    columns = {name: chosen[name] for name in headers if name in chosen}
+    guesses = {name: known[_normalise(name)] for name in headers if _normalise(name) in known}
+    # First the name's parts: beside them, a column "Medlem" is hardly a name.
+    for name, field in sorted(guesses.items(), key=lambda guess: guess[1] not in NAME_PARTS):
+        if not any(_collide(field, other) for other in columns.values()):
+            columns.setdefault(name, field)
+    return {name: columns[name] for name in headers if name in columns}
+
+
+def column_notes(columns: Columns) -> list[str]:
+    """Says which field each column became, and which columns are left out."""
+    renamed = [f"“{name}” as {field}" for name, field in columns.items() if field not in ("", name)]
+    left_out = [f"“{name}”" for name, field in columns.items() if not field]
+    notes = [f"Columns are read: {', '.join(renamed)}."] if renamed else []
+    if left_out:
+        notes.append(f"Columns without a field are not imported: {', '.join(left_out)}.")
+    return notes
 
 
 def read_columns(file: Path) -> dict[str, str]:
     """A TOML file with the field of each column."""
     try:
-        columns = tomllib.loads(file.read_text(encoding="utf-8"))
+        columns = tomllib.loads(file.read_text(encoding="utf-8-sig"))
     except (tomllib.TOMLDecodeError, UnicodeDecodeError) as error:
         raise click.ClickException(f"{file.name} is not a TOML file: {error}.") from error
     wrong = [name for name, field in columns.items() if not isinstance(field, str)]
@@ -104,41 +132,57 @@ def read_columns(file: Path) -> dict[str, str]:
 
 
 def write_columns(file: Path, columns: Columns) -> None:
-    # A JSON text is a TOML text as well.
-    lines = (f"{_quote(name)} = {_quote(field)}\n" for name, field in sorted(columns.items()))
     file.parent.mkdir(parents=True, exist_ok=True)
-    file.write_text("".join(lines), encoding="utf-8")
+    file.write_text(_as_toml(columns), encoding="utf-8")
 
 
 def fields_of_row(row: Row, columns: Columns) -> dict[str, str]:
     """The cells by field. A first and a last name become one."""
-    cells = {columns[name]: text for name, text in (row.cells or {}).items() if columns.get(name)}
+    cells = {columns[name]: text for name, text in row.cells.items() if columns.get(name)}
     parts = [cells.pop(part, "") for part in NAME_PARTS]
     if any(parts):
         cells["name"] = " ".join(filter(None, parts))
     return cells
 
 
-def _check(table: Table, columns: Columns, fields: Collection[str]) -> Columns:
-    """The columns of the table. Each must have a field that exists, and no field two columns."""
-    used = {name: columns.get(name) for name in table.columns if name}
-    missing = [name for name, field in used.items() if field is None]
-    if missing:
-        raise click.ClickException(f"No field is named for the column {', '.join(missing)}.")
-    chosen = [field for field in used.values() if field]
-    for field in chosen:
-        if field not in fields and field not in NAME_PARTS:
+def _fields_by_header(fields: Collection[str]) -> dict[str, str]:
+    targets = _with_name_parts(fields)
+    known = {_normalise(name): name for name in targets}
+    for field, names in HEADERS.items():
+        if field in targets:
+            known |= {_normalise(name): field for name in names}
+    return known | {PROBLEM_COLUMN: ""}
+
+
+def _with_name_parts(fields: Collection[str]) -> list[str]:
+    return sorted([*fields, *(NAME_PARTS if "name" in fields else ())])
+
+
+def _collide(field: str, other: str) -> bool:
+    pair = {field, other}
+    return bool(field) and (field == other or ("name" in pair and not pair.isdisjoint(NAME_PARTS)))
+
+
+def _check(columns: Columns, fields: Collection[str]) -> Columns:
+    """Each column must have a field that exists, and no field two columns."""
+    targets = _with_name_parts(fields)
+    for field in filter(None, columns.values()):
+        if field not in targets:
             raise click.ClickException(
-                f"There is no field {field}. The fields are: {', '.join(sorted(fields))}."
+                f"There is no field {field}. The fields are: {', '.join(targets)}."
             )
-        if chosen.count(field) > 1 or (field in NAME_PARTS and "name" in chosen):
-            raise click.ClickException(f"Two columns have the field {field}. Leave one out.")
-    return {name: field or "" for name, field in used.items()}
+    for (name, field), (other_name, other) in combinations(columns.items(), 2):
+        if _collide(field, other):
+            raise click.ClickException(
+                f"Two columns have the field {field}: {name} and {other_name}. Leave one out "
+                "with --columns."
+            )
+    return columns
 
 
 def _ask(unknown: list[str], fields: Collection[str]) -> dict[str, str]:
     if unknown:
-        click.echo(f"Fields: {', '.join(sorted([*fields, *NAME_PARTS]))}")
+        click.echo(f"Fields: {', '.join(_with_name_parts(fields))}")
     return {
         name: click.prompt(
             f"Which field is the column “{name}”? Enter leaves it out",
@@ -162,6 +206,11 @@ def _confirm(table: Table, columns: Columns) -> None:
 
 def _normalise(header: str) -> str:
     return re.sub(r"[\W_]", "", header.casefold())
+
+
+def _as_toml(columns: Columns) -> str:
+    # A JSON text is a TOML text as well.
+    return "".join(f"{_quote(name)} = {_quote(field)}\n" for name, field in columns.items())
 
 
 def _quote(text: str) -> str:

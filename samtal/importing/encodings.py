@@ -13,7 +13,9 @@ OLD_ENCODINGS = {
 }
 """The ones in which Excel saves CSV, besides UTF-8 and UTF-16, by the name in its menu."""
 
-SWEDISH_LETTERS = frozenset("åäöÅÄÖéÉèÈüÜøØæÆ")
+SWEDISH_LETTERS = frozenset("åäöÅÄÖéÉèÈüÜøØæÆ\xa0–")
+"""With the non-breaking space and the dash, which come with pasted text."""
+
 MIN_SHARE = 0.9
 CHUNK_BYTES = 1 << 20
 SAMPLE_BYTES = 1 << 16

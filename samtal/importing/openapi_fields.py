@@ -5,12 +5,12 @@ from collections.abc import Iterator, Mapping
 from typing import Any
 
 from infra.errors import Invalid
+from samtal.importing.cells import DateOrder, iso_day, plain_number, restore
 
 INTEGER = re.compile(r"-?[0-9]{1,18}")
-DAY = re.compile(r"^(\d{4})-?(\d\d)-?(\d\d)(?:[ T]00:00(?::00)?)?$")
 BOOLEANS = {
-    **dict.fromkeys(("true", "yes", "ja", "1"), True),
-    **dict.fromkeys(("false", "no", "nej", "0"), False),
+    **dict.fromkeys(("true", "yes", "ja", "sant", "1"), True),
+    **dict.fromkeys(("false", "no", "nej", "falskt", "0"), False),
 }
 
 
@@ -22,7 +22,7 @@ class BodyFields:
         content = document["paths"][path]["post"]["requestBody"]["content"]
         self.types = dict(self._collect(content["application/json"]["schema"], ""))
 
-    def body(self, cells: Mapping[str, str]) -> dict[str, Any]:
+    def body(self, cells: Mapping[str, str], date_order: DateOrder | None = None) -> dict[str, Any]:
         """The request body of a row, without its empty cells. Raises Invalid."""
         body: dict[str, Any] = {}
         errors: dict[str, list[str]] = {}
@@ -34,7 +34,7 @@ class BodyFields:
             for parent in parents:
                 target = target.setdefault(parent, {})
             try:
-                target[key] = convert(text, self.types[name])
+                target[key] = convert(restore(name, text), self.types[name], date_order)
             except ValueError as error:
                 errors[name] = [str(error)]
         if errors:
@@ -63,9 +63,10 @@ class BodyFields:
         return schema
 
 
-def convert(text: str, field_type: str) -> Any:
+def convert(text: str, field_type: str, date_order: DateOrder | None) -> Any:
     """The cell as JSON. Raises ValueError if it does not fit the type."""
     if field_type == "integer":
+        text = plain_number(text)
         if not INTEGER.fullmatch(text):
             raise ValueError("Not a whole number.")
         return int(text)
@@ -74,8 +75,7 @@ def convert(text: str, field_type: str) -> Any:
             raise ValueError("Not true or false.")
         return BOOLEANS[text.lower()]
     if field_type == "date":
-        # As spreadsheets and other registers write a day.
-        return DAY.sub(r"\1-\2-\3", text)
+        return iso_day(text, date_order)
     if field_type == "array":
         return [part.strip() for part in text.split("|") if part.strip()]
     return text

@@ -8,20 +8,44 @@ import click
 from infra.errors import Invalid
 from samtal.client import Client, describe_errors
 from samtal.importing import tables
+from samtal.importing.cells import plain_number, restore, restore_unit_code
+from samtal.importing.columns import Columns
+from samtal.importing.tables import Layout, Row, Table
 from services.membership.units.organisation_file import COLUMNS, read_units
 
 
-def load(client: Client, file: Path) -> dict[str, Any]:
-    """Send the file as the national edition. Returns how many units changed."""
-    edition = {"national": True, "units": read(file)}
+def read_table(file: Path, layout: Layout | None = None) -> Table:
+    table = tables.read(file, lambda text: text in COLUMNS, layout)
+    table.require(*COLUMNS)
+    return table
+
+
+def columns_of(table: Table) -> Columns:
+    return {name: name if name in COLUMNS else "" for name in table.columns if name}
+
+
+def load(client: Client, table: Table) -> dict[str, Any]:
+    """Send the table as the national edition. Returns how many units changed."""
+    edition = {"national": True, "units": units_of(table)}
     return client.post("membership", "/units/editions", edition)
 
 
-def read(file: Path) -> list[dict[str, Any]]:
+def units_of(table: Table) -> list[dict[str, Any]]:
     """The units of the edition. Raises ClickException, naming the wrong columns and rows."""
-    table = tables.read(file)
-    table.require(*COLUMNS)
     try:
-        return read_units((row.number, row.cells or {}) for row in table.rows())
+        return read_units((row.number, _cells(row)) for row in table.rows())
     except Invalid as error:
         raise click.ClickException(describe_errors(error.detail, error.errors)) from error
+
+
+def _cells(row: Row) -> dict[str, str]:
+    if row.problem:
+        raise click.ClickException(f"Row {row.number}: {row.problem}")
+    cells = {}
+    for column in COLUMNS:
+        try:
+            cells[column] = plain_number(restore(column, row.cells[column]))
+        except ValueError as error:
+            raise click.ClickException(f"{column}: Row {row.number}: {error}") from error
+    # Without its zero, the code would close the branch and register another one.
+    return cells | {"municipality_code": restore_unit_code(cells["municipality_code"])}

@@ -1,48 +1,69 @@
-"""Reads tables: CSV in any encoding of Excel, .xlsx and .ods."""
+"""Finds the table in a file, and names everything in the file that is not part of it."""
 
-import csv
 import re
-from collections.abc import Callable, Iterable, Iterator
+from collections import Counter
+from collections.abc import Iterator
 from dataclasses import dataclass
-from datetime import date, datetime, time
+from itertools import islice
 from pathlib import Path
-from typing import Any, NamedTuple
+from typing import NamedTuple
 
 import click
-from python_calamine import CalamineError, CalamineWorkbook
 
-from samtal.importing.encodings import detect_encoding
+from samtal.importing.cells import clean
+from samtal.importing.csv_files import read_csv
+from samtal.importing.sheets import MAX_HEADER_ROW, IsHeader, Sheet, column_letters
+from samtal.importing.summary import name_rows
+from samtal.importing.workbooks import is_workbook, read_workbook
 
-DELIMITERS = ",;\t"
-SPREADSHEETS = (".xlsx", ".xls", ".xlsb", ".ods")
-MAX_CELL_CHARACTERS = 1 << 20
+MIN_KNOWN_COLUMNS = 2
+"""One is too few for a header: a cell of a title or a member can be a word such as "medlem"."""
 
-ESCAPED_FORMULA = re.compile(r"^'(?=[=+\-@])")
-"""Exported CSV has an apostrophe before what a spreadsheet would take for a formula."""
+TOTAL = re.compile(
+    r"(?:(?:del|total)?summa|totalt?|grand total)(?: antal.*)?[: 0-9]*", re.IGNORECASE
+)
+PERSONAL_VALUE = re.compile(r"@|[0-9]{6}")
+
+
+@dataclass(frozen=True)
+class Layout:
+    """What the user says about a file. None is detected."""
+
+    encoding: str | None = None
+    sheet: str | None = None
+    header_row: int | None = None
 
 
 class Row(NamedTuple):
-    """The header is row 1. `cells` is None when the row does not fit the header."""
+    """`number` is the one that a spreadsheet shows. A row with a `problem` has no `cells`."""
 
     number: int
     texts: list[str]
-    cells: dict[str, str] | None
+    cells: dict[str, str]
+    problem: str = ""
 
 
 @dataclass(frozen=True)
 class Table:
-    """`lines` estimates the number of rows: a cell may contain newlines."""
+    """A column without a header has an empty name. `notes` say how the file was read."""
 
     path: Path
+    sheet: Sheet
+    header_row: int
     columns: list[str]
-    lines: int
-    read_texts: Callable[[], Iterable[tuple[int, list[str]]]]
-    """The number and the cells of each row after the header."""
+    last_row: int
+    notes: list[str]
 
     def rows(self) -> Iterator[Row]:
-        for number, texts in self.read_texts():
-            if any(texts):
-                yield Row(number, texts, self._by_column(texts))
+        for number, cells in islice(enumerate(self.sheet.read_rows(), 1), self.header_row, None):
+            texts = list(map(clean, cells))
+            if not any(texts):
+                continue
+            if problem := self.sheet.problems.get(number) or self._problem(texts):
+                yield Row(number, texts, {}, problem)
+            else:
+                pairs = zip(self.columns, texts, strict=False)
+                yield Row(number, texts, {name: text for name, text in pairs if name})
 
     def require(self, *columns: str) -> None:
         """Raise ClickException if a column is missing."""
@@ -50,82 +71,117 @@ class Table:
         if missing:
             raise click.ClickException(f"{self.path.name} lacks the column {', '.join(missing)}.")
 
-    def _by_column(self, texts: list[str]) -> dict[str, str] | None:
-        if len(texts) < len(self.columns) or any(texts[len(self.columns) :]):
-            return None
-        return {name: text for name, text in zip(self.columns, texts, strict=False) if name}
+    def _problem(self, texts: list[str]) -> str:
+        first, *others = filter(None, texts)
+        if TOTAL.fullmatch(first) and not any(map(str.isalpha, "".join(others))):
+            return "The row is a total. Remove it."
+        if any(texts[len(self.columns) :]):
+            return "The row has more cells than the header. Look for a delimiter in a value."
+        if any(self.columns[len(texts) :]):
+            return "The row has fewer cells than the header. Add the missing ones."
+        if texts[: len(self.columns)] == self.columns:
+            return "The row repeats the header. Remove it."
+        return ""
 
 
-def read(path: Path, encoding: str | None = None, left_out: str | None = None) -> Table:
-    """The table of a file, without the column `left_out`. Raises ClickException if it has none."""
-    is_spreadsheet = path.suffix.lower() in SPREADSHEETS
-    table = _read_spreadsheet(path) if is_spreadsheet else _read_csv(path, encoding)
-    if left_out in table.columns:
-        table.columns[table.columns.index(left_out)] = ""
-    if not any(table.columns):
-        raise click.ClickException(f"{path.name} has no header row.")
-    duplicates = sorted({name for name in table.columns if name and table.columns.count(name) > 1})
-    if duplicates:
-        raise click.ClickException(f"{path.name} has the column {', '.join(duplicates)} twice.")
-    return table
+class Header(NamedTuple):
+    row: int
+    texts: list[str]
+    known_columns: int
 
 
-def _read_csv(path: Path, encoding: str | None) -> Table:
-    csv.field_size_limit(MAX_CELL_CHARACTERS)
-    encoding = encoding or detect_encoding(path)
-
-    def read_texts() -> Iterator[tuple[int, list[str]]]:
-        with path.open(encoding=encoding, newline="") as file:
-            reader = csv.reader(file, delimiter=delimiter)
-            next(reader)
-            try:
-                for number, cells in enumerate(reader, start=2):
-                    yield number, [clean(cell) for cell in cells]
-            except csv.Error as error:
-                raise click.ClickException(
-                    f"{path.name} has an error in line {reader.line_num}: {error}."
-                ) from error
-
-    try:
-        with path.open(encoding=encoding, newline="") as file:
-            header = file.readline()
-            # The delimiter that splits the header into most columns.
-            delimiter = max(
-                DELIMITERS, key=lambda each: len(next(csv.reader([header], delimiter=each), []))
-            )
-            lines = 1 + sum(1 for _ in file)
-            file.seek(0)
-            columns = [clean(cell) for cell in next(csv.reader(file, delimiter=delimiter), [])]
-    except UnicodeError as error:
-        raise click.ClickException(f"{path.name} is not in {encoding}.") from error
-    return Table(path, columns, lines, read_texts)
+def read(path: Path, is_header: IsHeader, layout: Layout | None = None) -> Table:
+    """Raises ClickException if the file has no table, or several."""
+    layout = layout or Layout()
+    sheets = (
+        read_workbook(path) if is_workbook(path) else [read_csv(path, layout.encoding, is_header)]
+    )
+    sheet = _choose_sheet(path, sheets, is_header, layout)
+    header = _find_header(sheet, is_header, layout.header_row)
+    is_data = not header.known_columns and any(map(PERSONAL_VALUE.search, header.texts))
+    if is_data or not any(header.texts):
+        raise click.ClickException(
+            f"{path.name} has no header row. Add one, or name it with --header-row."
+        )
+    columns = _number_duplicates(header.texts)
+    notes = _sheet_notes(sheet, sheets) + _cell_notes(sheet, header.row, columns)
+    return Table(path, sheet, header.row, columns, sum(1 for _ in sheet.read_rows()), notes)
 
 
-def _read_spreadsheet(path: Path) -> Table:
-    """The first sheet that has cells."""
-    try:
-        workbook = CalamineWorkbook.from_path(str(path))
-        sheets = (workbook.get_sheet_by_name(name) for name in workbook.sheet_names)
-        rows = next((rows for sheet in sheets if (rows := sheet.to_python())), [])
-    except (CalamineError, OSError) as error:
-        raise click.ClickException(f"{path.name} is not a spreadsheet: {error}.") from error
-    texts = [[clean(_as_text(value)) for value in row] for row in rows]
-    columns = texts[0] if texts else []
-    return Table(path, columns, len(texts), lambda: enumerate(texts[1:], start=2))
+def _choose_sheet(path: Path, sheets: list[Sheet], is_header: IsHeader, layout: Layout) -> Sheet:
+    """The sheet that the user names, or the only visible one with a table."""
+    if not sheets:
+        raise click.ClickException(f"{path.name} is empty.")
+    if layout.sheet is not None:
+        candidates = [each for each in sheets if each.name.casefold() == layout.sheet.casefold()]
+        problem = f"has no sheet “{layout.sheet}” with cells"
+    else:
+        visible = [sheet for sheet in sheets if not sheet.is_hidden]
+        known = [_find_header(each, is_header, layout.header_row).known_columns for each in visible]
+        enough = min(max(known, default=0), MIN_KNOWN_COLUMNS)
+        candidates = [each for each, count in zip(visible, known, strict=True) if count >= enough]
+        problem = "has several sheets with a table" if visible else "has only hidden sheets"
+    if len(candidates) == 1:
+        return candidates[0]
+    names = ", ".join(f"“{each.name}”{' (hidden)' * each.is_hidden}" for each in sheets)
+    remedy = f"Choose one with --sheet: {names}." if sheets[0].name else "Leave out --sheet."
+    raise click.ClickException(f"{path.name} {problem}. {remedy}")
 
 
-def clean(text: str) -> str:
-    """A cell without layout: line breaks, several spaces, and the escape of formulas."""
-    return ESCAPED_FORMULA.sub("", " ".join(text.split()))
+def _find_header(sheet: Sheet, is_header: IsHeader, number: int | None) -> Header:
+    """Row `number`, or the one with most known columns, or else the first with several cells."""
+    headers = []
+    for row, cells in enumerate(islice(sheet.read_rows(), number or MAX_HEADER_ROW), start=1):
+        texts = list(map(clean, cells))
+        if any(texts) and number in (None, row):
+            headers.append(Header(row, texts, sum(map(is_header, set(texts) - {""}))))
+    if not headers:
+        return Header(0, [], 0)
+    best = max(headers, key=lambda header: header.known_columns)
+    if best.known_columns >= MIN_KNOWN_COLUMNS:
+        return best
+    return next((each for each in headers if sum(map(bool, each.texts)) > 1), best)
 
 
-def _as_text(value: Any) -> str:
-    if isinstance(value, datetime) and value.time() == time():
-        value = value.date()
-    if isinstance(value, date):
-        return value.isoformat()
-    if isinstance(value, bool):
-        return str(value).lower()
-    if isinstance(value, float) and value.is_integer():
-        return str(int(value))
-    return str(value)
+def _number_duplicates(names: list[str]) -> list[str]:
+    """The second column "Telefon" becomes "Telefon (2)"."""
+    counts: Counter[str] = Counter()
+    columns = []
+    for name in names:
+        counts[name] += 1
+        columns.append(f"{name} ({counts[name]})" if name and counts[name] > 1 else name)
+    return columns
+
+
+def _sheet_notes(chosen: Sheet, sheets: list[Sheet]) -> list[str]:
+    notes = [f"Sheet “{chosen.name}” is read."] if chosen.name else []
+    for sheet in sheets:
+        if sheet is not chosen:
+            reason = "it is hidden" if sheet.is_hidden else "an import reads one sheet"
+            notes.append(f"Sheet “{sheet.name}” is not imported: {reason}. --sheet chooses it.")
+    return notes + chosen.notes
+
+
+def _cell_notes(sheet: Sheet, header_row: int, columns: list[str]) -> list[str]:
+    """The rows above the header, the values below no header, and the hidden columns."""
+    above = []
+    unnamed: dict[int, list[int]] = {index: [] for index, name in enumerate(columns) if not name}
+    for number, cells in enumerate(sheet.read_rows(), start=1):
+        if number < header_row and any(map(clean, cells)):
+            above.append(number)
+        for index, numbers in unnamed.items():
+            if number > header_row and index < len(cells) and clean(cells[index]):
+                numbers.append(number)
+    notes = []
+    if above:
+        notes.append(f"The header is row {header_row}. Not imported above it: {name_rows(above)}.")
+    notes += [
+        f"Column {column_letters(index)} is not imported: it has no header ({name_rows(numbers)})."
+        for index, numbers in unnamed.items()
+        if numbers
+    ]
+    return notes + [
+        f"Column “{name}” is hidden, and is read like the others."
+        for index, name in enumerate(columns)
+        if name and index in sheet.hidden_columns
+    ]

@@ -18,24 +18,56 @@ STARTER = Path(__file__).parents[2] / "services/campaign/wheel/data/wheel.toml"
 NAMESPACE = UUID("6f1d3c0a-2f43-4d0e-9a57-6b1f5f3f0f3e")
 ORGANISATION_TIMEOUT_SECONDS = 60
 
+REQUIRED_KEYS = ("kind", "title", "material", "months")
+TEXT_KEYS = ("kind", "title", "material", "title_en", "material_en")
+
 Template = dict[str, Any]
 
 
 def read_templates(file: Path = STARTER) -> list[Template]:
     """The templates of a TOML file. Raises ClickException if it isn't valid."""
     try:
-        templates: list[Template] = tomllib.loads(file.read_text(encoding="utf-8"))["templates"]
-    except (tomllib.TOMLDecodeError, UnicodeDecodeError, KeyError) as error:
+        document = tomllib.loads(file.read_text(encoding="utf-8-sig"))
+    except (tomllib.TOMLDecodeError, UnicodeDecodeError) as error:
+        raise click.ClickException(f"{file.name} is not a TOML file: {error}.") from error
+    templates = document.pop("templates", None)
+    if not (
+        isinstance(templates, list)
+        and templates
+        and all(isinstance(each, dict) for each in templates)
+    ):
+        raise click.ClickException(f"{file.name} has no [[templates]].")
+    if document:
         raise click.ClickException(
-            f"{file.name} is not a TOML file with [[templates]]: {error}."
-        ) from error
-    for number, template in enumerate(templates, start=1):
-        missing = [name for name in ("kind", "title", "material", "months") if name not in template]
-        if missing:
-            raise click.ClickException(
-                f"{file.name}: template {number} lacks {', '.join(missing)}."
-            )
+            f"{file.name} has {', '.join(document)}. Only [[templates]] can be imported."
+        )
+    for index, template in enumerate(templates):
+        if problem := _problem(template, templates[:index]):
+            raise click.ClickException(f"{file.name}: template {index + 1} {problem}.")
     return templates
+
+
+def _problem(template: Template, earlier: list[Template]) -> str | None:
+    required = (*REQUIRED_KEYS, *(["material_en"] if "title_en" in template else []))
+    if missing := [key for key in required if key not in template]:
+        return f"lacks {', '.join(missing)}"
+    if unknown := [key for key in template if key not in (*REQUIRED_KEYS, *TEXT_KEYS)]:
+        return f"has the unknown key {', '.join(unknown)}. Correct or remove it"
+    if wrong := [key for key in TEXT_KEYS if not isinstance(template.get(key, ""), str)]:
+        return f"needs a text in {', '.join(wrong)}"
+    if any(template["title"] == other["title"] for other in earlier):
+        return "has the title of an earlier one. Give it another"
+    months = template["months"]
+    if not (isinstance(months, list) and months and all(map(_is_period, months))):
+        return "needs months as first and last month within a year, such as [[2, 5], [9, 11]]"
+    return None
+
+
+def _is_period(months: object) -> bool:
+    match months:
+        case [int(first), int(last)]:
+            return 1 <= first <= last <= 12
+    return False
 
 
 def material_of(template: Template) -> str:
@@ -53,29 +85,22 @@ def wait_for_organisation(client: Client) -> None:
     while client.get("campaign", "/health/ready")["units"] == 0:
         if time.monotonic() > deadline:
             raise click.ClickException(
-                "Campaign has no organisation. Import it first: samtal import units FILE"
+                "The campaign service has no units yet. Import them first: samtal import units FILE"
             )
         time.sleep(0.2)
 
 
 def create(client: Client, templates: list[Template], today: date) -> int:
     """Create and publish the wheel, once; returns the number of its entries."""
+    # The templates first: if one is refused, there is no half wheel that `--first` would keep.
+    template_ids = [_create_template(client, template) for template in templates]
     first, last = date(today.year, 1, 1), date(today.year + 1, 12, 31)
     wheel_id = uuid5(NAMESPACE, f"wheel {today.year}")
     title = f"Årshjul {first.year}-{last.year}"
     wheel = {"id": wheel_id, "unit": ROOT, "title": title, "starts_on": first, "ends_on": last}
     client.post("campaign", "/wheels", wheel)
     entries = 0
-    for template in templates:
-        template_id = uuid5(NAMESPACE, f"template {template['title']}")
-        body = {
-            "id": template_id,
-            "unit": ROOT,
-            "kind": template["kind"],
-            "title": template["title"],
-            "material": material_of(template),
-        }
-        client.post("campaign", "/templates", body)
+    for template, template_id in zip(templates, template_ids, strict=True):
         client.post("campaign", f"/templates/{template_id}/share", {})
         for from_on, to_on in _periods(template, today):
             entry = {
@@ -91,6 +116,19 @@ def create(client: Client, templates: list[Template], today: date) -> int:
             entries += 1
     client.post("campaign", f"/wheels/{wheel_id}/publish", {})
     return entries
+
+
+def _create_template(client: Client, template: Template) -> UUID:
+    template_id = uuid5(NAMESPACE, f"template {template['title']}")
+    body = {
+        "id": template_id,
+        "unit": ROOT,
+        "kind": template["kind"],
+        "title": template["title"],
+        "material": material_of(template),
+    }
+    client.post("campaign", "/templates", body)
+    return template_id
 
 
 def _periods(template: Template, today: date) -> Iterator[tuple[date, date]]:

@@ -64,7 +64,7 @@ class PersonalNumber(NormalisedText):
     """A Swedish personal or coordination number; stored as YYYYMMDDNNNN."""
 
     def __init__(self, **kwargs: Any) -> None:
-        error = "Write it as YYYYMMDD-NNNN or YYMMDD-NNNN, with its right check digit."
+        error = "Write it as YYYYMMDD-NNNN or YYMMDD-NNNN, with a real birth date and check digit."
         pattern = rf"[0-9]{{6,8}}[{SEPARATORS}+]{{0,3}}[0-9]{{4}}\Z"
         super().__init__(pattern, normalise_personal_number, error, 15, **kwargs)
 

@@ -134,7 +134,7 @@ def test_every_row_is_answered_and_again_changes_nothing(running: Running, tmp_p
         arguments = ("import", "conversations", file, "--rejects", str(rejects))
         done = samtal(running, *arguments, ok=False)
         assert f"{summary}, 2 rejected" in done.stdout
-        with rejects.open(encoding="utf-8", newline="") as kept:
+        with rejects.open(encoding="utf-8-sig", newline="") as kept:
             found = list(csv.DictReader(kept))
         assert [row["id"] for row in found] == [rows[700].split(";")[0], "'=1"]
         assert found[0]["problem"] == "held_on: There is no such day."

@@ -2,6 +2,7 @@
 
 import re
 import unicodedata
+from calendar import monthrange
 from datetime import date
 from functools import lru_cache
 
@@ -24,6 +25,8 @@ DASHES = re.compile("[\u2010-\u2015\u2212]")
 COORDINATION_DAY_OFFSET = 60
 """A coordination number has the day of birth plus 60."""
 
+MAX_DAY = 31
+
 
 def normalise_personal_number(text: str) -> str:
     """`YYYYMMDDNNNN`, from any form in which people write it. Raises ValueError.
@@ -41,7 +44,8 @@ def normalise_personal_number(text: str) -> str:
         birth_date = _birth_date(digits)
     except ValueError:
         raise ValueError("no personal number") from None
-    if birth_date is not None and birth_date > clock.today():
+    today = clock.today()
+    if int(digits[:4]) > today.year or (birth_date is not None and birth_date > today):
         raise ValueError("not born yet")
     return digits
 
@@ -107,11 +111,14 @@ def _is_normal_domain(text: str) -> bool:
 def _birth_date(personal_number: str) -> date | None:
     """None for the coordination number of somebody whose birthday is unknown."""
     year, month, day = (int(personal_number[a:b]) for a, b in ((0, 4), (4, 6), (6, 8)))
-    if day >= COORDINATION_DAY_OFFSET:
-        day -= COORDINATION_DAY_OFFSET
-        if month == 0 or day == 0:
-            return None
-    return date(year, month, day)
+    if day < COORDINATION_DAY_OFFSET:
+        return date(year, month, day)
+    day -= COORDINATION_DAY_OFFSET
+    # The Tax Agency also gives out month 0, day 0, and days that the month lacks: 31 April.
+    days_in_month = monthrange(year, month)[1] if month else 0
+    if day > MAX_DAY:
+        raise ValueError("no such day")
+    return date(year, month, day) if 1 <= day <= days_in_month else None
 
 
 def _century(born: str, sign: str) -> int:

@@ -42,7 +42,9 @@ def test_a_plus_sign_is_of_somebody_who_is_100_or_older() -> None:
     assert normalise_personal_number("850101-9809") == "198501019809"
 
 
-@pytest.mark.parametrize("text", ["19850072-9838", "19850060-9840"])
+@pytest.mark.parametrize(
+    "text", ["19850072-9838", "19850060-9840", "19850291-9809", "19850491-9807"]
+)
 def test_a_coordination_number_without_a_birthday_is_one_too(text: str) -> None:
     number = normalise_personal_number(text)
     assert (number, birth_date_of(None, number)) == (text.replace("-", ""), None)
@@ -72,10 +74,17 @@ def test_any_one_digit_that_is_wrong_is_found(number: int, place: int, more: int
         normalise_personal_number(wrong)
 
 
-@pytest.mark.parametrize("day", ["19801302", "19800230", "19800100", "19800192", "00000101"])
+@pytest.mark.parametrize(
+    "day", ["19801302", "19800230", "19800100", "19800192", "19801362", "19800092", "00000101"]
+)
 def test_a_day_that_there_is_not_is_refused(day: str) -> None:
     with pytest.raises(ValueError, match="no personal number"):
         normalise_personal_number(number_of(day))
+
+
+def test_coordination_number_of_a_future_year_is_refused() -> None:
+    with pytest.raises(ValueError, match="not born yet"):
+        normalise_personal_number(number_of(f"{clock.today().year + 1}0060"))
 
 
 def test_nobody_is_born_tomorrow() -> None:

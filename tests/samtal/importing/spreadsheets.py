@@ -7,6 +7,14 @@ from xml.sax.saxutils import escape
 from zipfile import ZipFile
 
 Cell = str | int | date
+"""In .xlsx, a text that begins with = is a formula that no program has calculated."""
+
+SAVED = Path(__file__).parent / "files"
+"""Lists of invented members, as LibreOffice saved them.
+
+`members` has a cover sheet, a hidden sheet and the list, with days counted from 1904. `two_lists`
+is the same without hiding the sheet. `opened_csv` was a UTF-8 file, opened as Windows-1252.
+"""
 
 CONTENT_TYPES = """<Types xmlns="http://schemas.openxmlformats.org/package/2006/content-types">
 <Default Extension="rels" ContentType="application/vnd.openxmlformats-package.relationships+xml"/>
@@ -61,6 +69,8 @@ def _excel_cell(value: Cell) -> str:
         return f'<c s="1"><v>{(value - date(1899, 12, 30)).days}</v></c>'
     if isinstance(value, int):
         return f"<c><v>{value}</v></c>"
+    if value.startswith("="):
+        return f"<c><f>{escape(value[1:])}</f><v/></c>"
     return f'<c t="inlineStr"><is><t>{escape(value)}</t></is></c>'
 
 

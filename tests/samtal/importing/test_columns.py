@@ -6,7 +6,13 @@ import click
 import pytest
 from click.testing import CliRunner, Result
 
-from samtal.importing.columns import Columns, choose_columns, fields_of_row
+from samtal.importing.columns import (
+    Columns,
+    choose_columns,
+    column_notes,
+    fields_of_row,
+    header_test,
+)
 from samtal.importing.tables import Table, read
 
 FIELDS = ["personal_number", "name", "unit", "joined_on", "phone", "email", "paid_until"]
@@ -20,7 +26,7 @@ ROW = "Svea;Provsson;19720303-9800;0701740630;svea@example.org;1401;2015-01-01;"
 def table(folder: Path, header: str, row: str = ROW) -> Table:
     file = folder / "members.csv"
     file.write_text(f"{header}\n{row}\n", encoding="utf-8")
-    return read(file)
+    return read(file, header_test(FIELDS, {}))
 
 
 def choose(table: Table, folder: Path, file: Path | None = None) -> Columns:
@@ -70,7 +76,7 @@ def test_unknown_columns_are_asked_for_once(tmp_path: Path) -> None:
     [
         ("Namn;Nr", '"Namn" = "name"\n"Nr" = "name"', "Two columns have the field name"),
         ("Namn;Nr", '"Namn" = "name"\n"Nr" = "fax"', "There is no field fax"),
-        ("Namn;Nr", '"Namn" = "name"', "No field is named for the column Nr"),
+        ("Namn;Nr", '"Namn" = "name"', "not known: Nr"),
         ("Namn;Nr", '"Namn" = 5', 'write Namn as "column" = "field"'),
         ("Namn;Nr", "Namn = name", "not a TOML file"),
         ("Namn;Förnamn", '"Namn" = "name"\n"Förnamn" = "first_name"', "Two columns"),
@@ -83,3 +89,29 @@ def test_a_wrong_file_of_columns_says_why(
     file.write_text(lines, encoding="utf-8")
     with pytest.raises(click.ClickException, match=sentence):
         choose(table(tmp_path, header, "a;b"), tmp_path, file)
+
+
+def test_columns_file_adds_to_the_known_columns(tmp_path: Path) -> None:
+    file = tmp_path / "columns.toml"
+    file.write_text('"Nr" = "phone"\n"Mobil" = ""', encoding="utf-8-sig")
+    columns = choose(table(tmp_path, "Namn;Mobil;Nr", "a;b;c"), tmp_path, file)
+    assert column_notes(columns) == [
+        "Columns are read: “Namn” as name, “Nr” as phone.",
+        "Columns without a field are not imported: “Mobil”.",
+    ]
+
+
+def test_lines_in_the_error_work_as_columns_file(tmp_path: Path) -> None:
+    members = table(tmp_path, "Medlem;Förnamn;Efternamn;Telefon;Mobil;Lag", "a;b;c;d;e;f")
+    with pytest.raises(click.ClickException, match="not known: Medlem, Mobil, Lag") as raised:
+        choose(members, tmp_path)
+    file = tmp_path / "columns.toml"
+    file.write_text(raised.value.message.partition("\n")[2], encoding="utf-8")
+    (row,) = members.rows()
+    assert fields_of_row(row, choose(members, tmp_path, file)) == {"name": "b c", "phone": "d"}
+
+
+def test_name_parts_are_unknown_without_a_name_field(tmp_path: Path) -> None:
+    participants = table(tmp_path, "Medlemsnr;Förnamn", "7;Svea")
+    with pytest.raises(click.ClickException, match="not known: Förnamn"):
+        choose_columns(participants, ["member_number"], None, tmp_path / "none", is_terminal=False)

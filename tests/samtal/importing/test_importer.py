@@ -1,14 +1,17 @@
 """Importing the register: a kill in the midst, repeats, and the years that rows are of."""
 
+import csv
 from collections.abc import Iterator
 from pathlib import Path
+from uuid import uuid4
 
 import pytest
 from stdnum.luhn import calc_check_digit
 
 from infra.config import SERVICES
 from tests import fork_server
-from tests.process import Running, eventually
+from tests.process import ORGANISATION, Running, eventually
+from tests.samtal.importing.spreadsheets import SAVED
 
 ROWS = 4000
 
@@ -46,6 +49,13 @@ def goal(running: Running, key: str, unit: str, year: int) -> int:
 
 def members(running: Running, unit: str) -> int:
     return goal(running, "members_total", unit, 2026)
+
+
+def run_import(running: Running, *arguments: object, ok: bool = True) -> list[str]:
+    """The lines that the command prints, and then those of its errors."""
+    home = Path(running.env["SAMTAL_HOME"])
+    done = fork_server.samtal(["import", *map(str, arguments)], home, running.env, ok=ok)
+    return (done.stdout + done.stderr).splitlines()
 
 
 def import_members(running: Running, path: Path) -> str:
@@ -112,3 +122,80 @@ def test_completions_are_imported_by_member_number(running: Running, tmp_path: P
     assert rejects.read_text(encoding="utf-8-sig").splitlines()[1:] == [
         "M-18,2025-02-03,member_number: No member has this number."
     ]
+
+
+def test_summary_accounts_for_every_part_of_a_workbook(running: Running) -> None:
+    lines = run_import(running, "members", SAVED / "members.xlsx", ok=False)
+    assert "Sheet “Gammal” is not imported: it is hidden. --sheet chooses it." in lines
+    assert "members.xlsx: 1 created, 0 exists, 4 rejected" in lines
+    assert [line[:27] for line in lines if line.startswith("row")] == [
+        "row 5: email: The cell has ",
+        "row 7: The row is hidden or",
+        "row 8: joined_on: The cell ",
+        "row 9: The row is a total. ",
+    ]
+    members = running.call("GET", "membership", "/members?unit=1280").json()["items"]
+    assert [member["joined_on"] for member in members] == ["2024-03-01"]
+
+
+def test_unit_option_gives_the_unit_of_the_whole_file(running: Running, tmp_path: Path) -> None:
+    path = tmp_path / "klubb.csv"
+    path.write_text("Medlemsnr;Namn;Medlem sedan;Källa\nK-1;Bo Ek;2/1/2025;\n", encoding="utf-8")
+    options = ("--date-order", "dmy", "--unit")
+    refused = run_import(running, "members", path, *options, "Ystda", ok=False)
+    assert "Did you mean Ystad (1286)?" in refused[-1]
+
+    run_import(running, "members", path, *options, "Ystads arbetarekommun")
+
+    (member,) = running.call("GET", "membership", "/members?unit=1286").json()["items"]
+    assert (member["joined_on"], member["source"]) == ("2025-01-02", "import")
+
+
+def test_conversations_take_unit_names_and_reject_repeated_ids(
+    running: Running, tmp_path: Path
+) -> None:
+    path, first, second = tmp_path / "samtal.csv", uuid4(), uuid4()
+    rows = [f"{first};Lunds kommun", f"{first};1281", f"{second};Solna"]
+    path.write_text("\n".join(["arena;Datum;id;Kommun", *(f"door;20250102;{r}" for r in rows)]))
+    lines = run_import(running, "conversations", path, "--unit", "Skåne", ok=False)
+    assert "samtal.csv: 1 created, 0 exists, 2 rejected" in lines
+    assert "row 3: id: Row 2 has the same value. Keep one of them." in lines
+    assert any(line.startswith("row 4: unit: Solna (0184) is not within") for line in lines)
+
+
+def test_second_row_of_a_member_never_overwrites_the_first(
+    running: Running, tmp_path: Path
+) -> None:
+    path = tmp_path / "twice.csv"
+    rows = "T-1;Bo Ek;184;2025-01-02\nT-1;Al Ek;184;2025-01-02\n"
+    path.write_text(f"Medlemsnr;Namn;Kommun;Medlem sedan\n{rows}")
+    run_import(running, "members", path, ok=False)
+    lines = run_import(running, "members", path, "--update", ok=False)
+    assert "twice.csv: 0 created, 0 changed, 1 exists, 1 rejected" in lines
+
+
+def test_rejects_file_keeps_one_problem_column(running: Running, tmp_path: Path) -> None:
+    path, first, second = (tmp_path / name for name in ("a.csv", "b.csv", "c.csv"))
+    path.write_text("Medlemsnr;Namn;Kommun\nR-1;Åsa\nR-2;Bo;1280;x\n", encoding="utf-8")
+    run_import(running, "members", path, "--rejects", first, ok=False)
+    run_import(running, "members", first, "--rejects", second, ok=False)
+    for file in (first, second):
+        header, short, long = csv.reader(file.read_text(encoding="utf-8").splitlines())
+        assert header == ["\ufeffMedlemsnr", "Namn", "Kommun", "problem"]
+        assert (short[:3], long[:3], long[4:]) == (["R-1", "Åsa", ""], ["R-2", "Bo", "1280"], ["x"])
+        assert file.stat().st_mode & 0o077 == 0
+
+
+def test_bad_member_number_rejects_only_its_completion(running: Running, tmp_path: Path) -> None:
+    member = {"unit": "0186", "joined_on": "2025-01-02", "source": "digital", "name": "Di Ek"}
+    running.call("POST", "membership", "/members", {**member, "member_number": "C-1"})
+    path = tmp_path / "deltagare.csv"
+    path.write_text(f"member_number;member_id\n{'x' * 50};\nC-1;{uuid4()}\n")
+    lines = run_import(running, "completions", path, "--session", uuid4(), ok=False)
+    assert "row 2: member_number: Not a member number." in lines
+    assert "row 3: member_number: Another member than `member_id` has this number." in lines
+
+
+def test_units_import_names_the_columns_that_it_ignores(running: Running) -> None:
+    lines = run_import(running, "units", ORGANISATION)
+    assert "Columns without a field are not imported: “county_code”, “county_name”." in lines

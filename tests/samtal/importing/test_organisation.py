@@ -15,11 +15,12 @@ HEADER = "municipality_code,municipality_name,population,district_code,district_
 def edition(folder: Path, rows: str) -> list[dict[str, object]]:
     path = folder / "units.csv"
     path.write_text(HEADER + rows, encoding="utf-8")
-    return organisation.read(path)
+    return organisation.units_of(organisation.read_table(path))
 
 
 def test_the_reference_file_is_the_edition_that_comes_with_samtal() -> None:
-    assert organisation.read(REFERENCE) == [asdict(unit) for unit in reference_units()]
+    units = organisation.units_of(organisation.read_table(REFERENCE))
+    assert units == [asdict(unit) for unit in reference_units()]
 
 
 def test_populations_are_summed_upwards(tmp_path: Path) -> None:
@@ -35,10 +36,16 @@ def test_populations_are_summed_upwards(tmp_path: Path) -> None:
     [
         ("0114,Väsby,many,a,A", "population: Row 2: not a whole number"),
         ("0114,Väsby,10,,A", "district_code: Row 2: empty"),
-        ("0114,Väsby,10", "district_name: Row 2: empty"),
+        ("0114,Väsby,10", "Row 2: The row has fewer cells"),
+        ("0114,#REF!,10,a,A", "municipality_name: Row 2: The cell has an error"),
         ("0114,Väsby,10,a,A\n0115,X,1,a,B", "district_name: Row 3: the district has two names"),
     ],
 )
 def test_a_wrong_row_is_named(tmp_path: Path, row: str, sentence: str) -> None:
     with pytest.raises(click.ClickException, match=sentence):
         edition(tmp_path, row)
+
+
+def test_spreadsheet_numbers_give_the_same_edition(tmp_path: Path) -> None:
+    saved = edition(tmp_path, "114,Väsby,50\xa0323,a,A\n")
+    assert saved == edition(tmp_path, "0114,Väsby,50323,a,A\n")

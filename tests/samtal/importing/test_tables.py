@@ -1,21 +1,31 @@
-"""CSV files in several encodings, with several delimiters."""
+"""Everything in a file is a row of its table, or is named in a note."""
 
 from datetime import date
 from pathlib import Path
+from zipfile import ZipFile
 
 import click
 import pytest
 
 from samtal.importing import tables
+from samtal.importing.columns import header_test
+from samtal.importing.tables import Layout, Table
+from samtal.importing.workbooks import HIDDEN_ROW, NO_MARKUP
 from tests.samtal.importing import spreadsheets
+from tests.samtal.importing.spreadsheets import SAVED
 
 DAY = date(2024, 3, 1)
+IS_HEADER = header_test(["id", "name", "unit", "personal_number", "joined_on", "phone"], {})
 
 
-def write(folder: Path, content: bytes) -> tables.Table:
+def read(path: Path, **layout) -> Table:
+    return tables.read(path, IS_HEADER, Layout(**layout))
+
+
+def write(folder: Path, content: bytes, **layout) -> Table:
     path = folder / "rows.csv"
     path.write_bytes(content)
-    return tables.read(path)
+    return read(path, **layout)
 
 
 @pytest.mark.parametrize(
@@ -26,6 +36,9 @@ def write(folder: Path, content: bytes) -> tables.Table:
         "id;name\r\n1;Österåker\r\n".encode("cp1252"),
         "\ufeffid\tname\n1\tÖsteråker".encode(),
         b'"id";"name"\r\n"1";"\xd6ster\xe5ker"\r\n\r\n;\r\n',
+        "\ufeffsep=|\nid|name\n1|Österåker\n".encode(),
+        "id;name\r1;Österåker\r".encode(),
+        "id;name\n1;\xa0Österåker\xa0\n".encode("cp1252"),
     ],
 )
 def test_every_dialect_gives_the_same_rows(tmp_path: Path, content: bytes) -> None:
@@ -50,14 +63,14 @@ def test_an_unclear_encoding_shows_the_words_in_each_reading(tmp_path: Path) -> 
     with pytest.raises(click.ClickException) as raised:
         write(tmp_path, "name\nÇelik\nŠimić\n".encode("cp1252", "replace"))
     assert "--encoding cp1252: Çelik" in raised.value.message
-    assert tables.read(tmp_path / "rows.csv", "cp1252").columns == ["name"]
+    assert read(tmp_path / "rows.csv", encoding="cp1252").columns == ["name"]
 
 
 @pytest.mark.parametrize("suffix", ["xlsx", "ods"])
 def test_a_spreadsheet_is_read_as_it_looks(tmp_path: Path, suffix: str) -> None:
     file = tmp_path / f"members.{suffix}"
     spreadsheets.write(file, [["name", "joined_on", "personal_number"], ["Åsa", DAY, 198001011231]])
-    (row,) = tables.read(file).rows()
+    (row,) = read(file).rows()
     assert row.cells == {
         "name": "Åsa",
         "joined_on": "2024-03-01",
@@ -75,14 +88,17 @@ def test_a_quoted_cell_may_hold_newlines_which_become_spaces(tmp_path: Path) -> 
 def test_a_row_that_does_not_fit_the_header_is_kept_apart(tmp_path: Path) -> None:
     table = write(tmp_path, b"id,unit,count\n1,1280,2\n2,1280\n3,1280,4,5\n4,1280,6,,\n")
     rows = list(table.rows())
-    assert [row.cells is None for row in rows] == [False, True, True, False]
+    assert [bool(row.problem) for row in rows] == [False, True, True, False]
 
 
 @pytest.mark.parametrize(
     ("content", "sentence"),
     [
         (b"", "no header"),
-        (b"id,id\n1,2\n", "id twice"),
+        (b"196001019808;Provsson\n196101029806;Ek\n", "no header"),
+        (b'id;name\n1;Ek\n2;"Bo\n3;Al\n', "unclosed quotation mark in row 3"),
+        (b"<html><table><tr><td>id", "is HTML or XML"),
+        (b"PK\x03\x04 cut short", "is damaged"),
         (b"id\n\x81\x8d\n", "encoding of rows.csv is not clear"),
         (b"\x89PNG\r\n\x1a\n\0\0\0\rIHDR", "not a table"),
     ],
@@ -95,3 +111,120 @@ def test_an_unusable_file_is_one_sentence(tmp_path: Path, content: bytes, senten
 def test_a_missing_column_is_named(tmp_path: Path) -> None:
     with pytest.raises(click.ClickException, match="lacks the column unit"):
         write(tmp_path, b"id,name\n").require("id", "unit")
+
+
+@pytest.mark.parametrize(
+    ("above", "notes"),
+    [
+        (";;\n", []),
+        ("Lista, Malmö, 2026, ny\n\n", ["The header is row 3. Not imported above it: row 1."]),
+        ("Lista;\nKommun;Malmö\n", ["The header is row 3. Not imported above it: rows 1-2."]),
+    ],
+)
+def test_rows_above_the_header_are_skipped_and_named(
+    tmp_path: Path, above: str, notes: list[str]
+) -> None:
+    table = write(tmp_path, f"{above}Namn;Kommun\nBo Ek;1280\n".encode())
+    (row,) = table.rows()
+    assert (row.number, row.cells) == (above.count("\n") + 2, {"Namn": "Bo Ek", "Kommun": "1280"})
+    assert table.notes == notes
+
+
+def test_header_row_option_names_an_unknown_header(tmp_path: Path) -> None:
+    content = b"Liste;2026\nVorname;Ort\nMedlem;Bern\n"
+    assert write(tmp_path, content).columns == ["Liste", "2026"]
+    assert write(tmp_path, content, header_row=2).columns == ["Vorname", "Ort"]
+
+
+def test_duplicate_headers_stay_two_columns(tmp_path: Path) -> None:
+    (row,) = write(tmp_path, b"Telefon;Telefon\n1;2\n").rows()
+    assert row.cells == {"Telefon": "1", "Telefon (2)": "2"}
+
+
+def test_values_without_a_header_are_named(tmp_path: Path) -> None:
+    file = tmp_path / "members.xlsx"
+    spreadsheets.write(file, [["id", "name"], [1, "Bo"], [2, "Al", "avliden"]])
+    assert "Column C is not imported: it has no header (row 3)." in read(file).notes
+
+
+@pytest.mark.parametrize(
+    ("lines", "problem"),
+    [
+        ("Totalt:;12;", "The row is a total"),
+        ("name;id;unit", "The row repeats the header"),
+        ('"Bo;1;1280\nAl";2;1280', "A quotation mark joins 2 lines"),
+        ("Bo;1;1280;x", "more cells than the header"),
+    ],
+)
+def test_row_that_is_no_record_has_a_problem(tmp_path: Path, lines: str, problem: str) -> None:
+    person, other = write(tmp_path, f"name;id;unit\nSumma;1;Lund\n{lines}\n".encode()).rows()
+    assert not person.problem
+    assert problem in other.problem
+
+
+def test_unknown_encoding_is_refused(tmp_path: Path) -> None:
+    with pytest.raises(click.ClickException, match="There is no encoding excel"):
+        write(tmp_path, b"id\n1\n", encoding="excel")
+
+
+@pytest.mark.parametrize("suffix", ["xlsx", "xls", "ods"])
+def test_visible_list_is_read_and_other_sheets_named(suffix: str) -> None:
+    table = read(SAVED / f"members.{suffix}")
+    first = next(table.rows())
+    assert (first.number, first.cells["Namn"]) == (5, "Aktuell Provsson")
+    assert first.cells["Inträdesdatum"] == "2024-03-01"
+    assert table.notes[:3] == [
+        "Sheet “Medlemmar” is read.",
+        "Sheet “Försättsblad” is not imported: an import reads one sheet. --sheet chooses it.",
+        "Sheet “Gammal” is not imported: it is hidden. --sheet chooses it.",
+    ]
+    assert (NO_MARKUP in table.notes) == (suffix == "xls")
+
+
+@pytest.mark.parametrize("suffix", ["xlsx", "ods"])
+def test_hidden_merged_and_error_cells_are_accounted_for(suffix: str) -> None:
+    table = read(SAVED / f"members.{suffix}")
+    rows = {row.number: row for row in table.rows()}
+    assert [number for number, row in rows.items() if row.problem == HIDDEN_ROW] == [7]
+    assert [rows[number].cells["E-post"] for number in (5, 6, 8)] == ["#N/A", "", "a@example.org"]
+    assert rows[6].cells["Kommunkod"] == "Malmö kommun"
+    assert table.notes[3:] == [
+        "Merged cells count for each of their rows: C5:C6.",
+        "Comments on cells are not imported.",
+        "The header is row 4. Not imported above it: row 3.",
+        "Column “Mobil” is hidden, and is read like the others.",
+    ]
+
+
+def test_formula_without_a_result_is_an_error_cell(tmp_path: Path) -> None:
+    file = tmp_path / "members.xlsx"
+    spreadsheets.write(file, [["id", "name"], [1, "=A2"]])
+    assert [row.cells for row in read(file).rows()] == [{"id": "1", "name": "#N/A"}]
+
+
+def test_two_visible_lists_need_the_sheet_option() -> None:
+    with pytest.raises(click.ClickException, match=r"several sheets.*--sheet.*“Gammal”"):
+        read(SAVED / "two_lists.xlsx")
+    with pytest.raises(click.ClickException, match="has no sheet “Ny”"):
+        read(SAVED / "two_lists.xlsx", sheet="Ny")
+    (row,) = read(SAVED / "two_lists.xlsx", sheet="gammal").rows()
+    assert row.cells["Namn"] == "Gammal Provsson"
+
+
+def test_format_is_detected_whatever_the_suffix(tmp_path: Path) -> None:
+    assert "Namn" in write(tmp_path, (SAVED / "members.xlsx").read_bytes()).columns
+    export = tmp_path / "export.xls"
+    export.write_bytes(b"id\tname\n1\tBo\n")
+    assert read(export).columns == ["id", "name"]
+
+
+def test_entity_bomb_in_a_workbook_is_refused(tmp_path: Path) -> None:
+    entities = "".join(f'<!ENTITY e{n + 1} "{f"&e{n};" * 10}">' for n in range(10))
+    bomb = f'<!DOCTYPE worksheet [<!ENTITY e0 "ha">{entities}]><worksheet>&e10;</worksheet>'
+    file = tmp_path / "bomb.xlsx"
+    with ZipFile(SAVED / "opened_csv.xlsx") as source, ZipFile(file, "w") as archive:
+        for name in source.namelist():
+            archive.writestr(name, bomb if name.endswith("sheet1.xml") else source.read(name))
+    with pytest.raises(click.ClickException, match="is damaged") as raised:
+        read(file)
+    assert "amplification" in str(raised.value.__cause__)

@@ -3,8 +3,10 @@
 from collections.abc import Iterator
 from pathlib import Path
 
+import click
 import pytest
 
+from samtal.importing.wheel import read_templates
 from tests import fork_server
 from tests.process import Running
 
@@ -23,9 +25,14 @@ def import_wheel(running: Running, *arguments: str, ok: bool = True) -> str:
     return done.stdout + done.stderr
 
 
-def test_the_first_wheel_is_created_once_and_shown_to_branches(running: Running) -> None:
-    for _ in range(2):
-        assert "13 templates" in import_wheel(running)
+def test_the_first_wheel_is_created_once_and_shown_to_branches(
+    running: Running, tmp_path: Path
+) -> None:
+    refused = tmp_path / "wheel.toml"
+    refused.write_text(TEMPLATE.replace("social", "party"))
+    assert "kind" in import_wheel(running, str(refused), ok=False)
+    assert "13 templates" in import_wheel(running, "--first"), "no half wheel was left"
+    assert "13 templates" in import_wheel(running)
     assert "Nothing was created" in import_wheel(running, "--first")
 
     token = running.token("campaign:read", "1280")
@@ -40,3 +47,30 @@ def test_a_file_that_is_wrong_says_where(running: Running, tmp_path: Path) -> No
     file = tmp_path / "wheel.toml"
     file.write_text('[[templates]]\nkind = "social"\ntitle = "Fika"\n')
     assert "template 1 lacks material, months" in import_wheel(running, str(file), ok=False)
+
+
+TEMPLATE = (
+    '[[templates]]\nkind = "social"\ntitle = "Fika"\nmaterial = "Kaffe"\nmonths = [[1, 12]]\n'
+)
+
+
+@pytest.mark.parametrize(
+    ("text", "sentence"),
+    [
+        (TEMPLATE + 'units = ["1280"]', "template 1 has the unknown key units"),
+        (TEMPLATE + 'title_en = "Coffee"', "template 1 lacks material_en"),
+        (TEMPLATE + TEMPLATE, "template 2 has the title of an earlier one"),
+        (TEMPLATE + "[[template]]", "has template. Only"),
+        (TEMPLATE.replace("[1, 12]", "[11, 2]"), "template 1 needs months"),
+        (TEMPLATE.replace("[[1, 12]]", "[1, 12]"), "template 1 needs months"),
+        (TEMPLATE.replace('"Kaffe"', "5"), "needs a text in material"),
+        ("templates = 5", "has no"),
+    ],
+)
+def test_wheel_file_with_unusable_parts_is_refused(
+    tmp_path: Path, text: str, sentence: str
+) -> None:
+    file = tmp_path / "wheel.toml"
+    file.write_text(text)
+    with pytest.raises(click.ClickException, match=sentence):
+        read_templates(file)

@@ -1,0 +1,125 @@
+"""Repairs what spreadsheet programs do to cells, and refuses what cannot be repaired."""
+
+import re
+import unicodedata
+from contextlib import suppress
+from datetime import datetime
+from typing import Literal
+
+from infra import clock
+
+DateOrder = Literal["dmy", "mdy"]
+
+INVISIBLE = re.compile("[\u00ad\u200b\u200e\u200f\u202a-\u202e\u2060\u2066-\u2069\ufeff]")
+TEXT_MARK = re.compile(r"""^'(?=[=+\-@0-9])|^="(.*)"$""")
+"""How exports keep a spreadsheet from taking a text for a number or a formula."""
+
+MOJIBAKE = re.compile(
+    "(?:Ã|[ÄÅ](?!\xa0))[\x80-\xbf\u0152-\u0192\u02c6\u02dc\u2013-\u2122]|Â\xa0|â€|ï»¿|√[•§∂ÖÑñ©º∏]"
+)
+"""UTF-8 that a program has read as Windows-1252, Latin-1 or Mac Roman."""
+
+LOST_LETTER = re.compile(r"\ufffd|Ã[\x80-\xbf…–„]")
+QUESTION_MARK_IN_WORD = re.compile(r"\w\?|\?\w")
+ERROR_VALUE = re.compile(r"#+|#N/A|#[A-ZÅÄÖ/0]+[!?]|(?:Err|Fel):[0-9]{3}")
+SCIENTIFIC = re.compile(r"[0-9](?:[.,][0-9]+)?[Ee]\+[0-9]+")
+FORMATTED_NUMBER = re.compile(r"([0-9]+|[1-9][0-9]{0,2}(?: [0-9]{3})+)(?:[.,]00?)?")
+NUMBER_FIELDS = ("personal_number", "member_number", "phone", "unit")
+
+TIME = r"(?:[ T][0-9]{1,2}[:.][0-9:.]+(?: ?[AP]M)?)?"
+YEAR_FIRST = re.compile(rf"([0-9]{{4}})[-/.]([0-9]{{1,2}})[-/.]([0-9]{{1,2}}){TIME}")
+YEAR_LAST = re.compile(rf"([0-9]{{1,2}})([-/.])([0-9]{{1,2}})[-/. ]([0-9]{{4}}){TIME}")
+COMPACT_DAY = re.compile(r"([0-9]{4})([0-9]{2})([0-9]{2})")
+SHORT_YEAR = re.compile(rf"[0-9]{{6}}|[0-9]{{1,2}}[-/.][0-9]{{1,2}}[-/.][0-9]{{1,2}}{TIME}")
+SERIAL_DAY = re.compile(r"[0-9]{5}(?:[.,][0-9]+)?")
+ISO_DAY = re.compile(r"[0-9]{4}-[0-9]{2}-[0-9]{2}")
+
+MAX_NATIONAL_DIGITS = 9
+"""Of a Swedish telephone number, without its leading zero."""
+
+
+def clean(text: str) -> str:
+    """The cell without line breaks, extra spaces, invisible characters and mojibake."""
+    if not text.isascii():
+        text = unicodedata.normalize("NFC", INVISIBLE.sub("", _repair_mojibake(text)))
+    text = " ".join(text.split())
+    return TEXT_MARK.sub(r"\1", text) if text.startswith(("'", "=")) else text
+
+
+def restore(field: str, text: str) -> str:
+    """The value as it was before a spreadsheet took it for a number. Raises ValueError."""
+    if ERROR_VALUE.fullmatch(text):
+        raise ValueError("The cell has an error or a formula without a result. Write the value.")
+    if SCIENTIFIC.fullmatch(text):
+        raise ValueError("The spreadsheet has rounded the number. Enter it again, as text.")
+    if LOST_LETTER.search(text) or (field == "name" and QUESTION_MARK_IN_WORD.search(text)):
+        raise ValueError("A letter was lost in saving. Correct it, and save as .xlsx or UTF-8.")
+    if field not in NUMBER_FIELDS:
+        return text
+    if ISO_DAY.fullmatch(text):
+        raise ValueError("The cell has a date. Enter the value again, as text.")
+    text = plain_number(text)
+    if field == "phone":
+        return _restore_phone(text)
+    if field == "personal_number" and re.fullmatch("[0-9]{7,9}", text):
+        # People born from 2000 to 2009 lose up to three zeros.
+        return text.zfill(10)
+    return restore_unit_code(text) if field == "unit" else text
+
+
+def plain_number(text: str) -> str:
+    """`1 280,00` as `1280`. Other texts stay as they are."""
+    match = FORMATTED_NUMBER.fullmatch(text)
+    return match[1].replace(" ", "") if match else text
+
+
+def restore_unit_code(text: str) -> str:
+    """`114` as `0114`."""
+    return text.zfill(4) if re.fullmatch("[0-9]{3}", text) else text
+
+
+def iso_day(text: str, order: DateOrder | None = None) -> str:
+    """The day as YYYY-MM-DD. Raises ValueError unless the text can mean only one day."""
+    if match := YEAR_FIRST.fullmatch(text) or COMPACT_DAY.fullmatch(text):
+        year, month, day = match.groups()
+    elif match := YEAR_LAST.fullmatch(text):
+        day, separator, month, year = match.groups()
+        # Also 25/3/2024 needs the order: a spreadsheet may have swapped its neighbours.
+        if order is None and separator != ".":
+            raise ValueError("Day and month can be in either order. Pass --date-order dmy or mdy.")
+        if order == "mdy":
+            day, month = month, day
+    else:
+        return _day_of_instant(text)
+    return f"{year}-{month:0>2}-{day:0>2}"
+
+
+def _day_of_instant(text: str) -> str:
+    if SHORT_YEAR.fullmatch(text):
+        raise ValueError("The year has two digits. Write the day as YYYY-MM-DD.")
+    if SERIAL_DAY.fullmatch(text):
+        # It counts from 1900 or from 1904, four years apart.
+        raise ValueError("The cell has a number. Format the column as dates, and save again.")
+    with suppress(ValueError, OverflowError):
+        instant = datetime.fromisoformat(text)
+        if instant.tzinfo is not None:
+            return clock.day_of(instant).isoformat()
+    raise ValueError("Not a day. Write it as YYYY-MM-DD.")
+
+
+def _restore_phone(text: str) -> str:
+    if re.fullmatch("-[0-9]+", text):
+        raise ValueError("The spreadsheet has calculated the number. Enter it again, as text.")
+    if not re.fullmatch("[1-9][0-9]*", text) or len(text) <= MAX_NATIONAL_DIGITS:
+        return text
+    if not text.startswith("46"):
+        raise ValueError("The number has lost its plus sign. Enter it again, as text.")
+    return f"+{text}"
+
+
+def _repair_mojibake(text: str) -> str:
+    if MOJIBAKE.search(text):
+        for encoding in ("cp1252", "latin-1", "mac_roman"):
+            with suppress(UnicodeError):
+                return text.encode(encoding).decode()
+    return text

@@ -1,0 +1,76 @@
+"""Reads CSV with any delimiter and encoding of Excel."""
+
+import csv
+import re
+from collections.abc import Iterator
+from itertools import islice
+from pathlib import Path
+
+import click
+
+from samtal.importing.cells import clean
+from samtal.importing.encodings import detect_encoding
+from samtal.importing.sheets import MAX_HEADER_ROW, IsHeader, Sheet
+
+DELIMITERS = ",;\t"
+DELIMITER_LINE = re.compile(r'\ufeff?"?sep=(.)"?[,;\s]*', re.IGNORECASE)
+MAX_CELL_CHARACTERS = 1 << 20
+
+
+def read_csv(path: Path, encoding: str | None, is_header: IsHeader) -> Sheet:
+    """Raises ClickException for an error anywhere in the file, so before a row is imported."""
+    csv.field_size_limit(MAX_CELL_CHARACTERS)
+    encoding = encoding or detect_encoding(path)
+
+    def read_rows() -> Iterator[list[str]]:
+        with path.open(encoding=encoding, newline="") as file:
+            # Excel does not show the line that names the delimiter, so it is no row.
+            lines = islice(file, 1 if declared else 0, None)
+            yield from csv.reader(lines, delimiter=delimiter, strict=True)
+
+    try:
+        with path.open(encoding=encoding, newline="") as file:
+            start = list(islice(file, MAX_HEADER_ROW))
+        if start and re.match(r"\s*<[?!a-zA-Z]", start[0]):
+            raise click.ClickException(
+                f"{path.name} is HTML or XML. Open it in a spreadsheet, and save it as .xlsx."
+            )
+        declared = DELIMITER_LINE.fullmatch(start[0]) if start else None
+        delimiter = declared[1] if declared else _choose_delimiter(start, is_header)
+        return Sheet("", read_rows, problems=_check_quotes(path, read_rows(), delimiter))
+    except LookupError as error:
+        raise click.ClickException(f"There is no encoding {encoding}. Try cp1252.") from error
+    except UnicodeError as error:
+        raise click.ClickException(f"{path.name} is not in {encoding}.") from error
+
+
+def _choose_delimiter(lines: list[str], is_header: IsHeader) -> str:
+    """The one that gives most known columns, or else most cells."""
+
+    def rank(delimiter: str) -> tuple[int, int]:
+        rows = [line.split(delimiter) for line in lines]
+        known = (sum(is_header(clean(cell).strip('"')) for cell in row) for row in rows)
+        return max(known, default=0), sum(map(len, rows))
+
+    return max(DELIMITERS, key=rank)
+
+
+def _check_quotes(path: Path, rows: Iterator[list[str]], delimiter: str) -> dict[int, str]:
+    """The rows in which two stray quotation marks have made one cell of several lines."""
+    problems = {}
+    number = 0
+    try:
+        for number, cells in enumerate(rows, start=1):
+            for cell in cells:
+                has_lines = "\n" in cell or "\r" in cell
+                if has_lines and cell.count(delimiter) >= max(len(cells) - 1, 2):
+                    problems[number] = (
+                        f"A quotation mark joins {len(cell.splitlines())} lines into one row. "
+                        "Remove it."
+                    )
+    except csv.Error as error:
+        raise click.ClickException(
+            f"{path.name} has a stray or unclosed quotation mark in row {number + 1}. Remove it. "
+            "Nothing was imported."
+        ) from error
+    return problems

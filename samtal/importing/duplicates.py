@@ -1,0 +1,63 @@
+"""Finds the rows of a file that are about the same person or report as an earlier row."""
+
+from collections.abc import Callable, Iterator, Mapping
+from typing import Any, NamedTuple
+
+from infra.errors import invalid
+from services.membership.personal_data.normalisation import (
+    fold_name,
+    normalise_personal_number,
+    normalise_phone,
+)
+
+CONTACT_FIELDS: dict[str, Callable[[str], str]] = {"email": str.casefold, "phone": normalise_phone}
+"""With the name, each identifies a person."""
+
+
+class FirstRow(NamedTuple):
+    number: int
+    personal_number: str | None
+
+
+class Duplicates:
+    """Otherwise a second row would count as unchanged, or overwrite the first one."""
+
+    def __init__(self) -> None:
+        self._first_rows: dict[tuple[str, str], FirstRow] = {}
+
+    def check(self, number: int, body: Mapping[str, Any]) -> None:
+        """Raises Invalid if an earlier row has the same identity."""
+        identities = dict(_identities(body))
+        row = FirstRow(number, identities.get("personal_number"))
+        for field, value in identities.items():
+            first = self._first_rows.get((field, value), row)
+            # A father and his son may have one name and one telephone.
+            are_namesakes = len({first.personal_number, row.personal_number} - {None}) > 1
+            if first.number < number and not (field in CONTACT_FIELDS and are_namesakes):
+                what = "name and value" if field in CONTACT_FIELDS else "value"
+                raise invalid(field, f"Row {first.number} has the same {what}. Keep one of them.")
+        for identity in identities.items():
+            self._first_rows.setdefault(identity, row)
+
+
+def _identities(body: Mapping[str, Any]) -> Iterator[tuple[str, str]]:
+    if "id" in body:
+        yield "id", body["id"].lower()
+    if "member_id" in body:
+        completion = (body["member_id"], body.get("session_id"), body.get("completed_on"))
+        yield "member_id", str(completion).lower()
+    if number := _normalised(normalise_personal_number, body.get("personal_number")):
+        yield "personal_number", number
+    if "member_number" in body:
+        yield "member_number", body["member_number"]
+    for field, normalise in CONTACT_FIELDS.items():
+        if "name" in body and (value := _normalised(normalise, body.get(field))):
+            yield field, f"{fold_name(body['name'])} {value}"
+
+
+def _normalised(normalise: Callable[[str], str], text: str | None) -> str | None:
+    """None for a wrong value, which the service rejects with a better reason."""
+    try:
+        return normalise(text) if text else None
+    except ValueError:
+        return None

@@ -1,0 +1,113 @@
+"""Turns the rows of a table into request bodies, or says why a row cannot be one."""
+
+from collections.abc import Collection, Iterator
+from contextlib import suppress
+from dataclasses import dataclass, field
+from functools import cached_property
+from http import HTTPStatus
+from typing import Any, NamedTuple
+
+import click
+
+from infra.errors import Invalid, invalid
+from infra.organisation.tree import KINDS, ROOT
+from samtal.client import Client, Refused, describe_errors
+from samtal.importing.cells import DateOrder, restore_unit_code
+from samtal.importing.columns import Columns, fields_of_row
+from samtal.importing.duplicates import Duplicates
+from samtal.importing.openapi_fields import BodyFields
+from samtal.importing.tables import Row, Table
+from samtal.importing.unit_names import UnitNames
+
+PURPOSE = "Import of a register"
+"""In the access log of members whose details change."""
+
+
+class Item(NamedTuple):
+    """A row as a request body, or with the error that keeps it from being sent."""
+
+    row: Row
+    body: dict[str, Any]
+    error: str = ""
+
+
+@dataclass(frozen=True)
+class RowRules:
+    """Each row needs a value in one of `keys`. `defaults` and `unit` fill empty cells.
+
+    With `unit`, a row can only name that unit or one below it.
+    """
+
+    keys: tuple[str, ...]
+    defaults: dict[str, str] = field(default_factory=dict)
+    unit: str | None = None
+    unit_kinds: Collection[str] = KINDS
+    date_order: DateOrder | None = None
+
+
+class Items:
+    """The items of one table. A second pass over it gives the same items."""
+
+    def __init__(self, client: Client, body_fields: BodyFields, rules: RowRules) -> None:
+        self._client, self._body_fields, self._rules = client, body_fields, rules
+        self._duplicates = Duplicates()
+        self._unit_codes: dict[str, str] = {}
+        self._unit = None
+        if rules.unit is not None:
+            try:
+                self._unit = self._units.code_of(restore_unit_code(rules.unit))
+            except ValueError as error:
+                raise click.ClickException(f"--unit: {error}") from error
+
+    def of(self, table: Table, columns: Columns, skipped: Collection[int] = ()) -> Iterator[Item]:
+        for row in table.rows():
+            if row.number in skipped:
+                continue
+            try:
+                yield Item(row, {} if row.problem else self._body(row, columns), row.problem)
+            except Invalid as error:
+                yield Item(row, {}, describe_errors(error.detail, error.errors))
+
+    def _body(self, row: Row, columns: Columns) -> dict[str, Any]:
+        cells = {name: text for name, text in fields_of_row(row, columns).items() if text}
+        body = self._body_fields.body(self._rules.defaults | cells, self._rules.date_order)
+        if all(body.get(key) is None for key in self._rules.keys):
+            message = f"Missing. Each row needs {' or '.join(self._rules.keys)}."
+            raise invalid(self._rules.keys[0], message)
+        if unit := body.get("unit", self._unit):
+            body["unit"] = self._code_of_unit(unit)
+        if "member_id" in self._body_fields.types and "member_number" in body:
+            member_id = self._id_of_member(body.pop("member_number"))
+            if body.setdefault("member_id", member_id).lower() != member_id:
+                raise invalid("member_number", "Another member than `member_id` has this number.")
+        self._duplicates.check(row.number, body)
+        return body
+
+    def _code_of_unit(self, text: str) -> str:
+        # The service checks a plain municipality code, also while membership is down.
+        if self._unit is None and len(text) == 4 and text.isdecimal():
+            return text
+        with suppress(KeyError):
+            return self._unit_codes[text]
+        try:
+            return self._unit_codes.setdefault(text, self._units.code_of(text, self._unit))
+        except ValueError as error:
+            raise invalid("unit", str(error)) from error
+
+    def _id_of_member(self, number: str) -> str:
+        search = {"member_number": number, "unit": ROOT}
+        try:
+            response = self._client.post(
+                "membership", "/members/search", search, {"X-Purpose": PURPOSE}
+            )
+        except Refused as error:
+            if error.status != HTTPStatus.UNPROCESSABLE_ENTITY:
+                raise
+            raise invalid("member_number", "Not a member number.") from error
+        if not response["members"]:
+            raise invalid("member_number", "No member has this number.")
+        return str(response["members"][0]["id"])
+
+    @cached_property
+    def _units(self) -> UnitNames:
+        return UnitNames(self._client.pages("membership", "/units"), self._rules.unit_kinds)

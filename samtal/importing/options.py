@@ -1,0 +1,70 @@
+"""The options that the commands of `samtal import` share."""
+
+from collections.abc import Callable
+from dataclasses import dataclass
+from pathlib import Path
+from typing import Any
+
+import click
+
+from samtal.importing.cells import DateOrder
+from samtal.importing.tables import Layout
+
+EXISTING_FILE = click.Path(exists=True, dir_okay=False, path_type=Path)
+Command = Callable[..., Any]
+
+unit_option = click.option(
+    "--unit", help="The unit of the whole file, by code or name. Rows can name a unit below it."
+)
+
+
+@dataclass(frozen=True, kw_only=True)
+class TableOptions(Layout):
+    """The values of `table_options`."""
+
+    file: Path
+    columns: Path | None
+    rejects: Path | None
+    date_order: DateOrder | None
+
+
+def file_options(function: Command) -> Command:
+    """The file, and where its table is."""
+    options = (
+        click.argument("file", type=EXISTING_FILE),
+        click.option("--sheet", help="The sheet, if several have a table."),
+        click.option(
+            "--header-row",
+            type=click.IntRange(1),
+            help="The number of the header's row, if it can't be detected.",
+        ),
+        click.option("--encoding", help="The encoding of a CSV file, if it can't be detected."),
+    )
+    for option in reversed(options):
+        function = option(function)
+    return function
+
+
+def table_options(function: Command) -> Command:
+    """The argument and the options of commands that import rows."""
+    options = (
+        file_options,
+        click.option(
+            "--columns",
+            type=EXISTING_FILE,
+            help='The field of each column, as lines of "column" = "field". "" leaves one out.',
+        ),
+        click.option(
+            "--date-order",
+            type=click.Choice(["dmy", "mdy"]),
+            help="Whether 1/3/2024 is the first of March (dmy) or the third of January (mdy).",
+        ),
+        click.option(
+            "--rejects",
+            type=click.Path(dir_okay=False, writable=True, path_type=Path),
+            help="Write rejected rows to this CSV file, with the reason. Correct it and import it.",
+        ),
+    )
+    for option in reversed(options):
+        function = option(function)
+    return function

@@ -1,0 +1,123 @@
+"""Finds a unit by its code or name, as people write them."""
+
+import re
+import unicodedata
+from collections import defaultdict
+from collections.abc import Collection, Iterable, Mapping
+from difflib import get_close_matches
+from typing import Any
+
+from samtal.importing.summary import list_some
+
+Unit = Mapping[str, Any]
+
+AFFIXES = {
+    "branch": re.compile(
+        r"^(?:socialdemokraterna(?: i)?|region) "
+        r"| (?:(?:socialdemokratiska )?arbetare?kommun|kommun|stad|ak)$"
+    ),
+    "district": re.compile(r"^socialdemokraterna(?: i)? | (?:parti)?distrikt$"),
+    "association": re.compile(r"^s föreningen | (?:s |socialdemokratiska )?förening$"),
+}
+"""Words that people add to the name of a unit, or leave out, by its kind."""
+
+SHORT_FORMS = {"falu": "falun"}
+CODE_WITH_NAME = re.compile(r"([0-9]{3,4}) (\D+)|(\D+) ([0-9]{3,4})")
+
+
+class UnitNames:
+    """Where a text fits several units, those of `kinds` win, and a branch wins over a district."""
+
+    def __init__(self, units: Iterable[Unit], kinds: Collection[str]) -> None:
+        self._kinds = kinds
+        self._units = {unit["code"]: unit for unit in units}
+        self._by_stem: dict[tuple[str, str], list[Unit]] = defaultdict(list)
+        for unit in self._units.values():
+            if unit["open"]:
+                stem = _stem(_fold(unit["name"]), unit["kind"])
+                self._by_stem[unit["kind"], _without_accents(stem)].append(unit)
+        self._suggestions: dict[str, str] = {}
+
+    def code_of(self, text: str, within: str | None = None) -> str:
+        """The code of a unit in the subtree of `within`. Raises ValueError with suggestions."""
+        units = self._find(text)
+        if not units:
+            raise ValueError(f"No unit has this code or name. {self._suggest(_fold(text))}")
+        inside = [unit for unit in units if within is None or self._is_within(unit, within)]
+        if not inside:
+            raise ValueError(
+                f"{_describe(units)} is not within --unit. Leave out the option or the column."
+            )
+        if len(inside) > 1:
+            raise ValueError(f"Several units have this name. Write the code: {_describe(inside)}.")
+        return str(inside[0]["code"])
+
+    def _find(self, text: str) -> list[Unit]:
+        coded = self._units.get(text)
+        if coded and coded["kind"] in self._kinds:
+            return [coded]
+        folded = _fold(text)
+        if match := CODE_WITH_NAME.fullmatch(folded):
+            code, name = (match[1] or match[4]).zfill(4), match[2] or match[3]
+            if units := [unit for unit in self._named(name) if unit["code"] == code]:
+                return units
+        coded = coded or self._units.get(text.lower())
+        return self._named(folded) or ([coded] if coded else [])
+
+    def _named(self, folded: str) -> list[Unit]:
+        units = [
+            unit
+            for kind in ("party", "side_organisation", "district", "branch", "association", "club")
+            for unit in self._by_stem.get((kind, _without_accents(_stem(folded, kind))), ())
+        ]
+        units = [unit for unit in units if unit["kind"] in self._kinds] or units
+        if any(unit["kind"] == "branch" for unit in units):
+            units = [unit for unit in units if unit["kind"] != "district"]
+        # Håbo and Habo are two branches.
+        units = [
+            unit
+            for unit in units
+            if _stem(_fold(unit["name"]), unit["kind"]) == _stem(folded, unit["kind"])
+        ] or units
+        # "Lund" is the branch, not "Lunds S-förening". Two associations stay ambiguous.
+        branches = [unit for unit in units if unit["kind"] == "branch"]
+        exact = [unit for unit in units if _fold(unit["name"]) == folded]
+        return exact if branches and exact else units
+
+    def _is_within(self, unit: Unit, code: str) -> bool:
+        parent = self._units.get(unit["parent"])
+        return unit["code"] == code or (parent is not None and self._is_within(parent, code))
+
+    def _suggest(self, folded: str) -> str:
+        if folded not in self._suggestions:
+            stems = {stem for kind, stem in self._by_stem if kind in self._kinds}
+            close = get_close_matches(_without_accents(_stem(folded, "branch")), stems, cutoff=0.7)
+            units = [
+                unit
+                for stem in close
+                for kind in self._kinds
+                for unit in self._by_stem.get((kind, stem), ())
+            ]
+            self._suggestions[folded] = (
+                f"Did you mean {_describe(units)}?" if units else "Write its code, such as 1280."
+            )
+        return self._suggestions[folded]
+
+
+def _fold(text: str) -> str:
+    return " ".join(re.findall(r"[^\W_]+", unicodedata.normalize("NFKC", text).casefold()))
+
+
+def _stem(folded: str, kind: str) -> str:
+    """The name without the words for its kind, and without a genitive s."""
+    name = AFFIXES[kind].sub("", folded) if kind in AFFIXES else folded
+    return SHORT_FORMS.get(name, name).removesuffix("s")
+
+
+def _without_accents(text: str) -> str:
+    letters = unicodedata.normalize("NFD", text)
+    return "".join(letter for letter in letters if not unicodedata.combining(letter))
+
+
+def _describe(units: list[Unit]) -> str:
+    return list_some([f"{unit['name']} ({unit['code']})" for unit in units])

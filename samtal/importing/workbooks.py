@@ -1,0 +1,114 @@
+"""Reads the sheets of .xlsx, .xls and .ods files."""
+
+from datetime import date, datetime, time
+from pathlib import Path
+from typing import Any
+from xml.etree.ElementTree import ParseError
+from zipfile import BadZipFile
+
+import click
+from python_calamine import CalamineError, CalamineSheet, CalamineWorkbook, SheetVisibleEnum
+
+from samtal.importing.sheets import Sheet, column_letters
+from samtal.importing.summary import list_some
+from samtal.importing.workbook_markup import Markup, read_markup
+
+SIGNATURES = (b"PK\x03\x04", b"\xd0\xcf\x11\xe0")
+"""The first bytes of ZIP and of the old Excel format. Exports often have the wrong suffix."""
+
+MAX_EXACT_NUMBER = 10**15
+"""Spreadsheets keep fifteen digits."""
+
+HIDDEN_ROW = "The row is hidden or filtered out. Show it to import it."
+NO_MARKUP = (
+    "In this file format, hidden rows are imported too, and cells with errors count as empty. "
+    "Save the file as .xlsx to have them checked."
+)
+
+
+def is_workbook(path: Path) -> bool:
+    with path.open("rb") as file:
+        return file.read(4) in SIGNATURES
+
+
+def read_workbook(path: Path) -> list[Sheet]:
+    """The sheets that have cells. Raises ClickException."""
+    try:
+        with path.open("rb") as file:
+            workbook = CalamineWorkbook.from_filelike(file)
+        markup = read_markup(path)
+        sheets = [
+            _sheet(
+                workbook.get_sheet_by_name(each.name),
+                markup.get(each.name),
+                is_hidden=each.visible != SheetVisibleEnum.Visible,
+            )
+            for each in workbook.sheets_metadata
+        ]
+    except (CalamineError, BadZipFile, ParseError, KeyError, ValueError) as error:
+        raise click.ClickException(
+            f"{path.name} is damaged, has a password or is not a spreadsheet. Open it, and save "
+            "it as .xlsx without a password."
+        ) from error
+    return [sheet for sheet in sheets if any(map(any, sheet.read_rows()))]
+
+
+def _sheet(source: CalamineSheet, markup: Markup | None, *, is_hidden: bool) -> Sheet:
+    rows = [list(map(_as_text, row)) for row in source.to_python(skip_empty_area=False)]
+    notes = [] if markup else [NO_MARKUP]
+    markup = markup or Markup()
+    for row, column in markup.error_cells:
+        _put(rows, row, column, "#N/A")
+    merged = [
+        (top, bottom, column)
+        for (top, column), (bottom, _) in source.merged_cell_ranges or markup.merged_ranges
+        if bottom > top
+    ]
+    if names := _fill_down(rows, merged):
+        notes.append(f"Merged cells count for each of their rows: {list_some(names)}.")
+    if markup.has_comments:
+        notes.append("Comments on cells are not imported.")
+    problems = {
+        row + 1: HIDDEN_ROW for each in markup.hidden_rows for row in _within(each, len(rows))
+    }
+    width = max(map(len, rows), default=0)
+    columns = {column for each in markup.hidden_columns for column in _within(each, width)}
+    for texts in rows:
+        texts.extend([""] * (width - len(texts)))
+    return Sheet(source.name, lambda: iter(rows), is_hidden, problems, columns, notes)
+
+
+def _fill_down(rows: list[list[str]], merged: list[tuple[int, int, int]]) -> list[str]:
+    """Give each row of a merged cell its value. Returns the names of the ranges."""
+    names = []
+    for top, bottom, column in merged:
+        if top < len(rows) and any(rows[top][column : column + 1]):
+            for row in _within(range(top + 1, bottom + 1), len(rows)):
+                if any(rows[row]):
+                    _put(rows, row, column, rows[top][column])
+            names.append(f"{column_letters(column)}{top + 1}:{column_letters(column)}{bottom + 1}")
+    return names
+
+
+def _within(indexes: range, length: int) -> range:
+    return range(indexes.start, min(indexes.stop, length))
+
+
+def _put(rows: list[list[str]], row: int, column: int, text: str) -> None:
+    rows.extend([] for _ in range(row + 1 - len(rows)))
+    rows[row].extend([""] * (column + 1 - len(rows[row])))
+    rows[row][column] = text
+
+
+def _as_text(value: Any) -> str:
+    if isinstance(value, datetime) and value.time() == time():
+        value = value.date()
+    if isinstance(value, date):
+        return value.isoformat()
+    if isinstance(value, bool):
+        return str(value).lower()
+    if isinstance(value, int | float) and abs(value) >= MAX_EXACT_NUMBER:
+        return f"{value:.14E}"
+    if isinstance(value, float) and value.is_integer():
+        return str(int(value))
+    return str(value)

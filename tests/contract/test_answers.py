@@ -337,8 +337,10 @@ def test_what_is_done_already_is_done_again_without_effect(
 def test_a_create_without_an_id_is_given_one(given: Given, api: Api, name: str) -> None:
     op = api.operation(name)
     body = {k: v for k, v in given.body(op).items() if k != "id"}
-    # These are known by what the caller calls them.
-    if not {"code", "word"} & set(body) and op.path != "/snapshots":
+    if {"code", "word"} & set(body) or op.path == "/snapshots":
+        # These are known by what the caller calls them.
+        assert "id" not in op.resolved(op.body or {})["properties"]
+    else:
         made = api.send(op, body=body)
         assert made.status_code == 201
         assert api.send(op, body={**body, "id": made.json()["id"]}).json() == made.json()

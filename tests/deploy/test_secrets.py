@@ -142,7 +142,9 @@ def test_no_role_can_take_all_connections(folder: Path, server: PostgresServer) 
     create_roles(server, folder)
     limits = f"SELECT rolconnlimit FROM pg_roles WHERE rolname IN {DATABASES}"
     options = next(each for each in COMPOSE["postgres"]["command"] if "max_connections" in each)
-    for limit in server.execute(limits).split():
+    role_limits = server.execute(limits).split()
+    assert len(role_limits) == len(DATABASES)
+    for limit in role_limits:
         assert 0 < int(limit) < int(options.split("=")[1])
 
 

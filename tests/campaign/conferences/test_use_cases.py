@@ -139,6 +139,7 @@ def test_the_party_can_cancel_a_conference_that_is_not_over_though_a_branch_is_t
     running = conference(session, NOW - timedelta(minutes=1))
     attend(session, running.id, "0001")
     cancel_activity(session, running, "no_venue")
+    assert running.status == "cancelled"
 
 
 def test_nobody_was_there_before_the_day_or_at_one_that_was_cancelled(session: Session) -> None:

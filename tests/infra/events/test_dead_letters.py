@@ -37,7 +37,7 @@ def set_aside(database: Database, takes: Takes, *numbers: int) -> list[bytes]:
     for _ in RETRY_DELAYS:
         make_due(database)
         takes.subscription.retry()
-    assert all(letter.set_aside for letter in letters(database))
+    assert {letter.set_aside for letter in letters(database)} == {True}
     return found
 
 

@@ -345,7 +345,7 @@ def test_support_is_agreed_seen_and_ended_over_http(membership: Running) -> None
     assert noted in {item["unit"]: item for item in whole["items"]}["norrbotten"]["follow_ups"]
     assert len(whole["items"]) == 26
     assert ended.json() == {**noted, "ended_on": str(TODAY)}
-    assert all(item["follow_ups"] == [] for item in after["items"] if item["unit"] == "2583")
+    assert [item["follow_ups"] for item in after["items"] if item["unit"] == "2583"] == [[]]
 
 
 @pytest.mark.parametrize(

@@ -183,7 +183,7 @@ def test_a_closed_wave_publishes_each_answer_and_keeps_none(
     }
     assert numbers(database, found) == (20, 16)
     assert [row["answers"] for row in stored(database, Tally)] == ["[]"]
-    assert all(row["used"] for row in stored(database, Invitation))
+    assert [row["used"] for row in stored(database, Invitation)] == [True] * 20
 
 
 def test_the_order_of_what_is_published_is_that_of_chance(

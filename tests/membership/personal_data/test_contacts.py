@@ -56,4 +56,4 @@ def test_a_list_shows_contacts_for_a_purpose(membership: Running, tyra: Row, pat
     with_purpose = listed(membership, path, purpose="Välkomstsamtal")
     without = listed(membership, path, purpose=None)
     assert PERSON in [each.get("contact") for each in with_purpose]
-    assert all("contact" not in each for each in without)
+    assert ["contact" in each for each in without] == [False] * len(with_purpose)

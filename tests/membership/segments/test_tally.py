@@ -263,6 +263,7 @@ def test_members_are_counted_once_in_chunks_of_any_size(database: Database, vaul
     assert tallies[0].numbers(tree)[Cell("earlier", "young")][Place("skane", "1280")] == (2, 3)
     assert all(tally.numbers(tree) == tallies[0].numbers(tree) for tally in tallies)
     words = [list(tally.word_rows(tree)) for tally in tallies]
+    assert words[0]
     assert all(rows == words[0] for rows in words)
 
 

@@ -1,5 +1,6 @@
 """The board as its readers ask for it, and the targets that they set."""
 
+from collections import Counter
 from typing import Any
 from uuid import uuid4
 
@@ -25,6 +26,7 @@ def test_a_conversation_is_on_the_board_at_all_four_levels(system: System) -> No
     district = system.call("GET", "membership", "/units/2480").json()["parent"]
     units = ("2480-teg", "2480", district, "SE")
     before = {unit: one(system, "conversations", unit, 2019)["value"] for unit in units}
+    split_before = Counter(one(system, "conversations", "2480-teg", 2019)["split"])
     for arena, count in (("door", 5), ("phone", 3), ("online", 2)):
         report = {
             "id": str(uuid4()),
@@ -41,7 +43,7 @@ def test_a_conversation_is_on_the_board_at_all_four_levels(system: System) -> No
         assert found["value"] == before[unit] + 10
         assert found["unit"] == unit
     split = one(system, "conversations", "2480-teg", 2019)["split"]
-    assert split == {"door": 5, "phone": 3, "online": 2, "in_person": 5} or before["2480-teg"]
+    assert Counter(split) - split_before == {"door": 5, "phone": 3, "online": 2, "in_person": 5}
 
 
 def test_a_voided_report_is_taken_back_in_the_year_in_which_it_was_held(system: System) -> None:

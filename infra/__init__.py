@@ -1,1 +1,1 @@
-"""The plumbing all services stand on. It knows nothing of members or goals."""
+"""What all services build on. `organisation` has the party's rules that they share."""

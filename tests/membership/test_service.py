@@ -130,6 +130,14 @@ def test_a_unit_is_registered_changed_and_closed(membership: Running) -> None:
     assert (closed.json()["open"], closed.json()["version"]) == (False, 2)
 
 
+@pytest.mark.parametrize("code", ["1280-ssu", "norra-skane"])
+def test_branch_cannot_take_codes_of_other_units(membership: Running, code: str) -> None:
+    token = membership.token("membership:write", "1281")
+    body = {"code": code, "name": "Ny", "kind": "association", "parent": "1281"}
+    response = membership.call("POST", "membership", "/units", body, token)
+    assert (response.status_code, set(response.json()["errors"])) == (422, {"code"})
+
+
 def test_a_member_may_join_a_unit_as_soon_as_it_is_there(membership: Running) -> None:
     token = membership.token("membership:write membership:read", "skane")
     code = f"1281-{uuid4().hex[:8]}"

@@ -22,8 +22,11 @@ def add_workplace(
 ) -> tuple[Workplace, bool]:
     def check() -> None:
         tree.check_active_on(request.unit, clock.today())
-        if session.scalar(select(Workplace.id).where(Workplace.name == request.name)):
-            raise Conflict("The list has a workplace of that name. Use it, or choose another name.")
+        if unit := session.scalar(select(Workplace.unit).where(Workplace.name == request.name)):
+            raise Conflict(
+                f"The unit {unit} has a workplace of that name. If it is the same one, name it in "
+                "your reports. Otherwise add the town to the name."
+            )
 
     return create_one(
         session,

@@ -12,6 +12,7 @@ from infra.database.paging import Page, page
 from infra.date_checks import check_not_before, check_not_future
 from infra.errors import Conflict, Invalid, NotFound, invalid
 from infra.events import outbox
+from infra.organisation.local_members import is_caller_local
 from infra.organisation.tree import KINDS, Tree
 from infra.organisation.unit_history import Place
 from infra.organisation.units import TreeVersion, Unit, changed, load_tree
@@ -108,6 +109,10 @@ def register_unit(session: Session, tree: Tree, request: schemas.UnitRequest) ->
         raise invalid(
             "code", "Four digits are the code of a municipality's branch. Choose another code."
         )
+    prefix = f"{request.parent}-"
+    if request.kind != "branch" and is_caller_local() and not request.code.startswith(prefix):
+        # Otherwise one branch could take the codes that another unit needs.
+        raise invalid("code", f"Begin the code with `{prefix}`, the code of the unit above.")
     day = request.on or clock.today()
     check_not_future("on", day)
     check_open_unit(tree, request.parent, [PARENT_KIND[request.kind]], "parent")

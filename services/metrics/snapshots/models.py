@@ -11,8 +11,8 @@ from infra.database import Base, Instant
 class Snapshot(Base):
     __tablename__ = "snapshot"
 
+    unit: Mapped[str] = mapped_column(String(64), primary_key=True)
     name: Mapped[str] = mapped_column(String(64), primary_key=True)
-    unit: Mapped[str] = mapped_column(String(64))
     year: Mapped[int]
     as_of: Mapped[date | None]
     taken_by: Mapped[str] = mapped_column(String(200))

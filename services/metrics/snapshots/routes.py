@@ -6,7 +6,7 @@ from infra.service import Service
 from services.metrics.goals.period import requested_period
 from services.metrics.goals.reader import GoalReader
 from services.metrics.snapshots import use_cases
-from services.metrics.snapshots.schemas import SnapshotRequest, SnapshotResponse
+from services.metrics.snapshots.schemas import SnapshotQuery, SnapshotRequest, SnapshotResponse
 
 
 class SnapshotRoutes(Service):
@@ -27,8 +27,8 @@ class SnapshotRoutes(Service):
             return Created(use_cases.redact_snapshot(stored, self.caller, tree), new)
 
     @route("GET", "/snapshots/<name>", "metrics:read")
-    def snapshot(self, name: str) -> SnapshotResponse:
-        """A snapshot by its name, without the goals that the caller may not read."""
+    def snapshot(self, name: str, query: SnapshotQuery) -> SnapshotResponse:
+        """A unit's snapshot by its name, without the goals that the caller may not read."""
         with self.database.read_only() as session:
-            stored = use_cases.get_snapshot(session, name)
+            stored = use_cases.get_snapshot(session, query.unit, name)
             return use_cases.redact_snapshot(stored, self.caller, self.units.tree(session))

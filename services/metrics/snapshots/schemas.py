@@ -36,6 +36,11 @@ class SnapshotRequest:
 
 
 @dataclass(frozen=True, kw_only=True)
+class SnapshotQuery:
+    unit: Annotated[str, Code(load_default="SE")]
+
+
+@dataclass(frozen=True, kw_only=True)
 class FrozenUnitResponse(UnitResponse):
     goals: Annotated[list[GoalResponse], ListOf(GoalResponse)]
 

@@ -24,19 +24,17 @@ UNITS_PER_PART = 40
 
 
 def find_snapshot(session: Session, request: schemas.SnapshotRequest) -> Snapshot | None:
-    """The snapshot of that name; raises Conflict if another request took it."""
-    snapshot = session.get(Snapshot, request.name)
-    if snapshot is not None:
-        stored = (snapshot.unit, snapshot.year, snapshot.as_of)
-        if stored != (request.unit, request.year, request.as_of):
-            raise Conflict("Another snapshot has this name. Choose another name.")
+    """The unit's snapshot of that name; raises Conflict if another request took it."""
+    snapshot = session.get(Snapshot, (request.unit, request.name))
+    if snapshot is not None and (snapshot.year, snapshot.as_of) != (request.year, request.as_of):
+        raise Conflict("Another snapshot of the unit has this name. Choose another name.")
     return snapshot
 
 
-def get_snapshot(session: Session, name: str) -> Snapshot:
-    snapshot = session.get(Snapshot, name) if schemas.NAME.match(name) else None
+def get_snapshot(session: Session, unit: str, name: str) -> Snapshot:
+    snapshot = session.get(Snapshot, (unit, name)) if schemas.NAME.match(name) else None
     if snapshot is None:
-        raise NotFound("There is no such snapshot.")
+        raise NotFound("The unit has no such snapshot. Check the name and `unit`.")
     return snapshot
 
 

@@ -47,7 +47,7 @@ def test_a_workplace_sent_again_is_the_stored_one(session: Session) -> None:
 def test_a_name_is_on_the_list_once(session: Session) -> None:
     workplace(session, "Hamnen")
 
-    with pytest.raises(Conflict, match="of that name"):
+    with pytest.raises(Conflict, match="1280 has a workplace of that name"):
         workplace(session, "Hamnen", "0180")
 
 

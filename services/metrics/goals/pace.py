@@ -46,14 +46,14 @@ def expected_value(goal: Goal, target: float, year: int, today: date) -> float:
 def pace_of_goal(
     goal: Goal, value: float | None, target: float | None, year: int, today: date
 ) -> Pace:
-    """A share with nothing to count has no value. Its status is `no_target`."""
+    """The status is `no_target` for a target of zero, and for a share with nothing to count."""
     days, total = elapsed_days(year, today)
     forecast = None
     if goal.kind in SUMS and value is not None and days:
         forecast = as_number(round(value / days * total, 1))
-    if target is None:
-        status = "no_baseline" if goal.kind in FROM_BASELINE else "no_target"
-        return Pace(status, forecast=forecast)
+    if not target:
+        lacks_baseline = target is None and goal.kind in FROM_BASELINE
+        return Pace("no_baseline" if lacks_baseline else "no_target", forecast=forecast)
     expected = expected_value(goal, target, year, today)
     if value is None:
         return Pace("no_target", expected)

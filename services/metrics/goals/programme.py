@@ -77,11 +77,13 @@ class Goal:
 
     def split(self, measures: Mapping[str, int]) -> dict[str, int]:
         """The value by arena, source or reason. A ceiling also shows what it does not count."""
-        prefixes = tuple(name.split(".")[0] + "." for name in self.measures)
+        names = self.measures
+        if self.kind in (Kind.CEILING, Kind.SHARE):
+            names = tuple(name.split(".")[0] + "." for name in names)
         parts = {
             name.split(".", 1)[1]: count
             for name, count in sorted(measures.items())
-            if name.startswith(prefixes) and count
+            if "." in name and matches(name, names) and count
         }
         if self.key == "conversations":
             remote = parts.get("phone", 0) + parts.get("online", 0)

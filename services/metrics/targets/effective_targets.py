@@ -74,7 +74,7 @@ class EffectiveTargets:
             counts = [open_units.get(k, 0) * per_unit.get(k, 1) for k in goal.unit_kinds]
             return sum(counts) or None
         if goal.must_grow:
-            return self._year_before.get(goal.key, {}).get(unit, 0)
+            return self._year_before.get(goal.key, {}).get(unit) or None
         return party_target(goal, self._year) if unit == ROOT else None
 
     def origin(self, goal: Goal, unit: str) -> str | None:

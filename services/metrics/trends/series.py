@@ -63,7 +63,7 @@ def goal_series(
             label=step.label,
             first=step.first,
             last=step.last,
-            expected=None if target is None else expected_value(goal, target, year, step.last),
+            expected=expected_value(goal, target, year, step.last) if target else None,
             **values._asdict(),
         )
         points.append(point)

@@ -158,7 +158,12 @@ def test_the_year_before_is_to_be_passed_at_every_level(metrics: Metrics) -> Non
     assert (found.value, found.status, found.split) == (2, "met", {"theme_meeting": 2})
     shown = {"participants": 8, "guests": 4, "decision_meetings": 1}
     assert board(metrics, "skane").counters.items() >= shown.items()
-    assert goal(metrics, "1281").target == 0
+
+
+def test_empty_year_before_gives_no_target(metrics: Metrics) -> None:
+    hold(metrics, activity(uuid4(), 1))
+    result = goal(metrics, "skane")
+    assert (result.value, result.target, result.status) == (1, None, "no_target")
 
 
 def test_every_district_and_branch_is_to_be_at_the_conference(metrics: Metrics) -> None:

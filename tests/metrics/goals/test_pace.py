@@ -130,3 +130,10 @@ def test_targets_below_the_party_are_none_until_set_but_shares_hold_everywhere()
 def test_a_ceiling_is_a_fifth_below_its_baseline() -> None:
     assert leaving_ceiling(1_000) == 800
     assert leaving_ceiling(1_001) == 800
+
+
+@pytest.mark.parametrize("key", GOALS)
+def test_zero_target_is_no_target(key: str) -> None:
+    for value, today in ((0, MIDDLE), (1, MIDDLE), (0, NEXT_YEAR), (1, NEXT_YEAR)):
+        pace = pace_of_goal(GOALS[key], value, 0, 2025, today)
+        assert (pace.status, pace.expected, pace.gap) == ("no_target", None, None)

@@ -1934,7 +1934,7 @@ operations:
     - $ref: '#/channels/membership.member_joined.v1/messages/event'
     tags:
     - name: campaign
-    description: Reads `member_id`, `revision`, `unit`, `joined_on`, `registered_locally`.
+    description: Reads `member_id`, `revision`, `unit`, `joined_on`, `previous_left_on`, `registered_locally`.
   metrics.count.membership.member_joined.v1:
     action: receive
     channel:
@@ -1953,15 +1953,15 @@ operations:
     tags:
     - name: training
     description: Reads `member_id`, `revision`, `unit`, `joined_on`, `source`, `previous_left_on`, `registered_locally`.
-  access.withdraw_former_members.membership.member_left.v1:
+  campaign.store_leaves.membership.member_left.v1:
     action: receive
     channel:
       $ref: '#/channels/membership.member_left.v1'
     messages:
     - $ref: '#/channels/membership.member_left.v1/messages/event'
     tags:
-    - name: access
-    description: Reads `member_id`, `rejoined`.
+    - name: campaign
+    description: Reads `member_id`, `revision`, `left_on`, `rejoined`.
   metrics.count.membership.member_left.v1:
     action: receive
     channel:
@@ -1979,7 +1979,7 @@ operations:
     - $ref: '#/channels/membership.member_left.v1/messages/event'
     tags:
     - name: training
-    description: Reads `member_id`, `revision`, `left_on`.
+    description: Reads `member_id`, `revision`, `left_on`, `rejoined`.
   access.merge_members.membership.member_merged.v1:
     action: receive
     channel:

@@ -1,5 +1,4 @@
 from infra.service.unit_handlers import UnitHandlers
-from services.access.consultation_links.handlers import ConsultationLinkHandlers
 from services.access.consultation_links.routes import ConsultationLinkRoutes
 from services.access.demo_roles.routes import TrialRoutes
 from services.access.links.routes import LinkRoutes
@@ -10,7 +9,6 @@ from services.access.sessions.routes import SessionRoutes
 
 
 class AccessService(
-    ConsultationLinkHandlers,
     ConsultationLinkRoutes,
     LinkRoutes,
     PageRoutes,

@@ -85,8 +85,9 @@ def joined(
     )
 
 
-def left(left_on: date, member_id: UUID = MEMBER) -> Event:
-    return membership_event("member_left", {"member_id": member_id, "left_on": left_on})
+def left(left_on: date, member_id: UUID = MEMBER, *, rejoined: bool = False) -> Event:
+    data = {"member_id": member_id, "left_on": left_on, "rejoined": rejoined}
+    return membership_event("member_left", data)
 
 
 def merged(member_id: UUID = MEMBER, into_id: UUID = OTHER) -> Event:

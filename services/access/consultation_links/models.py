@@ -10,8 +10,8 @@ from infra.database import Base, Instant
 class ConsultationLink(Base):
     """Lets one member answer a consultation.
 
-    Only the hash of its key is stored. `member_id` is None once the member has left, or was erased
-    or merged.
+    Only the hash of its key is stored. `member_id` is None once the member was erased or merged.
+    Campaign refuses members who have left.
     """
 
     __tablename__ = "consultation_link"

@@ -4,7 +4,7 @@ from uuid import UUID
 
 from marshmallow import fields
 
-from infra.fields import Data, Flag, Id, Items, Text
+from infra.fields import Id, Items, Text
 from infra.schema import nested
 
 MAX_LINKS = 1000
@@ -44,8 +44,3 @@ class AnswerTokenResponse:
 
     consultation_id: Annotated[UUID, Id()]
     token: Annotated[str, Text(high=8000)]
-
-
-class FormerMemberData(Data):
-    member_id = Id(required=True)
-    rejoined = Flag(load_default=False, allow_none=True)

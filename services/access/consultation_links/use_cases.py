@@ -37,6 +37,6 @@ def find_link(session: Session, key: str) -> tuple[ConsultationLink, UUID]:
 
 
 def withdraw_links(session: Session, member_ids: Collection[UUID]) -> None:
-    """Withdraw the links of former members, and remove their member ids."""
+    """Withdraw the links of erased or merged members, and remove their member ids."""
     links = update(ConsultationLink).where(ConsultationLink.member_id.in_(member_ids))
     session.execute(links.values(member_id=None))

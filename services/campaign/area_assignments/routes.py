@@ -15,6 +15,7 @@ from services.campaign.area_assignments.next_free_area import (
 from services.campaign.area_assignments.use_cases import assign_area, release_area
 from services.campaign.areas.models import Area
 from services.campaign.areas.schemas import HeldAreaResponse, HeldAreasQuery
+from services.campaign.members.former_members import lock_merges
 from services.campaign.volunteers.permissions import check_own, check_reference, check_session
 
 
@@ -38,6 +39,7 @@ class AreaAssignmentRoutes(Service):
     ) -> Created[AreaAssignment]:
         """Assign a free area to a volunteer."""
         with self.database.transaction() as session:
+            lock_merges(session)
             area = self.get_reachable(session, Area, area_id, lock=True)
             tree = self.units.tree(session)
             return Created(*assign_area(session, tree, area, body))
@@ -48,6 +50,7 @@ class AreaAssignmentRoutes(Service):
         check_session(self.caller)
         check_reference(self.caller, "assignee", body.assignee)
         with self.database.transaction() as session:
+            lock_merges(session)
             if body.unit is not None:
                 tree = self.authorise_unit(session, body.unit)
                 return Created(*hand_out_area_of_unit(session, tree, body.unit, body))

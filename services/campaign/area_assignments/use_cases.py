@@ -2,13 +2,14 @@ from collections.abc import Collection, Sequence
 from datetime import UTC, date, datetime
 from uuid import UUID
 
-from sqlalchemy import func, select, update
+from sqlalchemy import ColumnElement, func, select, update
 from sqlalchemy.orm import Session
 
 from infra import clock
 from infra.database import for_update
 from infra.errors import Conflict, invalid
 from infra.events import outbox
+from infra.fields import HEX_ID
 from infra.idempotent_create import create_one
 from infra.organisation.tree import Tree
 from infra.schema import from_attributes
@@ -27,6 +28,7 @@ from services.campaign.area_assignments.schemas import AreaAssignmentRequest, Re
 from services.campaign.areas.models import Area
 from services.campaign.areas.progress import AreaRound
 from services.campaign.campaigns.models import Campaign
+from services.campaign.members.former_members import has_left
 
 
 def assign_area(
@@ -101,6 +103,8 @@ def _prepare(
 ) -> None:
     """Check a new assignment, and end the expired one before it."""
     check_assignment(tree, assignment.unit, backdated_to, assignment.until)
+    if HEX_ID.match(assignment.assignee) and has_left(session, UUID(assignment.assignee)):
+        raise invalid("assignee", "The member has left the party. Choose another volunteer.")
     open_assignment = select(AreaAssignment).where(
         AreaAssignment.area_id == assignment.area_id, AreaAssignment.ended_at.is_(None)
     )
@@ -181,15 +185,22 @@ def end_assignments(
     outbox.append(session, *events)
 
 
-def erase_assignees(session: Session, member_ids: Collection[UUID]) -> None:
-    """Remove the references to these members, and release their areas."""
-    of_members = AreaAssignment.assignee.in_([str(member_id) for member_id in member_ids])
-    query = select(AreaAssignment).where(of_members).order_by(AreaAssignment.id)
-    assignments = session.scalars(for_update(session, query)).all()
+def release_areas_of(session: Session, member_ids: Collection[UUID]) -> None:
+    query = select(AreaAssignment).where(_of_members(member_ids), AreaAssignment.ended_at.is_(None))
+    assignments = session.scalars(for_update(session, query.order_by(AreaAssignment.id))).all()
     now = clock.now()
-    for assignment in assignments:
-        assignment.assignee = ERASED_ASSIGNEE
     end_assignments(session, [each for each in assignments if each.is_active(now)], "released", now)
+
+
+def erase_assignees(session: Session, member_ids: Collection[UUID]) -> None:
+    """Release the areas of these members, and remove the references to them."""
+    release_areas_of(session, member_ids)
+    of_members = update(AreaAssignment).where(_of_members(member_ids))
+    session.execute(of_members.values(assignee=ERASED_ASSIGNEE))
+
+
+def _of_members(member_ids: Collection[UUID]) -> ColumnElement[bool]:
+    return AreaAssignment.assignee.in_([str(member_id) for member_id in member_ids])
 
 
 def reassign_areas(session: Session, member_id: UUID, into_id: UUID) -> None:

@@ -12,6 +12,7 @@ from services.campaign.consultations.models import Answer, Consultation
 from services.campaign.consultations.results import show_results
 from services.campaign.consultations.schemas import QuestionReply
 from services.campaign.consultations.use_cases import FORMER_MEMBER
+from services.campaign.members.former_members import has_left
 from services.campaign.members.known_members import resolve_known_members
 
 
@@ -20,7 +21,7 @@ def show_question(
 ) -> QuestionReply:
     """The question, whether the member has answered, and the results once they are published."""
     current_id = resolve_known_members(session, {"member_id": member_id})[member_id]
-    if current_id is None:
+    if current_id is None or has_left(session, current_id):
         raise Forbidden(FORMER_MEMBER)
     query = select(Answer.id).where(
         Answer.consultation_id == consultation.id, Answer.member_id == current_id

@@ -20,6 +20,7 @@ from services.campaign.consultations.events import (
 )
 from services.campaign.consultations.models import MAX_DURATION, Answer, AskedUnit, Consultation
 from services.campaign.consultations.schemas import ConsultationAnswerRequest, ConsultationRequest
+from services.campaign.members.former_members import has_left
 from services.campaign.members.known_members import resolve_known_members, units_of_members
 
 consultation_values = attrgetter("unit", "question", "options", "units", "opens_at", "closes_at")
@@ -100,7 +101,7 @@ def answer_consultation(
     """
     consultation = _lock_open(session, consultation_id)
     current_id = resolve_known_members(session, {"member_id": member_id})[member_id]
-    if current_id is None:
+    if current_id is None or has_left(session, current_id):
         raise Forbidden(FORMER_MEMBER)
     units = units_of_members(session, [current_id, member_id])
     answer = Answer(

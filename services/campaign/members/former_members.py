@@ -1,11 +1,19 @@
-"""Ids of erased and merged members, which phones may send long afterwards."""
+"""Ids of members who left, were erased or were merged, which phones may send long afterwards."""
 
-from collections.abc import Collection
+from collections.abc import Collection, Sequence
 from uuid import UUID
 
 from sqlalchemy.orm import Mapped, Session, mapped_column
 
 from infra.database import Base, advisory_lock, upsert_all
+from infra.events.event import Event
+from infra.organisation.departures import (
+    Changes,
+    Departure,
+    affects_departures,
+    departed,
+    store_departures,
+)
 from infra.organisation.merges import ChainEnd, follow_merges
 
 MERGES_LOCK_ID = 20190906
@@ -22,6 +30,22 @@ class FormerMember(Base):
     member_id: Mapped[UUID] = mapped_column(primary_key=True)
     into_id: Mapped[UUID | None]
     revision: Mapped[int] = mapped_column(server_default="0")
+
+
+class MemberDeparture(Departure, Base):
+    __tablename__ = "member_departure"
+
+
+def store_joins_and_leaves(session: Session, events: Sequence[Event]) -> Changes:
+    if any(map(affects_departures, events)):
+        advisory_lock(session, MERGES_LOCK_ID)
+    return store_departures(session, MemberDeparture, events)
+
+
+def has_left(session: Session, member_id: UUID) -> bool:
+    """Whether the member with this id, after any merges, has left or was erased."""
+    current_id = resolve_member_ids(session, [member_id])[member_id]
+    return current_id is None or bool(departed(session, MemberDeparture, [current_id]))
 
 
 def store_erased(session: Session, member_ids: Collection[UUID]) -> None:
@@ -65,7 +89,7 @@ def void_merge(session: Session, member_id: UUID, revision: int) -> None:
 
 
 def lock_merges(session: Session) -> None:
-    """Block merges and erasures until the commit. Call it before any row is locked."""
+    """Block leaves, merges and erasures until the commit. Call it before any row is locked."""
     advisory_lock(session, MERGES_LOCK_ID, shared=True)
 
 

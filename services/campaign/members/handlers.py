@@ -5,10 +5,11 @@ from infra.organisation.local_members import store_local_members, store_merged_m
 from infra.service import Service, subscribe
 from services.campaign.members.former_members import void_merge
 from services.campaign.members.known_members import LocallyRegisteredMember, store_units
-from services.campaign.members.member_events import erase_members, merge_members
+from services.campaign.members.member_events import erase_members, follow_memberships, merge_members
 from services.campaign.members.schemas import (
     ErasedData,
     JoinedData,
+    LeftData,
     MergedData,
     TransferredData,
     VoidedMergeData,
@@ -19,8 +20,13 @@ from services.campaign.members.schemas import (
 class MemberHandlers(Service):
     @subscribe("membership.member_joined.v1", JoinedData)
     def store_joins(self, session: Session, events: list[Event]) -> None:
+        follow_memberships(session, events)
         store_units(session, events, "joined_on", "unit")
         store_local_members(session, LocallyRegisteredMember, events)
+
+    @subscribe("membership.member_left.v1", LeftData)
+    def store_leaves(self, session: Session, events: list[Event]) -> None:
+        follow_memberships(session, events)
 
     @subscribe("membership.member_transferred.v1", TransferredData)
     def store_transfers(self, session: Session, events: list[Event]) -> None:

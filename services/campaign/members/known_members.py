@@ -11,7 +11,7 @@ from infra.database import Base, insert_ignore
 from infra.errors import Invalid
 from infra.events.event import Event
 from infra.organisation.local_members import LocalMember
-from services.campaign.members.former_members import resolve_member_ids
+from services.campaign.members.former_members import MemberDeparture, resolve_member_ids
 
 
 class MemberUnit(Base):
@@ -48,7 +48,7 @@ def store_units(session: Session, events: Sequence[Event], day_field: str, unit_
 
 
 def delete_known_members(session: Session, member_ids: Collection[UUID]) -> None:
-    for model in (MemberUnit, LocallyRegisteredMember):
+    for model in (MemberUnit, LocallyRegisteredMember, MemberDeparture):
         session.execute(delete(model).where(model.member_id.in_(member_ids)))
 
 

@@ -1,24 +1,48 @@
-"""Applies erasures and merges to everything that refers to a member."""
+"""Applies leaves, erasures and merges to everything that refers to a member."""
 
-from collections.abc import Collection
+from collections.abc import Collection, Sequence
 from uuid import UUID
 
 from sqlalchemy.orm import Session
 
+from infra.events.event import Event
 from services.campaign.activities.attendance import erase_attendance, reassign_attendance
-from services.campaign.area_assignments.use_cases import erase_assignees, reassign_areas
+from services.campaign.area_assignments.use_cases import (
+    erase_assignees,
+    reassign_areas,
+    release_areas_of,
+)
 from services.campaign.consultations.use_cases import erase_respondents, reassign_answers
 from services.campaign.conversations.former_volunteers import (
     erase_volunteers,
     reassign_conversations,
 )
 from services.campaign.members.former_members import (
+    has_left,
     is_merge_void,
     store_erased,
+    store_joins_and_leaves,
     store_merge,
 )
 from services.campaign.members.known_members import delete_known_members
-from services.campaign.signups.use_cases import erase_signups, reassign_signups
+from services.campaign.signups.member_changes import (
+    erase_signups,
+    make_cancellations_final,
+    reassign_signups,
+    release_signups,
+    restore_signups,
+)
+
+
+def follow_memberships(session: Session, events: Sequence[Event]) -> None:
+    """Apply joins and leaves. A voided leave restores sign-ups, but no areas; a rejoin neither."""
+    changes = store_joins_and_leaves(session, events)
+    if changes.left:
+        _release(session, changes.left)
+    if changes.reinstated:
+        restore_signups(session, changes.reinstated)
+    if changes.rejoined:
+        make_cancellations_final(session, changes.rejoined)
 
 
 def erase_members(session: Session, member_ids: Collection[UUID]) -> None:
@@ -45,3 +69,10 @@ def merge_members(session: Session, member_id: UUID, into_id: UUID, revision: in
     reassign_answers(session, member_id, current_id)
     reassign_conversations(session, member_id, current_id)
     reassign_signups(session, member_id, current_id)
+    if has_left(session, current_id):
+        _release(session, {current_id})
+
+
+def _release(session: Session, member_ids: Collection[UUID]) -> None:
+    release_areas_of(session, member_ids)
+    release_signups(session, member_ids)

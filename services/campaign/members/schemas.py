@@ -19,7 +19,13 @@ class VoidedMergeData(Data):
 class JoinedData(VoidedMergeData):
     unit = Code(required=True)
     joined_on = Day(required=True)
+    previous_left_on = Day(load_default=None)
     registered_locally = Flag(load_default=False, allow_none=True)
+
+
+class LeftData(VoidedMergeData):
+    left_on = Day(required=True)
+    rejoined = Flag(load_default=False, allow_none=True)
 
 
 class TransferredData(VoidedMergeData):

@@ -11,7 +11,7 @@ class Signup(Replayable):
 
     `remote` participants of a hybrid activity do not count towards its limit. Neither do `public`
     sign-ups: anybody can send them, so they must not fill an activity. An erased member's sign-up
-    stays, without the id.
+    stays, without the id. One that is `cancelled_by_leave` returns if the leave is voided.
     """
 
     __tablename__ = "signup"
@@ -24,3 +24,8 @@ class Signup(Replayable):
     remote: Mapped[bool]
     status: Mapped[str] = mapped_column(String(20))
     public: Mapped[bool] = mapped_column(server_default=false())
+    cancelled_by_leave: Mapped[bool] = mapped_column(server_default=false())
+
+    def needs_place(self, mode: str) -> bool:
+        """Whether it counts towards the limit of an activity in that mode."""
+        return mode != "hybrid" or not self.remote

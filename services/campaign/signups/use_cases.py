@@ -16,7 +16,7 @@ from infra.ids import new_id
 from infra.queries import matches
 from services.campaign.activities.models import Activity
 from services.campaign.activities.queries import get_activity
-from services.campaign.members.former_members import is_erased
+from services.campaign.members.former_members import has_left, is_erased
 from services.campaign.members.known_members import resolve_known_members
 from services.campaign.signups.models import Signup
 from services.campaign.signups.schemas import SignupRequest, SignupsQuery
@@ -47,8 +47,7 @@ def sign_up(session: Session, activity: Activity, request: SignupRequest) -> tup
         prospect_id=request.prospect_id,
         remote=activity.mode == "remote" or bool(request.remote),
     )
-    needs_place = activity.mode != "hybrid" or not signup.remote
-    is_full = needs_place and _free_places(session, activity) == 0
+    is_full = signup.needs_place(activity.mode) and _free_places(session, activity) == 0
     signup.status = "waiting" if is_full else "signed_up"
     return create_one(
         session,
@@ -93,6 +92,8 @@ def _check_signup(session: Session, activity: Activity, signup: Signup) -> None:
         raise Conflict("The activity is over. Choose a later one.")
     if signup.prospect_id is not None and not activity.open:
         raise invalid("prospect_id", "The activity is for members only.")
+    if signup.member_id is not None and has_left(session, signup.member_id):
+        raise invalid("member_id", "The member has left the party. Only members can sign up.")
     is_same_person = Signup.member_id == signup.member_id
     if signup.member_id is None:
         is_same_person = Signup.prospect_id == signup.prospect_id
@@ -128,18 +129,14 @@ def cancel_signup(session: Session, activity: Activity, signup_id: UUID) -> Sign
     signup = get_signup(session, activity, signup_id)
     if signup.status != "cancelled":
         activity.check_planned()
-        _cancel(session, activity, signup)
+        signup.status = "cancelled"
+        fill_free_places(session, activity)
     return signup
 
 
-def _cancel(session: Session, activity: Activity, signup: Signup) -> None:
-    signup.status = "cancelled"
+def fill_free_places(session: Session, activity: Activity) -> None:
+    """Give the free places of a locked activity to those who have waited longest."""
     session.flush()
-    if activity.status == "planned":
-        _fill_free_places(session, activity)
-
-
-def _fill_free_places(session: Session, activity: Activity) -> None:
     waiting = _active_signups(activity).where(Signup.status == "waiting").order_by(Signup.number)
     for signup in session.scalars(waiting.limit(_free_places(session, activity))):
         signup.status = "signed_up"
@@ -151,7 +148,7 @@ def update_signups(session: Session, activity: Activity) -> None:
         is_remote = activity.mode == "remote"
         of_activity = update(Signup).where(Signup.activity_id == activity.id)
         session.execute(of_activity.where(Signup.remote != is_remote).values(remote=is_remote))
-    _fill_free_places(session, activity)
+    fill_free_places(session, activity)
 
 
 def count_signups(session: Session, activity_ids: Collection[UUID]) -> dict[UUID, SignupCounts]:
@@ -171,31 +168,3 @@ def list_signups(session: Session, activity: Activity, query: SignupsQuery) -> P
         Signup.activity_id == activity.id, *matches(Signup, query, "status")
     )
     return page(session, statement, (Signup.number, Signup.id), query, ascending=True)
-
-
-def erase_signups(session: Session, member_ids: Collection[UUID]) -> None:
-    """Remove the references to these members or prospects; their places stay taken."""
-    for column in (Signup.member_id, Signup.prospect_id):
-        session.execute(update(Signup).where(column.in_(member_ids)).values({column: None}))
-
-
-def reassign_signups(session: Session, member_id: UUID, into_id: UUID) -> None:
-    """Give a merged member's sign-ups to the other member.
-
-    Where both signed up, the later sign-up is cancelled.
-    """
-    of_both = Signup.member_id.in_((member_id, into_id)) & (Signup.status != "cancelled")
-    shared_activities = (
-        select(Signup.activity_id)
-        .where(of_both)
-        .group_by(Signup.activity_id)
-        .having(func.count() > 1)
-        .order_by(Signup.activity_id)
-    )
-    for activity_id in session.scalars(shared_activities).all():
-        activity = get_activity(session, activity_id, lock=True)
-        query = select(Signup).where(of_both, Signup.activity_id == activity_id)
-        for later in session.scalars(query.order_by(Signup.number).offset(1)).all():
-            _cancel(session, activity, later)
-    of_member = update(Signup).where(Signup.member_id == member_id)
-    session.execute(of_member.values(member_id=into_id))

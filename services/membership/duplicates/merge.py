@@ -23,6 +23,7 @@ from services.membership.journeys.use_cases import merge_journeys
 from services.membership.members.events import MemberMerged
 from services.membership.members.memberships import published_memberships
 from services.membership.members.models import Member
+from services.membership.members.use_cases import end_assignments_and_mentorships
 from services.membership.mentorships.use_cases import reassign_mentorships
 from services.membership.personal_data.identity_indexes import (
     erase_identity_indexes,
@@ -91,6 +92,8 @@ def merge_members(
     _move_details(session, vault, member, target, add_personal=add_personal)
     for reassign in REASSIGN_FUNCTIONS:
         reassign(session, member_id, into_id)
+    if target.left_on is not None:
+        end_assignments_and_mentorships(session, into_id, target.left_on)
     member.status, member.merged_into = "merged", into_id
     return member, True
 

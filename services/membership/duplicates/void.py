@@ -32,6 +32,7 @@ from services.membership.members.corrections import update_days_since_joined
 from services.membership.members.events import MembershipVoided, MergeVoided
 from services.membership.members.memberships import publish_memberships, published_memberships
 from services.membership.members.models import Member
+from services.membership.mentorships.use_cases import resume_mentorships
 from services.membership.personal_data.identity_indexes import update_identity_indexes
 from services.membership.personal_data.vault import Vault
 from services.membership.prospects.models import Prospect
@@ -85,6 +86,7 @@ def _correct_assignments(session: Session, tree: Tree, member: Member, target: M
     if target.left_on is not None and member.left_on is None:
         # They ended when the other member left.
         resume_assignments(session, tree, member.id, member.unit, target.left_on)
+        resume_mentorships(session, member.id, target.left_on)
     # The other member may have joined on another day.
     update_days_since_joined(session, member)
     for each in (member, target):

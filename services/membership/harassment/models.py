@@ -6,9 +6,12 @@ from sqlalchemy.orm import Mapped, mapped_column
 from infra.database import Base
 
 
-class TwoMembers:
-    """Mixin for what concerns two members."""
+class HarassmentContacts(Base):
+    """The two members to whom harassment is reported in a unit."""
 
+    __tablename__ = "harassment_contacts"
+
+    unit: Mapped[str] = mapped_column(String(64), primary_key=True)
     first: Mapped[UUID]
     second: Mapped[UUID]
 
@@ -17,18 +20,11 @@ class TwoMembers:
         return [self.first, self.second]
 
 
-class HarassmentContacts(TwoMembers, Base):
-    """The two members to whom harassment is reported in a unit."""
-
-    __tablename__ = "harassment_contacts"
-
-    unit: Mapped[str] = mapped_column(String(64), primary_key=True)
-
-
-class HarassmentReport(TwoMembers, Base):
+class HarassmentReport(Base):
     """A report that only its two members can read, also after others have been named.
 
     `content` is encrypted. `digest` identifies the request, and does not reveal who sent it.
+    A recipient is None once they have rejoined or were erased.
     """
 
     __tablename__ = "harassment_report"
@@ -36,3 +32,9 @@ class HarassmentReport(TwoMembers, Base):
     id: Mapped[UUID] = mapped_column(primary_key=True)
     content: Mapped[bytes] = mapped_column(LargeBinary)
     digest: Mapped[bytes] = mapped_column(LargeBinary)
+    first: Mapped[UUID | None]
+    second: Mapped[UUID | None]
+
+    @property
+    def members(self) -> list[UUID]:
+        return [each for each in (self.first, self.second) if each is not None]

@@ -1,7 +1,7 @@
 from collections.abc import Collection
 from uuid import UUID
 
-from sqlalchemy import exists, func, or_, select
+from sqlalchemy import delete, exists, func, or_, select, update
 from sqlalchemy.orm import Session
 
 from infra import clock
@@ -36,7 +36,12 @@ def name_contacts(
 
 
 def list_contacts(session: Session, query: Paging) -> Page[HarassmentContacts]:
-    statement = select(HarassmentContacts)
+    """The units that accept reports: both of their contacts are present members."""
+    present = select(Member.id).where(Member.status == "member")
+    statement = select(HarassmentContacts).where(
+        present.where(Member.id == HarassmentContacts.first).exists(),
+        present.where(Member.id == HarassmentContacts.second).exists(),
+    )
     return page(session, statement, (HarassmentContacts.unit,), query, ascending=True)
 
 
@@ -70,6 +75,14 @@ def list_reports(session: Session, subject: str, query: Paging) -> Page[Harassme
         exists().where(Member.id == reader, Member.status == "member"),
     )
     return page(session, statement, (HarassmentReport.id,), query)
+
+
+def remove_recipient(session: Session, member_id: UUID) -> None:
+    """End a member's role as a contact for good, with their access to earlier reports."""
+    is_contact = or_(HarassmentContacts.first == member_id, HarassmentContacts.second == member_id)
+    session.execute(delete(HarassmentContacts).where(is_contact))
+    for column in (HarassmentReport.first, HarassmentReport.second):
+        session.execute(update(HarassmentReport).where(column == member_id).values({column: None}))
 
 
 def _are_members(session: Session, ids: Collection[UUID]) -> bool:

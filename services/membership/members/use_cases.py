@@ -15,6 +15,7 @@ from infra.schema import from_attributes, provided_fields
 from services.membership.assignments.models import Term
 from services.membership.assignments.queries import lock_open_assignments
 from services.membership.assignments.use_cases import end_assignments
+from services.membership.harassment.use_cases import remove_recipient
 from services.membership.members import schemas
 from services.membership.members.events import MemberJoined, MemberLeft, MemberTransferred
 from services.membership.members.models import PERSONAL_FIELDS, Member, PastMembership, Transfer
@@ -108,6 +109,7 @@ def rejoin_member(
     member.record_caller()
     # They ended with the earlier membership, and were stored in case the leave was a mistake.
     erase_consents(session, member.id)
+    remove_recipient(session, member.id)
     session.add(past)
     event = from_attributes(
         MemberJoined,

@@ -13,6 +13,7 @@ from services.membership.checks import Reaches
 from services.membership.duplicates.merge_details import erase_details
 from services.membership.duplicates.queries import merged_ids_of
 from services.membership.fee_calls.use_cases import erase_fee_call
+from services.membership.harassment.use_cases import remove_recipient
 from services.membership.journeys.use_cases import erase_journey
 from services.membership.members.events import MemberErased
 from services.membership.members.models import Member
@@ -30,6 +31,7 @@ ERASE_FUNCTIONS: tuple[Callable[[Session, UUID], None], ...] = (
     erase_assignments,
     erase_mentorships,
     erase_consents,
+    remove_recipient,
     erase_fee_call,
     erase_journey,
     erase_panel,

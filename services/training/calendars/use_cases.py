@@ -6,7 +6,7 @@ from sqlalchemy import delete, select
 from sqlalchemy.orm import Session
 
 from infra import clock
-from infra.errors import Forbidden, NotFound, Unauthorized
+from infra.errors import Conflict, Forbidden, NotFound, Unauthorized
 from infra.ical import Occasion
 from infra.idempotent_create import create_one
 from infra.organisation.tree import ROOT, Tree
@@ -14,7 +14,7 @@ from infra.security.url_keys import digest, new_key
 from services.training.calendars.models import ParticipantCalendar
 from services.training.courses.models import Course
 from services.training.enrolments.models import Enrolment
-from services.training.members.queries import resolve_merged_ids
+from services.training.members.queries import former_members, resolve_merged_ids
 from services.training.obligations.queries import units_of_members
 from services.training.sessions.calendar import calendar_entry
 from services.training.sessions.models import CourseSession
@@ -31,6 +31,8 @@ def create_calendar(
     Returns it with its key, None if it existed before.
     """
     check_member_within(session, tree, member_id, unit)
+    if _has_left(session, member_id):
+        raise Conflict("The member has left the party. Only present members get a calendar.")
     key = new_key()
     calendar = ParticipantCalendar(
         id=calendar_id, member_id=member_id, digest=digest(key), made_at=clock.now(), unit=unit
@@ -53,14 +55,18 @@ def check_member_within(session: Session, tree: Tree, member_id: UUID, unit: str
 def check_key(session: Session, tree: Tree, calendar: ParticipantCalendar, key: str) -> None:
     """Unauthorized unless the key opens the calendar.
 
-    The key stops working when the member moves out of the part of the organisation where the
-    calendar was created. Otherwise that part could still follow them.
+    The key stops working when the member leaves, or moves out of the part of the organisation
+    where the calendar was created. Otherwise that part could still follow them.
     """
     created_in = calendar.unit or ROOT
     unit = _unit_of_member(session, calendar.member_id) or ROOT
     has_moved = created_in != ROOT and not tree.within(unit, created_in)
-    if has_moved or not calendar.is_opened_by(key):
+    if has_moved or _has_left(session, calendar.member_id) or not calendar.is_opened_by(key):
         raise Unauthorized("The key is wrong or no longer valid. Create a new calendar.")
+
+
+def _has_left(session: Session, member_id: UUID) -> bool:
+    return bool(former_members(session, resolve_merged_ids(session, [member_id]).values()))
 
 
 def _unit_of_member(session: Session, member_id: UUID) -> str | None:

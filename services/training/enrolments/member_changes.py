@@ -2,35 +2,32 @@
 
 from collections import defaultdict
 from collections.abc import Collection, Iterable, Mapping, Sequence
-from datetime import date
 from uuid import UUID
 
 from sqlalchemy import select, update
 from sqlalchemy.orm import Session
 
-from infra import clock
 from infra.database import for_update
+from services.training.completions.queries import has_completions
 from services.training.completions.use_cases import reassign_completions
 from services.training.enrolments import queries, use_cases
 from services.training.enrolments.models import STATES, Enrolment
 from services.training.enrolments.reviews import discount_independent_grades
 from services.training.members.models import LocallyRegisteredMember
-from services.training.obligations.queries import last_membership_ends
-from services.training.sessions.models import MAX_LENGTH, CourseSession
+from services.training.members.queries import former_members
+from services.training.sessions.models import CourseSession
 
 
 def release_places(session: Session, members: Collection[UUID]) -> None:
-    """Withdraw these locked members from sessions that end after they left."""
-    course_sessions = _lock_sessions(session, members, clock.today() - MAX_LENGTH)
-    if course_sessions:
-        _withdraw(session, course_sessions, members, last_membership_ends(session, members))
+    """Withdraw these locked members from sessions that are not over."""
+    _withdraw(session, _lock_sessions(session, members), members)
 
 
 def erase_participants(session: Session, members: Collection[UUID]) -> None:
     """Withdraw these members from sessions to come, and erase their ids from all enrolments."""
-    course_sessions = _lock_sessions(session, members, date.min)
+    course_sessions = _lock_sessions(session, members)
     discount_independent_grades(session, course_sessions, members)
-    _withdraw(session, course_sessions, members, {})
+    _withdraw(session, course_sessions, members)
     enrolments = update(Enrolment).where(Enrolment.member_id.in_(members))
     session.execute(enrolments.values(member_id=None))
 
@@ -44,7 +41,7 @@ def doubt_grades(session: Session, members: Collection[UUID]) -> None:
     query = known.where(LocallyRegisteredMember.member_id.in_(members))
     new = set(members).difference(session.scalars(query))
     if new:
-        discount_independent_grades(session, _lock_sessions(session, members, date.min), new)
+        discount_independent_grades(session, _lock_sessions(session, members), new)
 
 
 def reassign_enrolments(session: Session, current_ids: Mapping[UUID, UUID]) -> None:
@@ -53,7 +50,7 @@ def reassign_enrolments(session: Session, current_ids: Mapping[UUID, UUID]) -> N
     If both are enrolled in a session, the better of the two enrolments stays.
     """
     members = {*current_ids, *current_ids.values()}
-    course_sessions = _lock_sessions(session, members, date.min)
+    course_sessions = _lock_sessions(session, members)
     by_person: defaultdict[tuple[UUID, UUID], list[Enrolment]] = defaultdict(list)
     for enrolment in queries.enrolments_of_members(session, course_sessions, members):
         if enrolment.member_id is not None:
@@ -73,39 +70,32 @@ def reassign_enrolments(session: Session, current_ids: Mapping[UUID, UUID]) -> N
         if course_session.id in freed and course_session.status == "planned":
             use_cases.fill_free_places(session, course_session)
     reassign_completions(session, current_ids)
-    targets = set(current_ids.values())
-    _withdraw(session, course_sessions, targets, last_membership_ends(session, targets))
+    _withdraw(session, course_sessions, former_members(session, set(current_ids.values())))
 
 
 def _withdraw(
-    session: Session,
-    course_sessions: Iterable[CourseSession],
-    members: Collection[UUID],
-    membership_ends: Mapping[UUID, date],
+    session: Session, course_sessions: Iterable[CourseSession], members: Collection[UUID]
 ) -> None:
-    """Withdraw members from sessions that are not over and start after their membership."""
+    """Withdraw members from sessions that are not over, unless they have completed the course."""
     open_sessions = {
         each.id: each for each in course_sessions if not each.is_over and each.status == "planned"
     }
     freed = set()
     for enrolment in queries.enrolments_of_members(session, open_sessions.values(), members):
-        course_session = open_sessions[enrolment.session_id]
-        end = membership_ends.get(enrolment.member_id) if enrolment.member_id else None
-        if enrolment.state != "withdrawn" and (end is None or end <= course_session.starts_on):
+        has_completed = has_completions(session, enrolment.session_id, enrolment.member_id)
+        if enrolment.state != "withdrawn" and not has_completed:
             enrolment.state = "withdrawn"
             freed.add(enrolment.session_id)
     for session_id in sorted(freed):
         use_cases.fill_free_places(session, open_sessions[session_id])
 
 
-def _lock_sessions(
-    session: Session, members: Collection[UUID], since: date
-) -> Sequence[CourseSession]:
-    """Lock the sessions since a day in which these members were ever enrolled, in order of id."""
+def _lock_sessions(session: Session, members: Collection[UUID]) -> Sequence[CourseSession]:
+    """Lock the sessions in which these members were ever enrolled, in order of id."""
     enrolled = select(Enrolment.session_id).where(Enrolment.member_id.in_(members))
     query = (
         select(CourseSession)
-        .where(CourseSession.id.in_(enrolled), CourseSession.starts_on >= since)
+        .where(CourseSession.id.in_(enrolled))
         .order_by(CourseSession.id)
         .execution_options(populate_existing=True)
     )

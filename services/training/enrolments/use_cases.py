@@ -71,11 +71,12 @@ def find_obstacles(
     ends = last_membership_ends(session, members)
     required = required_courses(session, [course_session.course_id])[course_session.course_id]
     completed = completed_courses(session, members)
-    first_day = clock.today() if course_session.always_open else course_session.starts_on
+    # A former member can be added only to a session that is over, for the record.
+    day = course_session.starts_on if course_session.is_over else clock.today()
     obstacles = {}
     for member_id in members:
         missing = [course_id for course_id in required if course_id not in completed[member_id]]
-        if ends.get(member_id, date.min) <= first_day:
+        if ends.get(member_id, date.min) <= day:
             obstacles[member_id] = "The id belongs to no member on the day of the session."
         elif missing:
             obstacles[member_id] = f"The member must complete the course {missing[0]} first."

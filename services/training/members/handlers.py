@@ -14,11 +14,11 @@ from services.training.members.member_events import (
     apply_leaves,
     apply_merges,
     apply_transfers,
+    follow_memberships,
     void_merges,
 )
 from services.training.members.models import LocallyRegisteredMember
 from services.training.members.queries import resolve_merged_ids
-from services.training.members.restorations import restore_places
 from services.training.obligations.use_cases import open_obligations, recompute_leader_education
 from services.training.offers.use_cases import erase_offer_details
 
@@ -30,9 +30,7 @@ class MemberHandlers(Service):
         local = {each.data["member_id"] for each in events if each.data["registered_locally"]}
         doubt_grades(session, local)
         store_local_members(session, LocallyRegisteredMember, events)
-        restore_places(
-            session, {each.data["member_id"] for each in events if each.data["revision"]}
-        )
+        follow_memberships(session, events)
 
     @subscribe("membership.member_left.v1", schemas.LeftData)
     def cancel_obligations(self, session: Session, events: list[Event]) -> None:

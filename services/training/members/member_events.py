@@ -7,14 +7,18 @@ from sqlalchemy.orm import Session
 
 from infra.database import insert_ignore
 from infra.events.event import Event
+from infra.organisation.departures import store_departures
 from infra.organisation.merges import store_merges
+from services.training.calendars.use_cases import delete_calendars
 from services.training.enrolments.member_changes import reassign_enrolments
 from services.training.members.elected_posts import ElectedPost
 from services.training.members.locks import lock_members, store_revisions
-from services.training.members.models import Leave, MergedMember, Transfer
+from services.training.members.models import Leave, MemberDeparture, MergedMember, Transfer
 from services.training.members.queries import resolve_merged_ids
 from services.training.members.restorations import (
+    delete_released_places,
     release_and_store_places,
+    restore_places,
     return_records,
     store_records,
 )
@@ -23,6 +27,21 @@ from services.training.obligations.use_cases import recompute_leader_education
 from services.training.offers.models import Offer
 
 LEAVE_FIELDS = ("member_id", "left_on", "revision")
+
+
+def follow_memberships(session: Session, events: Sequence[Event]) -> None:
+    """Apply joins and leaves of locked members to their places and calendars.
+
+    A voided leave restores both. A rejoin restores neither.
+    """
+    changes = store_departures(session, MemberDeparture, events)
+    if changes.left:
+        release_and_store_places(session, changes.left)
+    if changes.reinstated:
+        restore_places(session, changes.reinstated)
+    if changes.rejoined:
+        delete_released_places(session, changes.rejoined)
+        delete_calendars(session, changes.rejoined)
 
 
 def apply_leaves(session: Session, leaves: Sequence[Event]) -> None:
@@ -45,7 +64,7 @@ def apply_leaves(session: Session, leaves: Sequence[Event]) -> None:
         if revision:
             renewed = update(Leave).where(same, Leave.revision < revision)
             session.execute(renewed.values(revision=revision))
-    release_and_store_places(session, causes)
+    follow_memberships(session, leaves)
     recompute_members(session, causes)
 
 

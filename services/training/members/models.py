@@ -10,6 +10,7 @@ from sqlalchemy import String
 from sqlalchemy.orm import Mapped, mapped_column
 
 from infra.database import Base
+from infra.organisation.departures import Departure
 from infra.organisation.local_members import LocalMember
 from infra.organisation.merges import Merge
 
@@ -28,6 +29,10 @@ class KnownMember(Base):
 
 class LocallyRegisteredMember(LocalMember, Base):
     __tablename__ = "local_trainee"
+
+
+class MemberDeparture(Departure, Base):
+    __tablename__ = "trainee_departure"
 
 
 class Leave(Base):

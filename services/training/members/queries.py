@@ -7,8 +7,15 @@ from uuid import UUID
 from sqlalchemy import ColumnElement, exists, select
 from sqlalchemy.orm import Session
 
+from infra.organisation.departures import departed
 from infra.organisation.merges import follow_merges
-from services.training.members.models import KnownMember, Leave, MergedMember, Transfer
+from services.training.members.models import (
+    KnownMember,
+    Leave,
+    MemberDeparture,
+    MergedMember,
+    Transfer,
+)
 
 
 def revisions_of(session: Session, members: Collection[UUID]) -> dict[UUID, int]:
@@ -21,6 +28,10 @@ def is_void(model: Any) -> ColumnElement[bool]:
     return exists().where(
         KnownMember.member_id == model.member_id, KnownMember.revision > model.revision
     )
+
+
+def former_members(session: Session, members: Collection[UUID]) -> set[UUID]:
+    return departed(session, MemberDeparture, members)
 
 
 def leave_days(session: Session, members: Collection[UUID]) -> defaultdict[UUID, list[date]]:

@@ -64,9 +64,11 @@ def restore_places(session: Session, members: Collection[UUID]) -> None:
                 if (each.session_id, each.state) == (course_session.id, "withdrawn"):
                     each.state = "waiting"
             fill_free_places(session, course_session)
+    delete_released_places(session, members)
+
+
+def delete_released_places(session: Session, members: Collection[UUID]) -> None:
     session.execute(delete(ReleasedPlace).where(ReleasedPlace.member_id.in_(members)))
-    # The members may have left after all.
-    release_and_store_places(session, members)
 
 
 def store_records(session: Session, current_ids: Mapping[UUID, UUID]) -> None:

@@ -20,6 +20,7 @@ class JoinedData(MemberData):
 
 class LeftData(MemberData):
     left_on = Day(required=True)
+    rejoined = Flag(load_default=False, allow_none=True)
 
 
 class MergedData(MemberData):

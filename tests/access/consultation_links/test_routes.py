@@ -70,14 +70,26 @@ def test_token_without_link_cannot_answer(asked: Asked, scopes: str) -> None:
     assert asked.answer().status_code == 201
 
 
-@pytest.mark.parametrize("then", ["leave", "erase", "merge"])
+def test_link_is_refused_until_leave_is_voided(asked: Asked) -> None:
+    system, path, day = asked.system, f"/members/{asked.member_id}", {"left_on": str(today())}
+    assert system.call("POST", "membership", f"{path}/leave", {**day, "reason": "death"}).ok
+    system.settle()
+    for key in (asked.new_link(), asked.key):
+        asked.key = key
+        assert (asked.read()["status"], asked.answer().status_code) == (403, 403)
+
+    assert system.call("POST", "membership", f"{path}/leave/void", day).ok
+    system.settle()
+    assert asked.answer().status_code == 201
+
+
+@pytest.mark.parametrize("then", ["erase", "merge"])
 def test_the_link_of_a_former_member_ends(asked: Asked, then: str) -> None:
     system, path = asked.system, f"/members/{asked.member_id}"
     if then == "merge":
         steps = {"merge": {"into": Asked(system).member_id}}
     else:
-        steps = {"leave": {"left_on": str(today()), "reason": "own_request"}}
-        steps |= {"erase": {}} if then == "erase" else {}
+        steps = {"leave": {"left_on": str(today()), "reason": "own_request"}, "erase": {}}
     for step, body in steps.items():
         response = system.call("POST", "membership", f"{path}/{step}", body)
         assert response.ok, response.text

@@ -141,7 +141,7 @@ def test_a_link_that_does_not_work_says_why(page: Page, embedded: System) -> Non
         check(page)
     left = {"left_on": str(today()), "reason": "own_request"}
     assert embedded.call("POST", "membership", f"/members/{asked.member_id}/leave", left).ok
-    eventually(lambda: asked.open().status_code == 403, "the link ends")
+    eventually(lambda: asked.read()["status"] == 403, "the link ends")
     page.goto("about:blank")
     page.goto(address(asked))
     expect(page.get_by_text("den hör inte till någon som är medlem nu")).to_be_visible()

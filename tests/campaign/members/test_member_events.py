@@ -75,17 +75,6 @@ def test_who_is_erased_does_not_come_back_with_a_late_list(session: Session) -> 
     assert set(caught.value.errors) == {"member_id"}
 
 
-def test_the_place_of_who_is_erased_stays_taken(session: Session) -> None:
-    activity = plan(session, limit=1)
-    signup = sign_up(session, activity, member_id=ANNA)
-
-    erase_members(session, {ANNA})
-
-    session.refresh(signup)
-    assert (signup.member_id, signup.status) == (None, "signed_up")
-    assert sign_up(session, activity, member_id=BO).status == "waiting"
-
-
 def test_who_was_there_as_two_is_counted_as_one(session: Session) -> None:
     both, one = plan(session, **past()), plan(session, **past())
     came(session, both, ANNA, BO)

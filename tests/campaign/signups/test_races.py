@@ -29,6 +29,7 @@ from tests.campaign.activities.sample_activities import (
     plan,
     sign_up,
 )
+from tests.campaign.members.test_leaves import LEFT, deliver
 from tests.databases import copied
 from tests.membership.concurrency import during
 from tests.servers import PostgresServer
@@ -49,7 +50,7 @@ def database(shared: Database, monkeypatch: pytest.MonkeyPatch) -> Database:
     """The same without activities, on a day in summer."""
     monkeypatch.setattr(clock, "now", lambda: NOW)
     with shared.transaction() as session:
-        session.execute(text("TRUNCATE activity, former_member, outbox CASCADE"))
+        session.execute(text("TRUNCATE activity, former_member, member_departure, outbox CASCADE"))
     return shared
 
 
@@ -190,3 +191,15 @@ def test_one_id_at_two_activities_at_once_is_refused_to_the_second(database: Dat
     first, second = (signing_up(planned(database), id=one_id) for _ in range(2))
     with pytest.raises(Conflict):
         during(database, first, second).result()
+
+
+def test_signup_during_leave_is_cancelled(database: Database) -> None:
+    activity_id = planned(database)
+
+    def leave(session: Session) -> None:
+        deliver(session, LEFT)
+
+    during(database, signing_up(activity_id, member_id=ANNA), leave).result()
+
+    with database.read_only() as session:
+        assert session.scalars(select(Signup.status)).all() == ["cancelled"]

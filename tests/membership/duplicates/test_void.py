@@ -18,14 +18,18 @@ from services.membership.members.models import Member
 from services.membership.members.queries import decrypt_member
 from services.membership.members.schemas import MemberPatch
 from services.membership.members.updates import update_member
+from services.membership.mentorships.queries import lock_open_mentorships
 from services.membership.personal_data.erasure import erase_member
 from services.membership.personal_data.vault import Vault
 from services.membership.units.use_cases import lock_tree
 from tests.membership.assignments.sample_assignments import (
     assigning,
+    begin,
     forget,
     leave,
     member,
+    mentor,
+    mentoring,
     start,
 )
 from tests.membership.sample_members import published
@@ -162,3 +166,20 @@ def test_the_member_counts_as_one_of_the_caller_who_voided_the_merge(
         assert void(database, vault, anna)
     with database.read_only() as session:
         assert get_row(session, Member, anna).registered_by == "skane"
+
+
+def test_merge_into_former_member_ends_tasks_until_voided(database: Database, vault: Vault) -> None:
+    anna, bo = member(database, vault), member(database, vault, phone=None)
+    start(database, assigning(anna))
+    begin(database, mentoring(mentor(database, vault), anna))
+    leave(database, bo, clock.today())
+
+    def count_open(member_id: UUID) -> tuple[int, int]:
+        with database.transaction() as session:
+            assignments = lock_open_assignments(session, member_id)
+            return len(assignments), len(lock_open_mentorships(session, member_id))
+
+    merge(database, vault, anna, bo)
+    assert count_open(bo) == (0, 0)
+    void(database, vault, anna)
+    assert count_open(anna) == (1, 1)

@@ -10,8 +10,17 @@ from infra.database import Database
 from infra.errors import Conflict, Invalid
 from infra.organisation.units import load_tree
 from infra.query_strings import Paging
+from services.membership.harassment.models import HarassmentContacts, HarassmentReport
 from services.membership.harassment.schemas import HarassmentReportRequest
-from services.membership.harassment.use_cases import list_reports, name_contacts, report_harassment
+from services.membership.harassment.use_cases import (
+    list_contacts,
+    list_reports,
+    name_contacts,
+    report_harassment,
+)
+from services.membership.members.schemas import RejoinRequest
+from services.membership.members.use_cases import rejoin_member
+from services.membership.personal_data.erasure import erase_member
 from services.membership.personal_data.vault import Vault
 from tests.membership.assignments.sample_assignments import leave, member
 from tests.membership.sample_members import published
@@ -87,3 +96,36 @@ def test_contacts_are_two_members_of_the_party_or_a_district(
         with pytest.raises(Invalid) as refused:
             name(database, unit, *members)
         assert set(refused.value.errors) == {field}
+
+
+def test_unit_with_departed_contact_is_not_listed(database: Database, vault: Vault) -> None:
+    one, other, third = (member(database, vault) for _ in range(3))
+    name(database, "skane", one, other)
+    name(database, "SE", third, other)
+    leave(database, one, date(2024, 9, 1))
+
+    with database.read_only() as session:
+        assert [each.unit for each in list_contacts(session, ALL).items] == ["SE"]
+
+
+@pytest.mark.parametrize("then", ["rejoin", "erase"])
+def test_former_contact_never_becomes_recipient_again(
+    database: Database, vault: Vault, then: str
+) -> None:
+    one, other = member(database, vault), member(database, vault)
+    name(database, "SE", one, other)
+    request = reporting()
+    report(database, vault, request)
+    leave(database, one, date(2024, 9, 1))
+
+    with database.transaction() as session:
+        if then == "erase":
+            erase_member(session, one, lambda _: True)
+        else:
+            rejoin = RejoinRequest(unit="1280", joined_on=date(2025, 1, 1), source="digital")
+            rejoin_member(session, load_tree(session), one, rejoin)
+
+    assert (readable(database, one), readable(database, other)) == ([], [request.id])
+    with database.read_only() as session:
+        assert session.get(HarassmentContacts, "SE") is None
+        assert session.get_one(HarassmentReport, request.id).members == [other]

@@ -88,8 +88,8 @@ async function load() {
 function refuse(error) {
   const { path, status } = error;
   if (status === undefined) throw error;
-  if (path === TOKEN_PATH) show({ refusal: status === 403 ? "former" : "incomplete" });
-  else show({ refusal: "not_asked" });
+  if (status === 403 && !path.endsWith("/answers")) show({ refusal: "former" });
+  else show({ refusal: path === TOKEN_PATH ? "incomplete" : "not_asked" });
 }
 
 async function answer() {

@@ -1,0 +1,95 @@
+"""Which members have left, from `member_joined` and `member_left` in any order."""
+
+from collections.abc import Collection, Sequence
+from datetime import date
+from typing import Any, NamedTuple
+from uuid import UUID
+
+from sqlalchemy import select
+from sqlalchemy.orm import Mapped, Session, mapped_column
+
+from infra.database import upsert_all
+from infra.events.event import Event
+
+
+class Departure:
+    """Mixin for the table of leaves. A member who never left and was never corrected has no row.
+
+    `left_on` is the latest leave, and `rejoined_after` the latest leave that a rejoin followed.
+    Both come from the events with the highest `revision`, and are `date.min` without such a leave.
+    """
+
+    member_id: Mapped[UUID] = mapped_column(primary_key=True)
+    revision: Mapped[int]
+    left_on: Mapped[date]
+    rejoined_after: Mapped[date]
+
+
+class _State(NamedTuple):
+    revision: int = 0
+    left_on: date = date.min
+    rejoined_after: date = date.min
+
+    @property
+    def has_left(self) -> bool:
+        return self.left_on > self.rejoined_after
+
+    def combine(self, other: "_State") -> "_State":
+        if self.revision != other.revision:
+            return max(self, other)
+        left_on = max(self.left_on, other.left_on)
+        return _State(self.revision, left_on, max(self.rejoined_after, other.rejoined_after))
+
+
+class Changes(NamedTuple):
+    """Members who left, former members who rejoined, and those whose leave was voided."""
+
+    left: set[UUID]
+    rejoined: set[UUID]
+    reinstated: set[UUID]
+
+
+def affects_departures(event: Event) -> bool:
+    """False for a first join, which most are."""
+    return _state_of(event) != _State()
+
+
+def store_departures(session: Session, model: Any, events: Sequence[Event]) -> Changes:
+    """Store joins and leaves. The caller holds a lock that covers their members."""
+    events = [event for event in events if affects_departures(event)]
+    changes = Changes(set(), set(), set())
+    if not events:
+        return changes
+    member_ids = {event.data["member_id"] for event in events}
+    columns = [getattr(model, name) for name in _State._fields]
+    stored = select(model.member_id, *columns).where(model.member_id.in_(member_ids))
+    before = dict.fromkeys(member_ids, _State())
+    before |= {member_id: _State(*values) for member_id, *values in session.execute(stored)}
+    after = dict(before)
+    for event in events:
+        member_id = event.data["member_id"]
+        after[member_id] = after[member_id].combine(_state_of(event))
+    rows = [{"member_id": member_id, **state._asdict()} for member_id, state in after.items()]
+    upsert_all(session, model, rows, *_State._fields)
+    for member_id, state in after.items():
+        earlier = before[member_id]
+        if state.has_left and not earlier.has_left:
+            changes.left.add(member_id)
+        elif earlier.has_left and not state.has_left:
+            has_rejoined = state.rejoined_after >= earlier.left_on
+            (changes.rejoined if has_rejoined else changes.reinstated).add(member_id)
+    return changes
+
+
+def departed(session: Session, model: Any, member_ids: Collection[UUID]) -> set[UUID]:
+    """Those of the members who have left, and have not rejoined."""
+    has_left = model.left_on > model.rejoined_after
+    query = select(model.member_id).where(model.member_id.in_(member_ids), has_left)
+    return set(session.scalars(query))
+
+
+def _state_of(event: Event) -> _State:
+    data = event.data
+    left_on = data.get("left_on") or date.min
+    rejoined_after = left_on if data.get("rejoined") else data.get("previous_left_on")
+    return _State(data["revision"], left_on, rejoined_after or date.min)

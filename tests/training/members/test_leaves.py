@@ -1,0 +1,99 @@
+"""A member who leaves gives up places and calendars."""
+
+from datetime import date, timedelta
+from uuid import uuid4
+
+import pytest
+from sqlalchemy.orm import Session
+
+from infra import clock
+from infra.errors import Conflict, Invalid, Unauthorized
+from infra.organisation.tree import Tree
+from services.training.calendars.models import ParticipantCalendar
+from services.training.calendars.use_cases import check_key, create_calendar
+from services.training.sessions.models import CourseSession
+from tests.training.members.test_corrections import revised
+from tests.training.sample_courses import (
+    LONG_AGO,
+    NOW,
+    course,
+    done,
+    enrol,
+    join,
+    people,
+    plan,
+    states,
+)
+from tests.training.sample_events import deliver, joined, left
+
+ANNA, BO = people(2)
+TODAY = date(2026, 6, 1)
+BEGUN = {"starts_at": NOW - timedelta(days=10), "ends_at": NOW + timedelta(days=30)}
+
+
+@pytest.fixture(autouse=True)
+def _members(session: Session, monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr(clock, "now", lambda: NOW)
+    join(session, ANNA, BO)
+
+
+@pytest.fixture
+def begun(session: Session, tree: Tree) -> CourseSession:
+    return plan(session, tree, course(session, tree), capacity=1, **BEGUN)
+
+
+def test_leave_during_session_frees_place_for_good(session: Session, begun: CourseSession) -> None:
+    enrol(session, begun, ANNA, BO)
+    deliver(session, [left(TODAY, ANNA)])
+
+    assert states(session, begun) == {ANNA: "withdrawn", BO: "enrolled"}
+    with pytest.raises(Invalid):
+        enrol(session, begun, ANNA)
+
+
+def test_backdated_leave_keeps_completed_enrolment(session: Session, begun: CourseSession) -> None:
+    enrol(session, begun, ANNA)
+    done(session, begun, ANNA, TODAY)
+    deliver(session, [left(date(2026, 1, 1), ANNA)])
+    assert states(session, begun) == {ANNA: "enrolled"}
+
+
+def test_correction_of_rejoined_member_takes_no_place(session: Session, tree: Tree) -> None:
+    left_on = date(2025, 1, 1)
+    rejoin = joined(date(2025, 6, 1), ANNA, previous_left_on=left_on)
+    deliver(session, [left(left_on, ANNA), rejoin])
+    planned = plan(session, tree, course(session, tree), capacity=1)
+    enrol(session, planned, ANNA, BO)
+
+    for event in (joined(LONG_AGO, ANNA), left(left_on, ANNA, rejoined=True), rejoin):
+        deliver(session, [revised(event)])
+
+    assert states(session, planned) == {ANNA: "enrolled", BO: "waiting"}
+
+
+def test_rejoin_and_later_correction_restore_no_place(session: Session, tree: Tree) -> None:
+    planned = plan(session, tree, course(session, tree))
+    enrol(session, planned, ANNA)
+    rejoin = joined(TODAY, ANNA, previous_left_on=TODAY)
+    for event in (left(TODAY, ANNA), rejoin, revised(rejoin)):
+        deliver(session, [event])
+    assert states(session, planned) == {ANNA: "withdrawn"}
+
+
+def test_calendar_is_closed_until_leave_is_voided(session: Session, tree: Tree) -> None:
+    calendar, key = create_calendar(session, tree, "SE", ANNA, uuid4())
+    deliver(session, [left(TODAY, ANNA)])
+    with pytest.raises(Unauthorized):
+        check_key(session, tree, calendar, str(key))
+    with pytest.raises(Conflict):
+        create_calendar(session, tree, "SE", ANNA, uuid4())
+
+    deliver(session, [revised(joined(LONG_AGO, ANNA))])
+    check_key(session, tree, calendar, str(key))
+
+
+def test_rejoin_does_not_reopen_old_calendar(session: Session, tree: Tree) -> None:
+    create_calendar(session, tree, "SE", ANNA, uuid4())
+    for event in (left(TODAY, ANNA), joined(TODAY, ANNA, previous_left_on=TODAY)):
+        deliver(session, [event])
+    assert session.query(ParticipantCalendar).count() == 0

@@ -234,3 +234,29 @@ def test_what_came_of_a_call_about_the_fee_is_recorded(
     called_today = page.locator("section").filter(has=page.get_by_text("Uppringda i dag"))
     expect(called_today.get_by_role("listitem")).to_have_count(2)
     check(page)
+
+
+@pytest.mark.long
+def test_plan_lists_consecutive_wheel_entries_once(
+    page: Page, embedded: System, new_link: NewLink
+) -> None:
+    def create(path: str, body: dict[str, Any]) -> str:
+        response = embedded.call("POST", "campaign", path, body)
+        assert response.ok, response.text
+        return str(response.json()["id"])
+
+    title, district, unit = "Fika i stationshuset", "vasterbotten", "2418"
+    days = [str(today() + timedelta(days=n)) for n in range(3)]
+    template = {"unit": district, "kind": "social", "title": title, "material": "Kaffe"}
+    entry = {"template_id": create("/templates", template), "title": title, "units": [unit]}
+    wheel = create(
+        "/wheels", {"unit": district, "title": "Hjul", "starts_on": days[0], "ends_on": days[2]}
+    )
+    for day in days:
+        create(f"/wheels/{wheel}/entries", {**entry, "id": str(uuid4()), "from": day, "to": day})
+    create(f"/wheels/{wheel}/publish", {})
+
+    open_page(page, embedded, new_link(role="leader", unit=unit), "/plan")
+
+    expect(row_of(page, title).first).to_be_visible()
+    assert row_of(page, title).count() == 1

@@ -44,14 +44,17 @@ async function load({ unit }) {
   state.commitments = items.filter((commitment) => commitment.own && !commitment.fulfilled_on);
 }
 
-/** The wheel's entries of these weeks for which the unit has no activity. */
+/** The wheel's entries of these weeks for which the unit has no activity: the earliest of each template. */
 async function entriesInTime(unit) {
   const wheels = (await call(`/campaign/wheels?unit=${unit}`)).items;
   const current = wheels.filter((wheel) => wheel.published_at && wheel.starts_on <= dayIn() && wheel.ends_on >= dayIn());
   const whole = [];
   for (const wheel of current) whole.push(...(await call(`/campaign/wheels/${wheel.id}?unit=${unit}`)).entries);
   const isNow = (entry) => entry.from <= dayIn(AHEAD_DAYS) && entry.to >= dayIn();
-  return whole.filter((entry) => isNow(entry) && !entry.dropped && !entry.withdrawn_at && !entry.planned && !entry.held);
+  const due = whole.filter((entry) => isNow(entry) && !entry.dropped && !entry.withdrawn_at && !entry.planned && !entry.held);
+  due.sort((one, other) => one.from.localeCompare(other.from));
+  const isSame = (one, other) => one.template_id === other.template_id && one.title === other.title;
+  return due.filter((entry) => entry === due.find((other) => isSame(entry, other)));
 }
 
 const view = () => html`

@@ -1,16 +1,19 @@
 """Finds the rows of a file that are about the same person or report as an earlier row."""
 
+import re
 from collections.abc import Callable, Iterator, Mapping
 from typing import Any, NamedTuple
 
 from infra.errors import invalid
-from services.membership.personal_data.normalisation import (
-    fold_name,
-    normalise_personal_number,
-    normalise_phone,
-)
+from services.membership.personal_data.normalisation import fold_name, normalise_personal_number
 
-CONTACT_FIELDS: dict[str, Callable[[str], str]] = {"email": str.casefold, "phone": normalise_phone}
+NOT_NATIONAL_DIGIT = re.compile(r"^(?:\+|00)46|[^0-9]")
+
+CONTACT_FIELDS: dict[str, Callable[[str], str]] = {
+    "email": str.casefold,
+    # Parsing each number with the library would double the time that reading a register takes.
+    "phone": lambda text: NOT_NATIONAL_DIGIT.sub("", text).lstrip("0"),
+}
 """With the name, each identifies a person."""
 
 

@@ -103,6 +103,8 @@ def read(path: Path, is_header: IsHeader, layout: Layout | None = None) -> Table
         raise click.ClickException(
             f"{path.name} has no header row. Add one, or name it with --header-row."
         )
+    if layout.header_row is None:
+        _check_no_records_above(path, sheet, header)
     columns = _number_duplicates(header.texts)
     notes = _sheet_notes(sheet, sheets) + _cell_notes(sheet, header.row, columns)
     return Table(path, sheet, header.row, columns, sum(1 for _ in sheet.read_rows()), notes)
@@ -141,6 +143,17 @@ def _find_header(sheet: Sheet, is_header: IsHeader, number: int | None) -> Heade
     if best.known_columns >= MIN_KNOWN_COLUMNS:
         return best
     return next((each for each in headers if sum(map(bool, each.texts)) > 1), best)
+
+
+def _check_no_records_above(path: Path, sheet: Sheet, header: Header) -> None:
+    """Sorting a list with its header moves the header in among the records."""
+    min_cells = max(sum(map(bool, header.texts)) // 2, 3)
+    for number, cells in enumerate(islice(sheet.read_rows(), header.row - 1), start=1):
+        if sum(map(bool, cells)) >= min_cells and any(map(PERSONAL_VALUE.search, cells)):
+            raise click.ClickException(
+                f"{path.name} has a record in row {number}, above the header. Move the header to "
+                f"the top, or pass --header-row {header.row} to leave out the rows above it."
+            )
 
 
 def _number_duplicates(names: list[str]) -> list[str]:

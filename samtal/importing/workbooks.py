@@ -1,5 +1,6 @@
 """Reads the sheets of .xlsx, .xls and .ods files."""
 
+import zlib
 from datetime import date, datetime, time
 from pathlib import Path
 from typing import Any
@@ -15,6 +16,19 @@ from samtal.importing.workbook_markup import Markup, read_markup
 
 SIGNATURES = (b"PK\x03\x04", b"\xd0\xcf\x11\xe0")
 """The first bytes of ZIP and of the old Excel format. Exports often have the wrong suffix."""
+
+READ_ERRORS = (
+    CalamineError,
+    ParseError,
+    KeyError,
+    ValueError,
+    # Of a damaged archive.
+    BadZipFile,
+    EOFError,
+    OSError,
+    RuntimeError,
+    zlib.error,
+)
 
 MAX_EXACT_NUMBER = 10**15
 """Spreadsheets keep fifteen digits."""
@@ -45,7 +59,7 @@ def read_workbook(path: Path) -> list[Sheet]:
             )
             for each in workbook.sheets_metadata
         ]
-    except (CalamineError, BadZipFile, ParseError, KeyError, ValueError) as error:
+    except READ_ERRORS as error:
         raise click.ClickException(
             f"{path.name} is damaged, has a password or is not a spreadsheet. Open it, and save "
             "it as .xlsx without a password."

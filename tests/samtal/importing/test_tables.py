@@ -228,3 +228,21 @@ def test_entity_bomb_in_a_workbook_is_refused(tmp_path: Path) -> None:
     with pytest.raises(click.ClickException, match="is damaged") as raised:
         read(file)
     assert "amplification" in str(raised.value.__cause__)
+
+
+def test_header_sorted_among_the_records_is_refused(tmp_path: Path) -> None:
+    content = b"Namn;Personnummer;Kommun\n".join([b"Al Ek;6101029806;1280\n", b"Ulf Ek;;1280\n"])
+    with pytest.raises(click.ClickException, match="record in row 1, above the header"):
+        write(tmp_path, content)
+    assert [row.number for row in write(tmp_path, content, header_row=2).rows()] == [3]
+
+
+def test_damaged_workbook_is_read_or_refused_without_traceback(tmp_path: Path) -> None:
+    content = (SAVED / "members.xlsx").read_bytes()
+    messages = set()
+    for index in range(0, len(content), 37):
+        try:
+            write(tmp_path, content[:index] + b"\xff" + content[index + 1 :])
+        except click.ClickException as error:
+            messages.add(error.message)
+    assert any("is damaged" in message for message in messages)

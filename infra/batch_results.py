@@ -10,6 +10,9 @@ from marshmallow import fields
 from infra.fields import Count, Id, Text, Word
 from infra.schema import UNSET, ListOf
 
+DIFFERS = "Differs from what is stored."
+"""The error of each field that differs, in a batch that compares."""
+
 
 @dataclass(frozen=True, kw_only=True)
 class Result:

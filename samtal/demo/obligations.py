@@ -75,10 +75,7 @@ def generate(
     """Every obligation that a join, an import or an elected post opens."""
     for member in members:
         if member.imported:
-            due_on = add_months(member.joined_on, DEADLINE_MONTHS[EDUCATION])
-            if due_on < plan.imported_on:
-                due_on = add_months(plan.imported_on, DEADLINE_MONTHS[EDUCATION])
-            yield Obligation(_id(plan, member, EDUCATION), member, EDUCATION, due_on, None)
+            yield from _of_imported(plan, member)
             continue
         for kind, months in DEADLINE_MONTHS.items():
             due_on = add_months(member.joined_on, months)
@@ -89,6 +86,16 @@ def generate(
             offered_on = _happened(plan, post.member, _draw_leader_offer(plan, post))
             obligation_id = _id(plan, post.member, LEADERS)
             yield Obligation(obligation_id, post.member, LEADERS, None, offered_on, post)
+
+
+def _of_imported(plan: Plan, member: Member) -> Iterator[Obligation]:
+    """Only those who joined shortly before the first run are owed the introduction."""
+    is_new = add_months(member.joined_on, DEADLINE_MONTHS[EDUCATION]) >= plan.imported_on
+    for kind in DEADLINE_MONTHS if is_new else (EDUCATION,):
+        due_on = add_months(member.joined_on, DEADLINE_MONTHS[kind])
+        if due_on < plan.imported_on:
+            due_on = add_months(plan.imported_on, DEADLINE_MONTHS[kind])
+        yield Obligation(_id(plan, member, kind), member, kind, due_on, None)
 
 
 def sessions(plan: Plan, obligations: Iterable[Obligation]) -> Iterator[Fact]:

@@ -80,16 +80,17 @@ def national_wheel(file: Path, first: bool) -> None:
 @command.command("members")
 @table_options
 @unit_option
-@click.option("--update", is_flag=True, help="Change members who exist, after a summary.")
+@click.option("--update", is_flag=True, help="Apply the rows that differ, after a summary.")
 def members(unit: str | None, update: bool, **values: Any) -> None:
     """Import members, also former ones with `left_on` and `reason`.
 
-    Each row needs an id, a personal_number, a member_number, an email or a phone.
+    Each row needs an id, a personal_number, a member_number, an email or a phone. A row that
+    differs from the register is rejected, unless --update applies it.
     """
-    scopes = ["membership:read", "membership:write"] + ["membership:personal"] * update
+    scopes = ["membership:read", "membership:write", "membership:personal"]
     options = TableOptions(**values)
     keys = ("personal_number", "member_number", "email", "phone", "id")
-    rules = RowRules(keys, {"source": "import"}, unit, HOME_KINDS, options.date_order)
+    rules = RowRules(keys, {}, unit, HOME_KINDS, options.date_order)
     importer = Importer(_client(scopes), "membership", "/members", rules)
     table, columns = _open(importer, "members", options)
     if update:
@@ -100,7 +101,7 @@ def members(unit: str | None, update: bool, **values: Any) -> None:
         )
         if _is_terminal():
             click.confirm("Continue?", abort=True)
-    _import(importer, table, columns, options.rejects, update=update)
+    _import(importer, table, columns, options.rejects, "update" if update else "compare")
 
 
 @command.command("conversations")
@@ -155,15 +156,15 @@ def _open(importer: Importer, name: str, options: TableOptions) -> tuple[Table, 
 
 
 def _import(
-    importer: Importer, table: Table, columns: Columns, rejects: Path | None, update: bool = False
+    importer: Importer, table: Table, columns: Columns, rejects: Path | None, mode: str = ""
 ) -> None:
     """Import the table and print the summary. Exits with status 1 if a row was rejected."""
     with rejects_file(rejects, table) as reject:
-        summary = _run(importer, table, columns, {"update": True} if update else {}, reject)
+        summary = _run(importer, table, columns, {mode: True} if mode else {}, reject)
     _print(summary.rejections(), err=True)
     if summary.rejected and rejects is None:
         click.echo("--rejects FILE writes every rejected row to a file, to correct.", err=True)
-    statuses = ("created", *(["changed"] if update else []), "exists", "rejected")
+    statuses = ("created", *(["changed"] if mode == "update" else []), "exists", "rejected")
     counts = ", ".join(f"{summary.counts[status]} {status}" for status in statuses)
     click.echo(f"{table.path.name}: {counts}")
     if summary.rejected:

@@ -6,6 +6,7 @@ from typing import Any
 import click
 import orjson
 
+from infra.batch_results import DIFFERS
 from samtal.client import BATCH_SIZE, Client, Unreachable, describe_errors
 from samtal.importing.columns import Columns
 from samtal.importing.items import PURPOSE, Item, Items, RowRules
@@ -56,7 +57,7 @@ class Importer:
         reject: Reject = lambda row, problem: None,
         progress: Progress = lambda row: None,
     ) -> Summary:
-        """Send the table. `options` go with each batch: `update` and `dry_run`."""
+        """Send the table. `options` go with each batch: `compare`, `update` and `dry_run`."""
         self._check_columns(table, columns)
         summary = Summary()
         summary.counts["exists"] = len(self._unchanged)
@@ -89,7 +90,7 @@ class Importer:
             if result["status"] == "exists":
                 self._unchanged.add(item.row.number)
             if result["status"] == "rejected":
-                problem = item.error or describe_errors("refused", result.get("errors") or {})
+                problem = item.error or _describe(result.get("errors") or {})
                 summary.rejected[problem].append(item.row.number)
                 reject(item.row, problem)
 
@@ -100,6 +101,12 @@ class Importer:
         headers = {"X-Purpose": PURPOSE} if options else {}
         response = self._client.post(self._service, f"{self._path}/batch", body, headers)
         return list(response["results"])
+
+
+def _describe(errors: dict[str, list[str]]) -> str:
+    if errors and all(messages == [DIFFERS] for messages in errors.values()):
+        return f"Differs from the register in {', '.join(errors)}. --update applies the row."
+    return describe_errors("refused", errors)
 
 
 def _batches(items: Iterable[Item]) -> Iterator[list[Item]]:

@@ -15,12 +15,13 @@ from samtal.client import Client, Refused, describe_errors
 from samtal.importing.cells import DateOrder, restore_unit_code
 from samtal.importing.columns import Columns, fields_of_row
 from samtal.importing.duplicates import Duplicates
+from samtal.importing.leave_reasons import leave_reason
 from samtal.importing.openapi_fields import BodyFields
 from samtal.importing.tables import Row, Table
 from samtal.importing.unit_names import UnitNames
 
 PURPOSE = "Import of a register"
-"""In the access log of members whose details change."""
+"""In the access log of members whom a row is compared with."""
 
 
 class Item(NamedTuple):
@@ -74,6 +75,8 @@ class Items:
         if all(body.get(key) is None for key in self._rules.keys):
             message = f"Missing. Each row needs {' or '.join(self._rules.keys)}."
             raise invalid(self._rules.keys[0], message)
+        if "reason" in body:
+            body["reason"] = leave_reason(body["reason"])
         if unit := body.get("unit", self._unit):
             body["unit"] = self._code_of_unit(unit)
         if "member_id" in self._body_fields.types and "member_number" in body:

@@ -19,6 +19,7 @@ from services.membership.panel.routes import PanelRoutes
 from services.membership.personal_data.routes import PersonalRoutes
 from services.membership.prospects.jobs import ProspectJob
 from services.membership.prospects.routes import ProspectRoutes
+from services.membership.register.routes import RegisterRoutes
 from services.membership.search.jobs import SearchJob
 from services.membership.search.routes import SearchRoutes
 from services.membership.segments.jobs import SegmentJobs
@@ -32,6 +33,7 @@ from services.membership.vocabulary.routes import VocabularyRoutes
 class MembershipService(
     UnitRoutes,
     MemberRoutes,
+    RegisterRoutes,
     VocabularyHandlers,
     VocabularyRoutes,
     MergeJob,

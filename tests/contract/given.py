@@ -1047,6 +1047,7 @@ INSTEAD: dict[str, Any] = {
     "protected": False,
     "left_on": str(RECENT),
     "reason": "unpaid",
+    "compare": False,
     "update": False,
     "dry_run": False,
     "description": "En forskare berättar.",

@@ -26,7 +26,9 @@ from services.membership.members.models import Member
 from services.membership.members.use_cases import end_assignments_and_mentorships
 from services.membership.mentorships.use_cases import reassign_mentorships
 from services.membership.personal_data.identity_indexes import (
+    LIKELY_INDEXES,
     erase_identity_indexes,
+    lock_identities,
     update_identity_indexes,
 )
 from services.membership.personal_data.vault import Vault
@@ -69,6 +71,7 @@ def merge_members(
     With `add_personal`, the one who remains gets the personal data that only the other has.
     Raises Duplicate if their details together match a third member.
     """
+    lock_identities(session)
     # Locked in one order, so that two merges never wait for each other.
     query = select(Member).where(Member.id.in_((member_id, into_id))).order_by(Member.id)
     members = {member.id: member for member in session.scalars(for_update(session, query))}
@@ -121,9 +124,10 @@ def _move_details(
     if add_personal:
         for name, value in vault.decrypt(member.personal).items():
             personal[name] = combine(personal.get(name), value)
-    erase_identity_indexes(session, member.id)
+    # The identifying ones stay, so that an old file does not bring the duplicate back.
+    erase_identity_indexes(session, member.id, LIKELY_INDEXES)
     erase_name(session, member.id)
-    update_identity_indexes(session, vault, target.id, personal)
+    update_identity_indexes(session, vault, target.id, personal, apart_from=member.id)
     target.personal = vault.encrypt(personal)
     for name, value in merged_values(moved_values(target), moved_values(member)).items():
         setattr(target, name, value)

@@ -4,7 +4,7 @@ from sqlalchemy.orm import Mapped, mapped_column
 
 from infra.database import Base
 
-REASONS = ("email", "phone", "name_and_birth_date")
+REASONS = ("personal_number", "member_number", "email", "phone", "name_and_birth_date")
 """The details that two possible duplicates can have in common."""
 
 

@@ -10,9 +10,9 @@ from infra.queries import is_within
 from infra.query_strings import UnitPageQuery
 from services.membership.duplicates.models import REASONS, DifferentMembers
 from services.membership.members.models import Member
-from services.membership.personal_data.identity_indexes import LIKELY_INDEXES
+from services.membership.personal_data.identity_indexes import LIKELY_INDEXES, NUMBER_INDEXES
 
-INDEX_OF_REASON = dict(zip(REASONS, LIKELY_INDEXES, strict=True))
+INDEX_OF_REASON = dict(zip(REASONS, NUMBER_INDEXES + LIKELY_INDEXES, strict=True))
 
 MAX_SHARING = 10
 """If more members share a value, such as an office's number, it says nothing about two of them."""
@@ -51,6 +51,7 @@ def _pairs(reason: str, tree: Tree, unit: str) -> Select[UUID, UUID, str]:
         .where(getattr(first, name).in_(shared))
         .where(is_within(first.unit, tree, unit), is_within(second.unit, tree, unit))
         .where(first.is_visible(), second.is_visible())
+        .where(first.status != "merged", second.status != "merged")
     )
 
 

@@ -33,7 +33,11 @@ from services.membership.members.events import MembershipVoided, MergeVoided
 from services.membership.members.memberships import publish_memberships, published_memberships
 from services.membership.members.models import Member
 from services.membership.mentorships.use_cases import resume_mentorships
-from services.membership.personal_data.identity_indexes import update_identity_indexes
+from services.membership.personal_data.identity_indexes import (
+    erase_identity_indexes,
+    lock_identities,
+    update_identity_indexes,
+)
 from services.membership.personal_data.vault import Vault
 from services.membership.prospects.models import Prospect
 from services.membership.search.name_index import index_names
@@ -47,6 +51,7 @@ def void_merge(
     What the other member has been given since stays theirs. Returns the member, and whether they
     were merged until now.
     """
+    lock_identities(session)
     into_id = get_row(session, Member, member_id).merged_into
     query = select(Member).where(Member.id.in_((member_id, into_id))).order_by(Member.id)
     locked = for_update(session, query.execution_options(populate_existing=True))
@@ -103,7 +108,9 @@ def _restore_details(
         if personal.get(name) == combine(before["personal"].get(name), value):
             personal[name] = before["personal"].get(name)
     update_identity_indexes(session, vault, target.id, personal)
-    update_identity_indexes(session, vault, member.id, own["personal"])
+    # The person may have been registered again since the merge.
+    erase_identity_indexes(session, member.id)
+    update_identity_indexes(session, vault, member.id, own["personal"], apart_from=target.id)
     index_names(session, vault, {member.id: own["personal"]["name"]})
     target.personal, member.personal = vault.encrypt(personal), vault.encrypt(own["personal"])
     before, own = _with_types(before), _with_types(own)

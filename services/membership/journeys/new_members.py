@@ -24,7 +24,8 @@ from services.membership.mentorships.models import Mentorship
 from services.membership.vocabulary.filters import member_has_words
 
 NEW_MEMBER_MONTHS = 6
-"""Members are listed for longer if they are still owed training."""
+OWED_MONTHS = 12
+"""New members are listed for this long if they are still owed training."""
 
 MAX_LISTED = 500
 """Limits the vacancies, and the mentors."""
@@ -33,14 +34,16 @@ NO_DUE_DAY = date(9999, 12, 31)
 
 
 def list_new_members(session: Session, tree: Tree, query: WelcomeQuery) -> Page[Newcomer]:
-    """The new members of a unit and all below it, the next deadline first; no imported ones."""
+    """The new members of a unit and all below it, the next deadline first."""
     # Those without a deadline come last; a cursor cannot hold NULL.
     order = func.coalesce(Journey.next_due_on, NO_DUE_DAY).label("due_order")
     since = clock.add_months(clock.today(), -NEW_MEMBER_MONTHS)
+    owed_since = clock.add_months(clock.today(), -OWED_MONTHS)
     statement = (
         select(Member.id, Member.unit, Member.joined_on, Journey.next_due_on, order)
         .outerjoin(Journey, Journey.member_id == Member.id)
-        .where(Member.status == "member", Member.source != "import", Member.is_visible())
+        .where(Member.status == "member", Member.is_visible())
+        .where(Member.joined_on >= owed_since)
         .where(or_(Member.joined_on >= since, Journey.next_due_on.is_not(None)))
         .where(is_within(Member.unit, tree, query.unit), *member_has_words(session, query))
     )

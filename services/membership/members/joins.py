@@ -2,14 +2,17 @@
 
 import time
 from collections.abc import Sequence
+from datetime import timedelta
 from typing import NamedTuple
 from uuid import UUID
 
+from sqlalchemy import select
 from sqlalchemy.orm import Session
 
+from infra import clock
 from infra.database import insert_ignore
 from infra.date_checks import check_not_before, check_not_future
-from infra.errors import Problem
+from infra.errors import Problem, invalid
 from infra.events import outbox
 from infra.idempotent_create import Outcome, create_all
 from infra.ids import new_id
@@ -22,10 +25,13 @@ from services.membership.members.events import MemberJoined
 from services.membership.members.models import HOME_KINDS, Member
 from services.membership.members.schemas import MemberRequest
 from services.membership.members.use_cases import check_personal_dates, personal_part
+from services.membership.personal_data.erased_people import Erased, ErasedPeople
 from services.membership.personal_data.identity_indexes import (
-    UNIQUE_INDEXES,
+    Duplicate,
+    Matches,
+    identifying_indexes,
     identity_indexes_of,
-    insert_unless_duplicate,
+    lock_identities,
 )
 from services.membership.personal_data.normalisation import birth_date_of
 from services.membership.personal_data.vault import Vault
@@ -43,6 +49,12 @@ ORIGINAL_FIELDS = frozenset(
 MEMBERS_PER_YIELD = 50
 """Members that are encrypted before other requests run."""
 
+JOINING = "Registering a member"
+"""The purpose in the access log of a member who is registered twice."""
+
+RECENT_DAYS = 30
+"""How long ago a join may be that a caller without `membership:write` registers."""
+
 
 class Join(NamedTuple):
     """A request with the id that the member gets; `digest` identifies the request."""
@@ -59,7 +71,7 @@ def join(
     vault: Vault,
     reaches: Reaches = reaches_all,
 ) -> tuple[Member, bool]:
-    """Raises Duplicate if the person is or was a member."""
+    """Raises Duplicate if the caller may learn that the person is or was a member."""
     return join_all(session, tree, [request], vault, reaches)[0].result()
 
 
@@ -75,6 +87,7 @@ def join_all(
     A prospect must be of a unit that the caller reaches. A request without an id is recognised as a
     replay if it is the same in all fields.
     """
+    lock_identities(session)
     words = known_words(session, requests)
     prospects = lock_prospects(session, {request.prospect_id for request in requests}, reaches)
 
@@ -88,10 +101,19 @@ def join_all(
         joins,
         check=check,
         # To encrypt all rows of a register that is imported again would take longest.
-        insert=lambda valid: _insert(session, [j for j in valid if j.id not in known], vault),
+        insert=lambda valid: _insert(session, tree, [j for j in valid if j.id not in known], vault),
         stored=lambda ids: known | rows_by_id(session, Member, ids - known.keys()),
         is_replay=lambda member, join: member.digest == join.digest,
     )
+
+
+def check_recent_join(request: MemberRequest) -> None:
+    """Refuse the history that only callers with `membership:write` register."""
+    remedy = "or use a token with the scope `membership:write`."
+    if request.left_on is not None:
+        raise invalid("left_on", f"Leave out `left_on` and `reason`, {remedy}")
+    if request.joined_on < clock.today() - timedelta(days=RECENT_DAYS):
+        raise invalid("joined_on", f"Use one of the last {RECENT_DAYS} days, {remedy}")
 
 
 def _check(tree: Tree, request: MemberRequest) -> None:
@@ -148,31 +170,47 @@ def _digest(vault: Vault, request: MemberRequest) -> bytes:
     return vault.digest("join", fields)
 
 
-def _insert(session: Session, joins: list[Join], vault: Vault) -> dict[UUID, Member | Problem]:
-    members = {}
+def _insert(
+    session: Session, tree: Tree, joins: list[Join], vault: Vault
+) -> dict[UUID, Member | Problem]:
+    members = []
     for join in joins:
-        members[join.id] = _new_member(join, vault)
+        members.append(_new_member(join, vault))
         if len(members) % MEMBERS_PER_YIELD == 0:
             time.sleep(0)
-    indexes = {
-        member.id: {name: getattr(member, name) for name in UNIQUE_INDEXES}
-        for member in members.values()
-    }
-
-    def insert(ids: list[UUID]) -> set[UUID]:
-        for member_id in ids:
-            for name, value in indexes[member_id].items():
-                setattr(members[member_id], name, value)
-        return insert_ignore(session, Member, [members[member_id] for member_id in ids])
-
-    new, duplicates = insert_unless_duplicate(session, indexes, insert)
-    created = [member for member in members.values() if member.id in new]
+    refused = _refuse_known_people(session, tree, members)
+    new = insert_ignore(session, Member, [each for each in members if each.id not in refused])
+    created = [member for member in members if member.id in new]
     names = {join.id: join.request.name for join in joins if join.id in new}
     index_names(session, vault, names)
     mark_joined(session, [member.id for member in created if member.prospect_id])
     # Former members of another register count in no year of this one.
     outbox.append(session, *(_joined(member) for member in created if member.status == "member"))
-    return {**duplicates, **{member.id: member for member in created}}
+    return {**refused, **{member.id: member for member in created}}
+
+
+def _refuse_known_people(
+    session: Session, tree: Tree, members: list[Member]
+) -> dict[UUID, Problem]:
+    """The problem of each one who is a member, was erased, or is in the list twice.
+
+    A member whose id is taken has none here: its request is a replay, or a conflict.
+    """
+    people = [identifying_indexes(member) for member in members]
+    matches, erased = Matches(session, people), ErasedPeople(session, people)
+    ids = [member.id for member in members]
+    taken = set(session.scalars(select(Member.id).where(Member.id.in_(ids))))
+    refused: dict[UUID, Problem] = {}
+    for member, indexes in zip(members, people, strict=True):
+        if member.id in taken:
+            continue
+        if blocking := matches.blocking(tree, member.unit, indexes):
+            refused[member.id] = Duplicate(blocking)
+        elif erased.includes(tree, member, member.joined_on):
+            refused[member.id] = Erased()
+        else:
+            matches.add(member)
+    return refused
 
 
 def _new_member(join: Join, vault: Vault) -> Member:
@@ -189,6 +227,7 @@ def _new_member(join: Join, vault: Vault) -> Member:
         interests=request.interests,
         competences=request.competences,
         registered_by=caller_unit(),
+        identified_by=caller_unit(),
         status="member" if request.left_on is None else "left",
         left_on=request.left_on,
         leave_reason=request.reason,

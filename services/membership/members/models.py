@@ -41,7 +41,8 @@ class Member(Base):
     Only the member's own unit sees a `protected` one's personal data.
 
     `registered_by` is the unit of the caller who registered the member, or restored or corrected a
-    membership, if it is only a part of the party.
+    membership, if it is only a part of the party. `identified_by` is the same for the caller who
+    set the name, a number or an address.
 
     `revision` says how often the published memberships were voided. Memberships that had ended by
     `unpublished_until` were imported from another register, and never published.
@@ -57,6 +58,7 @@ class Member(Base):
     source: Mapped[str] = mapped_column(String(20))
     recruited_by: Mapped[str | None] = mapped_column(String(64))
     registered_by: Mapped[str | None] = mapped_column(String(64))
+    identified_by: Mapped[str | None] = mapped_column(String(64))
     prospect_id: Mapped[UUID | None]
     moved_on: Mapped[date | None]
     left_on: Mapped[date | None]

@@ -1,27 +1,16 @@
-from collections.abc import Sequence
-from dataclasses import dataclass, replace
 from functools import partial
 from operator import attrgetter
-from typing import Annotated
 from uuid import UUID
 
-from sqlalchemy.orm import Session
-
-from infra.batch_results import BatchResponse
 from infra.database.paging import Page
 from infra.errors import invalid
-from infra.fields import Flag
 from infra.http import Created, route
-from infra.http.batch import Batch, LoadedItems, store_items
-from infra.idempotent_create import Outcome
-from infra.ids import new_id
 from infra.query_strings import UnitQuery
 from infra.schema import from_attributes, provided_fields
 from services.membership.fee_calls.use_cases import fee_calls
 from services.membership.members import corrections, queries
-from services.membership.members.joins import join, join_all
+from services.membership.members.joins import JOINING, check_recent_join, join
 from services.membership.members.models import LIST_FIELDS, Member
-from services.membership.members.register_updates import update_existing
 from services.membership.members.retention import retention_by_year
 from services.membership.members.schemas import (
     CorrectionRequest,
@@ -41,7 +30,7 @@ from services.membership.members.schemas import (
 from services.membership.members.updates import changes_personal_data, update_member
 from services.membership.members.use_cases import end_membership, rejoin_member, transfer_member
 from services.membership.personal_data.access_log import log_access
-from services.membership.personal_data.identity_indexes import Duplicate
+from services.membership.personal_data.identity_indexes import Duplicate, lock_identities
 from services.membership.personal_data.member_view import PersonalDataRoutesBase, describe_member
 from services.membership.personal_data.schemas import (
     LapsingResponse,
@@ -51,27 +40,16 @@ from services.membership.personal_data.schemas import (
 from services.membership.personal_data.scopes import PERSONAL_SCOPE
 from services.membership.personal_data.unions import list_in_union
 
-JOINING = "Registering a member"
-"""The purpose in the access log of a member who is registered twice."""
-
-
-@dataclass(frozen=True, kw_only=True)
-class MembersBatch(Batch):
-    """With `update`, members who exist get the details of their items, and the header `X-Purpose`
-    is required. With `dry_run`, nothing is stored, and the response says what would be.
-    """
-
-    update: Annotated[bool, Flag(load_default=False)]
-    dry_run: Annotated[bool, Flag(load_default=False)]
-
 
 class MemberRoutes(PersonalDataRoutesBase):
     @route("POST", "/members", "membership:join")
     def join(self, body: MemberRequest) -> Created[MemberResponse]:
         """Register a person who joins the party."""
-        if body.personal_number is not None and "membership:write" not in self.caller.scopes:
-            # A caller who tries numbers would learn who is a member.
-            self.caller.require(PERSONAL_SCOPE)
+        if "membership:write" not in self.caller.scopes:
+            if body.personal_number is not None:
+                # A caller who tries numbers would learn who is a member.
+                self.caller.require(PERSONAL_SCOPE)
+            check_recent_join(body)
         vault = self.open_vault()
         with self.log_refusal(JOINING), self.transaction_in(body.unit) as (session, tree):
             try:
@@ -80,57 +58,10 @@ class MemberRoutes(PersonalDataRoutesBase):
                 may_read = PERSONAL_SCOPE in self.caller.scopes and (
                     not duplicate.protected or duplicate.unit == self.caller.unit
                 )
-                if may_read and self.caller.reaches(tree, duplicate.unit):
+                if may_read:
                     duplicate.more["member_id"] = duplicate.member_id
                 raise
         return Created(describe_member(MemberResponse, member), new)
-
-    @route("POST", "/members/batch", "membership:write")
-    def join_batch(self, body: MembersBatch, headers: OptionalPurpose) -> BatchResponse:
-        """Register up to 1,000 people, or update them; each item gets its own result."""
-        if body.update:
-            self.caller.require(PERSONAL_SCOPE)
-            if headers.purpose is None:
-                raise invalid("X-Purpose", "Send this header with the reason for the update.")
-        store = partial(self._store_joins, batch=body, purpose=headers.purpose)
-        return store_items(MemberRequest, body.items, store)
-
-    def _store_joins(
-        self, part: LoadedItems[MemberRequest], batch: MembersBatch, purpose: str | None
-    ) -> list[Outcome[Member]]:
-        vault = self.open_vault()
-        with self.database.transaction() as session:
-            tree = self.tree.get(session, lock=True)
-            part.check(lambda request: self.caller.must_reach(tree, request.unit))
-            reaches = partial(self.caller.reaches, tree)
-            outcomes = join_all(session, tree, part.good, vault, reaches)
-            if batch.update:
-                outcomes = update_existing(session, tree, vault, reaches, part.good, outcomes)
-            if batch.dry_run:
-                session.rollback()
-                # An id that derives from a personal number would identify that person later.
-                outcomes = [
-                    replace(each, id=new_id()) if each.created else each for each in outcomes
-                ]
-            elif batch.update:
-                self._log_matches(session, outcomes, purpose)
-        if batch.update and batch.dry_run:
-            with self.database.transaction() as session:
-                self._log_matches(session, outcomes, purpose)
-        problems = [outcome.problem for outcome in outcomes]
-        self.log_duplicates([each for each in problems if isinstance(each, Duplicate)], JOINING)
-        return outcomes
-
-    def _log_matches(
-        self, session: Session, outcomes: Sequence[Outcome[Member]], purpose: str | None
-    ) -> None:
-        """Log that the caller learns that members have these details, or had others.
-
-        A rejected update tells that too.
-        """
-        matched = {each.id for each in outcomes if not each.created and each.thing is not None}
-        who, why = self.caller.subject, purpose or ""
-        log_access(session, who=who, members=matched, purpose=why, what="patch")
 
     @route("GET", "/members", "membership:read")
     def list_members(
@@ -214,6 +145,7 @@ class MemberRoutes(PersonalDataRoutesBase):
                 raise invalid("X-Purpose", "Send this header with the reason for the change.")
         vault = self.open_vault()
         with self.log_refusal(purpose or ""), self.database.transaction() as session:
+            lock_identities(session)
             self.get_reachable(session, Member, member_id, lock=True)
             member = update_member(session, member_id, body, vault)
             if purpose is not None:

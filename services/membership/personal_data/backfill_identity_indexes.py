@@ -5,15 +5,13 @@ from typing import Any
 from uuid import UUID
 
 from sqlalchemy import ColumnElement, Row, and_, func, select
-from sqlalchemy.exc import IntegrityError
 from sqlalchemy.orm import Session
 
 from infra.database import Database, for_update, update_all
 from services.membership.members.models import PERSONAL_FIELDS, Member
 from services.membership.personal_data.identity_indexes import (
+    IDENTIFYING_INDEXES,
     LIKELY_INDEXES,
-    UNIQUE_INDEXES,
-    find_taken_indexes,
     identity_indexes_of,
 )
 from services.membership.personal_data.vault import Vault
@@ -28,17 +26,12 @@ def count_without_indexes(session: Session) -> int:
 def backfill_indexes(database: Database, vault: Vault) -> Iterator[int]:
     """Index the members who have no index; yields the size of each batch.
 
-    Of several members who are the same person, one gets the unique indexes. The others appear
-    among the probable duplicates. The work can stop at any time and start again.
+    The work can stop at any time and start again.
     """
     last_id = UUID(int=0)
     while True:
-        try:
-            with database.transaction() as session:
-                members = _index_batch(session, vault, last_id)
-        except IntegrityError:
-            # Another transaction has just used one of these indexes: the next attempt finds it.
-            continue
+        with database.transaction() as session:
+            members = _index_batch(session, vault, last_id)
         yield len(members)
         if len(members) < BATCH_SIZE:
             return
@@ -53,19 +46,12 @@ def _index_batch(session: Session, vault: Vault, last_id: UUID) -> Sequence[Row[
     for member in members:
         personal: Any = dict.fromkeys(PERSONAL_FIELDS) | vault.decrypt(member.personal)
         indexes[member.id] = identity_indexes_of(vault, personal)
-    indexes_in_use = find_taken_indexes(session, indexes)
-    for values in indexes.values():
-        for name in UNIQUE_INDEXES:
-            if (name, values[name]) in indexes_in_use:
-                values[name] = None
-            else:
-                indexes_in_use.add((name, values[name]))
     rows = [{"id": member_id, **values} for member_id, values in indexes.items()]
-    update_all(session, Member, rows, *UNIQUE_INDEXES, *LIKELY_INDEXES)
+    update_all(session, Member, rows, *IDENTIFYING_INDEXES, *LIKELY_INDEXES)
     return members
 
 
 def _has_no_index() -> ColumnElement[bool]:
-    no_index = (getattr(Member, name).is_(None) for name in UNIQUE_INDEXES + LIKELY_INDEXES)
+    no_index = (getattr(Member, name).is_(None) for name in IDENTIFYING_INDEXES + LIKELY_INDEXES)
     # Merged and erased members must not have one.
     return and_(Member.status.in_(("member", "left")), *no_index)

@@ -19,6 +19,7 @@ from services.membership.members.events import MemberErased
 from services.membership.members.models import Member
 from services.membership.mentorships.use_cases import erase_mentorships
 from services.membership.panel.use_cases import erase_panel
+from services.membership.personal_data.erased_people import keep_erased_indexes
 from services.membership.personal_data.identity_indexes import erase_identity_indexes
 from services.membership.prospects.retention import delete_same_person, erase_prospects
 from services.membership.search.name_index import erase_name
@@ -44,7 +45,8 @@ def erase_member(session: Session, member_id: UUID, reaches: Reaches) -> tuple[M
     """Erase a former member and those merged into them.
 
     Returns the member, and whether there was anything to erase. Dates, units, source and reason
-    stay, for the counts. So do prospects of units that the caller does not reach.
+    stay, for the counts. So do prospects of units that the caller does not reach, and the blind
+    indexes of the person's numbers.
     """
     # Locked before the merged members are read, since a merge locks both members.
     member = get_row(session, Member, member_id, lock=True)
@@ -55,6 +57,7 @@ def erase_member(session: Session, member_id: UUID, reaches: Reaches) -> tuple[M
     ]
     # A merged member has no personal data left, but the digest of the request to join.
     not_erased = [each for each in members if each.personal or each.digest]
+    keep_erased_indexes(session, member, not_erased)
     for each in not_erased:
         # Before the indexes are erased, by which it finds these prospects.
         delete_same_person(session, each.id, reaches)

@@ -1,24 +1,31 @@
 """Blind indexes that show when two members are the same person."""
 
-from collections.abc import Callable, Mapping, Sequence
-from typing import Any
+from collections import defaultdict
+from collections.abc import Iterable, Mapping, Sequence
+from typing import Protocol
 from uuid import UUID
 
-from sqlalchemy import Row, or_, select, update
-from sqlalchemy.exc import IntegrityError
-from sqlalchemy.orm import Session
+from sqlalchemy import or_, select, update
+from sqlalchemy.orm import Session, undefer
 
+from infra.database import advisory_lock
 from infra.errors import Conflict
+from infra.organisation.local_members import caller_unit
+from infra.organisation.tree import Tree
+from infra.organisation.units import load_tree
+from infra.queries import get_row
 from services.membership.members.models import Member
 from services.membership.personal_data.normalisation import birth_date_of, fold_name
 from services.membership.personal_data.vault import PersonalData, Vault
 
+NUMBER_INDEXES = ("personal_number_mark", "member_number_mark")
 NAME_INDEXES = ("name_email_mark", "name_phone_mark")
-UNIQUE_INDEXES = ("personal_number_mark", *NAME_INDEXES, "member_number_mark")
+IDENTIFYING_INDEXES = (*NUMBER_INDEXES, *NAME_INDEXES)
 """Two members with the same value in one of these columns are the same person.
 
 Different personal numbers tell people apart who share one of NAME_INDEXES: a father and his son may
-have one name and one telephone. The one who joins later then has None in the column.
+have one name and one telephone. The columns are not unique, because a refusal must not reveal a
+member outside the caller's reach.
 """
 
 LIKELY_INDEXES = ("email_mark", "phone_mark", "name_birth_mark")
@@ -32,44 +39,114 @@ ERROR_TEXTS = {
 }
 """By index, the request's field and the words for its value."""
 
-Indexes = dict[str, bytes | None]
+IDENTITIES_LOCK = 20261226
+
+Indexes = Mapping[str, bytes | None]
 """A person's blind indexes by column."""
 
-IndexKey = tuple[str, bytes | None]
-"""A column and its value."""
+Match = tuple[str, Member]
+"""A column, and a member who has the person's value in it."""
 
-Insert = Callable[[list[UUID]], set[UUID]]
-"""Inserts the members with these ids, and their present indexes; returns the new ones.
 
-A member whose id or unique index exists is left out.
-"""
+class Record(Protocol):
+    """A member, or what remains of an erased one."""
+
+    @property
+    def unit(self) -> str: ...
+    @property
+    def protected(self) -> bool: ...
+    @property
+    def identified_by(self) -> str | None: ...
 
 
 class Duplicate(Conflict):
     """The person is or was the member `member_id` of `unit`; not every caller may know the id.
 
-    `same` has the member by the index that is the same. The texts don't tell present members from
-    former ones. Code that raises this to a caller logs it in the access logs of `member_ids`.
+    The texts don't tell present members from former ones. Code that raises this to a caller logs it
+    in the access logs of `member_ids`.
     """
 
-    def __init__(self, same: Mapping[str, Row[Any]]) -> None:
-        field, words = ERROR_TEXTS[next(iter(same))]
+    def __init__(self, matches: Sequence[Match]) -> None:
+        index, first = matches[0]
+        field, words = ERROR_TEXTS[index]
         text = f"A present or former member has {words}. Former members can rejoin."
         super().__init__("This person is already registered.", {field: [text]})
-        first = next(iter(same.values()))
-        self.member_id: UUID = first.id
-        self.unit: str = first.unit
-        self.protected: bool = first.protected
-        self.member_ids: set[UUID] = {member.id for member in same.values()}
+        self.member_id, self.unit, self.protected = first.id, first.unit, first.protected
+        self.member_ids = {member.id for _, member in matches}
+
+
+class Matches:
+    """The members who share an identifying index with one of some people, merged ones included."""
+
+    def __init__(self, session: Session, people: Sequence[Indexes]) -> None:
+        self._members: dict[tuple[str, bytes | None], list[Member]] = defaultdict(list)
+        columns = [getattr(Member, name) for name in IDENTIFYING_INDEXES]
+        conditions = [
+            column.in_(values)
+            for column in columns
+            if (values := {indexes.get(column.key) for indexes in people} - {None})
+        ]
+        if conditions:
+            query = select(Member).where(or_(*conditions)).options(*map(undefer, columns))
+            for member in sorted(session.scalars(query), key=lambda each: each.id):
+                self.add(member)
+
+    def __bool__(self) -> bool:
+        return bool(self._members)
+
+    def add(self, member: Member) -> None:
+        for name, value in identifying_indexes(member).items():
+            if value is not None:
+                self._members[name, value].append(member)
+
+    def of(self, indexes: Indexes) -> list[Match]:
+        """The members who are this person, in the order of IDENTIFYING_INDEXES."""
+        number = indexes["personal_number_mark"]
+        return [
+            (name, member)
+            for name in IDENTIFYING_INDEXES
+            for member in self._members.get((name, indexes[name]), ())
+            if name in NUMBER_INDEXES
+            or number is None
+            or member.personal_number_mark in (None, number)
+        ]
+
+    def blocking(self, tree: Tree, unit: str, indexes: Indexes) -> list[Match]:
+        """The matches that keep the caller from registering the person in the unit."""
+        return [
+            (name, member)
+            for name, member in self.of(indexes)
+            if member.status != "merged" and blocks(tree, member, unit)
+        ]
+
+
+def blocks(tree: Tree, record: Record, unit: str) -> bool:
+    """Whether a record of the same person refuses the caller's request about a member of `unit`.
+
+    Other records change no response. The list of duplicates shows them to a unit above both.
+    """
+    caller = caller_unit()
+    if caller is not None:
+        is_hidden = record.protected and record.unit != caller
+        if is_hidden or not tree.within(record.unit, caller):
+            return False
+    # A part of the party may have invented the record.
+    author = record.identified_by
+    return author is None or record.unit == unit or tree.within(unit, author)
+
+
+def lock_identities(session: Session) -> None:
+    """Keep other transactions from storing the same person. Call it before any row is locked."""
+    advisory_lock(session, IDENTITIES_LOCK)
 
 
 def identity_indexes_of(vault: Vault, person: PersonalData) -> dict[str, bytes | None]:
     """The blind indexes of a person, by column."""
-    name, phone = fold_name(person["name"]), person["phone"]
-    born = birth_date_of(person["birth_date"], person["personal_number"])
-    email = person["email"] and person["email"].casefold()
+    name, phone = fold_name(person.get("name", "")), person.get("phone")
+    born = birth_date_of(person.get("birth_date"), person.get("personal_number"))
+    email = (person.get("email") or "").casefold()
     values = {
-        "personal_number": person["personal_number"],
+        "personal_number": person.get("personal_number"),
         "name_email": email and f"{name}/{email}",
         "name_phone": phone and f"{name}/{phone}",
         "email": email,
@@ -83,116 +160,46 @@ def identity_indexes_of(vault: Vault, person: PersonalData) -> dict[str, bytes |
     }
 
 
-def insert_unless_duplicate(
-    session: Session, people: Mapping[UUID, Indexes], insert: Insert
-) -> tuple[set[UUID], dict[UUID, Duplicate]]:
-    """Insert in order, without those who are members or have an earlier duplicate in `people`.
-
-    Returns the ids that are new, and an error for each duplicate. An id that exists is in neither.
-    One round trip is enough if all are new.
-    """
-    new: set[UUID] = set()
-    duplicates: dict[UUID, Duplicate] = {}
-    waiting = dict(people)
-    while waiting:
-        inserted = insert(_without_duplicates(waiting))
-        new |= inserted
-        for member_id in inserted:
-            del waiting[member_id]
-        members = _find_members(session, waiting)
-        existing_ids, by_index = {member.id for member in members}, _by_index(members)
-        for member_id, indexes in list(waiting.items()):
-            if member_id in existing_ids:
-                del waiting[member_id]
-            elif same := _same_person(by_index, indexes):
-                duplicates[member_id] = Duplicate(same)
-                del waiting[member_id]
-            else:
-                _release_shared(by_index, indexes)
-    return new, duplicates
+def identifying_indexes(member: Member) -> Indexes:
+    return {name: getattr(member, name) for name in IDENTIFYING_INDEXES}
 
 
 def update_identity_indexes(
-    session: Session, vault: Vault, member_id: UUID, personal: PersonalData
+    session: Session,
+    vault: Vault,
+    member_id: UUID,
+    personal: PersonalData,
+    apart_from: UUID | None = None,
 ) -> None:
-    """Index a member's personal data again. Raises Duplicate if it matches another member."""
+    """Index a member's personal data again.
+
+    Raises Duplicate if a new value matches another member, except `apart_from`.
+    """
+    lock_identities(session)
+    member = get_row(session, Member, member_id)
+    session.flush()
+    session.refresh(member, IDENTIFYING_INDEXES)
     indexes = identity_indexes_of(vault, personal)
-    members = _find_members(session, {member_id: indexes})
-    others = [member for member in members if member.id != member_id]
-    by_index = _by_index(others)
-    if same := _same_person(by_index, indexes):
-        raise Duplicate(same)
-    _release_shared(by_index, indexes)
-    try:
-        _set_indexes(session, member_id, indexes)
-    except IntegrityError as error:
-        raise Conflict(
-            "Another request is registering this person. Try again in a moment."
-        ) from error
-
-
-def find_taken_indexes(session: Session, people: Mapping[UUID, Indexes]) -> set[IndexKey]:
-    """The unique indexes of `people`, each with its column, that members have."""
-    return set(_by_index(_find_members(session, people)))
-
-
-def erase_identity_indexes(session: Session, member_id: UUID) -> None:
-    _set_indexes(session, member_id, dict.fromkeys(UNIQUE_INDEXES + LIKELY_INDEXES))
-
-
-def _without_duplicates(people: Mapping[UUID, Indexes]) -> list[UUID]:
-    """The ids of those who share no unique index with an earlier one."""
-    seen: set[bytes | None] = set()
-    ids = []
-    for member_id, indexes in people.items():
-        unique = {indexes[name] for name in UNIQUE_INDEXES} - {None}
-        if seen.isdisjoint(unique):
-            ids.append(member_id)
-        seen |= unique
-    return ids
-
-
-def _find_members(session: Session, people: Mapping[UUID, Indexes]) -> Sequence[Row[Any]]:
-    """The members who have the id or a unique index of one of `people`."""
-    if not people:
-        return ()
-    conditions = [Member.id.in_(list(people))]
-    for name in UNIQUE_INDEXES:
-        values = [indexes[name] for indexes in people.values() if indexes[name] is not None]
-        if values:
-            conditions.append(getattr(Member, name).in_(values))
-    columns = [getattr(Member, name) for name in ("id", "unit", "protected", *UNIQUE_INDEXES)]
-    return session.execute(select(*columns).where(or_(*conditions))).all()
-
-
-def _by_index(members: Sequence[Row[Any]]) -> dict[IndexKey, Row[Any]]:
-    by_index = {(name, getattr(each, name)): each for each in members for name in UNIQUE_INDEXES}
-    return {key: member for key, member in by_index.items() if key[1] is not None}
-
-
-def _same_person(by_index: Mapping[IndexKey, Row[Any]], indexes: Indexes) -> dict[str, Row[Any]]:
-    """The members who have one of these unique indexes and no other number, by its column."""
-    number = indexes["personal_number_mark"]
-    return {
-        name: member
-        for name, member in _sharing(by_index, indexes).items()
-        if name not in NAME_INDEXES
-        or None in (number, member.personal_number_mark)
-        or number == member.personal_number_mark
+    new = {
+        name for name in IDENTIFYING_INDEXES if indexes[name] not in (None, getattr(member, name))
     }
-
-
-def _release_shared(by_index: Mapping[IndexKey, Row[Any]], indexes: Indexes) -> None:
-    """Remove the unique indexes that other people have."""
-    for name in _sharing(by_index, indexes):
-        indexes[name] = None
-
-
-def _sharing(by_index: Mapping[IndexKey, Row[Any]], indexes: Indexes) -> dict[str, Row[Any]]:
-    """The members who have one of these unique indexes, by its column."""
-    keys = [(name, indexes[name]) for name in UNIQUE_INDEXES]
-    return {key[0]: by_index[key] for key in keys if key in by_index}
-
-
-def _set_indexes(session: Session, member_id: UUID, indexes: Indexes) -> None:
+    if new:
+        matches = Matches(session, [{name: indexes[name] for name in new}])
+        # Without the second condition, the time of the response would reveal a match.
+        if matches or caller_unit():
+            blocking = matches.blocking(load_tree(session), member.unit, indexes)
+            others = [
+                (name, other)
+                for name, other in blocking
+                if name in new and other.id not in (member_id, apart_from)
+            ]
+            if others:
+                raise Duplicate(others)
+        member.identified_by = caller_unit() or member.identified_by
     session.execute(update(Member).where(Member.id == member_id).values(**indexes))
+
+
+def erase_identity_indexes(
+    session: Session, member_id: UUID, names: Iterable[str] = IDENTIFYING_INDEXES + LIKELY_INDEXES
+) -> None:
+    session.execute(update(Member).where(Member.id == member_id).values(dict.fromkeys(names)))

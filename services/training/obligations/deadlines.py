@@ -15,12 +15,16 @@ EDUCATION_MONTHS = 6
 def deadlines_of_join(joined_on: date, *, imported: bool, known_on: date) -> dict[str, date]:
     """The kinds of training that a join opens, each with its deadline.
 
-    An imported member is not new and gets no introduction. If the six months for education were
-    over on `known_on`, when the join became known, they are counted from that day.
+    An imported member is new, and owed the introduction, if they joined within six months before
+    `known_on`, when the join became known. A period that was over by then starts on that day.
     """
-    education = add_months(joined_on, EDUCATION_MONTHS)
+    months = {INTRODUCTION: INTRODUCTION_MONTHS, EDUCATION: EDUCATION_MONTHS}
+    deadlines = {kind: add_months(joined_on, count) for kind, count in months.items()}
     if not imported:
-        return {INTRODUCTION: add_months(joined_on, INTRODUCTION_MONTHS), EDUCATION: education}
-    if education < known_on:
-        education = add_months(known_on, EDUCATION_MONTHS)
-    return {EDUCATION: education}
+        return deadlines
+    if deadlines[EDUCATION] < known_on:
+        del deadlines[INTRODUCTION]
+    return {
+        kind: due_on if due_on >= known_on else add_months(known_on, months[kind])
+        for kind, due_on in deadlines.items()
+    }

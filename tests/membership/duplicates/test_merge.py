@@ -19,7 +19,6 @@ from services.membership.members.schemas import LeaveRequest, TransferRequest, U
 from services.membership.members.use_cases import end_membership, transfer_member
 from services.membership.personal_data.identity_indexes import (
     LIKELY_INDEXES,
-    UNIQUE_INDEXES,
     Duplicate,
 )
 from services.membership.personal_data.vault import Vault
@@ -338,10 +337,11 @@ def test_who_joined_anew_is_merged_into_the_member_of_before(
     assert (data["member_id"], data["joined_on"]) == (str(anew.id), clock.today().isoformat())
 
 
-def test_a_merged_member_is_marked_no_more(session: Session, vault: Vault) -> None:
+def test_merged_member_keeps_only_identifying_indexes(session: Session, vault: Vault) -> None:
     mistake, into = join(session, vault), join(session, vault)
     merge(session, vault, mistake.id, into.id)
     session.flush()
 
     stored = get_row(session, Member, mistake.id)
-    assert {getattr(stored, name) for name in UNIQUE_INDEXES + LIKELY_INDEXES} == {None}
+    assert {getattr(stored, name) for name in LIKELY_INDEXES} == {None}
+    assert stored.name_email_mark is not None

@@ -51,14 +51,14 @@ def test_a_duplicate_is_refused_with_the_fields_and_to_some_with_the_id(
 
 @pytest.mark.parametrize(
     ("scopes", "unit"),
-    [("membership:write", "SE"), ("membership:write membership:personal", "1280-ssu")],
+    [("membership:write", "SE"), ("membership:write", "1280-ssu")],
 )
 def test_who_the_duplicate_is_is_told_to_those_alone_who_may_know(
     membership: Running, scopes: str, unit: str
 ) -> None:
     club = {"code": "1280-ssu", "name": "SSU", "kind": "club", "parent": "1280"}
     assert membership.call("POST", "membership", "/units", club).ok
-    body = joined(membership)
+    body = joined(membership, unit="1280-ssu")
     token = membership.token(scopes, unit)
 
     status, problem = post(membership, "/members", anew(body, unit="1280-ssu"), token=token)

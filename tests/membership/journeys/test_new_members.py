@@ -5,6 +5,8 @@ from datetime import date, timedelta
 from typing import Any
 from uuid import UUID
 
+import pytest
+
 from infra import clock
 from infra.database import Database
 from infra.organisation.units import load_tree
@@ -86,11 +88,16 @@ def test_who_joined_long_ago_is_new_while_something_is_owed(
     assert [row["member_id"] for row in listed(database)] == [owed]
 
 
-def test_who_left_was_imported_or_is_elsewhere_is_not_listed(
-    database: Database, vault: Vault
-) -> None:
+@pytest.mark.parametrize("source", ["import", "digital"])
+def test_joining_day_decides_who_is_new(database: Database, vault: Vault, source: str) -> None:
+    recent, veteran = (new(database, vault, days, source=source) for days in (10, 400))
+    follow(database, opened(veteran, "member_education", due_on=ahead(90)))
+
+    assert [row["member_id"] for row in listed(database)] == [recent]
+
+
+def test_former_members_and_other_units_are_not_listed(database: Database, vault: Vault) -> None:
     here, gone = new(database, vault), new(database, vault)
-    new(database, vault, source="import")
     new(database, vault, unit="0114")
     leave(database, gone, TODAY)
 

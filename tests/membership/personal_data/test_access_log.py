@@ -264,7 +264,7 @@ def test_every_kind_of_access_has_room(either: Database, vault: Vault) -> None:
 
 def test_who_learns_that_somebody_is_a_member_is_in_their_log(membership: Running) -> None:
     person = people.somebody()
-    member_id = joined(membership, "0114", **person)
+    member_id = joined(membership, **person)
     other, dummy = joined(membership, personal_number=None), joined(membership)
     number = {"personal_number": person["personal_number"]}
     request = {

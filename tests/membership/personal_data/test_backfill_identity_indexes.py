@@ -16,8 +16,8 @@ from services.membership.personal_data.backfill_identity_indexes import (
     count_without_indexes,
 )
 from services.membership.personal_data.identity_indexes import (
+    IDENTIFYING_INDEXES,
     LIKELY_INDEXES,
-    UNIQUE_INDEXES,
     Duplicate,
     identity_indexes_of,
 )
@@ -25,7 +25,7 @@ from services.membership.personal_data.vault import Vault
 from services.membership.units.use_cases import lock_tree
 from tests.membership.sample_members import joining
 
-ALL = UNIQUE_INDEXES + LIKELY_INDEXES
+ALL = IDENTIFYING_INDEXES + LIKELY_INDEXES
 
 
 def indexes_of(vault: Vault, request: MemberRequest) -> dict[str, bytes | None]:
@@ -69,29 +69,6 @@ def test_the_same_person_is_refused_from_then_on(database: Database, vault: Vaul
 
     with pytest.raises(Duplicate), database.transaction() as session:
         join(session, lock_tree(session), replace(request, id=uuid4()), vault)
-
-
-def test_of_two_who_are_one_person_one_has_what_refuses_and_both_what_is_likely(
-    either: Database, vault: Vault
-) -> None:
-    first = stored(either, vault)
-    second = stored(either, vault, replace(first, id=uuid4()))
-    with either.transaction() as session:
-        known = join(session, lock_tree(session), joining(), vault)[0].id
-    third = stored(either, vault)
-    with either.transaction() as session:
-        told = {**indexes_of(vault, third), "name_birth_mark": None}
-        session.execute(update(Member).where(Member.id == known).values(told))
-
-    list(backfill_indexes(either, vault))
-
-    one, other, late = (marked(either, each.id) for each in (first, second, third))
-    alike = {name: indexes_of(vault, first)[name] for name in LIKELY_INDEXES}
-    for found in (one, other):
-        assert {name: found[name] for name in LIKELY_INDEXES} == alike
-    assert sorted(found["name_email_mark"] is None for found in (one, other)) == [False, True]
-    assert [late[name] for name in UNIQUE_INDEXES] == [None] * len(UNIQUE_INDEXES)
-    assert late["email_mark"] == indexes_of(vault, third)["email_mark"]
 
 
 @pytest.mark.parametrize("status", ["merged", "erased"])

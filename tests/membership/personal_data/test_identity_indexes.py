@@ -22,10 +22,11 @@ from services.membership.members import joins as members_joins
 from services.membership.members.models import Member
 from services.membership.members.schemas import LeaveRequest, MemberRequest
 from services.membership.members.use_cases import end_membership, personal_part
+from services.membership.personal_data.erased_people import Erased
 from services.membership.personal_data.erasure import erase_member
 from services.membership.personal_data.identity_indexes import (
+    IDENTIFYING_INDEXES,
     LIKELY_INDEXES,
-    UNIQUE_INDEXES,
     Duplicate,
     erase_identity_indexes,
     identity_indexes_of,
@@ -197,7 +198,7 @@ def test_an_id_that_is_taken_leaves_no_mark_of_whoever_asked_for_it(
 
 
 @pytest.mark.parametrize(("strangers", "most"), [(1, 1), (1000, 1)])
-def test_a_batch_of_strangers_costs_no_statement_more(
+def test_number_of_statements_does_not_grow_with_the_batch(
     database: Database, vault: Vault, strangers: int, most: int
 ) -> None:
     seen: list[str] = []
@@ -208,7 +209,7 @@ def test_a_batch_of_strangers_costs_no_statement_more(
 
     join_all(database, vault, [joining() for _ in range(strangers)])
 
-    assert len([each for each in seen if "member" in each and "SELECT" in each]) == 0
+    assert len([each for each in seen if "member" in each and "SELECT" in each]) == 2
     assert len([each for each in seen if "INSERT INTO member " in each]) == most
 
 
@@ -276,7 +277,7 @@ def test_a_batch_lets_those_in_who_would_join_one_by_one(
 
 def marks_of(database: Database, member_id: UUID) -> dict[str, bytes | None]:
     """All marks of a member."""
-    columns = [getattr(Member, name) for name in UNIQUE_INDEXES + LIKELY_INDEXES]
+    columns = [getattr(Member, name) for name in IDENTIFYING_INDEXES + LIKELY_INDEXES]
     with database.read_only() as session:
         found = session.execute(select(*columns).where(Member.id == member_id)).one()
         return dict(found._mapping)
@@ -342,7 +343,7 @@ def test_a_mark_tells_nothing_without_the_key(database: Database, vault: Vault) 
 
     ours, theirs = identity_indexes_of(vault, person), identity_indexes_of(other, person)
 
-    assert len({*ours.values(), *theirs.values()}) == 2 * len(UNIQUE_INDEXES + LIKELY_INDEXES)
+    assert len({*ours.values(), *theirs.values()}) == 2 * len(IDENTIFYING_INDEXES + LIKELY_INDEXES)
 
 
 def test_a_number_that_somebody_has_is_told_of_also_where_no_id_is_sent(
@@ -370,6 +371,9 @@ def test_who_is_erased_joins_anew_by_number_without_an_id(database: Database, va
         )
         erase_member(session, member.id, reaches_all)
     with database.transaction() as session:
+        with pytest.raises(Erased):
+            members_joins.join(session, load_tree(session), request, vault)
+        request = replace(request, joined_on=clock.today())
         again, new = members_joins.join(session, load_tree(session), request, vault)
     assert new
     assert again.id != member.id

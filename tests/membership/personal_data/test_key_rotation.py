@@ -1,5 +1,7 @@
 """Whatever is sealed is sealed anew with the first key, and nothing else is touched."""
 
+from dataclasses import replace
+from datetime import date
 from importlib import import_module
 from typing import cast
 from uuid import UUID
@@ -11,9 +13,12 @@ from sqlalchemy import LargeBinary, Table, update
 from infra.database import Base, Database
 from infra.queries import get_row
 from infra.security.encryption import BlindIndex, Cipher
+from services.membership.checks import reaches_all
 from services.membership.members.joins import join
 from services.membership.members.models import Member
-from services.membership.personal_data.identity_indexes import LIKELY_INDEXES, UNIQUE_INDEXES
+from services.membership.personal_data.erased_people import Erased
+from services.membership.personal_data.erasure import erase_member
+from services.membership.personal_data.identity_indexes import IDENTIFYING_INDEXES, LIKELY_INDEXES
 from services.membership.personal_data.key_rotation import (
     ENCRYPTED_COLUMNS,
     RotatedBatch,
@@ -30,12 +35,13 @@ KEYS = Cipher([NEW, OLD])
 NOT_ENCRYPTED = {
     "interest_key.digest",
     "interest_key.person_mark",
+    "erased_index.mark",
     "follow_up.digest",
     "harassment_report.digest",
     "local_task.digest",
     "member.digest",
     "member_name_word.mark",
-    *(f"member.{name}" for name in UNIQUE_INDEXES + LIKELY_INDEXES),
+    *(f"member.{name}" for name in IDENTIFYING_INDEXES + LIKELY_INDEXES),
     "panel_invitation.token",
     "prospect.digest",
     "prospect.email_mark",
@@ -128,6 +134,20 @@ def test_indexes_are_what_they_were(database: Database) -> None:
 
     after = Vaults(Cipher([NEW])).open(database).index("email", "asa@example.se")
     assert after == before
+
+
+def test_erased_person_stays_erased_after_rotation(database: Database) -> None:
+    request = joining(member_number="7002", left_on=date(2024, 6, 1), reason="unpaid")
+    vault = Vaults(Cipher([OLD])).open(database)
+    with database.transaction() as session:
+        member, _ = join(session, lock_tree(session), request, vault)
+        erase_member(session, member.id, reaches_all)
+
+    list(rotate_rows(database, KEYS))
+
+    vault = Vaults(Cipher([NEW])).open(database)
+    with pytest.raises(Erased), database.transaction() as session:
+        join(session, lock_tree(session), replace(request, id=None), vault)
 
 
 def test_no_sealed_column_is_forgotten() -> None:

@@ -153,7 +153,7 @@ def test_no_later_request_tells_a_website_that_a_person_was_known(
     body = registering(id=str(uuid4()), phone=f"070-174 06 3{2 + is_known}")
     if is_known:
         registered(membership, phone=body["phone"], name="Känd")
-    join = {"unit": "1280", "joined_on": "2024-05-01", "source": "digital", "name": "Bo"}
+    join = {"unit": "1280", "joined_on": str(clock.today()), "source": "digital", "name": "Bo"}
     token = membership.token("membership:prospect membership:join")
 
     statuses = [

@@ -1,6 +1,7 @@
 """The demo's facts: reproducible, only growing with the day, and adding up."""
 
 from collections import Counter
+from dataclasses import replace
 from datetime import date, timedelta
 
 import pytest
@@ -183,3 +184,15 @@ def test_the_second_wave_of_the_panel_is_the_later_one(story: Story) -> None:
     assert first.id < second.id
     assert first.share("voice_matters") == pytest.approx(0.41, abs=0.02)
     assert second.share("voice_matters") == pytest.approx(0.52, abs=0.02)
+
+
+def test_recently_joined_import_is_expected_to_be_owed_introduction() -> None:
+    first_run = date(2026, 2, 1)
+    story = Story(replace(plan(today=first_run, imported=first_run), first_year=2026))
+
+    owed = {each.member.id for each in story.obligations if each.kind == INTRODUCTION}
+
+    imported = [member for member in story.members if member.imported]
+    recent = {member.id for member in imported if member.joined_on >= date(2025, 8, 1)}
+    assert recent
+    assert owed & {member.id for member in imported} == recent

@@ -199,3 +199,53 @@ def test_bad_member_number_rejects_only_its_completion(running: Running, tmp_pat
 def test_units_import_names_the_columns_that_it_ignores(running: Running) -> None:
     lines = run_import(running, "units", ORGANISATION)
     assert "Columns without a field are not imported: “county_code”, “county_name”." in lines
+
+
+def test_monthly_register_moves_the_goals_and_old_file_does_not(
+    running: Running, tmp_path: Path
+) -> None:
+    def file(name: str, *rows: str) -> Path:
+        header = "Medlemsnr;Namn;Kommunkod;Medlem sedan;Utträdesdatum;Orsak"
+        (tmp_path / name).write_text("\n".join([header, *rows]), encoding="utf-8")
+        return tmp_path / name
+
+    old = file(
+        "old.csv",
+        "7003;Ulf Provsson;1266;2020-01-01;;",
+        "7004;Åter Provsson;1266;2020-01-01;2022-01-01;Ej betalt",
+        "7005;Rätt Provsson;1266;2023-01-01;;",
+    )
+    new = file(
+        "new.csv",
+        "7003;Ulf Provsson;1266;2020-01-01;2025-12-01;Egen begäran",
+        "7004;Åter Provsson;1266;2025-02-02;;",
+        "7005;Rätt Provsson;1266;2025-01-01;;",
+    )
+    run_import(running, "members", old)
+
+    lines = run_import(running, "members", new, ok=False)
+    assert "row 2: Differs from the register in left_on, reason. --update applies the row." in lines
+    assert "new.csv: 0 created, 0 exists, 3 rejected" in lines
+    lines = run_import(running, "members", new, "--update")
+    assert "new.csv: 0 created, 3 changed, 0 exists, 0 rejected" in lines
+
+    def goals() -> list[int]:
+        recruited = [goal(running, "members_recruited", "1266", year) for year in (2023, 2025)]
+        return [*recruited, goal(running, "members_left", "1266", 2025), members(running, "1266")]
+
+    eventually(lambda: goals() == [0, 2, 1, 2], "the goals follow")
+    assert "new.csv: 0 created, 3 exists, 0 rejected" in run_import(running, "members", new)
+    lines = run_import(running, "members", old, "--update", ok=False)
+    assert "old.csv: 0 created, 1 changed, 0 exists, 2 rejected" in lines
+
+
+def test_update_needs_only_member_number_and_paid_until(running: Running, tmp_path: Path) -> None:
+    member = {"unit": "1267", "joined_on": "2025-01-02", "source": "digital", "name": "Di Ek"}
+    running.call("POST", "membership", "/members", {**member, "member_number": "P-1"})
+    path = tmp_path / "fees.csv"
+    path.write_text("Medlemsnr;Betald till\nP-1;2030-12-31\n")
+
+    run_import(running, "members", path, "--update")
+
+    (stored,) = running.call("GET", "membership", "/members?unit=1267").json()["items"]
+    assert (stored["paid_until"], stored["source"]) == ("2030-12-31", "digital")

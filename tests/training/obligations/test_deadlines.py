@@ -57,9 +57,20 @@ def test_a_join_that_is_told_of_late_keeps_its_own_deadlines() -> None:
     }
 
 
-def test_an_import_gets_no_introduction() -> None:
-    found = deadlines_of_join(date(2026, 1, 15), imported=True, known_on=date(2026, 3, 1))
-    assert found == {"member_education": date(2026, 7, 15)}
+@pytest.mark.parametrize(
+    ("known_on", "due_on"),
+    [
+        (date(2026, 2, 15), date(2026, 2, 15)),
+        (date(2026, 2, 16), date(2026, 3, 16)),
+        (date(2026, 7, 15), date(2026, 8, 15)),
+        (date(2026, 7, 16), None),
+    ],
+)
+def test_recently_joined_import_is_owed_the_introduction(
+    known_on: date, due_on: date | None
+) -> None:
+    deadlines = deadlines_of_join(date(2026, 1, 15), imported=True, known_on=known_on)
+    assert deadlines.get("digital_introduction") == due_on
 
 
 @pytest.mark.parametrize(
@@ -74,4 +85,4 @@ def test_education_of_the_imported_runs_from_the_import_only_where_six_months_ar
     known_on: date, due_on: date
 ) -> None:
     found = deadlines_of_join(date(2026, 1, 15), imported=True, known_on=known_on)
-    assert found == {"member_education": due_on}
+    assert found["member_education"] == due_on

@@ -114,7 +114,7 @@ def test_a_match_is_in_the_access_log_even_if_the_row_is_rejected(
 ) -> None:
     row = {**SVEA, "member_number": f"12-{dry_run}", "phone": None}
     member = ask(membership, "POST", "/members", row)
-    early = {**row, "joined_on": "2001-01-01", "paid_until": "2001-12-31"}
+    early = {**row, "paid_until": "2001-12-31"}
     body = {"items": [early], "update": True, "dry_run": dry_run}
 
     (result,) = ask(membership, "POST", "/members/batch", body, **{"X-Purpose": "Sök"})["results"]

@@ -1,0 +1,90 @@
+"""What remains of erased people, so that an old file does not bring them back."""
+
+from collections import defaultdict
+from collections.abc import Sequence
+from datetime import date, timedelta
+from uuid import UUID, uuid4
+
+from sqlalchemy import LargeBinary, String, select
+from sqlalchemy.orm import Mapped, Session, mapped_column
+
+from infra import clock
+from infra.database import Base
+from infra.errors import Conflict
+from infra.organisation.tree import Tree
+from services.membership.members.models import Member
+from services.membership.personal_data.identity_indexes import (
+    IDENTIFYING_INDEXES,
+    NAME_INDEXES,
+    NUMBER_INDEXES,
+    Indexes,
+    blocks,
+    identifying_indexes,
+)
+
+
+class ErasedIndex(Base):
+    """A blind index of an erased person, without the member's id.
+
+    A join on `new_from` or later is a new one. The other columns decide whom the row may refuse.
+    """
+
+    __tablename__ = "erased_index"
+
+    id: Mapped[UUID] = mapped_column(primary_key=True, default=uuid4)
+    mark: Mapped[bytes] = mapped_column(LargeBinary)
+    new_from: Mapped[date]
+    unit: Mapped[str] = mapped_column(String(64))
+    protected: Mapped[bool]
+    identified_by: Mapped[str | None] = mapped_column(String(64))
+
+
+class Erased(Conflict):
+    def __init__(self) -> None:
+        text = (
+            "This person was erased after that day. Remove them from your source. "
+            "If they have joined again, use the day of the new join."
+        )
+        super().__init__("This person has been erased.", {"joined_on": [text]})
+
+
+class ErasedPeople:
+    """The erased ones among some people."""
+
+    def __init__(self, session: Session, people: Sequence[Indexes]) -> None:
+        self._rows: dict[bytes | None, list[ErasedIndex]] = defaultdict(list)
+        marks = {indexes[name] for indexes in people for name in IDENTIFYING_INDEXES} - {None}
+        if marks:
+            for row in session.scalars(select(ErasedIndex).where(ErasedIndex.mark.in_(marks))):
+                self._rows[row.mark].append(row)
+
+    def includes(self, tree: Tree, member: Member, joined_on: date) -> bool:
+        """Whether the person's membership since that day is one that was erased."""
+        return any(
+            joined_on < row.new_from and blocks(tree, row, member.unit)
+            for mark in identifying_indexes(member).values()
+            for row in self._rows.get(mark, ())
+        )
+
+
+def keep_erased_indexes(session: Session, member: Member, records: Sequence[Member]) -> None:
+    """Keep the numbers of `records`, which are the member and those merged into them.
+
+    A record without a number leaves the index of its name with an address or a telephone number.
+    """
+    for record in records:
+        indexes = identifying_indexes(record)
+        numbers = {indexes[name] for name in NUMBER_INDEXES} - {None}
+        marks = numbers or {indexes[name] for name in NAME_INDEXES} - {None}
+        last_join = max(member.joined_on, record.joined_on)
+        new_from = max(member.left_on or clock.today(), last_join + timedelta(days=1))
+        session.add_all(
+            ErasedIndex(
+                mark=mark,
+                new_from=new_from,
+                unit=record.unit,
+                protected=member.protected,
+                identified_by=record.identified_by,
+            )
+            for mark in marks
+        )

@@ -1,0 +1,72 @@
+"""Finds the member whom a row is about."""
+
+from collections.abc import Sequence
+
+from sqlalchemy.orm import Session
+
+from infra.errors import Conflict
+from infra.organisation.tree import Tree
+from infra.queries import rows_by_id
+from services.membership.checks import Reaches
+from services.membership.members.models import Member
+from services.membership.members.use_cases import personal_part
+from services.membership.personal_data.identity_indexes import (
+    ERROR_TEXTS,
+    NUMBER_INDEXES,
+    Match,
+    Matches,
+    blocks,
+    identity_indexes_of,
+)
+from services.membership.personal_data.vault import Vault
+from services.membership.register.schemas import RegisterRow
+
+
+class Ambiguous(Conflict):
+    """Several members match a row. Code that raises this to a caller logs it for `member_ids`."""
+
+    def __init__(self, matches: Sequence[Match]) -> None:
+        text = "The row matches several members. Correct the row, or merge the members."
+        super().__init__(text, {ERROR_TEXTS[name][0]: [text] for name, _ in matches})
+        self.member_ids = {member.id for _, member in matches}
+
+
+def find_members(
+    session: Session, tree: Tree, vault: Vault, reaches: Reaches, rows: Sequence[RegisterRow]
+) -> list[Member | Ambiguous | None]:
+    """The member of each row, among those whom the caller reaches and may see."""
+    people = [identity_indexes_of(vault, personal_part(row)) for row in rows]
+    matches = Matches(session, people)
+    by_id = rows_by_id(session, Member, {row.id for row in rows if row.id})
+    members: list[Member | Ambiguous | None] = []
+    for row, indexes in zip(rows, people, strict=True):
+        member = by_id.get(row.id) if row.id else None
+        if member and reaches(member.unit) and not member.is_hidden:
+            members.append(member)
+        else:
+            seen = [
+                (name, m) for name, m in matches.of(indexes) if reaches(m.unit) and not m.is_hidden
+            ]
+            members.append(_choose(tree, row, seen))
+    return members
+
+
+def _choose(tree: Tree, row: RegisterRow, matches: list[Match]) -> Member | Ambiguous | None:
+    """Numbers decide before names, and the party's records before those that a branch made."""
+    living = [(name, member) for name, member in matches if member.status != "merged"]
+    # With another joining day, the row is a new join, which a doubtful record must not capture.
+    same_join = [each for each in matches if row.joined_on in (None, each[1].joined_on)]
+    for name, member in same_join:
+        is_only_holder = all(name != other for other, _ in living)
+        if member.status == "merged" and is_only_holder and (name in NUMBER_INDEXES or not living):
+            return member
+    trusted = [each for each in living if _is_trusted(tree, each[1], row.unit)]
+    candidates = trusted or [each for each in living if each in same_join]
+    candidates = [each for each in candidates if each[0] in NUMBER_INDEXES] or candidates
+    if len({member.id for _, member in candidates}) > 1:
+        return Ambiguous(candidates)
+    return candidates[0][1] if candidates else None
+
+
+def _is_trusted(tree: Tree, member: Member, unit: str | None) -> bool:
+    return member.identified_by is None if unit is None else blocks(tree, member, unit)

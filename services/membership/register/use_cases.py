@@ -1,0 +1,118 @@
+"""Stores the rows of a register. A row is reported as existing only if it equals its member."""
+
+from collections.abc import Sequence
+from dataclasses import dataclass
+
+from sqlalchemy.orm import Session
+
+from infra.batch_results import DIFFERS
+from infra.errors import Conflict, Problem, invalid
+from infra.idempotent_create import Outcome
+from infra.ids import new_id
+from infra.organisation.tree import Tree
+from services.membership.checks import Reaches
+from services.membership.members.joins import join_all
+from services.membership.members.models import Member
+from services.membership.personal_data.erased_people import Erased, ErasedPeople
+from services.membership.personal_data.identity_indexes import (
+    Duplicate,
+    identifying_indexes,
+    lock_identities,
+)
+from services.membership.personal_data.vault import Vault
+from services.membership.register.changes import apply_row
+from services.membership.register.differences import check_applicable, differences
+from services.membership.register.matching import Ambiguous, find_members
+from services.membership.register.schemas import RegisterRow
+
+PROTECTED = "The member has a protected identity. Only their own unit can compare or change it."
+
+
+@dataclass(frozen=True)
+class RegisterImport:
+    """Without `update`, a row that differs from its member is rejected."""
+
+    session: Session
+    tree: Tree
+    vault: Vault
+    reaches: Reaches
+    update: bool
+
+    def store(self, rows: Sequence[RegisterRow]) -> list[Outcome[Member]]:
+        """The outcome of each row, in order. It has the member that was compared, if any."""
+        lock_identities(self.session)
+        members = dict(enumerate(self._find(rows)))
+        outcomes = self._join({n: rows[n] for n, member in members.items() if member is None})
+        if any(outcome.created for outcome in outcomes.values()):
+            # These may be about a member whom an earlier row has just created.
+            others = [n for n, outcome in outcomes.items() if not outcome.created]
+            members.update(zip(others, self._find([rows[n] for n in others]), strict=True))
+        for n, row in enumerate(rows):
+            member = members[n] or outcomes[n].thing
+            if isinstance(member, Ambiguous):
+                outcomes[n] = Outcome(new_id(), problem=member)
+            elif member is not None and not (n in outcomes and outcomes[n].created):
+                outcomes[n] = self._reconcile(member, row)
+        return [outcomes[n] for n in range(len(rows))]
+
+    def _find(self, rows: Sequence[RegisterRow]) -> list[Member | Ambiguous | None]:
+        return find_members(self.session, self.tree, self.vault, self.reaches, rows)
+
+    def _join(self, rows: dict[int, RegisterRow]) -> dict[int, Outcome[Member]]:
+        outcomes: dict[int, Outcome[Member]] = {}
+        requests = {}
+        for n, row in rows.items():
+            try:
+                requests[n] = row.as_join()
+            except Problem as problem:
+                outcomes[n] = Outcome(new_id(), problem=problem)
+        joins = join_all(self.session, self.tree, [*requests.values()], self.vault, self.reaches)
+        for outcome in joins:
+            if isinstance(outcome.problem, Duplicate) and outcome.problem.protected:
+                outcome.problem.errors = {"protected": [PROTECTED]}
+        return outcomes | dict(zip(requests, joins, strict=True))
+
+    def _reconcile(self, member: Member, row: RegisterRow) -> Outcome[Member]:
+        try:
+            is_changed = bool(self._differences(member, row)) and self._apply(member, row)
+        except Problem as problem:
+            return Outcome(member.id, member, problem=problem)
+        return Outcome(member.id, member, changed=is_changed)
+
+    def _differences(self, member: Member, row: RegisterRow) -> list[str]:
+        """Raises a Problem if the row differs, and must not be applied."""
+        if member.status == "erased":
+            raise invalid(
+                "id", "This member was erased. Remove the row. A new join needs a new id."
+            )
+        if member.status == "merged":
+            raise invalid("body", "This member was merged into another one. Remove the row.")
+        if not self.reaches(member.unit):
+            # Only a replay of the caller's own request finds such a member.
+            raise invalid("unit", "The member has moved to another unit. Remove the row.")
+        personal = self.vault.decrypt(member.personal)
+        fields = differences(member, personal, row)
+        if fields:
+            if member.is_hidden:
+                raise invalid("protected", PROTECTED)
+            check_applicable(member, personal, row)
+            self._check_not_erased(member, row)
+            if not self.update:
+                raise Conflict("The row differs.", {name: [DIFFERS] for name in fields})
+        return fields
+
+    def _check_not_erased(self, member: Member, row: RegisterRow) -> None:
+        """A person who joined again after an erasure must not get the old membership back."""
+        if row.joined_on and row.joined_on < member.joined_on:
+            erased = ErasedPeople(self.session, [identifying_indexes(member)])
+            if erased.includes(self.tree, member, row.joined_on):
+                raise Erased
+
+    def _apply(self, member: Member, row: RegisterRow) -> bool:
+        with self.session.begin_nested():
+            # Another request may have changed the member since the comparison.
+            self.session.refresh(member, with_for_update=True)
+            if not self._differences(member, row):
+                return False
+            apply_row(self.session, self.tree, self.vault, self.reaches, member, row)
+        return True

@@ -1,0 +1,147 @@
+"""No response tells a caller of a member outside their reach, and no record there blocks a join."""
+
+from collections.abc import Callable
+from datetime import timedelta
+from typing import Any
+
+import pytest
+
+from infra import clock
+from tests.membership.duplicates.test_routes import EVERYTHING, anew, joined, listed, somebody
+from tests.membership.requests import post, token_of
+from tests.membership.sample_members import Row
+from tests.process import TIMEOUT_SECONDS, Running
+
+TODAY = clock.today().isoformat()
+MALMO = token_of("malmo", "1280", f"{EVERYTHING} membership:erase")
+EXCLUDED = {"left_on": "2024-06-01", "reason": "exclusion"}
+
+
+def send(membership: Running, method: str, path: str, body: Row, token: str | None) -> Any:
+    headers = {"Authorization": f"Bearer {token or membership.token()}", "X-Purpose": "Kontroll"}
+    url = membership.url("membership") + path
+    return membership.http.request(method, url, json=body, headers=headers, timeout=TIMEOUT_SECONDS)
+
+
+def by_join(membership: Running, body: Row, token: str | None) -> str:
+    status = send(membership, "POST", "/members", anew(body), token).status_code
+    return {201: "stored", 409: "refused"}[status]
+
+
+def by_batch(membership: Running, body: Row, token: str | None, **options: bool) -> str:
+    batch = {"items": [anew(body)], **options}
+    (result,) = send(membership, "POST", "/members/batch", batch, token).json()["results"]
+    return {"created": "stored", "rejected": "refused"}[result["status"]]
+
+
+def by_update(membership: Running, body: Row, token: str | None) -> str:
+    return by_batch(membership, body, token, update=True)
+
+
+def by_patch(membership: Running, body: Row, token: str | None) -> str:
+    own = joined(membership, unit=body["unit"])
+    details = {name: body[name] for name in ("name", "phone", "personal_number", "member_number")}
+    status = send(membership, "PATCH", f"/members/{own['id']}", details, token).status_code
+    return {200: "stored", 409: "refused"}[status]
+
+
+Way = Callable[[Running, Row, str | None], str]
+WAYS = [by_join, by_batch, by_update, by_patch]
+
+
+def numbered(**changes: Any) -> Row:
+    body = somebody(**changes)
+    return {**body, "member_number": body["id"]}
+
+
+@pytest.mark.parametrize("way", WAYS)
+@pytest.mark.parametrize("state", [{}, {"protected": True}, EXCLUDED], ids=str)
+def test_member_elsewhere_is_answered_like_a_stranger(
+    membership: Running, way: Way, state: Row
+) -> None:
+    member, stranger = numbered(), numbered()
+    joined(membership, **member | state | {"unit": "0180"})
+
+    for body in (member, stranger):
+        assert [way(membership, body, MALMO) for _ in range(2)] == ["stored", "refused"]
+
+
+def test_district_cannot_test_a_protected_member_of_its_branch(membership: Running) -> None:
+    member = joined(membership, protected=True)
+    assert by_join(membership, member, MALMO) == "refused"
+    assert by_join(membership, member, token_of("skane", "skane", EVERYTHING)) == "stored"
+
+
+def test_erased_person_elsewhere_is_answered_like_a_stranger(membership: Running) -> None:
+    here, there = (joined(membership, unit=unit, **EXCLUDED) for unit in ("1280", "0180"))
+    for body in (here, there):
+        assert post(membership, f"/members/{body['id']}/erase", {})[0] == 200
+
+    assert by_join(membership, here, MALMO) == "refused"
+    assert by_join(membership, {**there, "unit": "1280"}, MALMO) == "stored"
+
+
+@pytest.mark.parametrize("invent", WAYS)
+@pytest.mark.parametrize("join", [by_join, by_update])
+def test_invented_record_blocks_no_join_by_the_party(
+    membership: Running, invent: Way, join: Way
+) -> None:
+    body = numbered()
+    assert invent(membership, {**body, **EXCLUDED}, MALMO) == "stored"
+
+    real = {**body, "unit": "0180", "joined_on": TODAY}
+    assert [join(membership, real, None) for _ in range(2)] == ["stored", "refused"]
+
+
+def test_invented_and_erased_record_blocks_no_join_elsewhere(membership: Running) -> None:
+    body = numbered()
+    assert post(membership, "/members", {**body, **EXCLUDED}, token=MALMO)[0] == 201
+    assert post(membership, f"/members/{body['id']}/erase", {}, token=MALMO)[0] == 200
+
+    assert by_join(membership, {**body, "unit": "0180"}, None) == "stored"
+
+
+def test_party_moves_a_member_whom_a_branch_registered(membership: Running) -> None:
+    body = numbered()
+    assert post(membership, "/members", body, token=MALMO)[0] == 201
+    batch = {"items": [{**body, "id": None, "unit": "0180"}], "update": True}
+
+    (result,) = send(membership, "POST", "/members/batch", batch, None).json()["results"]
+
+    assert (result["status"], result["id"]) == ("changed", body["id"])
+
+
+def test_match_elsewhere_is_listed_for_the_party_until_merged(membership: Running) -> None:
+    real = joined(membership, **numbered(unit="0180"))
+    numbers = {name: real[name] for name in ("personal_number", "member_number")}
+    second = somebody(**numbers)
+    assert post(membership, "/members", second, token=MALMO)[0] == 201
+
+    def reasons(unit: str) -> list[list[str]]:
+        pairs = listed(membership, f"{unit}&limit=500")
+        return [each["reasons"] for each in pairs if second["id"] in each.values()]
+
+    assert (reasons("SE"), reasons("skane")) == ([["personal_number", "member_number"]], [])
+    change = send(membership, "PATCH", f"/members/{second['id']}", {"name": "Ny Namn"}, None)
+    assert change.status_code == 200
+    assert post(membership, f"/members/{second['id']}/merge", {"into": real["id"]})[0] == 200
+    assert reasons("SE") == []
+    assert post(membership, f"/members/{second['id']}/merge/void", {})[0] == 200
+
+
+@pytest.mark.parametrize(
+    ("changes", "field"),
+    [
+        ({"left_on": TODAY, "reason": "exclusion"}, "left_on"),
+        ({"joined_on": (clock.today() - timedelta(days=31)).isoformat()}, "joined_on"),
+    ],
+)
+def test_join_scope_registers_no_history(membership: Running, changes: Row, field: str) -> None:
+    token = token_of("officer", "1280", "membership:welcome")
+    first_day = (clock.today() - timedelta(days=30)).isoformat()
+    body = somebody(joined_on=first_day, personal_number=None)
+
+    status, problem = post(membership, "/members", {**body, **changes}, token=token)
+
+    assert (status, list(problem["errors"])) == (422, [field])
+    assert post(membership, "/members", body, token=token)[0] == 201

@@ -1,0 +1,24 @@
+import pytest
+
+from infra.errors import Invalid
+from samtal.importing.leave_reasons import leave_reason
+from services.membership.members.events import LEAVE_REASONS
+
+
+@pytest.mark.parametrize(
+    ("text", "reason"),
+    [
+        *zip(LEAVE_REASONS, LEAVE_REASONS, strict=True),
+        ("På egen begäran.", "own_request"),
+        ("Ej betalt", "unpaid"),
+        ("AVLIDEN", "death"),
+        ("Utesluten", "exclusion"),
+    ],
+)
+def test_reason_is_read_as_people_write_it(text: str, reason: str) -> None:
+    assert leave_reason(text) == reason
+
+
+def test_unknown_reason_is_rejected_with_the_choices() -> None:
+    with pytest.raises(Invalid, match=r"death \(avliden\)"):
+        leave_reason("inte avliden")

@@ -33,13 +33,13 @@ ADDRESS = Regexp(r"[^:/\s]+:\d+$", error="Write it as host:port, such as 127.0.0
 class OpenIdClient:
     """Samtal as a client of the party's OpenID Connect provider, the `issuer` of ID tokens.
 
-    `member_claim` is the claim that has the id of the member, if there is one.
+    `member_claim` is the claim that has the id of the member.
     """
 
     issuer: str
     client_id: str
     client_secret: str = field(repr=False)
-    member_claim: str | None
+    member_claim: str
 
 
 @dataclass(frozen=True)
@@ -162,7 +162,12 @@ def _read_openid_client(env: Env) -> OpenIdClient | None:
         raise ConfigError(
             "SAMTAL_OIDC_ISSUER needs SAMTAL_OIDC_CLIENT_ID and SAMTAL_OIDC_CLIENT_SECRET_FILE"
         )
-    member_claim = env.str("SAMTAL_OIDC_MEMBER_CLAIM", "") or None
+    member_claim = env.str("SAMTAL_OIDC_MEMBER_CLAIM", "")
+    if not member_claim:
+        raise ConfigError(
+            "SAMTAL_OIDC_ISSUER needs SAMTAL_OIDC_MEMBER_CLAIM. Set it to the claim of the ID "
+            "token that has the member's id, or remove SAMTAL_OIDC_ISSUER to use links only."
+        )
     return OpenIdClient(issuer, client_id, client_secret, member_claim)
 
 

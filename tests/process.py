@@ -7,14 +7,13 @@ import sys
 import time
 from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass, field
-from datetime import datetime
 from pathlib import Path
 from typing import Any
 
 import requests
 
 from infra.config import SERVICES
-from infra.security.auth import SCOPES, Tokens
+from infra.security.auth import SCOPES, LinkSession, Tokens
 from infra.security.secrets import Secrets
 from tests.servers import free_ports
 
@@ -93,11 +92,11 @@ class Running:
         unit: str = "SE",
         seconds: int = 3600,
         subject: str = "test",
-        before: datetime | None = None,
+        session: LinkSession | None = None,
     ) -> str:
         """A token that this process accepts."""
         return Tokens(Secrets(token_key=TOKEN_KEY)).sign(
-            subject, scopes, unit, seconds, before=before
+            subject, scopes, unit, seconds, session=session
         )
 
     def call(

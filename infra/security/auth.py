@@ -2,10 +2,11 @@
 
 import time
 from collections.abc import Iterable
-from dataclasses import dataclass
+from dataclasses import asdict, dataclass
 from datetime import UTC, datetime
 from functools import lru_cache
 from typing import Any
+from uuid import UUID
 
 import jwt
 
@@ -58,12 +59,29 @@ INCLUDED_SCOPES = {
 
 
 @dataclass(frozen=True, slots=True)
+class LinkSession:
+    """The session of a device: when it opened its link, and when that link ends."""
+
+    id: UUID
+    opened_at: datetime
+    until: datetime
+
+    def as_claim(self) -> dict[str, str]:
+        return {name: str(value) for name, value in asdict(self).items()}
+
+    @classmethod
+    def from_claim(cls, claim: Any) -> "LinkSession":
+        opened_at, until = (datetime.fromisoformat(claim[name]) for name in ("opened_at", "until"))
+        return cls(UUID(str(claim["id"])), opened_at.astimezone(UTC), until.astimezone(UTC))
+
+
+@dataclass(frozen=True, slots=True)
 class Caller:
     """The holder of a token, who may act in `unit` and below.
 
-    `sources` are the services that the token is valid for; None for all. `before` is the end of an
-    expired session: its token is for reports of what happened until then. `resource` is the id of
-    the one thing that the token is for; None for all.
+    `sources` are the services that the token is valid for; None for all. `session` is set if
+    access issued the token to a device. `resource` is the id of the one thing that the token is
+    for; None for all.
     """
 
     subject: str
@@ -71,7 +89,7 @@ class Caller:
     unit: str
     expires: float
     sources: frozenset[str] | None = None
-    before: datetime | None = None
+    session: LinkSession | None = None
     resource: str | None = None
     issued: float = 0
 
@@ -129,7 +147,7 @@ class Tokens:
         unit: str,
         seconds: int,
         sources: Iterable[str] | None = None,
-        before: datetime | None = None,
+        session: LinkSession | None = None,
         resource: str | None = None,
     ) -> str:
         """A token for `scopes` (space-separated), valid for `seconds`, and for some services.
@@ -153,7 +171,7 @@ class Tokens:
             "iat": now,
             "exp": int(now) + seconds,
             **({} if sources is None else {"sources": " ".join(sorted(sources))}),
-            **({} if before is None else {"before": int(before.timestamp())}),
+            **({} if session is None else {"session": session.as_claim()}),
             **({} if resource is None else {"resource": resource}),
         }
         return jwt.encode(claims, key, algorithm)
@@ -181,8 +199,8 @@ class Tokens:
             claims = self._claims(token)
             unit, scope, sources = claims["unit"], claims["scope"], claims.get("sources")
             resource, issued = claims.get("resource"), float(claims.get("iat", 0))
-            before = datetime.fromtimestamp(claims["before"], UTC) if "before" in claims else None
-        except (jwt.PyJWTError, OSError, ValueError, KeyError, TypeError) as error:
+            session = LinkSession.from_claim(claims["session"]) if "session" in claims else None
+        except (jwt.PyJWTError, OverflowError, OSError, ValueError, KeyError, TypeError) as error:
             raise Unauthorized("The token is not valid.") from error
         if not all(isinstance(each, str) for each in (unit, scope, sources or "", resource or "")):
             raise Unauthorized("The token is not valid.")
@@ -193,7 +211,7 @@ class Tokens:
             unit,
             float(claims["exp"]),
             None if sources is None else frozenset(sources.split()),
-            before,
+            session,
             resource,
             issued,
         )

@@ -3,7 +3,7 @@
 from infra.errors import Forbidden
 from infra.security.auth import Caller
 
-VOLUNTEER = "campaign:report metrics:read"
+VOLUNTEER = "campaign:report"
 WELCOME_OFFICER = (
     "membership:read membership:contacts membership:welcome training:offer campaign:read "
     "metrics:read"

@@ -13,14 +13,19 @@ from tests.process import session
 
 
 class Device:
-    """A browser with its cookies, at the one address of embedded mode."""
+    """A browser with its cookies."""
 
     def __init__(self, system: System) -> None:
         self.address = system.url("access")
+        self.is_embedded = system.mode == "embedded"
         self.http = session()
         self.id = str(uuid4())
 
     def post(self, path: str, body: object = None, **headers: str) -> requests.Response:
+        if not self.is_embedded:
+            # No gateway removes the prefix here, and the cookie is for that path with TLS.
+            path = path.removeprefix("/access")
+            headers["Cookie"] = "; ".join(f"{each.name}={each.value}" for each in self.http.cookies)
         url = f"{self.address}{path}"
         return self.http.post(url, json=body or {}, headers=headers, timeout=90)
 

@@ -11,7 +11,7 @@ from uuid import uuid4
 import pytest
 
 from infra.config import SERVICES
-from services.access.roles import LEADER, VOLUNTEER
+from services.access.roles import LEADER
 from tests import fork_server
 from tests.conftest import System
 
@@ -41,7 +41,9 @@ def populate(system: System, reason: str) -> None:
     leave = {"left_on": DAY, "reason": reason}
     assert system.call("POST", "membership", f"/members/{leaver}/leave", leave).ok
     system.settle()
-    assert system.call("POST", "metrics", "/snapshots", {"name": "kongress", "year": YEAR}).ok
+    for unit in ("SE", DISTRICT, BRANCH, OTHER_BRANCH):
+        snapshot = {"name": "kongress", "year": YEAR, "unit": unit}
+        assert system.call("POST", "metrics", "/snapshots", snapshot).ok
 
 
 def list_paths(system: System) -> list[str]:
@@ -81,8 +83,8 @@ def find_differences(worlds: list[System], scopes: str, unit: str) -> set[str]:
 
 @pytest.mark.parametrize(
     ("scopes", "unit"),
-    [(VOLUNTEER, BRANCH), (VOLUNTEER, "SE"), (LEADER, OTHER_BRANCH)],
-    ids=["volunteer", "volunteer of the party", "officer of another branch"],
+    [("metrics:read", BRANCH), (LEADER, OTHER_BRANCH)],
+    ids=["reader of the goals", "officer of another branch"],
 )
 def test_outsiders_cannot_tell_why_a_member_left(
     worlds: list[System], scopes: str, unit: str

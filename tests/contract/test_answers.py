@@ -129,6 +129,7 @@ REPEATABLE = {
     "campaign POST /visits/{visit_id}/void",
     "campaign POST /tallies/{tally_id}/void",
     "campaign POST /conversations/void",
+    "campaign POST /areas/take-back",
     "campaign POST /areas/{area_id}/households",
     "campaign PUT /campaigns/{campaign_id}/goals/{unit}",
     "campaign PUT /guides/{word}",
@@ -174,9 +175,9 @@ NOT_REPLAYED = {
 """What is not done alike a second time: it hands tokens out or takes them in, or is logged."""
 
 MORE_SCOPES = {
-    "access POST /links": "campaign:report metrics:read",
-    "access POST /links/{link_id}/revoke": "campaign:report metrics:read",
-    "access POST /sessions/{session_id}/revoke": "campaign:report metrics:read",
+    "access POST /links": "campaign:report",
+    "access POST /links/{link_id}/revoke": "campaign:report",
+    "access POST /sessions/{session_id}/revoke": "campaign:report",
     "access POST /consultation-links": "campaign:answer",
     "membership POST /members": "membership:write",
     "membership PATCH /members/{member_id}": "membership:write",

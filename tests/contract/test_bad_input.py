@@ -57,6 +57,7 @@ NO_CODE = (
 )
 NO_YEAR = ("1899", "3000", "0", "-1", "abc", "1.5", "1e3", "%D9%A1%D9%A2", "9" * 40, "9" * 5000)
 OF_THE_PAST = {
+    "campaign POST /areas/take-back",
     "campaign POST /conversations/void",
     "membership POST /members/search",
     "metrics PUT /baselines/{key}",

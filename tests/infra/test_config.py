@@ -23,6 +23,7 @@ PARTY_ACCOUNTS = {
     "SAMTAL_PUBLIC_ADDRESS": "https://samtal.example/",
     "SAMTAL_OIDC_ISSUER": "https://id.example/party",
     "SAMTAL_OIDC_CLIENT_ID": "samtal",
+    "SAMTAL_OIDC_MEMBER_CLAIM": "member",
     "SAMTAL_OIDC_CLIENT_SECRET": "secret",
 }
 
@@ -91,6 +92,7 @@ def test_a_secret_may_come_from_a_file(monkeypatch: pytest.MonkeyPatch, tmp_path
         ),
         ({**PARTY_ACCOUNTS, "SAMTAL_OIDC_CLIENT_ID": ""}, "SAMTAL_OIDC_CLIENT_ID"),
         ({**PARTY_ACCOUNTS, "SAMTAL_OIDC_CLIENT_SECRET": ""}, "SAMTAL_OIDC_CLIENT_SECRET_FILE"),
+        ({**PARTY_ACCOUNTS, "SAMTAL_OIDC_MEMBER_CLAIM": ""}, "needs SAMTAL_OIDC_MEMBER_CLAIM"),
         ({"SAMTAL_MAP_TILES": "https://tiles.example/{z}/{x}/{y}"}, "SAMTAL_MAP_ATTRIBUTION"),
         ({"SAMTAL_MAP_ATTRIBUTION": "© Partiet"}, "SAMTAL_MAP_TILES"),
     ],

@@ -22,7 +22,8 @@ class Link(Replayable):
 
     Only the hash of its key is stored. `opened` counts the devices that have used it. An officer's
     link names the assignment that is their post, and works while they hold it. `activity_id` is
-    the evening whose areas its volunteers get. `creator` is the subject of its creator's token.
+    the evening whose areas its volunteers get. `creator` is the subject of its creator's token,
+    and `creator_session_id` the session of that token, if a device had it.
     """
 
     __tablename__ = "link"
@@ -40,6 +41,7 @@ class Link(Replayable):
     assignment_id: Mapped[UUID | None]
     activity_id: Mapped[UUID | None]
     creator: Mapped[str | None] = mapped_column(String(64))
+    creator_session_id: Mapped[UUID | None]
     post: Mapped[Post | None] = relationship(
         primaryjoin=lambda: foreign(Link.assignment_id) == Post.assignment_id, viewonly=True
     )

@@ -1,12 +1,14 @@
 from uuid import UUID
 
 from infra.database.paging import Page
+from infra.errors import Forbidden
 from infra.http import Created, route
 from infra.schema import from_attributes
 from infra.service import Service
 from services.access.links import schemas, use_cases
 from services.access.links.models import Link
 from services.access.roles import require_role
+from services.access.sessions.use_cases import check_caller
 
 
 class LinkRoutes(Service):
@@ -14,20 +16,28 @@ class LinkRoutes(Service):
     def create_link(self, body: schemas.LinkRequest) -> Created[schemas.LinkResponse]:
         """Create a link that gives access. Only the first response has its key.
 
-        The caller needs all scopes that the role has.
+        The caller needs all scopes that the role has. A leader's link also needs `ops`.
         """
+        if body.role == "leader" and "ops" not in self.caller.scopes:
+            raise Forbidden(
+                "Only the operator creates a leader's link, with: samtal invite --role leader"
+            )
         require_role(self.caller, body.role)
         if body.assignment_id is not None:
             # The caller could use the link in the name of that officer.
             self.caller.require("membership:appoint")
         with self.transaction_in(body.unit) as (session, tree):
-            link, key = use_cases.create_link(session, tree, body, self.caller.subject)
+            check_caller(session, self.caller, lock=True)
+            link, key = use_cases.create_link(
+                session, tree, body, self.caller.subject, creator_session=self.caller.session
+            )
             return Created(from_attributes(schemas.LinkResponse, link, key=key), key is not None)
 
     @route("GET", "/links", "access:invite")
     def list_links(self, query: schemas.LinksQuery) -> Page[schemas.LinkResponse]:
         """List the links of a unit and all below it, the latest first."""
         with self.read_only_in(query.unit) as (session, tree):
+            check_caller(session, self.caller)
             links = use_cases.list_links(session, tree, query)
         items = [from_attributes(schemas.LinkResponse, link, key=None) for link in links.items]
         return Page(items, links.next)
@@ -36,9 +46,10 @@ class LinkRoutes(Service):
     def revoke_link(self, link_id: UUID, body: schemas.RevokeRequest) -> schemas.LinkResponse:
         """Withdraw a link, the access of every device that used it, and the links they created.
 
-        The links of volunteers stay.
+        The links that they created for volunteers end instead, so waiting reports still arrive.
         """
         with self.database.transaction() as session:
+            check_caller(session, self.caller)
             link = self.get_reachable(session, Link, link_id, lock=True)
             require_role(self.caller, link.role)
             use_cases.revoke_link(session, link)

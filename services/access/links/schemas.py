@@ -16,8 +16,8 @@ class LinkRequest:
     """A role in a unit until an instant, on a number of devices.
 
     Volunteers get it for at most 90 days, and all others for a year. The link of an officer names
-    the assignment that is their post, and ends with it. Volunteers with an `activity_id` get the
-    areas of that activity. The `label` is for those who manage links.
+    the assignment that is their post, and ends with it, or with its creator's link. Volunteers with
+    an `activity_id` get the areas of that activity. The `label` is for those who manage links.
     """
 
     id: Annotated[UUID, NewId()]

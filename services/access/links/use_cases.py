@@ -1,8 +1,8 @@
-from collections.abc import Sequence
-from datetime import datetime, timedelta
+from dataclasses import replace
+from datetime import UTC, datetime, timedelta
 from uuid import UUID
 
-from sqlalchemy import ColumnElement, exists, select
+from sqlalchemy import ColumnElement, exists, select, update
 from sqlalchemy.orm import Session
 
 from infra import clock
@@ -13,10 +13,10 @@ from infra.idempotent_create import create_one, matches_request
 from infra.ids import new_id
 from infra.organisation.tree import Tree
 from infra.queries import agrees, is_within
+from infra.security.auth import LinkSession
 from infra.security.url_keys import digest, new_key
 from services.access.links.models import Link
 from services.access.links.schemas import LinkRequest, LinksQuery
-from services.access.party_accounts.connections import disconnect
 from services.access.posts.models import Post
 from services.access.roles import POSTS
 from services.access.sessions.models import DeviceSession
@@ -31,20 +31,26 @@ def create_link(
     request: LinkRequest,
     creator: str | None = None,
     *,
+    creator_session: LinkSession | None = None,
     needs_post: bool = True,
 ) -> tuple[Link, str | None]:
     """Returns the link with its key, None if it existed before."""
     key, now = new_key(), clock.now()
+    # SQLite stores no time zone.
+    request = replace(request, until=request.until.astimezone(UTC))
 
     def check() -> None:
         tree.check_active_on(request.unit, clock.today())
         days = MAX_DAYS_OF_VOLUNTEERS if request.role == "volunteer" else MAX_DAYS
         if not now < request.until <= now + timedelta(days=days):
             raise invalid("until", f"Use an instant within the next {days} days.")
+        if creator_session and request.role in POSTS and request.until > creator_session.until:
+            raise invalid("until", "Your own access ends before that. Use an earlier instant.")
         if needs_post:
             _check_post(session, request)
 
     link = Link(**vars(request), digest=digest(key), opened=0, created_at=now, creator=creator)
+    link.creator_session_id = creator_session.id if creator_session else None
     stored, new = create_one(
         session, link, check=check, is_replay=lambda other: matches_request(other, request)
     )
@@ -77,19 +83,22 @@ def _check_post(session: Session, request: LinkRequest) -> None:
 
 
 def revoke_link(session: Session, link: Link) -> None:
-    """Withdraw a link, and all that its devices created, except those of volunteers."""
+    """Withdraw a link, and close the links that its devices created."""
     link.revoked_at = link.revoked_at or clock.now()
-    query = select(DeviceSession.subject).where(DeviceSession.link_id == link.id)
-    subjects = session.scalars(query).all()
-    disconnect(session, [UUID(subject) for subject in subjects])
-    revoke_created(session, subjects, [*POSTS, "leader"])
+    close_created_links(session, DeviceSession.link_id == link.id)
 
 
-def revoke_created(session: Session, creators: Sequence[str], roles: Sequence[str]) -> None:
-    query = select(Link).where(
-        Link.creator.in_(creators), Link.role.in_(roles), Link.revoked_at.is_(None)
-    )
-    for link in session.scalars(query).all():
+def close_created_links(session: Session, is_creator: ColumnElement[bool]) -> None:
+    """Close the links that these sessions created, and those that their devices created in turn.
+
+    Officers' links are withdrawn. Volunteers' links end now, so their phones still send reports.
+    """
+    is_created = Link.creator_session_id.in_(select(DeviceSession.id).where(is_creator))
+    now = clock.now()
+    evenings = update(Link).where(is_created, Link.role == "volunteer", Link.until > now)
+    session.execute(evenings.values(until=now))
+    officers = select(Link).where(is_created, Link.role.in_(POSTS)).order_by(Link.id)
+    for link in session.scalars(for_update(session, officers)).all():
         revoke_link(session, link)
 
 

@@ -10,20 +10,11 @@ MAX_DURATION = timedelta(minutes=10)
 """Time that people have on the provider's page."""
 
 
-class PartyAccount(Base):
-    """The member whose account it is. Only the hash of the provider's name for it is stored."""
-
-    __tablename__ = "party_account"
-
-    digest: Mapped[bytes] = mapped_column(LargeBinary, primary_key=True)
-    member_id: Mapped[UUID]
-
-
 class SignIn(Base):
     """A sign-in of one browser. Only the hash of its cookie is stored.
 
-    `state` is what the provider returns with the browser, and None once it has. `officer_id` is the
-    member whose personal link the browser has opened. `member_id` is who the provider says it is.
+    `state` is what the provider returns with the browser, and None once it has. `member_id` is who
+    the provider says it is.
     """
 
     __tablename__ = "sign_in"
@@ -33,7 +24,6 @@ class SignIn(Base):
     nonce: Mapped[str] = mapped_column(String(64))
     verifier: Mapped[str] = mapped_column(String(128))
     expires_at: Mapped[datetime] = mapped_column(Instant)
-    officer_id: Mapped[UUID | None]
     member_id: Mapped[UUID | None]
 
     @property

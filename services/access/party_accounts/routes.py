@@ -24,9 +24,8 @@ class PartyAccountRoutes(Service):
     @route("GET", "/sign-in", None)
     def read_sign_in(self, headers: BrowserHeaders) -> schemas.SignInResponse:
         """Show whether people can sign in with their party account, and who has just done so."""
-        client = self.settings.openid_client
-        if client is None:
-            return schemas.SignInResponse(address=None, connects=False, posts=[])
+        if self.settings.openid_client is None:
+            return schemas.SignInResponse(address=None, posts=[])
         with self.database.read_only() as session:
             tree = self.units.tree(session)
             posts = [
@@ -35,9 +34,7 @@ class PartyAccountRoutes(Service):
                 )
                 for post in use_cases.list_posts(session, headers.cookie_value(COOKIE))
             ]
-        return schemas.SignInResponse(
-            address=self.settings.public_address, connects=client.member_claim is None, posts=posts
-        )
+        return schemas.SignInResponse(address=self.settings.public_address, posts=posts)
 
     @route("POST", "/sign-in/begin", None, response=schemas.ProviderResponse)
     def begin_sign_in(self, headers: BrowserHeaders, body: EmptyRequest) -> Raw:
@@ -51,7 +48,7 @@ class PartyAccountRoutes(Service):
             _log(error)
             raise Unavailable("The provider of party accounts does not answer.") from error
         with self.database.transaction() as session:
-            use_cases.store(session, sign_in, headers.secret)
+            use_cases.store(session, sign_in)
         # The browser returns from another site, so the cookie is not a strict one.
         cookie = set_cookie(
             self.settings, COOKIE, secret, sign_in.expires_at, path=COOKIE_PATH, samesite="Lax"

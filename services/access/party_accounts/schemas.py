@@ -3,7 +3,7 @@ from dataclasses import dataclass
 from typing import Annotated
 from uuid import UUID
 
-from infra.fields import Flag, Id, Text
+from infra.fields import Id, Text
 from infra.schema import ListOf
 
 
@@ -21,12 +21,10 @@ class PostResponse:
 class SignInResponse:
     """Where people sign in with their party account: at `address`, or nowhere.
 
-    `connects` is whether they first do so from their personal link. `posts` are those of the person
-    who has just signed in.
+    `posts` are those of the person who has just signed in.
     """
 
     address: Annotated[str | None, Text(allow_none=True)]
-    connects: Annotated[bool, Flag()]
     posts: Annotated[Sequence[PostResponse], ListOf(PostResponse)]
 
 

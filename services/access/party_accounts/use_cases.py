@@ -1,6 +1,5 @@
 import secrets
 from collections.abc import Mapping, Sequence
-from contextlib import suppress
 from datetime import timedelta
 from typing import Any
 from uuid import UUID
@@ -10,18 +9,18 @@ from sqlalchemy.orm import Session
 
 from infra import clock
 from infra.config import OpenIdClient
-from infra.database import for_update, insert_ignore
-from infra.errors import Conflict, Problem
+from infra.database import for_update
+from infra.errors import Conflict
 from infra.organisation.tree import Tree
 from infra.security.url_keys import digest, new_key
 from services.access.links.models import Link
 from services.access.links.use_cases import create_link, new_request
 from services.access.party_accounts.identity_provider import SignInFailed
-from services.access.party_accounts.models import MAX_DURATION, PartyAccount, SignIn
+from services.access.party_accounts.models import MAX_DURATION, SignIn
 from services.access.party_accounts.schemas import PostRequest
 from services.access.posts.models import Post
 from services.access.sessions.models import DeviceSession
-from services.access.sessions.use_cases import get_session, open_session
+from services.access.sessions.use_cases import open_session
 
 SESSION_DURATION = timedelta(hours=12)
 VERIFIER_BYTES = 48
@@ -40,13 +39,9 @@ def new_sign_in() -> tuple[SignIn, str]:
     return sign_in, secret
 
 
-def store(session: Session, sign_in: SignIn, device_secret: str | None) -> None:
-    """Store the sign-in, with the officer whose personal link this browser has opened."""
+def store(session: Session, sign_in: SignIn) -> None:
+    """Store the sign-in, and delete those that have expired."""
     session.execute(delete(SignIn).where(SignIn.expires_at <= clock.now()))
-    # Without a session, nobody has opened a link here.
-    with suppress(Problem):
-        _, link = get_session(session, device_secret)
-        sign_in.officer_id = link.post.member_id if link.post else None
     session.add(sign_in)
 
 
@@ -66,28 +61,12 @@ def identify(
     sign_in = _find(session, secret)
     if sign_in is None:
         raise SignInFailed("expired")
-    sign_in.member_id = _member_of(session, client, claims, sign_in.officer_id)
+    try:
+        sign_in.member_id = UUID(str(claims.get(client.member_claim)))
+    except ValueError:
+        raise SignInFailed("no_member", client.member_claim) from None
     if not _held_posts(session, sign_in.member_id):
         raise SignInFailed("no_post")
-
-
-def _member_of(
-    session: Session, client: OpenIdClient, claims: Mapping[str, Any], officer_id: UUID | None
-) -> UUID:
-    """The member in the claim. Without one, the member whom the first sign-in has connected."""
-    if client.member_claim is not None:
-        try:
-            return UUID(str(claims.get(client.member_claim)))
-        except ValueError:
-            raise SignInFailed("no_member", client.member_claim) from None
-    key = digest(f"{client.issuer}\n{claims['sub']}")
-    if session.get(PartyAccount, key) is None:
-        if officer_id is None:
-            raise SignInFailed("not_connected")
-        session.execute(delete(PartyAccount).where(PartyAccount.member_id == officer_id))
-        # The same person may sign in on two devices at once.
-        insert_ignore(session, PartyAccount, [{"digest": key, "member_id": officer_id}], "digest")
-    return session.get_one(PartyAccount, key).member_id
 
 
 def list_posts(session: Session, secret: str | None) -> Sequence[Post]:

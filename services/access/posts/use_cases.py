@@ -1,14 +1,14 @@
 from collections.abc import Collection, Sequence
 from uuid import UUID
 
-from sqlalchemy import select, update
+from sqlalchemy import delete, select, update
 from sqlalchemy.orm import Session
 
 from infra import clock
 from infra.database import for_update
 from infra.events.event import Event
 from services.access.links.models import Link
-from services.access.party_accounts.connections import disconnect
+from services.access.party_accounts.models import SignIn
 from services.access.posts.models import Post
 from services.access.roles import POSTS
 
@@ -31,11 +31,11 @@ def follow_posts(session: Session, events: Sequence[Event]) -> None:
 
 
 def withdraw_members(session: Session, member_ids: Collection[UUID]) -> None:
-    """Withdraw the links and party accounts of members who were merged or erased.
+    """Withdraw the links and sign-ins of members who were merged or erased.
 
     The member who remains may have left, or be in another unit.
     """
-    disconnect(session, member_ids)
+    session.execute(delete(SignIn).where(SignIn.member_id.in_(member_ids)))
     posts = select(Post.assignment_id).where(Post.member_id.in_(member_ids))
     links = update(Link).where(Link.assignment_id.in_(posts), Link.revoked_at.is_(None))
     session.execute(links.values(revoked_at=clock.now()))

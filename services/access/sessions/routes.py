@@ -7,6 +7,7 @@ from infra.database.paging import Page
 from infra.errors import NotFound
 from infra.http import Raw, route
 from infra.schema import from_attributes
+from infra.security.auth import LinkSession
 from infra.service import Service
 from services.access.links.models import Link
 from services.access.links.schemas import DeviceRequest, LinkPreview
@@ -57,7 +58,7 @@ class SessionRoutes(Service):
             ROLES[link.role],
             link.unit,
             TOKEN_SECONDS,
-            before=link.until if ended else None,
+            session=LinkSession(device.id, device.opened_at, link.until),
         )
         return schemas.TokenResponse(**vars(about), token=token, now=now, ended=ended)
 
@@ -81,13 +82,19 @@ class SessionRoutes(Service):
 
     @route("GET", "/sessions", "access:invite")
     def list_sessions(self, query: schemas.DevicesQuery) -> Page[schemas.DeviceResponse]:
-        """List the devices that have access in a unit and all below it."""
-        return self.list_page(use_cases.list_devices, query)
+        """List the devices that have access in a unit and all below it.
+
+        Volunteers' phones stay listed for seven days after their access ended or was withdrawn.
+        """
+        with self.read_only_in(query.unit) as (session, tree):
+            use_cases.check_caller(session, self.caller)
+            return use_cases.list_devices(session, tree, query)
 
     @route("POST", "/sessions/<uuid:session_id>/revoke", "access:invite")
     def revoke_session(self, session_id: UUID, body: schemas.EmptyRequest) -> schemas.EmptyRequest:
-        """Withdraw the access of one device, such as a lost phone."""
+        """Withdraw the access of one device, with the browsers and links that it has added."""
         with self.database.transaction() as session:
+            use_cases.check_caller(session, self.caller)
             query = select(DeviceSession).where(DeviceSession.id == session_id)
             device = session.scalar(query)
             if device is None:

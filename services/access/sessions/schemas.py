@@ -6,7 +6,7 @@ from uuid import UUID
 from werkzeug.http import parse_cookie
 
 from infra.errors import Forbidden
-from infra.fields import Flag, Id, Moment, Text
+from infra.fields import Flag, Id, Moment, Text, Word
 from infra.query_strings import UnitPageQuery
 from services.access.links.schemas import DeviceRequest
 from services.access.sessions.cookies import SESSION
@@ -75,7 +75,7 @@ class DevicesQuery(UnitPageQuery):
 
 @dataclass(frozen=True, kw_only=True)
 class DeviceResponse:
-    """A device that has access. Its areas and reports name its `subject`."""
+    """A device with access that is `open`, `ended` or `revoked`. Its reports name its `subject`."""
 
     id: Annotated[UUID, Id()]
     link_id: Annotated[UUID, Id()]
@@ -86,6 +86,7 @@ class DeviceResponse:
     until: Annotated[datetime, Moment()]
     opened_at: Annotated[datetime, Moment()]
     used_at: Annotated[datetime, Moment()]
+    state: Annotated[str, Word("open", "ended", "revoked")]
 
 
 @dataclass(frozen=True, kw_only=True)

@@ -1,24 +1,24 @@
 from datetime import timedelta
 from uuid import UUID, uuid4
 
-from sqlalchemy import delete, func, select, update
+from sqlalchemy import case, func, select, update
 from sqlalchemy.orm import Session
 
 from infra import clock
+from infra.database import for_update
 from infra.database.paging import Page, page_of_rows
 from infra.errors import Conflict, Forbidden, Unauthorized
 from infra.ids import new_id
 from infra.organisation.tree import Tree
 from infra.queries import get_row, is_within
 from infra.schema import from_attributes
+from infra.security.auth import Caller
 from infra.security.url_keys import digest, new_key
 from services.access.links.models import Link
-from services.access.links.use_cases import find_link, gives_access, revoke_created
-from services.access.party_accounts.connections import disconnect
+from services.access.links.use_cases import close_created_links, find_link, gives_access
 from services.access.posts.models import Post
-from services.access.roles import POSTS
 from services.access.sessions.codes import LENGTH, use_code
-from services.access.sessions.models import Code, DeviceSession
+from services.access.sessions.models import DeviceSession
 from services.access.sessions.schemas import DeviceResponse, DevicesQuery, SessionResponse
 
 LATE_REPORTS = timedelta(days=7)
@@ -28,7 +28,10 @@ MAX_IDLE = timedelta(days=7)
 """Time without use after which officers need a new link or code."""
 
 MAX_BROWSERS = 3
-"""Browsers for each device of a link, on average."""
+"""Browsers for each device of a link."""
+
+SESSIONS = select(DeviceSession, Link).join(Link, Link.id == DeviceSession.link_id)
+WITHDRAWN = "The access of this device was withdrawn. Ask for a new link."
 
 
 def open_session(session: Session, key: str, device_id: UUID) -> tuple[DeviceSession, Link, str]:
@@ -47,7 +50,7 @@ def open_session(session: Session, key: str, device_id: UUID) -> tuple[DeviceSes
     device = session.get(DeviceSession, (device_id, link.id))
     if device is None:
         if len(key) == LENGTH:
-            _check_browsers(session, link)
+            _check_browsers(session, link, subject)
         else:
             link.open()
         device = DeviceSession(
@@ -63,10 +66,13 @@ def open_session(session: Session, key: str, device_id: UUID) -> tuple[DeviceSes
     return device, link, secret
 
 
-def _check_browsers(session: Session, link: Link) -> None:
+def _check_browsers(session: Session, link: Link, subject: str) -> None:
     """Codes are for another browser of the same person, not for any number of people."""
-    query = select(func.count()).where(DeviceSession.link_id == link.id)
-    if (session.scalar(query) or 0) >= MAX_BROWSERS * link.devices:
+    query = select(DeviceSession).filter_by(link_id=link.id, subject=subject)
+    browsers = session.scalars(query).all()
+    if any(browser.revoked_at for browser in browsers):
+        raise Conflict(WITHDRAWN)
+    if len(browsers) >= MAX_BROWSERS:
         raise Conflict("The link is open in too many browsers. Ask for a new one.")
 
 
@@ -101,20 +107,29 @@ def get_session(session: Session, secret: str | None) -> tuple[DeviceSession, Li
 
     Raises Unauthorized without one, and Forbidden if the access was withdrawn.
     """
-    query = (
-        select(DeviceSession, Link)
-        .join(Link, Link.id == DeviceSession.link_id)
-        .where(DeviceSession.digest == digest(secret or ""))
-    )
+    query = SESSIONS.where(DeviceSession.digest == digest(secret or ""))
     row = session.execute(query).one_or_none()
     if row is None or _is_over(*row):
         raise Unauthorized("This device is not signed in. Open a new link.")
     device, link = row
     if device.revoked_at is not None or link.is_revoked:
-        refusal = Forbidden("The access of this device was withdrawn. Ask for a new link.")
+        refusal = Forbidden(WITHDRAWN)
         refusal.headers["Clear-Site-Data"] = '"storage"'
         raise refusal
     return row
+
+
+def check_caller(session: Session, caller: Caller, *, lock: bool = False) -> None:
+    """Raise Forbidden if the token is that of a device whose access is over.
+
+    With `lock`, a withdrawal waits for the commit, and so finds what the caller created.
+    """
+    if caller.session is None:
+        return
+    query = SESSIONS.where(DeviceSession.id == caller.session.id)
+    row = session.execute(for_update(session, query) if lock else query).one_or_none()
+    if row is None or row.DeviceSession.revoked_at or row.Link.state in ("ended", "revoked"):
+        raise Forbidden("Your access has ended or was withdrawn. Ask for a new link.")
 
 
 def _is_over(device: DeviceSession, link: Link) -> bool:
@@ -125,14 +140,20 @@ def _is_over(device: DeviceSession, link: Link) -> bool:
 
 
 def list_devices(session: Session, tree: Tree, query: DevicesQuery) -> Page[DeviceResponse]:
-    """The devices that have access in a unit and all below it, latest sign-in first."""
-    device = DeviceSession
+    """The devices of a unit and all below it, latest sign-in first."""
+    device, now = DeviceSession, clock.now()
     columns = (device.id, device.subject, device.opened_at, device.used_at)
     of_link = (Link.id.label("link_id"), Link.role, Link.unit, Link.label, Link.until)
+    revoked_at = func.coalesce(device.revoked_at, Link.revoked_at)
+    state = case((revoked_at.is_not(None), "revoked"), (Link.until <= now, "ended"), else_="open")
+    has_access = device.revoked_at.is_(None) & gives_access()
+    # An officer can still void the reports of these phones.
+    is_recent = func.coalesce(revoked_at, Link.until) > now - LATE_REPORTS
     statement = (
-        select(*columns, *of_link)
+        select(*columns, *of_link, state.label("state"))
         .join(Link, Link.id == device.link_id)
-        .where(is_within(Link.unit, tree, query.unit), device.revoked_at.is_(None), gives_access())
+        .where(is_within(Link.unit, tree, query.unit))
+        .where(has_access | ((Link.role == "volunteer") & is_recent))
     )
     if query.link_id is not None:
         statement = statement.where(Link.id == query.link_id)
@@ -141,18 +162,15 @@ def list_devices(session: Session, tree: Tree, query: DevicesQuery) -> Page[Devi
 
 
 def revoke_device(session: Session, device: DeviceSession, link: Link) -> None:
-    """Withdraw a device's access, with its codes. The link opens no new devices after that.
+    """Withdraw a device's access, with the browsers that its codes opened and the links it created.
 
-    Its holder may still have the link, and could open it as another device. With an officer's
-    phone, they may also have connected their own party account, and signed in elsewhere.
+    The link opens no new devices after that: its holder could open it as another device.
     """
-    device.revoked_at = device.revoked_at or clock.now()
+    is_same = (DeviceSession.link_id == link.id) & (DeviceSession.subject == device.subject)
+    browsers = update(DeviceSession).where(is_same, DeviceSession.revoked_at.is_(None))
+    session.execute(browsers.values(revoked_at=clock.now()))
     link.devices = max(link.opened, 1)
-    codes = delete(Code).where(Code.link_id == link.id, Code.subject == device.subject)
-    session.execute(codes)
-    disconnect(session, [UUID(device.subject)])
-    roles = ["leader"] if link.assignment_id is None else POSTS
-    revoke_created(session, [device.subject], roles)
+    close_created_links(session, is_same)
 
 
 def close_session(session: Session, secret: str | None) -> None:

@@ -12,11 +12,13 @@ from services.campaign.area_assignments.next_free_area import (
     hand_out_area_of_activity,
     hand_out_area_of_unit,
 )
+from services.campaign.area_assignments.take_back import take_back_areas
 from services.campaign.area_assignments.use_cases import assign_area, release_area
 from services.campaign.areas.models import Area
 from services.campaign.areas.schemas import HeldAreaResponse, HeldAreasQuery
 from services.campaign.members.former_members import lock_merges
-from services.campaign.volunteers.permissions import check_own, check_reference, check_session
+from services.campaign.volunteers.area_limits import check_done, check_hand_out
+from services.campaign.volunteers.permissions import check_own, check_reference
 
 
 class AreaAssignmentRoutes(Service):
@@ -47,9 +49,9 @@ class AreaAssignmentRoutes(Service):
     @route("POST", "/areas/hand-out", "campaign:report", response=schemas.AreaAssignmentResponse)
     def hand_out(self, body: schemas.HandOutRequest) -> Created[AreaAssignment]:
         """Assign the next free area of a unit or of a door-knocking activity."""
-        check_session(self.caller)
         check_reference(self.caller, "assignee", body.assignee)
         with self.database.transaction() as session:
+            check_hand_out(session, self.caller, body)
             lock_merges(session)
             if body.unit is not None:
                 tree = self.authorise_unit(session, body.unit)
@@ -70,6 +72,14 @@ class AreaAssignmentRoutes(Service):
         """Release an area before its assignment ends."""
         with self.database.transaction() as session:
             area = self.get_reachable(session, Area, area_id, lock=True)
-            assignment, _ = release_area(session, area, body)
+            assignment, was_active = release_area(session, area, body)
             check_own(self.caller, assignment.assignee)
+            if was_active:
+                check_done(session, self.caller, assignment)
         return assignment
+
+    @route("POST", "/areas/take-back", "campaign:write")
+    def take_back_areas(self, body: schemas.TakeBackRequest) -> schemas.TakeBackResponse:
+        """Release all areas that one volunteer has."""
+        with self.transaction_in(body.unit) as (session, tree):
+            return take_back_areas(session, tree, body)

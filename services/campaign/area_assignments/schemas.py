@@ -56,3 +56,23 @@ class ReleaseRequest:
 
     assignment_id: Annotated[UUID | None, Id(load_default=None)]
     reason: Annotated[str | None, Word(*RELEASE_REASONS, load_default=None)]
+
+
+@dataclass(frozen=True, kw_only=True)
+class TakeBackRequest:
+    """The areas of an assignee in a unit and below it.
+
+    Areas that the assignee has released as done since `done_since` are handed out again too.
+    """
+
+    unit: Annotated[str, Code(required=True)]
+    assignee: Annotated[str, ImpersonalText(high=64, required=True)]
+    done_since: Annotated[datetime | None, Moment(load_default=None)]
+
+
+@dataclass(frozen=True, kw_only=True)
+class TakeBackResponse:
+    """How many areas were `released`, and how many are `reopened` and no longer done."""
+
+    released: Annotated[int, Count()]
+    reopened: Annotated[int, Count()]

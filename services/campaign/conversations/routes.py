@@ -2,16 +2,20 @@ from dataclasses import replace
 from typing import Any
 from uuid import UUID
 
+from sqlalchemy.orm import Session
+
 from infra.database.paging import Page
 from infra.http import Created, Raw, batch, exports, route
 from infra.http.batch import Batch, LoadedItems
 from infra.idempotent_create import Outcome
+from infra.organisation.tree import Tree
 from infra.schema import dump, from_attributes, load
 from infra.service import Service
 from infra.service.rpc import rpc
 from services.campaign.conversations import queries, schemas, use_cases, void
 from services.campaign.conversations.models import Conversation
 from services.campaign.visits.void import void_conversation_at_door
+from services.campaign.volunteers.limits import DailyLimits
 from services.campaign.volunteers.permissions import (
     check_day,
     check_own,
@@ -27,8 +31,10 @@ class ConversationRoutes(Service):
     ) -> Created[schemas.LoggedResponse]:
         """Log a report of conversations. With this scope alone, it names the token's subject."""
         self._check_reporter(body)
-        created = self.create(use_cases.log_conversation, self._with_reporter(body))
-        return Created(_response(body, created.body), created.new)
+        with self.transaction_in(body.unit) as (session, tree):
+            [outcome] = self._log(session, tree, [body])
+            stored, new = outcome.result()
+        return Created(_response(body, stored), new)
 
     @route("POST", "/conversations/batch", "campaign:report")
     def log_batch(self, body: Batch) -> schemas.ReportsResponse:
@@ -69,6 +75,7 @@ class ConversationRoutes(Service):
         with self.database.transaction() as session:
             conversation = self.get_reachable(session, Conversation, conversation_id)
             check_own(self.caller, conversation.logged_by)
+            check_day(self.caller, "id", conversation.held_on)
             return void_conversation_at_door(session, conversation_id, body.reason)
 
     @route("POST", "/conversations/<uuid:conversation_id>/correct", "campaign:write")
@@ -83,14 +90,16 @@ class ConversationRoutes(Service):
             return Created(_response(body, stored), new)
 
     def _check_reporter(self, report: schemas.ConversationRequest) -> None:
-        """Invalid if a volunteer reports for somebody else, or after the end of their access."""
-        check_day(self.caller, "held_on", report.held_on)
+        """Invalid if a volunteer reports for somebody else."""
         check_reference(self.caller, "logged_by", report.logged_by)
 
-    def _with_reporter(self, report: schemas.ConversationRequest) -> schemas.ConversationRequest:
+    def _log(
+        self, session: Session, tree: Tree, reports: list[schemas.ConversationRequest]
+    ) -> list[Outcome[Conversation]]:
         if is_volunteer(self.caller):
-            return replace(report, logged_by=self.caller.subject)
-        return report
+            reports = [replace(report, logged_by=self.caller.subject) for report in reports]
+        limits = DailyLimits(session, self.caller, Conversation, reports)
+        return use_cases.log_conversations(session, tree, reports, None, limits.add_conversations)
 
     def _log_all(self, items: list[Any]) -> schemas.ReportsResponse:
         dropped: dict[UUID, list[str]] = {}
@@ -102,8 +111,7 @@ class ConversationRoutes(Service):
                 tree = self.units.tree(session)
                 part.check(lambda report: self.caller.must_reach(tree, report.unit))
                 part.check(self._check_reporter)
-                reports = [self._with_reporter(report) for report in part.good]
-                outcomes = use_cases.log_conversations(session, tree, reports)
+                outcomes = self._log(session, tree, part.good)
                 dropped.update(schemas.dropped_by_id(part.good, outcomes))
             return outcomes
 

@@ -1,6 +1,6 @@
 import re
 from collections import Counter
-from collections.abc import Collection, Mapping, Sequence, Set
+from collections.abc import Callable, Collection, Mapping, Sequence, Set
 from dataclasses import replace
 from functools import partial
 from uuid import UUID
@@ -46,12 +46,18 @@ def log_conversations(
     tree: Tree,
     reports: Sequence[ConversationRequest],
     corrects: UUID | None = None,
+    check_limits: Callable[[ConversationRequest], None] = lambda _: None,
 ) -> list[Outcome[Conversation]]:
     """Log reports; `corrects` is the voided report that they replace."""
     batch = _ReportBatch(session, tree, reports, corrects)
+
+    def check(report: ConversationRequest) -> None:
+        batch.check(report)
+        check_limits(report)
+
     return create_all(
         reports,
-        check=batch.check,
+        check=check,
         insert=batch.insert,
         stored=partial(rows_by_id, session, Conversation),
         is_replay=batch.is_replay,

@@ -5,14 +5,13 @@ from uuid import UUID
 from eventlet import sleep
 from sqlalchemy.orm import Session
 
-from infra.errors import invalid
+from infra import clock
 from infra.http import Created, batch, route
 from infra.http.batch import PART_ITEMS, Batch, LoadedItems
 from infra.idempotent_create import Outcome
 from infra.organisation.tree import Tree
 from infra.schema import from_attributes
 from infra.service import Service
-from services.campaign.area_assignments.history import CLOCK_TOLERANCE
 from services.campaign.area_assignments.models import AreaAssignment
 from services.campaign.conversations.schemas import (
     ReportsResponse,
@@ -26,6 +25,7 @@ from services.campaign.households.use_cases import AreaSummary, area_summaries, 
 from services.campaign.visits import schemas, use_cases, void
 from services.campaign.visits.models import Tally, Visit
 from services.campaign.visits.tallies import log_tally
+from services.campaign.volunteers.limits import DailyLimits
 from services.campaign.volunteers.permissions import check_day, check_own, is_volunteer
 
 
@@ -35,9 +35,12 @@ class VisitRoutes(Service):
         """Log a visit to a household. A conversation is reported with it."""
         with self.database.transaction() as session:
             tree = self.units.tree(session)
+            limits = DailyLimits(session, self.caller, Visit, [body])
             areas = area_summaries(session, [body.area_id], lock=True)
             self._check(tree, areas, body)
-            [outcome] = use_cases.log_visits(session, tree, areas, [body], self._reporter)
+            [outcome] = use_cases.log_visits(
+                session, tree, areas, [body], self._reporter, limits.add_visit
+            )
             visit, new = outcome.result()
         response = from_attributes(
             schemas.LoggedVisitResponse,
@@ -56,10 +59,13 @@ class VisitRoutes(Service):
         def store(part: LoadedItems[schemas.VisitRequest]) -> list[Outcome[Visit]]:
             with self.database.transaction() as session:
                 tree = self.units.tree(session)
+                limits = DailyLimits(session, self.caller, Visit, part.good)
                 area_ids = {visit.area_id for visit in part.good}
                 areas = area_summaries(session, area_ids, lock=True)
                 part.check(lambda visit: self._check(tree, areas, visit))
-                outcomes = use_cases.log_visits(session, tree, areas, part.good, self._reporter)
+                outcomes = use_cases.log_visits(
+                    session, tree, areas, part.good, self._reporter, limits.add_visit
+                )
                 dropped.update(dropped_by_id(part.good, outcomes))
             return outcomes
 
@@ -70,8 +76,8 @@ class VisitRoutes(Service):
         self, area_id: UUID, body: schemas.TallyRequest
     ) -> Created[schemas.LoggedTallyResponse]:
         """Log a tally: how many doors of an area had which outcome on a day."""
-        check_day(self.caller, "on", body.on)
         with self.database.transaction() as session:
+            DailyLimits(session, self.caller, Tally, [body]).add_tally(body)
             area = get_area_summary(session, area_id, lock=True)
             tree = self.authorise_unit(session, area.unit)
             tally, new = log_tally(session, tree, area, body)
@@ -88,6 +94,7 @@ class VisitRoutes(Service):
             visit, area = void.lock_report(session, Visit, visit_id)
             self.authorise_unit(session, area.unit)
             self._check_own(session, visit)
+            check_day(self.caller, "id", clock.day_of(min(visit.visited_at, visit.logged_at)))
             void.void_visits(session, {area.id: area}, [visit], body.reason)
             household = session.get_one(Household, visit.household_id).reference
         return from_attributes(schemas.VisitResponse, visit, area_id=area.id, household=household)
@@ -101,6 +108,7 @@ class VisitRoutes(Service):
             tally, area = void.lock_report(session, Tally, tally_id)
             self.authorise_unit(session, area.unit)
             self._check_own(session, tally)
+            check_day(self.caller, "id", tally.on)
             void.void_tally(session, area, tally, body.reason)
         return tally
 
@@ -134,9 +142,6 @@ class VisitRoutes(Service):
         self, tree: Tree, areas: Mapping[UUID, AreaSummary], visit: schemas.VisitRequest
     ) -> None:
         """An unknown area is refused later, with its field."""
-        before = self.caller.before
-        if before is not None and visit.visited_at > before + CLOCK_TOLERANCE:
-            raise invalid("visited_at", "Your access had ended then. Ask for a new link.")
         area = areas.get(visit.area_id)
         if area is not None:
             self.caller.must_reach(tree, area.unit)

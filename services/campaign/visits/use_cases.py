@@ -1,5 +1,5 @@
 from collections import Counter, defaultdict
-from collections.abc import Mapping, Sequence
+from collections.abc import Callable, Mapping, Sequence
 from dataclasses import replace
 from datetime import UTC, date
 from functools import partial
@@ -42,15 +42,21 @@ def log_visits(
     areas: Mapping[UUID, AreaSummary],
     requests: Sequence[VisitRequest],
     reporter: str | None = None,
+    check_limits: Callable[[VisitRequest], None] = lambda _: None,
 ) -> list[Outcome[Visit]]:
     """Log visits to locked areas, with their conversations and progress.
 
     With a `reporter`, only of areas that were assigned to them.
     """
     batch = _VisitBatch(session, tree, areas, requests, reporter)
+
+    def check(request: VisitRequest) -> None:
+        batch.check(request)
+        check_limits(request)
+
     return create_all(
         [replace(each, visited_at=each.visited_at.astimezone(UTC)) for each in requests],
-        check=batch.check,
+        check=check,
         insert=batch.insert,
         stored=partial(rows_by_id, session, Visit),
         is_replay=_is_replay,

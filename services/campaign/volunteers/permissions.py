@@ -4,19 +4,22 @@ from datetime import date
 
 from infra import clock
 from infra.errors import Forbidden, invalid
-from infra.security.auth import Caller
+from infra.security.auth import Caller, LinkSession
+
+
+def phone_session(caller: Caller) -> LinkSession | None:
+    """The caller's session, if the caller is a phone on a volunteer's link."""
+    return caller.session if is_volunteer(caller) else None
 
 
 def check_day(caller: Caller, field: str, day: date) -> None:
-    """Invalid, naming `field`, if the caller's session had ended by that day."""
-    if caller.before is not None and day > clock.day_of(caller.before):
-        raise invalid(field, "Your access had ended by that day. Ask for a new link.")
-
-
-def check_session(caller: Caller) -> None:
-    """Forbidden if the caller's session has ended: only earlier reports are accepted."""
-    if caller.before is not None:
-        raise Forbidden("Your access has ended. Ask for a new link.")
+    """Invalid, naming `field`, if a phone did not have its link on that day."""
+    if (link := phone_session(caller)) is None:
+        return
+    first, last = clock.day_of(link.opened_at), clock.day_of(link.until)
+    if not first <= day <= last:
+        message = f"Your link is for {first} to {last}. Ask an officer about other days."
+        raise invalid(field, message)
 
 
 def check_reference(caller: Caller, field: str, reference: str | None) -> None:

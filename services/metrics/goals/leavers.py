@@ -18,7 +18,7 @@ def may_read(caller: Caller, key: str, path: Collection[str]) -> bool:
     """Whether the caller may read a goal in a unit and below; `path` is from `Tree.path`."""
     if key != GOAL_KEY:
         return True
-    if caller.unit == ROOT and not _is_volunteer(caller):
+    if caller.unit == ROOT:
         return True
     return caller.unit in path and "membership:read" in caller.scopes
 
@@ -42,10 +42,5 @@ def check_compare(caller: Caller, key: str) -> None:
     if not may_compare(caller, key):
         raise Forbidden(
             "The comparison tells how many members left units all over the party. "
-            "Use a token for the whole party that is not a volunteer's."
+            "Use a token for the whole party."
         )
-
-
-def _is_volunteer(caller: Caller) -> bool:
-    """A volunteer's link can be for the whole party, and many people share it."""
-    return "campaign:report" in caller.scopes and "campaign:write" not in caller.scopes

@@ -7,6 +7,7 @@ from uuid import uuid4
 
 import pytest
 
+from infra.clock import STOCKHOLM
 from tests.access.conftest import Device
 from tests.conftest import System
 
@@ -45,6 +46,12 @@ def test_a_link_ends_within_90_days(embedded: System, days: int) -> None:
     body = {"role": "volunteer", "unit": "1280", "until": until}
     response = embedded.call("POST", "access", "/links", body)
     assert (response.status_code, list(response.json()["errors"])) == (422, ["until"])
+
+
+def test_link_end_keeps_its_instant_in_any_time_zone(device: Device, new_link: NewLink) -> None:
+    until = datetime.now(STOCKHOLM).replace(microsecond=0) + timedelta(hours=1)
+    preview = device.preview(new_link(until=until.isoformat())["key"]).json()
+    assert datetime.fromisoformat(preview["until"]) == until
 
 
 def test_a_revoked_link_ends_every_session(

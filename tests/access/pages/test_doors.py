@@ -2,6 +2,7 @@
 
 from collections.abc import Callable
 from datetime import timedelta
+from typing import Any
 from uuid import uuid4
 
 import pytest
@@ -318,6 +319,32 @@ def test_a_conversation_outlives_its_door(phone: Phone) -> None:
     phone.proxy.heal()
     phone.wait_until_sent()
     assert phone.moved() == 1
+
+
+@pytest.mark.long
+def test_reports_above_the_limit_are_shown_with_the_reason(
+    phone: Phone, new_link: Callable[..., dict[str, Any]]
+) -> None:
+    sorsele = "2422"
+    area = {"unit": sorsele, "name": "Gränsen", "households": 40}
+    assert phone.system.call("POST", "campaign", "/areas", area).ok
+    phone.begin(new_link(unit=sorsele))
+    phone.page.get_by_role("button", name="Samtal på annan plats").click()
+    phone.page.get_by_label("Antal").fill("300")
+    phone.page.get_by_label("Antal").press("Enter")
+    expect(phone.page.locator("h1")).to_have_text("300 samtal i dag")
+    phone.wait_until_sent()
+    phone.page.get_by_role("button", name="Tillbaka till Gränsen").click()
+    expect(phone.page.locator(".area")).to_be_visible()
+    phone.tap()
+    phone.wait_until_sent()
+    expect(phone.page.get_by_text("högst 300 samtal om dagen")).to_be_visible()
+    phone.page.on("dialog", lambda dialog: dialog.accept())
+    phone.page.get_by_role("button", name="Klar med området").click()
+    expect(phone.page.locator(".area")).to_have_count(0)
+    # No door counted, so the next volunteer gets the area.
+    phone.page.get_by_role("button", name="Hämta område").click()
+    expect(phone.page.locator(".area")).to_be_visible()
 
 
 def test_a_withdrawn_phone_forgets_everything(phone: Phone) -> None:

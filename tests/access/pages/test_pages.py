@@ -77,9 +77,9 @@ def test_a_phone_without_session_or_coverage_says_so(page: Page, embedded: Syste
 def test_the_board_opens_with_the_session_at_its_unit(
     page: Page, embedded: System, new_link: NewLink
 ) -> None:
-    page.goto(f"{embedded.url('access')}/#k={new_link()['key']}")
+    page.goto(f"{embedded.url('access')}/#k={new_link(role='leader')['key']}")
     page.get_by_role("button", name="Börja").click()
-    page.get_by_role("link", name="Målen i Malmö").click()
+    page.get_by_role("link", name="Målen").click()
     expect(page.locator("h1#unit")).to_have_text("Malmö")
     page.evaluate("sessionStorage.token = 'expired'")
     page.goto(f"{embedded.url('access')}/metrics/?unit=skane")

@@ -31,9 +31,9 @@ def visited(page: Page) -> str:
 
 
 @pytest.mark.long
-def test_an_officer_connects_the_account_and_needs_no_link_again(page: Page, site: Site) -> None:
-    page.goto(f"{site.url('access')}/#k={site.new_key('anna', 'welcome_officer')}")
-    expect(page.get_by_text("behöver du inte länken nästa gång")).to_be_visible()
+def test_officer_signs_in_and_chooses_a_post(page: Page, site: Site) -> None:
+    page.goto(site.url("access"))
+    expect(page.get_by_role("button", name=SIGN_IN)).to_be_visible()
     check(page)
     page.get_by_role("button", name=SIGN_IN).click()
     authorize(page, "anna")
@@ -78,7 +78,7 @@ def test_without_a_provider_the_start_page_does_not_mention_it(
     browser: Browser, site: Site
 ) -> None:
     page = browser.new_page(locale="sv-SE")
-    answer = {"address": None, "connects": False, "posts": []}
+    answer = {"address": None, "posts": []}
     page.route("**/access/sign-in", lambda route: route.fulfill(json=answer))
     page.goto(site.url("access"))
     expect(page.get_by_role("button", name="Öppna")).to_be_visible()

@@ -183,7 +183,7 @@ def begin_post(device: Device, post: Mapping[str, Any]) -> requests.Response:
 
 
 @contextmanager
-def running_site(home: Path, **settings: str) -> Iterator[Site]:
+def running_site(home: Path) -> Iterator[Site]:
     """Membership and access, with a provider of their own."""
     ports = dict(zip(SERVICES, free_ports(len(SERVICES)), strict=True))
     provider = Provider()
@@ -192,7 +192,7 @@ def running_site(home: Path, **settings: str) -> Iterator[Site]:
         "SAMTAL_OIDC_ISSUER": provider.url,
         "SAMTAL_OIDC_CLIENT_ID": "samtal",
         "SAMTAL_OIDC_CLIENT_SECRET": SECRET,
-        **settings,
+        "SAMTAL_OIDC_MEMBER_CLAIM": MEMBER_CLAIM,
     }
     with provider.running():
         running = fork_server.start(["membership", "access"], home, env, ports=ports)

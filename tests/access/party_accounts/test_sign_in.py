@@ -37,7 +37,7 @@ METADATA = "/.well-known/openid-configuration"
 @pytest.fixture(scope="module")
 def running(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Site]:
     home = tmp_path_factory.mktemp("party-accounts")
-    with running_site(home, SAMTAL_OIDC_MEMBER_CLAIM=MEMBER_CLAIM) as site:
+    with running_site(home) as site:
         site.add_officer("anna", "1280", "welcome_officer")
         yield site
 
@@ -66,6 +66,26 @@ def test_a_post_gives_access_for_twelve_hours(site: Site, browser: Device) -> No
     claims = jwt.decode(session["token"], options={"verify_signature": False})
     assert (claims["sub"], claims["unit"]) == (site.members["anna"], "1280")
     assert claims["scope"] == ROLES["welcome_officer"]
+
+
+def test_officers_link_gives_no_account_their_posts(site: Site, browser: Device) -> None:
+    assert browser.open(site.new_key("anna", "welcome_officer")).ok
+    assert sign_in(browser, "leader") == "/#problem=no_member"
+    assert list_posts(browser) == []
+
+
+@pytest.mark.parametrize("kind", ["links", "sessions"])
+def test_withdrawing_a_link_spares_the_account_session(
+    site: Site, browser: Device, kind: str
+) -> None:
+    sign_in(browser, "anna")
+    assert begin_post(browser, list_posts(browser)[0]).ok
+    phone = Device(site)
+    assert phone.open(site.new_key("anna", "welcome_officer")).ok
+    latest = site.call("GET", "access", f"/{kind}?unit=1280").json()["items"][0]
+    assert site.call("POST", "access", f"/{kind}/{latest['id']}/revoke", {}).ok
+    assert phone.post("/access/token").status_code == 403
+    assert browser.token()["subject"] == site.members["anna"]
 
 
 def test_a_sign_in_is_used_once(browser: Device) -> None:

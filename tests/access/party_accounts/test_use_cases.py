@@ -42,11 +42,11 @@ def test_a_sign_in_takes_at_most_ten_minutes(
 ) -> None:
     sign_in, secret = new_sign_in()
     state = sign_in.state
-    store(session, sign_in, None)
+    store(session, sign_in)
     later(monkeypatch, minutes=11)
     with pytest.raises(SignInFailed, match="expired"):
         use_state(session, secret, state)
-    store(session, new_sign_in()[0], None)
+    store(session, new_sign_in()[0])
     assert session.scalar(select(func.count()).select_from(SignIn)) == 1
 
 
@@ -60,7 +60,7 @@ def test_a_session_ends_after_twelve_hours_and_is_forgotten(
     def begin() -> str:
         sign_in, secret = new_sign_in()
         sign_in.member_id = post.member_id
-        store(session, sign_in, None)
+        store(session, sign_in)
         request = PostRequest(assignment_id=post.assignment_id, id=uuid4())
         return begin_session(session, TREE, secret, request)[2]
 

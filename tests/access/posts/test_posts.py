@@ -83,20 +83,6 @@ def test_a_merged_officer_needs_a_new_link(
     eventually(lambda: device.post("/access/token").status_code == 403, "the access ends")
 
 
-def test_a_leader_takes_along_the_leaders_they_invited(
-    embedded: System, device: Device, new_link: NewLink
-) -> None:
-    first, friend = new_link(role="leader", unit=UNIT), Device(embedded)
-    device.open(first["key"])
-    until = f"{today()}T23:59:59Z"
-    token = device.token()["token"]
-    body = {"role": "leader", "unit": UNIT, "until": until}
-    second = embedded.call("POST", "access", "/links", body, token).json()
-    friend.open(second["key"])
-    embedded.call("POST", "access", f"/links/{first['id']}/revoke", {})
-    assert friend.post("/access/token").status_code == 403
-
-
 def test_one_lost_phone_loses_its_access(
     embedded: System, device: Device, new_link: NewLink
 ) -> None:

@@ -1,7 +1,6 @@
 """Sessions of devices, and the tokens that they get."""
 
 from collections.abc import Callable
-from datetime import UTC, datetime, timedelta
 from typing import Any
 from uuid import uuid4
 
@@ -105,7 +104,7 @@ def test_a_volunteer_gets_and_reports_their_own_areas(
     others = {"assignee": "v-2", "until": until, "mode": "tally"}
     assert send(f"/areas/{areas[0]['id']}/assignments", others, None).status_code == 201
     assert send("/areas/hand-out", {**others, "unit": "1280"}).status_code == 422
-    own = {**others, "unit": "1280", "assignee": session["subject"]}
+    own = {"until": until, "unit": "1280", "assignee": session["subject"]}
     assignment = send("/areas/hand-out", own).json()
     counts = {"no_answer": 1, "declined": 0, "return_later": 0, "conversation": 0}
     tally = {"on": str(today()), **counts}
@@ -113,47 +112,6 @@ def test_a_volunteer_gets_and_reports_their_own_areas(
         path = f"/areas/{area_id}"
         responses = [send(f"{path}/tallies", tally), send(f"{path}/release", {})]
         assert [response.status_code for response in responses] == statuses
-
-
-def test_after_the_end_only_earlier_reports_are_accepted(embedded: System) -> None:
-    tokens = embedded.running["campaign"]
-    yesterday = datetime.now(UTC) - timedelta(days=1)
-    token = tokens.token("campaign:report", "1280", before=yesterday)
-    for day, status in ((today() - timedelta(days=2), 201), (today(), 422)):
-        report = {"unit": "1280", "arena": "door", "held_on": str(day)}
-        response = embedded.call("POST", "campaign", "/conversations", report, token=token)
-        assert response.status_code == status
-    counts = {"no_answer": 0, "declined": 0, "return_later": 0, "conversation": 1}
-    area = {"id": str(uuid4()), "unit": "1280", "name": "E", "households": 9}
-    assert embedded.call("POST", "campaign", "/areas", area).status_code == 201
-    until = (datetime.now(UTC) + timedelta(hours=5)).isoformat()
-    own = {"id": str(uuid4()), "unit": "1280", "assignee": "test", "until": until, "mode": "tally"}
-    for path, body, status in (
-        (f"/areas/{area['id']}/tallies", {"on": str(today()), **counts}, 422),
-        ("/areas/hand-out", own, 403),
-    ):
-        response = embedded.call("POST", "campaign", path, body, token=token)
-        assert response.status_code == status, response.text
-
-
-def test_a_door_is_not_reported_after_the_end(embedded: System) -> None:
-    now = datetime.now(UTC)
-    two_hours_ago, an_hour_ago = (now - timedelta(hours=hours) for hours in (2, 1))
-    entrances = [{"label": "Storgatan 8", "floors": 1, "doors": 2}]
-    area = {"id": str(uuid4()), "unit": "1280", "name": "D", "entrances": entrances}
-    body = {**area, "mode": "visits"}
-    assert embedded.call("POST", "campaign", "/areas", body).status_code == 201
-    # An assignment of more than a day gets its reminder from a job, during some later test.
-    until = now + timedelta(hours=5)
-    since = {"assigned_at": two_hours_ago.isoformat(), "until": until.isoformat()}
-    path = f"/areas/{area['id']}/assignments"
-    assert embedded.call("POST", "campaign", path, {"assignee": "test", **since}).ok
-    token = embedded.running["campaign"].token("campaign:report", "1280", before=an_hour_ago)
-    visit = {"area_id": area["id"], "household": "1.1.1", "outcome": "no_answer"}
-    for instant, status in ((two_hours_ago, 201), (now, 422)):
-        report = {**visit, "visited_at": instant.isoformat()}
-        response = embedded.call("POST", "campaign", "/visits", report, token=token)
-        assert response.status_code == status, response.text
 
 
 def test_codes_open_a_link_in_few_browsers(

@@ -12,7 +12,7 @@ import pytest
 from axe_playwright_python.sync_playwright import Axe  # type: ignore[import-untyped]
 from playwright.sync_api import Browser, Dialog, Page, ViewportSize, expect
 
-from services.access.roles import LEADER, VOLUNTEER
+from services.access.roles import LEADER
 from tests.browser import installed, launched
 from tests.conftest import System
 from tests.panel import answered_wave
@@ -109,10 +109,8 @@ def test_the_map_of_leavers_has_the_readers_own_branches(
     expect(page.locator("#map path[data-state]")).to_have_count(coloured)
 
 
-def test_a_link_to_the_leavers_shows_a_volunteer_the_first_goal(
-    page: Page, embedded: System
-) -> None:
-    token = embedded.token(VOLUNTEER, "1280")
+def test_link_to_a_forbidden_goal_shows_the_first_goal(page: Page, embedded: System) -> None:
+    token = embedded.token("metrics:read", "1280")
     page.goto(f"{embedded.url('metrics')}/?goal=members_left#token={token}")
     expect(page.locator("#map path[data-state]").first).to_be_visible()
     expect(page.locator(".goal[data-key=members_recruited] [aria-current]")).to_be_visible()

@@ -7,7 +7,6 @@ from typing import Any
 import pytest
 
 from infra.organisation.tree import ROOT
-from services.access.roles import VOLUNTEER
 from tests.conftest import System
 from tests.process import PROJECT
 
@@ -29,8 +28,7 @@ def goals(system: System, unit: str, scopes: str, of: str) -> set[str]:
 @pytest.mark.parametrize(
     ("scopes", "of", "read"),
     [
-        (VOLUNTEER, "1280", set()),
-        (VOLUNTEER, "SE", set()),
+        ("metrics:read", "1280", set()),
         (OFFICER, "1280", {"1280"}),
         (OFFICER, "skane", {"skane", "1280", "1281"}),
         ("metrics:read", "SE", {"SE", "skane", "1280", "1281"}),
@@ -57,10 +55,10 @@ def test_units_are_not_compared_for_who_may_not_read_them(system: System) -> Non
         refused = get(system, path.format("SE"), OFFICER, "skane")
         assert refused.status_code == 403
         assert "membership:read" in refused.json()["detail"]
-        assert get(system, path.format("skane"), VOLUNTEER, "skane").status_code == 403
+        assert get(system, path.format("skane"), "metrics:read", "skane").status_code == 403
     comparison = f"{LEFT}/comparison?unit=skane"
     assert get(system, comparison, "metrics:read", "SE").status_code == 200
-    for scopes, of in ((OFFICER, "skane"), (VOLUNTEER, "SE")):
+    for scopes, of in ((OFFICER, "skane"), ("metrics:read", "skane")):
         refused = get(system, comparison, scopes, of)
         assert refused.status_code == 403
         assert "whole party" in refused.json()["detail"]

@@ -42,7 +42,7 @@ async function load({ unit }) {
   const evenings = new Set(links.filter(isEvening).map((link) => link.id));
   state.evening = links.find(isEvening);
   const devices = evenings.size ? (await call(`/access/sessions?unit=${unit}&limit=${LIMIT}`)).items : [];
-  state.devices = devices.filter((device) => evenings.has(device.link_id));
+  state.devices = devices.filter((device) => evenings.has(device.link_id) && device.state === "open");
 }
 
 const view = () => html`${state.evening ? eveningSection(state.evening) : startForm()} ${areasSection()} ${areaForm(state.areas)}`;

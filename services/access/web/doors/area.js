@@ -2,7 +2,7 @@
 
 import { html, nothing } from "../lib/lit-html.js";
 import { newId, sendSigned } from "../common/server.js";
-import { keepSession } from "./sender.js";
+import { keepSession, sendNow } from "./sender.js";
 import { text } from "./texts.js";
 
 const OUTCOMES = ["conversation", "no_answer", "return_later", "declined"];
@@ -41,9 +41,12 @@ export function isDone({ doors, households }) {
 }
 
 /** Gives the area back. The next volunteer gets it if doors are left. */
-export function releaseArea({ area_id, assignment_id, mode, doors, households }) {
+export async function releaseArea({ area_id, assignment_id, mode, doors, households }) {
   const reason = mode === "visits" && doors < households ? "unfinished" : "done";
-  return sendSigned(keepSession, `/campaign/areas/${area_id}/release`, { assignment_id, reason });
+  const release = (reason) => sendSigned(keepSession, `/campaign/areas/${area_id}/release`, { assignment_id, reason });
+  // An area is done only if the server has a door of it.
+  await sendNow();
+  return release(reason).catch((error) => (error.errors?.reason ? release("unfinished") : Promise.reject(error)));
 }
 
 /** The report of one door, as the queue takes it: the `door` itself, or only a number. */

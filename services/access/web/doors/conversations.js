@@ -4,7 +4,7 @@ import { html, nothing } from "../lib/lit-html.js";
 import { text } from "./texts.js";
 
 const ARENAS = ["door", "workplace", "neighbourhood", "own_network", "phone", "online", "member_activity"];
-const MAX_COUNT = 500;
+const MAX_COUNT = 300;
 
 let isCodeShown = false;
 export const hideCode = () => {

@@ -4,13 +4,15 @@ import { NoCoverage, sendSigned } from "../common/server.js";
 import { changeQueue, dayOf, readQueue, removeReports } from "./queue.js";
 
 const BATCH_SIZE = 100;
+/** The fields for which the server refuses a door when the phone has reached a daily limit. */
+const LIMIT_FIELDS = ["outcome", "conversation", "no_answer", "return_later", "declined"];
 
 /**
  * Sends what waits, in one tab at a time. After an error, everything that was not answered still waits.
  * `onSession` gets the session whenever the token is renewed. `onRefused` gets `doubled` if somebody else
- * had a conversation at the same door, or `returned` and the assignment of an area that was taken back.
+ * had a conversation at the same door, `door_limit`, or `returned` and the assignment of an area that was taken back.
  */
-export async function sendQueue(onSession, onRefused) {
+export async function sendQueue(onSession, onRefused = () => {}) {
   const send = () => sendAll(onSession, onRefused);
   // Only pages with TLS have locks. Without them two tabs may send the same report, which does no harm.
   await (navigator.locks?.request("samtal-queue", { ifAvailable: true }, (lock) => lock && send()) ?? send());
@@ -26,7 +28,7 @@ async function sendAll(onSession, onRefused) {
     await sendBatches("/campaign/visits/batch", isVisit, onSession, (refused) => {
       const returned = refused.filter((entry) => entry.problem !== "household");
       if (returned.length < refused.length) onRefused("doubled");
-      for (const { body } of returned) onRefused("returned", body.assignment_id);
+      for (const { body, problem } of returned) refuseDoor(body, problem, onRefused);
       return returned.flatMap(withoutArea);
     });
     await sendBatches("/campaign/conversations/batch", isElsewhere, onSession, (refused) => refused);
@@ -64,10 +66,15 @@ async function sendTally(entry, onSession, onRefused) {
     await sendSigned(onSession, path, entry.body);
   } catch (error) {
     if (error.path !== path || error.status === 401) throw error;
-    onRefused("returned", entry.body.assignment_id);
+    refuseDoor(entry.body, Object.keys(error.errors)[0], onRefused);
     entries = withoutArea(entry);
   }
   await changeQueue(() => ({ entries, ids: entries.length ? [] : [entry.id] }));
+}
+
+function refuseDoor({ assignment_id }, field, onRefused) {
+  if (LIMIT_FIELDS.includes(field)) onRefused("door_limit");
+  else onRefused("returned", assignment_id);
 }
 
 /** If the area was taken back, a conversation there counts without it, under the same id. */

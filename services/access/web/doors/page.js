@@ -121,7 +121,7 @@ async function ask(request) {
   try {
     await request();
   } catch (error) {
-    hint = text(error.status === 409 ? "no_area" : "no_coverage");
+    hint = text(error.errors?.assignee ? "area_limit" : error.status === 409 ? "no_area" : "no_coverage");
   }
   await redraw();
 }
@@ -184,7 +184,6 @@ function page() {
       ${notices(unsent(), isEnded())} ${refusedReports(waiting.filter((entry) => entry.problem), { onCorrect: correct, onRemove: remove })}
       ${isEnded() || access === "closed" ? nothing : reports()}
       <nav class="row">
-        <a href="/metrics/?unit=${session.unit}">${text("goals", { unit: session.unit_name })}</a>
         <button class="quiet" @click=${() => ask(signOut)}>${text("sign_out")}</button>
         <button class="quiet" @click=${() => ask(showCode)}>${text("other_device")}</button>
       </nav>

@@ -51,7 +51,6 @@ export const text = textsOf({
   undo: ["Ångra", "Undo"],
   today: ["{count} samtal i dag", "{count} conversations today"],
   today_one: ["{count} samtal i dag", "{count} conversation today"],
-  goals: ["Målen i {unit}", "The goals of {unit}"],
   other_device: ["Byt telefon eller webbläsare", "Change phone or browser"],
   code: [
     "Öppna {address} där du vill fortsätta, och skriv koden {code} inom tio minuter.",
@@ -69,9 +68,17 @@ export const text = textsOf({
   to_review_one: ["1 rapport räknas inte", "1 report does not count"],
   remove: ["Ta bort", "Remove"],
   correct: ["Rätta", "Correct"],
-  wrong_held_on: ["Dagen är för länge sedan, eller efter din tid.", "The day is too long ago, or after your time."],
+  wrong_held_on: ["Din länk gäller inte den dagen.", "Your link is not for that day."],
   wrong_unit: ["Enheten tar inte emot rapporter längre.", "The unit accepts no reports any more."],
-  wrong_count: ["Antalet är för stort.", "The number is too large."],
+  wrong_count: [
+    "En telefon kan rapportera högst 300 samtal om dagen. Be den som leder kvällen om hjälp.",
+    "A phone can report at most 300 conversations a day. Ask whoever leads the evening for help.",
+  ],
+  door_limit: ["Telefonen har nått dagens gräns, så dörren räknas inte.", "The phone has reached its daily limit, so the door does not count."],
+  area_limit: [
+    "Telefonen får inte fler områden nu. Fråga den som leder kvällen.",
+    "The phone gets no more areas now. Ask whoever leads the evening.",
+  ],
   wrong_report: ["Servern tog inte emot rapporten.", "The server did not accept the report."],
   close: ["Stäng", "Close"],
   topic: ["Ämne", "Topic"],

@@ -50,7 +50,6 @@ let outcome = readOutcome(hash);
  * `account` says where people sign in with their party account, and the posts of who has done so.
  */
 const shown = { link: null, session: null, trials: [], account: null, problem: null, isBusy: false };
-const OFFICERS = ["welcome_officer", "programme_officer"];
 const POST_PATH = "/access/sign-in/session";
 
 async function load(answer = readLink()) {
@@ -61,7 +60,7 @@ async function load(answer = readLink()) {
   try {
     [shown.link, shown.session] = await answer;
     if (!key) shown.trials = (await send("/access/trials")).items;
-    if (cameBack || (key ? canConnect(shown) : !shown.session)) shown.account = await send("/access/sign-in");
+    if (cameBack || (!key && !shown.session)) shown.account = await send("/access/sign-in");
   } catch (error) {
     shown.problem = error.status === undefined ? "offline" : "incomplete";
   }
@@ -81,21 +80,16 @@ async function openFirstPage(session) {
 }
 
 /** Whether the link gives this device something that it does not have. */
-const offersMore = ({ link, account, session }) =>
-  link?.state === "open" &&
-  (account?.connects || ["role", "unit", "until"].some((name) => link[name] !== session[name]));
+const offersMore = ({ link, session }) => link?.state === "open" && ["role", "unit", "until"].some((name) => link[name] !== session[name]);
 
-/** Whether it is the personal link of an officer, with which a party account can be connected. */
-const canConnect = ({ link }) => link?.state === "open" && OFFICERS.includes(link.role);
-
-const begin = (linkKey, next) => openSession("/access/sessions", { key: linkKey }, next);
+const begin = (linkKey) => openSession("/access/sessions", { key: linkKey });
 const beginPost = ({ assignment_id }) => openSession(POST_PATH, { assignment_id });
 
 /** The party is no place, so "i Partiet" would not be Swedish. */
 const placeOf = ({ unit, unit_name: name }) => (unit === "SE" ? text("party") : name);
 
-/** Opens a session on this device, and then its first page, or what is `next`. */
-async function openSession(path, body, next = openFirstPage) {
+/** Opens a session on this device, and then its first page. */
+async function openSession(path, body) {
   Object.assign(shown, { problem: null, isBusy: true });
   redraw();
   try {
@@ -107,7 +101,7 @@ async function openSession(path, body, next = openFirstPage) {
     await saveState("session", session.role === "volunteer" ? { ...session, difference: 0 } : null);
     // It may name an area of the last unit.
     if (unit !== session.unit) await saveState("today", null);
-    await next(session);
+    await openFirstPage(session);
   } catch (error) {
     if (path === POST_PATH && error.status) error.problem = "expired";
     else if (error.status === 409) return load();
@@ -122,12 +116,11 @@ function hinder({ problem: name = "offline", count }) {
   redraw();
 }
 
-/** Signs in with a party account. From an officer's personal link, that connects the two. */
+/** Signs in with a party account. */
 async function signIn() {
   const { address } = shown.account;
   // The provider sends the browser back there, so that is where to begin.
-  if (location.origin !== address) location.assign(`${address}/${location.hash}`);
-  else if (shown.link) await begin(key, leaveForProvider);
+  if (location.origin !== address) location.assign(`${address}/`);
   else {
     Object.assign(shown, { problem: null, isBusy: true });
     redraw();
@@ -169,13 +162,12 @@ const page = () => html`
     ${shown.account?.posts.length ? choice(shown) : shown.link ? invitation(shown) : welcome()}
   </main>`;
 
-function invitation({ link, session, account, isBusy }) {
+function invitation({ link, session, isBusy }) {
   if (link.state !== "open") return html`<h1 role="alert">${text(link.state)}</h1>`;
   return html`
     <h1>${text(link.role, { unit: placeOf(link), end: formatEnd(link.until) })}</h1>
     ${session ? html`<p>${text("replaces", { unit: placeOf(session), next: placeOf(link) })}</p>` : nothing}
-    <button class="primary" ?disabled=${isBusy} @click=${() => begin(key)}>${text("begin")}</button>
-    ${account?.connects ? html`<p>${accountText("connects")}</p>${accountButton()}` : nothing}`;
+    <button class="primary" ?disabled=${isBusy} @click=${() => begin(key)}>${text("begin")}</button>`;
 }
 
 const accountButton = () => html`<button ?disabled=${shown.isBusy} @click=${signIn}>${accountText("sign_in")}</button>`;

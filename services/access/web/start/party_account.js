@@ -5,7 +5,6 @@ import { textsOf } from "../common/words.js";
 
 export const accountText = textsOf({
   sign_in: ["Logga in med partikonto", "Sign in with your party account"],
-  connects: ["Med partikontot behöver du inte länken nästa gång.", "With your party account, you will not need the link next time."],
   choose: ["Vilket av dina uppdrag gäller det nu?", "Which of your posts is it now?"],
   change: ["Logga ut om du vill byta senare.", "Sign out if you want to change later."],
   go_on: ["Fortsätt", "Continue"],
@@ -26,17 +25,13 @@ export const accountText = textsOf({
     "Ditt partikonto är inte kopplat till ditt medlemskap. Fråga partiets support.",
     "Your party account is not connected to your membership. Ask the party's support.",
   ],
-  not_connected: [
-    "Ditt partikonto är inte kopplat till ditt uppdrag än. Öppna din personliga länk, och logga in med partikonto där. Har du ingen, fråga den som leder din arbetarekommun.",
-    "Your party account is not connected to your post yet. Open your personal link, and sign in with your party account there. If you have none, ask whoever leads your branch.",
-  ],
   no_post: [
     "Du har inget uppdrag som ger tillgång. Fråga den som leder din arbetarekommun.",
     "You hold no post that gives access. Ask whoever leads your branch.",
   ],
 });
 
-const PROBLEMS = ["cancelled", "expired", "unavailable", "refused", "no_member", "not_connected", "no_post"];
+const PROBLEMS = ["cancelled", "expired", "unavailable", "refused", "no_member", "no_post"];
 
 export const isAboutAccount = (problem) => PROBLEMS.includes(problem);
 

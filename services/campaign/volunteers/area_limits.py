@@ -1,0 +1,60 @@
+"""Limits the areas that a phone on an evening's link can take, and mark as done."""
+
+from datetime import timedelta
+
+from sqlalchemy import func, select
+from sqlalchemy.orm import Session
+
+from infra import clock
+from infra.errors import Conflict, Forbidden, invalid
+from infra.security.auth import Caller
+from services.campaign.area_assignments.models import AreaAssignment
+from services.campaign.area_assignments.queries import is_active
+from services.campaign.area_assignments.schemas import HandOutRequest
+from services.campaign.areas.progress import AreaRound
+from services.campaign.volunteers.limits import lock_phone
+from services.campaign.volunteers.permissions import phone_session
+
+MAX_AREAS_HELD = 2
+MAX_AREAS_PER_DAY = 10
+
+
+def check_hand_out(session: Session, caller: Caller, request: HandOutRequest) -> None:
+    """Raise a Problem if a phone may not get this area. Call it before any row is locked."""
+    link, now = phone_session(caller), clock.now()
+    if link is None:
+        return
+    if link.until <= now:
+        raise Forbidden("Your access has ended. Ask for a new link.")
+    if request.until > link.until:
+        raise invalid("until", f"Your link ends at {clock.rfc3339(link.until)}. End by then.")
+    for field in ("assigned_at", "mode"):
+        if getattr(request, field) is not None:
+            raise invalid(field, "Only officers can choose this. Leave it out.")
+    lock_phone(session, caller.subject)
+    if session.get(AreaAssignment, request.id) is None:
+        _check_count(session, caller.subject)
+
+
+def _check_count(session: Session, subject: str) -> None:
+    now = clock.now()
+    query = select(
+        func.count().filter(is_active(now)),
+        func.count().filter(AreaAssignment.assigned_at > now - timedelta(days=1)),
+    ).where(AreaAssignment.assignee == subject)
+    held, recent = session.execute(query).one()
+    if held >= MAX_AREAS_HELD:
+        message = f"A phone can have {MAX_AREAS_HELD} areas at a time. Release one first."
+        raise Conflict(message, {"assignee": [message]})
+    if recent >= MAX_AREAS_PER_DAY:
+        message = f"A phone gets {MAX_AREAS_PER_DAY} areas in 24 hours. Ask an officer for more."
+        raise Conflict(message, {"assignee": [message]})
+
+
+def check_done(session: Session, caller: Caller, assignment: AreaAssignment) -> None:
+    """Raise Invalid if a phone has released an area as done, and its round has no door."""
+    if phone_session(caller) is None or assignment.release_reason != "done":
+        return
+    progress = session.get(AreaRound, (assignment.area_id, assignment.round))
+    if progress is None or progress.doors == 0:
+        raise invalid("reason", "No door of the area is reported. Release it as `unfinished`.")

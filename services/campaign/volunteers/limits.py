@@ -1,0 +1,133 @@
+"""Limits what a phone on an evening's link can report. Anybody may have seen the link's code."""
+
+from collections import Counter
+from collections.abc import Iterable
+from datetime import UTC, date, datetime, time, timedelta
+from hashlib import sha256
+from uuid import UUID
+
+from sqlalchemy import case, func, select
+from sqlalchemy.orm import Session
+
+from infra import clock
+from infra.database import advisory_lock
+from infra.errors import invalid
+from infra.idempotent_create import HasId
+from infra.security.auth import Caller
+from services.campaign.area_assignments.history import CLOCK_TOLERANCE
+from services.campaign.area_assignments.models import AreaAssignment
+from services.campaign.conversations.models import Conversation
+from services.campaign.conversations.schemas import ConversationRequest
+from services.campaign.households.models import OUTCOMES
+from services.campaign.visits.models import Tally, Visit
+from services.campaign.visits.schemas import TallyRequest, VisitRequest
+from services.campaign.volunteers.permissions import check_day, phone_session
+
+MAX_CONVERSATIONS_PER_DAY = 300
+"""A report that the volunteer undoes frees its part. One voided as `withdrawn` does not."""
+
+MAX_REPORTS_PER_DAY = 1000
+"""Doors and other reports. Voided ones count, so a loop of reporting and voiding ends."""
+
+
+def lock_phone(session: Session, subject: str) -> None:
+    """Serialise the requests of one phone until the commit. Call it before any other lock."""
+    advisory_lock(session, int.from_bytes(sha256(subject.encode()).digest()[:8], signed=True))
+
+
+class DailyLimits:
+    """Counts the new reports of one transaction, and raises Invalid for those above a limit.
+
+    Create it before any row is locked. Replays and callers other than phones are not limited.
+    """
+
+    def __init__(
+        self,
+        session: Session,
+        caller: Caller,
+        model: type[Conversation | Visit | Tally],
+        requests: Iterable[HasId],
+    ) -> None:
+        self._session = session
+        self._caller = caller
+        self._link = phone_session(caller)
+        self._counted: set[UUID] = set()
+        self._used: dict[date, Counter[str]] = {}
+        if self._link is not None:
+            lock_phone(session, caller.subject)
+            stored = select(model.id).where(model.id.in_([each.id for each in requests]))
+            self._counted.update(session.scalars(stored))
+
+    def add_conversations(self, report: ConversationRequest) -> None:
+        if self._is_limited(report):
+            check_day(self._caller, "held_on", report.held_on)
+            self._add(report, report.held_on, "count", conversations=report.count, reports=1)
+
+    def add_visit(self, visit: VisitRequest) -> None:
+        if self._link is not None and self._is_limited(visit):
+            if visit.visited_at > self._link.until + CLOCK_TOLERANCE:
+                raise invalid("visited_at", "Your access had ended then. Ask for a new link.")
+            day = clock.day_of(min(visit.visited_at, clock.now()))
+            check_day(self._caller, "visited_at", min(day, clock.day_of(self._link.until)))
+            conversations = int(visit.outcome == "conversation")
+            self._add(visit, day, "outcome", conversations=conversations, reports=1)
+
+    def add_tally(self, tally: TallyRequest) -> None:
+        if self._is_limited(tally):
+            check_day(self._caller, "on", tally.on)
+            doors = {outcome: getattr(tally, outcome) for outcome in OUTCOMES}
+            field = "conversation" if tally.conversation else max(doors, key=doors.__getitem__)
+            reports = max(1, sum(doors.values()))
+            self._add(tally, tally.on, field, conversations=tally.conversation, reports=reports)
+
+    def _is_limited(self, request: HasId) -> bool:
+        return self._link is not None and request.id not in self._counted
+
+    def _add(
+        self, request: HasId, day: date, field: str, *, conversations: int, reports: int
+    ) -> None:
+        if day not in self._used:
+            self._used[day] = _read_usage(self._session, self._caller.subject, day)
+        used = self._used[day]
+        for name, amount, limit in (
+            ("conversations", conversations, MAX_CONVERSATIONS_PER_DAY),
+            ("reports", reports, MAX_REPORTS_PER_DAY),
+        ):
+            if amount and used[name] + amount > limit:
+                left = max(0, limit - used[name])
+                raise invalid(
+                    field,
+                    f"A phone can send {limit} {name} a day, and has {left} left for that day. "
+                    "Ask an officer to report the rest.",
+                )
+        used.update(conversations=conversations, reports=reports)
+        self._counted.add(request.id)
+
+
+def _read_usage(session: Session, subject: str, day: date) -> Counter[str]:
+    """The `conversations` and `reports` of a phone on a day. Each door is a report."""
+    is_counted = Conversation.voided_at.is_(None) | (Conversation.void_reason == "withdrawn")
+    query = select(
+        func.coalesce(func.sum(Conversation.count).filter(is_counted), 0),
+        func.count().filter(Conversation.door_report_id.is_(None)),
+    ).where(Conversation.logged_by == subject, Conversation.held_on == day)
+    conversations, reports = session.execute(query).one()
+    doors = _count_doors(session, subject, day)
+    return Counter(conversations=conversations, reports=reports + doors)
+
+
+def _count_doors(session: Session, subject: str, day: date) -> int:
+    assignments = select(AreaAssignment.id).where(AreaAssignment.assignee == subject)
+    start, end = (
+        datetime.combine(each, time(), clock.STOCKHOLM).astimezone(UTC)
+        for each in (day, day + timedelta(days=1))
+    )
+    instant = case((Visit.visited_at < Visit.logged_at, Visit.visited_at), else_=Visit.logged_at)
+    visits = select(func.count()).where(
+        Visit.assignment_id.in_(assignments), instant >= start, instant < end
+    )
+    doors = Tally.no_answer + Tally.declined + Tally.return_later + Tally.conversation
+    tallies = select(func.sum(case((doors > 0, doors), else_=1))).where(
+        Tally.assignment_id.in_(assignments), Tally.on == day
+    )
+    return (session.scalar(visits) or 0) + (session.scalar(tallies) or 0)

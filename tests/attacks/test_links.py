@@ -1,0 +1,143 @@
+"""Attacks with links: keeping access after a withdrawal, and locking others out."""
+
+from collections.abc import Iterator
+from datetime import timedelta
+from typing import Any
+from uuid import uuid4
+
+import pytest
+import requests
+
+from infra import clock
+from tests.access.conftest import Device
+from tests.conftest import IN_BOTH_MODES, System
+
+UNIT = "2417"
+"""Norsjö, whose posts no other test fills."""
+
+
+def link_request(role: str, hours: int = 1, **changes: object) -> dict[str, object]:
+    until = clock.now() + timedelta(hours=hours)
+    return {"role": role, "unit": UNIT, "until": until.isoformat(), **changes}
+
+
+class Holder(Device):
+    """A browser that has opened a new link, and keeps its first token."""
+
+    def __init__(self, system: System, request: object, creator: "Holder | None" = None) -> None:
+        super().__init__(system)
+        self.system = system
+        response = system.call("POST", "access", "/links", request, creator and creator.bearer)
+        assert response.status_code == 201, response.text
+        self.link: dict[str, Any] = response.json()
+        assert self.open(self.link["key"]).ok
+        self.bearer: str = self.token()["token"]
+
+    def call(self, method: str, path: str, body: object = None) -> requests.Response:
+        return self.system.call(method, "access", path, body, self.bearer)
+
+    def listed(self) -> list[dict[str, Any]]:
+        path = f"/sessions?unit=SE&link_id={self.link['id']}"
+        return list(self.system.call("GET", "access", path).json()["items"])
+
+    def path_to_withdraw(self, kind: str) -> str:
+        return f"/{kind}/{(self.link if kind == 'links' else self.listed()[-1])['id']}/revoke"
+
+    def withdraw(self, kind: str) -> None:
+        assert self.system.call("POST", "access", self.path_to_withdraw(kind), {}).ok
+
+
+@pytest.fixture
+def post_id(system: System) -> Iterator[str]:
+    day = str(clock.today())
+    member = {"unit": UNIT, "joined_on": day, "source": "digital", "name": "Kim Öst"}
+    member_id = system.call("POST", "membership", "/members", member).json()["id"]
+    body = {"member_id": member_id, "unit": UNIT, "role": "programme_officer", "started_on": day}
+    post_id = system.call("POST", "membership", "/assignments", body).json()["id"]
+    system.settle()
+    yield post_id
+    system.call("POST", "membership", f"/assignments/{post_id}/void", {})
+
+
+def test_leader_cannot_create_a_leaders_link(embedded: System) -> None:
+    leader = Holder(embedded, link_request("leader", 5, unit="SE"))
+    response = leader.call("POST", "/links", link_request("leader"))
+    assert response.status_code == 403
+    assert "samtal invite" in response.json()["detail"]
+
+
+@pytest.mark.parametrize("kind", ["links", "sessions"])
+def test_last_token_of_a_withdrawn_leader_changes_nothing(embedded: System, kind: str) -> None:
+    leader, other = (Holder(embedded, link_request("leader", 5)) for _ in range(2))
+    leader.withdraw(kind)
+    responses = [
+        leader.call("POST", "/links", link_request("volunteer")),
+        leader.call("POST", other.path_to_withdraw("links"), {}),
+        leader.call("POST", other.path_to_withdraw("sessions"), {}),
+        leader.call("GET", f"/links?unit={UNIT}"),
+        leader.call("GET", f"/sessions?unit={UNIT}"),
+    ]
+    assert [response.status_code for response in responses] == [403] * 5
+    assert other.token()["role"] == "leader"
+
+
+@IN_BOTH_MODES
+@pytest.mark.parametrize("kind", ["links", "sessions"])
+def test_withdrawal_closes_the_browsers_and_links_of_a_phone(
+    system: System, post_id: str, kind: str
+) -> None:
+    leader, browser = Holder(system, link_request("leader", 5)), Device(system)
+    assert browser.open(leader.post("/access/codes").json()["code"]).ok
+    officer = Holder(system, link_request("programme_officer", assignment_id=post_id), leader)
+    volunteer = Holder(system, link_request("volunteer", devices=2), officer)
+    leader.withdraw(kind)
+    assert [each.post("/access/token").status_code for each in (browser, officer)] == [403, 403]
+    assert volunteer.token()["ended"]
+    assert [device["state"] for device in volunteer.listed()] == ["ended"]
+    assert Device(system).open(volunteer.link["key"]).status_code == 409
+
+
+@IN_BOTH_MODES
+def test_officers_link_does_not_outlive_its_creator(system: System, post_id: str) -> None:
+    leader = Holder(system, link_request("leader", 1))
+    request = link_request("programme_officer", 2, assignment_id=post_id)
+    response = leader.call("POST", "/links", request)
+    assert (response.status_code, list(response.json()["errors"])) == (422, ["until"])
+    assert leader.call("POST", "/links", {**request, "until": leader.token()["until"]}).ok
+
+
+@IN_BOTH_MODES
+@pytest.mark.parametrize("kind", ["links", "sessions"])
+def test_removing_a_volunteer_spares_the_same_phones_leadership(
+    system: System, post_id: str, kind: str
+) -> None:
+    leader = Holder(system, link_request("leader", 5, unit="SE"))
+    officer = Holder(system, link_request("programme_officer", assignment_id=post_id), leader)
+    first, leader.link = (
+        leader.link,
+        officer.call("POST", "/links", link_request("volunteer")).json(),
+    )
+    assert leader.open(leader.link["key"]).ok
+    assert officer.call("POST", leader.path_to_withdraw(kind), {}).ok
+    assert [device["state"] for device in leader.listed()] == ["revoked"]
+    assert officer.token()["role"] == "programme_officer"
+    assert leader.open(first["key"]).ok
+    assert leader.token()["role"] == "leader"
+
+
+def test_one_phone_cannot_use_up_the_codes_of_others(embedded: System) -> None:
+    phone = Holder(embedded, link_request("volunteer", devices=50))
+    codes = [phone.post("/access/codes").json()["code"] for _ in range(3)]
+    assert [Device(embedded).open(code).status_code for code in codes] == [200, 200, 409]
+
+
+def test_volunteers_token_has_the_limits_and_reads_no_goals(embedded: System) -> None:
+    token = Holder(embedded, link_request("volunteer")).bearer
+    for path in ("/goals?unit=SE", "/targets?unit=SE"):
+        assert embedded.call("GET", "metrics", path, token=token).status_code == 403
+    report = {"id": str(uuid4()), "unit": UNIT, "arena": "door", "held_on": str(clock.today())}
+    for field, value in (("count", 301), ("held_on", "2025-03-01")):
+        response = embedded.call(
+            "POST", "campaign", "/conversations", {**report, field: value}, token
+        )
+        assert list(response.json()["errors"]) == [field]

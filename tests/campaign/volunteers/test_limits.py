@@ -1,0 +1,245 @@
+"""The limits of a phone on an evening's link."""
+
+from concurrent.futures import ThreadPoolExecutor
+from datetime import datetime, timedelta
+from typing import Any
+from uuid import uuid4
+
+import pytest
+import requests
+
+from infra import clock
+from infra.security.auth import LinkSession
+from tests.conftest import IN_BOTH_MODES, System
+
+NO_DOORS = {"no_answer": 0, "declined": 0, "return_later": 0, "conversation": 0}
+Body = dict[str, Any]
+
+
+class Phone:
+    """A phone that has just opened a link for five hours, in an association of its own."""
+
+    def __init__(self, system: System) -> None:
+        self.system, self.subject, self.unit = system, str(uuid4()), f"2418-{uuid4().hex[:8]}"
+        unit = {"code": self.unit, "name": "Byn", "kind": "association", "parent": "2418"}
+        response = system.call("POST", "membership", "/units", {**unit, "on": "2020-01-01"})
+        assert response.ok, response.text
+        system.settle()
+        self.open_link(clock.now(), clock.now() + timedelta(hours=5))
+
+    def open_link(self, opened_at: datetime, until: datetime) -> None:
+        self.until, session = until, LinkSession(uuid4(), opened_at, until)
+        self.token = self.system.token(
+            "campaign:report", self.unit, subject=self.subject, session=session
+        )
+
+    def post(self, path: str, body: object) -> requests.Response:
+        return self.system.call("POST", "campaign", path, body, self.token)
+
+    def as_officer(self, path: str, body: object) -> Body:
+        response = self.system.call("POST", "campaign", path, body)
+        assert response.ok, response.text
+        return dict(response.json())
+
+    def report(self, count: int, days_ago: int = 0) -> Body:
+        day = str(clock.today() - timedelta(days=days_ago))
+        return {
+            "id": str(uuid4()),
+            "unit": self.unit,
+            "arena": "door",
+            "held_on": day,
+            "count": count,
+        }
+
+    def add_area(self, mode: str = "tally") -> str:
+        entrances = [{"label": "A", "floors": 40, "doors": 10}]
+        area = {"unit": self.unit, "name": "Byn", "entrances": entrances, "mode": mode}
+        return str(self.as_officer("/areas", area)["id"])
+
+    def hand_out(self, **changes: object) -> requests.Response:
+        body = {"unit": self.unit, "assignee": self.subject, "until": self.until.isoformat()}
+        return self.post("/areas/hand-out", {**body, **changes})
+
+    def take_area(self, mode: str = "tally") -> str:
+        self.add_area(mode)
+        return str(self.hand_out().json()["area_id"])
+
+    def tally(self, area_id: str, **changes: object) -> requests.Response:
+        body = {"on": str(clock.today()), **NO_DOORS, **changes}
+        return self.post(f"/areas/{area_id}/tallies", body)
+
+    def conversations(self) -> int:
+        """What the goal of the phone's unit has counted."""
+        self.system.settle()
+        path = f"/goals/conversations?unit={self.unit}"
+        return int(self.system.call("GET", "metrics", path).json()["value"])
+
+
+def visit(
+    area_id: str, door: int, outcome: str = "conversation", at: datetime | None = None
+) -> Body:
+    body = {"id": str(uuid4()), "area_id": area_id, "household": f"1.1.{door}", "outcome": outcome}
+    return {**body, "visited_at": (at or clock.now()).isoformat()}
+
+
+def refusal(response: requests.Response) -> tuple[int, list[str]]:
+    return response.status_code, list(response.json().get("errors", {}))
+
+
+def statuses(response: requests.Response) -> list[str]:
+    return [result["status"] for result in response.json()["results"]]
+
+
+@pytest.fixture
+def phone(embedded: System) -> Phone:
+    return Phone(embedded)
+
+
+@IN_BOTH_MODES
+def test_all_ways_to_report_share_300_conversations(system: System) -> None:
+    phone = Phone(system)
+    tallied, visited = phone.take_area(), phone.take_area("visits")
+    assert phone.post("/conversations", phone.report(200)).ok
+    assert phone.tally(tallied, conversation=97).ok
+    assert phone.post("/visits", visit(visited, 1)).ok
+    batch = {"items": [phone.report(count) for count in (500, 1, 2)]}
+    assert statuses(phone.post("/conversations/batch", batch)) == [
+        "rejected",
+        "created",
+        "rejected",
+    ]
+    batch = {"items": [visit(visited, 2), visit(visited, 3), visit(visited, 4, "no_answer")]}
+    assert statuses(phone.post("/visits/batch", batch)) == ["created", "rejected", "created"]
+    assert refusal(phone.post("/conversations", phone.report(1))) == (422, ["count"])
+    assert refusal(phone.post("/visits", visit(visited, 5))) == (422, ["outcome"])
+    assert refusal(phone.tally(tallied, conversation=1)) == (422, ["conversation"])
+    assert phone.conversations() == 300
+
+
+@IN_BOTH_MODES
+def test_concurrent_requests_do_not_pass_the_limits(system: System) -> None:
+    phone = Phone(system)
+    for _ in range(6):
+        phone.add_area()
+    with ThreadPoolExecutor(12) as pool:
+        reports = list(pool.map(phone.post, ["/conversations"] * 12, map(phone.report, [200] * 12)))
+        areas = list(pool.map(lambda _: phone.hand_out(), range(6)))
+    assert sorted(each.status_code for each in reports) == [201] + [422] * 11
+    assert sorted(each.status_code for each in areas) == [201] * 2 + [409] * 4
+
+
+def test_replays_do_not_count_towards_the_limit(phone: Phone) -> None:
+    first, area_id, tally_id = phone.report(200), phone.take_area(), str(uuid4())
+    assert phone.tally(area_id, id=tally_id, conversation=50).status_code == 201
+    batch = {"items": [first, first, phone.report(25)]}
+    assert statuses(phone.post("/conversations/batch", batch)) == ["created", "exists", "created"]
+    batch = {"items": [first, phone.report(25)]}
+    assert statuses(phone.post("/conversations/batch", batch)) == ["exists", "created"]
+    assert phone.tally(area_id, id=tally_id, conversation=50).status_code == 200
+    assert phone.conversations() == 300
+
+
+def test_invalid_report_uses_none_of_the_limit(phone: Phone) -> None:
+    batch = {"items": [{**phone.report(300), "campaign_id": str(uuid4())}, phone.report(300)]}
+    assert statuses(phone.post("/conversations/batch", batch)) == ["rejected", "created"]
+
+
+def test_undo_frees_the_limit_but_withdrawal_does_not(phone: Phone) -> None:
+    mistake = phone.post("/conversations", phone.report(300)).json()
+    assert phone.post(f"/conversations/{mistake['id']}/void", {"reason": "mistake"}).ok
+    assert phone.post("/conversations", phone.report(300)).status_code == 201
+    device = {"unit": phone.unit, "logged_by": phone.subject, "reported_on": str(clock.today())}
+    phone.as_officer("/conversations/void", {**device, "reason": "withdrawn"})
+    assert refusal(phone.post("/conversations", phone.report(1))) == (422, ["count"])
+    assert phone.conversations() == 0
+
+
+def test_doors_are_limited_even_when_voided(phone: Phone) -> None:
+    tallied, visited = phone.take_area(), phone.take_area("visits")
+    tally = phone.tally(tallied, no_answer=400, declined=400, return_later=197).json()
+    assert phone.post(f"/tallies/{tally['id']}/void", {"reason": "mistake"}).ok
+    assert phone.tally(tallied).ok
+    assert phone.post("/visits", visit(visited, 1, "no_answer")).ok
+    assert phone.post("/conversations", phone.report(1)).ok
+    assert refusal(phone.tally(tallied, declined=1)) == (422, ["declined"])
+    assert refusal(phone.post("/visits", visit(visited, 2, "no_answer"))) == (422, ["outcome"])
+    assert refusal(phone.post("/conversations", phone.report(1))) == (422, ["count"])
+
+
+def test_ended_link_reports_only_days_of_its_life(phone: Phone) -> None:
+    now, day = clock.now(), timedelta(days=1)
+    phone.open_link(now - 3 * day, now - 2 * day)
+    days = [(clock.today() - clock.day_of(now - ago * day)).days for ago in (3, 2)]
+    reports = [phone.report(300, ago) for ago in (days[0] + 1, *days, days[1] - 1)]
+    response = phone.post("/conversations/batch", {"items": reports})
+    assert statuses(response) == ["rejected", "created", "created", "rejected"]
+    assert list(response.json()["results"][0]["errors"]) == ["held_on"]
+    assert phone.hand_out().status_code == 403
+
+
+def test_doors_outside_the_link_are_refused(phone: Phone) -> None:
+    now = clock.now()
+    earlier, tallied, visited = now - timedelta(days=2), phone.add_area(), phone.add_area("visits")
+    for area_id in (tallied, visited):
+        since = {"assigned_at": earlier.isoformat(), "until": phone.until.isoformat()}
+        phone.as_officer(f"/areas/{area_id}/assignments", {"assignee": phone.subject, **since})
+        phone.as_officer(f"/areas/{area_id}/release", {})
+    day = str(clock.day_of(earlier))
+    assert refusal(phone.tally(tallied, on=day, declined=1)) == (422, ["on"])
+    assert refusal(phone.post("/visits", visit(visited, 1, at=earlier))) == (422, ["visited_at"])
+    phone.open_link(earlier, earlier + timedelta(hours=1))
+    assert phone.tally(tallied, on=day, declined=1).ok
+    assert phone.post("/visits", visit(visited, 1, at=earlier)).ok
+    late = visit(visited, 2, at=earlier + timedelta(hours=2))
+    assert refusal(phone.post("/visits", late)) == (422, ["visited_at"])
+
+
+def test_phone_cannot_void_reports_of_earlier_links(phone: Phone) -> None:
+    report = phone.as_officer("/conversations", {**phone.report(5, 2), "logged_by": phone.subject})
+    assert refusal(phone.post(f"/conversations/{report['id']}/void", {})) == (422, ["id"])
+
+
+def test_phone_holds_two_areas_until_its_link_ends(phone: Phone) -> None:
+    first, second_id = phone.take_area(), str(uuid4())
+    phone.add_area()
+    phone.add_area()
+    for field, value in (
+        ("until", (phone.until + timedelta(seconds=1)).isoformat()),
+        ("assigned_at", clock.now().isoformat()),
+        ("mode", "visits"),
+    ):
+        assert refusal(phone.hand_out(**{field: value})) == (422, [field])
+    assert [phone.hand_out(id=second_id).status_code for _ in range(2)] == [201, 200]
+    assert refusal(phone.hand_out()) == (409, ["assignee"])
+    assert phone.post(f"/areas/{first}/release", {}).ok
+    assert phone.hand_out().status_code == 201
+
+
+def test_phone_gets_ten_areas_a_day(phone: Phone) -> None:
+    area_id = phone.add_area()
+    for _ in range(10):
+        assert phone.hand_out().ok
+        assert phone.post(f"/areas/{area_id}/release", {}).ok
+    assert refusal(phone.hand_out()) == (409, ["assignee"])
+
+
+def test_area_without_a_door_is_not_done(phone: Phone) -> None:
+    area_id = phone.take_area()
+    assert refusal(phone.post(f"/areas/{area_id}/release", {"reason": "done"})) == (422, ["reason"])
+    assert phone.tally(area_id, no_answer=1).ok
+    assert phone.post(f"/areas/{area_id}/release", {"reason": "done"}).ok
+
+
+@IN_BOTH_MODES
+def test_take_back_frees_held_and_done_areas(system: System) -> None:
+    phone, since = Phone(system), clock.now().astimezone(clock.STOCKHOLM).isoformat()
+    done, held, others = phone.take_area(), phone.take_area(), phone.add_area()
+    assignment = {"assignee": "other", "until": phone.until.isoformat()}
+    phone.as_officer(f"/areas/{others}/assignments", assignment)
+    assert phone.tally(done, no_answer=1).ok
+    assert phone.post(f"/areas/{done}/release", {"reason": "done"}).ok
+    request = {"unit": phone.unit, "assignee": phone.subject}
+    assert phone.as_officer("/areas/take-back", request) == {"released": 1, "reopened": 0}
+    request["done_since"] = since
+    assert phone.as_officer("/areas/take-back", request) == {"released": 0, "reopened": 1}
+    assert {phone.hand_out().json()["area_id"] for _ in range(2)} == {done, held}

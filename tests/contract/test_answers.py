@@ -66,7 +66,7 @@ OTHERS: dict[str, dict[str, Any]] = {
     "training POST /sessions/{session_id}/completions": {
         "completed_on": str(TODAY - timedelta(days=1))
     },
-    "metrics POST /snapshots": {"unit": "1280"},
+    "metrics POST /snapshots": {"as_of": "2025-01-02"},
     "membership POST /assignments": {"area": "Ett annat"},
     "membership POST /assignments/{assignment_id}/end": {"ended_on": str(RECENT)},
     "membership POST /mentorships": {"started_on": str(TODAY)},

@@ -26,12 +26,12 @@ async function readHeld() {
   // Doors that nobody has listed can't be shown, so their areas are for other tools.
   const held = items.find((area) => area.mode === "tally" || area.entrances.length);
   if (!held) return undefined;
-  const { entrances, campaign, round, ...rest } = held;
+  const { campaign, round, ...rest } = held;
   const area = { ...rest, advice: campaign?.text };
   if (area.mode === "tally") return { ...area, doors: 0 };
   const { doorsLeft } = await import("./stairwell.js");
   const left = doorsLeft(held);
-  return { ...area, ...left, entrances, doors: left.households - left.open.length };
+  return { ...area, ...left, doors: left.households - left.open.length };
 }
 
 /** Whether the volunteer is done with the area. They may not get it back. */
@@ -56,8 +56,14 @@ export function doorReport({ area_id, assignment_id, unit }, outcome, { on, at, 
   return { area_id, unit, body: { assignment_id, on, ...counts } };
 }
 
-export const areaProgress = ({ name, doors, households, advice }) => html`
+/** Where each door is reported, the stairwell shows them. */
+const addresses = (entrances) => html`<ul class="addresses" aria-label=${text("addresses")}>
+  ${entrances.map(({ label }) => html`<li>${label}</li>`)}
+</ul>`;
+
+export const areaProgress = ({ name, mode, entrances, doors, households, advice }) => html`
   <div class="area"><h2>${name}</h2> ${text("doors_done", { doors, households })}</div>
+  ${mode === "tally" && entrances?.length ? addresses(entrances) : nothing}
   ${advice ? html`<details><summary>${text("advice")}</summary><p>${advice}</p></details>` : nothing}`;
 
 export const outcomeButtons = (onOutcome) => html`<div class="outcomes">

@@ -19,6 +19,7 @@ export const text = textsOf({
   door_number: ["Våning {floor}, dörr {door}", "Floor {floor}, door {door}"],
   door_done: ["klar", "done"],
   door_later: ["kom tillbaka", "come back"],
+  addresses: ["Adresser", "Addresses"],
   entrance: ["Port", "Entrance"],
   whole_floor: ["Ingen öppnade på våning {floor}", "No answer on floor {floor}"],
   all_doors_done: ["Alla dörrar är klara.", "All doors are done."],

@@ -75,7 +75,6 @@ class Reports:
                 "online": arena == "online",
                 "held_on": self._random.choice(self._days),
                 "count": 1,
-                "topics": ["skola"],
             },
             "position": next(self._positions),
             "epoch": self._epoch,

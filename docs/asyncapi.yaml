@@ -2864,9 +2864,6 @@ components:
             held_on: '2026-05-01'
             count: 1
             campaign_id: 019ac0de-5a2a-7111-9d00-2b6f3c1e7a90
-            topics:
-            - skola
-            - trygghet
           position: 9007199254740991
           epoch: 0b9f7f0e-6a54-4d0e-9a51-5f0a6d0c7f11
     campaign.conversation_voided.v1:
@@ -2906,9 +2903,6 @@ components:
             held_on: '2026-05-01'
             count: 1
             campaign_id: 019ac0de-5a2a-7111-9d00-2b6f3c1e7a90
-            topics:
-            - skola
-            - trygghet
           position: 9007199254740991
           epoch: 0b9f7f0e-6a54-4d0e-9a51-5f0a6d0c7f11
     campaign.policy_input_answered.v1:
@@ -5066,16 +5060,6 @@ components:
         campaign_id:
           type: string
           format: uuid
-        topics:
-          type: array
-          items:
-            type: string
-            minLength: 1
-            maxLength: 50
-            examples:
-            - skola
-            - trygghet
-          maxItems: 20
       required:
       - conversation_id
       - unit
@@ -5083,7 +5067,6 @@ components:
       - online
       - held_on
       - count
-      - topics
     campaign.conversation_voided.v1:
       title: campaign.conversation_voided.v1
       description: A report was voided. The fields are those of the report.
@@ -5124,16 +5107,6 @@ components:
         campaign_id:
           type: string
           format: uuid
-        topics:
-          type: array
-          items:
-            type: string
-            minLength: 1
-            maxLength: 50
-            examples:
-            - skola
-            - trygghet
-          maxItems: 20
       required:
       - conversation_id
       - unit
@@ -5141,7 +5114,6 @@ components:
       - online
       - held_on
       - count
-      - topics
     campaign.policy_input_answered.v1:
       title: campaign.policy_input_answered.v1
       description: A policy input was answered. The unit can read the answer.

@@ -59,9 +59,7 @@ TIME = f"(day + n % {A_DAY} * interval '19 seconds') AT TIME ZONE 'UTC'"
 def body() -> str:
     """SQL for the body of a report's event, out of one that the real code has encoded."""
     instant = datetime(1, 1, 1, tzinfo=UTC)
-    fact = ConversationLogged(
-        UUID(int=1), "<unit>", "<arena>", False, date(2, 2, 2), 987_654, None, ["skola", "jobb"]
-    )
+    fact = ConversationLogged(UUID(int=1), "<unit>", "<arena>", False, date(2, 2, 2), 987_654, None)
     encoded = outbox.encode(fact, UUID(int=2), instant)
     values = {
         str(UUID(int=1)): ID,
@@ -91,7 +89,6 @@ def fill_campaign(server: PostgresServer, name: str, years: Years) -> None:
         f"UPDATE feed_head SET head = {years.count}",
         f"UPDATE published SET position = {years.count}",
         # Mark campaign's own counts as done, or its jobs would read all reports during the tests.
-        f"UPDATE topic_count SET position = {years.count}",
         "UPDATE volunteer_week SET next = date_trunc('week', now())",
         "VACUUM ANALYZE conversation",
         "ANALYZE feed",

@@ -59,7 +59,9 @@ def insert_all(session: Session, model: type[Base], rows: Sequence[Row]) -> None
             session.connection().execute(statement, batch)
 
 
-def increment_all(session: Session, model: type[Base], rows: Sequence[Row], *columns: str) -> None:
+def increment_all(
+    session: Session, model: type[Base], rows: Sequence[Row | Base], *columns: str
+) -> None:
     """Insert each row, or add its `columns` to the row with the same primary key."""
     _upsert_all(session, model, rows, columns, add=True)
 

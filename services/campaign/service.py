@@ -17,7 +17,6 @@ from services.campaign.policy_inputs.routes import PolicyInputRoutes
 from services.campaign.signups.handlers import SignupHandlers
 from services.campaign.signups.routes import SignupRoutes
 from services.campaign.templates.routes import TemplateRoutes
-from services.campaign.topic_months.jobs import TopicMonthJob
 from services.campaign.topic_months.routes import TopicMonthRoutes
 from services.campaign.topics.routes import TopicRoutes
 from services.campaign.visits.jobs import VisitJobs
@@ -46,7 +45,6 @@ class CampaignService(
     SignupHandlers,
     SignupRoutes,
     TemplateRoutes,
-    TopicMonthJob,
     TopicMonthRoutes,
     TopicRoutes,
     UnitHandlers,

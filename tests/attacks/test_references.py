@@ -17,7 +17,6 @@ from tests.attacks.test_rights import FROM_ANY_UNIT, FROM_THE_ROOT, place
 from tests.contract.api import Api, Operation
 from tests.contract.client import Answer
 from tests.contract.given import IN_PATHS, Given
-from tests.contract.stored import Stored
 from tests.process import eventually
 
 INSTANT = re.compile(r"\d{4}-\d\d-\d\dT[\d:.]+Z|\d{8}T\d{6}Z")
@@ -90,12 +89,12 @@ def attacker(given: Given) -> Given:
 @pytest.mark.long
 @pytest.mark.parametrize("system", ["embedded"], indirect=True)
 def test_nothing_of_another_district_is_told_or_changed(
-    given: Given, attacker: Given, api: Api, stored: Stored
+    given: Given, attacker: Given, api: Api
 ) -> None:
     attempts = [(op, list(attacks(attacker, given, op))) for op in attacked(api)]
     reads = [(op, given.unsent(op)[0]) for op, _ in attempts if op.method == "GET"]
     eventually(lambda: is_overdue(given), "training finds what is overdue")
-    before = read_all(given, stored, reads)
+    before = read_all(given, reads)
     faults, accepted = [], []
     for op, requests in attempts:
         for request in requests:
@@ -109,7 +108,7 @@ def test_nothing_of_another_district_is_told_or_changed(
         answer = send(attacker, op, good_request(attacker, op))
         if is_refused(answer):
             faults.append(f"{op}: its good request is refused: {answer.text[:300]}")
-    after = read_all(given, stored, reads)
+    after = read_all(given, reads)
     changed = [name for name in before if after[name] != before[name]]
     faults += [f"{name} changed:\n{before[name]}\n{after[name]}" for name in changed]
     assert not faults, "\n".join([*faults, "accepted:", *accepted])
@@ -185,12 +184,9 @@ def is_overdue(given: Given) -> bool:
     return bool(given.api.system.call("GET", "training", path).json()["overdue"])
 
 
-def read_all(
-    given: Given, stored: Stored, reads: list[tuple[Operation, dict[str, str]]]
-) -> dict[str, str]:
+def read_all(given: Given, reads: list[tuple[Operation, dict[str, str]]]) -> dict[str, str]:
     """What a unit reads of its own, without instants."""
     given.api.system.settle()
-    eventually(stored.has_counted_topics, "topics are counted")
     token, answers = given.api.token(unit=given.home), {}
     for op, path in reads:
         if str(op) not in SHARED:

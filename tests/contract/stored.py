@@ -42,9 +42,6 @@ PLUMBING = {
     # The commitments that facts fulfil are published a little later.
     "fact_change",
     "fact_count",
-    # Topics follow the feed.
-    "topic_sum",
-    "topic_count",
 }
 INSTANT = re.compile(r"\d{4}-\d{2}-\d{2} \d{2}:\d{2}:\d{2}(\.\d+)?(\+00)?")
 """What is said again may be noted with when it was said last."""
@@ -79,12 +76,6 @@ class Stored:
         """Whether something is still to be published."""
         with closing(self._open(service)) as connection, closing(connection.cursor()) as cursor:
             cursor.execute(COUNT.format(name="outbox"))
-            return bool(cursor.fetchone()[0])
-
-    def has_counted_topics(self) -> bool:
-        """Whether the job that sums topics by month has read all of campaign's feed."""
-        with closing(self._open("campaign")) as connection, closing(connection.cursor()) as cursor:
-            cursor.execute("SELECT position >= head FROM topic_count, feed_head")
             return bool(cursor.fetchone()[0])
 
 

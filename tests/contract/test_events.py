@@ -85,7 +85,6 @@ CONVERSATION: Body = {
     "held_on": "day",
     "count": int,
     "campaign_id?": "id",
-    "topics": list,
 }
 ACTIVITY: Body = {
     "activity_id": "id",
@@ -682,9 +681,6 @@ def test_every_event_has_the_envelope_and_the_data_of_the_contract(
         noun, _, key = subject.partition("/")
         assert re.fullmatch(r"[a-z_]+", noun)
         assert set(key.split("/")) <= {str(value) for value in event["data"].values()}
-        for topic in event["data"].get("topics", ()):
-            assert is_a(topic, "text")
-            assert not re.search(r"[0-9@]", topic)
 
 
 @pytest.mark.parametrize("service", SERVICES)

@@ -81,6 +81,5 @@ def test_a_subscriber_with_nothing_of_ours_receives_the_events(
         "online": False,
         "held_on": "2026-05-04",
         "count": 1,
-        "topics": [],
     }
     assert event["position"] > 0

@@ -94,6 +94,7 @@ def door_report(
         area_id=assignment.area_id,
         round=assignment.round,
         door_report_id=report_id,
+        topic_group=uuid5(assignment.id, f"held on {day}, logged on {clock.today()}"),
         unit=assignment.unit,
         arena="door",
         held_on=day,

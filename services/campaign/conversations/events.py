@@ -1,21 +1,16 @@
-from dataclasses import dataclass, field
+from dataclasses import dataclass
 from datetime import date
 from typing import Annotated
 from uuid import UUID
 
-from infra.events.schema_hints import SchemaHint, UnitCode, between, characters, one_of
+from infra.events.schema_hints import UnitCode, between, one_of
 from services.campaign.events import CampaignFact
-from services.campaign.fields import MAX_TOPIC_LENGTH
 
 ARENAS = ("door", "workplace", "neighbourhood", "online", "member_activity", "own_network", "phone")
 MAX_COUNT = 500
 MAX_TOPICS = 20
 Arena = Annotated[str, one_of(ARENAS)]
 ConversationCount = Annotated[int, between(1, MAX_COUNT)]
-Topics = Annotated[
-    list[Annotated[str, characters(1, MAX_TOPIC_LENGTH, "skola", "trygghet")]],
-    SchemaHint({"maxItems": MAX_TOPICS}),
-]
 
 
 @dataclass(frozen=True)
@@ -27,7 +22,6 @@ class ConversationFact(CampaignFact):
     held_on: date
     count: ConversationCount
     campaign_id: UUID | None = None
-    topics: Topics = field(default_factory=list)
 
 
 @dataclass(frozen=True)

@@ -23,6 +23,9 @@ class Conversation(Replayable):
     was merged or erased, so that the reference differs from the request's. `corrects` is the id of
     the voided report that this one replaces. Conversations that a visit or a tally reported name it
     in `door_report_id`, and count in the `round` of the area `area_id`.
+
+    `topics` only identify a replay: nothing shows them, and they are empty in an area. The topics
+    are counted under `topic_group`, as `TopicCount`.
     """
 
     __tablename__ = "conversation"
@@ -44,6 +47,7 @@ class Conversation(Replayable):
     area_id: Mapped[UUID | None]
     round: Mapped[int | None]
     door_report_id: Mapped[UUID | None]
+    topic_group: Mapped[UUID | None]
 
     @property
     def online(self) -> bool:
@@ -79,6 +83,23 @@ class Participation(Base):
     campaign_id: Mapped[UUID] = mapped_column(primary_key=True)
     unit: Mapped[str] = mapped_column(String(64), primary_key=True)
     volunteer: Mapped[str] = mapped_column(String(64), primary_key=True)
+    conversations: Mapped[int]
+
+
+class TopicCount(Base):
+    """The conversations of a group of reports that touched a topic.
+
+    The reports of one assignment and day that arrive on one day are a group, so no row says which
+    door had which topic. Each report without an area is a group of its own.
+    """
+
+    __tablename__ = "group_topic"
+
+    topic_group: Mapped[UUID] = mapped_column(primary_key=True)
+    topic: Mapped[str] = mapped_column(String(50), primary_key=True)
+    unit: Mapped[str] = mapped_column(String(64))
+    month: Mapped[date]
+    logged_on: Mapped[date]
     conversations: Mapped[int]
 
 

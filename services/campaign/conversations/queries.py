@@ -17,7 +17,6 @@ EXPORT_COLUMNS = (
     "held_on",
     "count",
     "campaign_id",
-    "topics",
     "logged_by",
     "workplace",
     "corrects",

@@ -1,7 +1,7 @@
 from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass
 from datetime import date, datetime
-from typing import Annotated, Any, Protocol
+from typing import Annotated
 from uuid import UUID
 
 from marshmallow import fields
@@ -12,21 +12,27 @@ from infra.idempotent_create import Outcome
 from infra.query_strings import DaysQuery, Paging, UnitQuery
 from infra.schema import UNSET, ListOf, from_attributes
 from services.campaign.conversations.events import ARENAS, MAX_COUNT, MAX_TOPICS
-from services.campaign.conversations.models import VOID_REASONS
+from services.campaign.conversations.models import VOID_REASONS, Conversation
 from services.campaign.fields import FIRST_DAY, ImpersonalText, TopicWord
 
 
 @dataclass(frozen=True, kw_only=True)
-class ConversationRequest:
+class ConversationFields:
     id: Annotated[UUID, NewId()]
     unit: Annotated[str, Code(required=True)]
     arena: Annotated[str, Word(*ARENAS, required=True)]
     held_on: Annotated[date, Day(FIRST_DAY, required=True)]
     count: Annotated[int, Count(1, MAX_COUNT, load_default=1)]
     campaign_id: Annotated[UUID | None, Id(load_default=None)]
-    topics: Annotated[list[str], Items(TopicWord(), MAX_TOPICS, load_default=list)]
     logged_by: Annotated[str | None, ImpersonalText(high=64, load_default=None)]
     workplace: Annotated[str | None, ImpersonalText(load_default=None)]
+
+
+@dataclass(frozen=True, kw_only=True)
+class ConversationRequest(ConversationFields):
+    """`topics` are only counted, from the next day on. No report shows them."""
+
+    topics: Annotated[list[str], Items(TopicWord(), MAX_TOPICS, load_default=list)]
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -36,10 +42,11 @@ class DoorConversations(ConversationRequest):
     area_id: UUID
     round: int
     door_report_id: UUID
+    topic_group: UUID
 
 
 @dataclass(frozen=True, kw_only=True)
-class ConversationResponse(ConversationRequest):
+class ConversationResponse(ConversationFields):
     """`corrects` is the id of the voided report that this one replaces."""
 
     online: Annotated[bool, Flag()]
@@ -58,7 +65,7 @@ class LoggedResponse(ConversationResponse):
 
 @dataclass(frozen=True, kw_only=True)
 class ReportResult(Result):
-    """As `Result`; `dropped_topics` are those that the report was stored without."""
+    """As `Result`; `dropped_topics` are those of the report that are not counted."""
 
     dropped_topics: Annotated[list[str], fields.List(Text())] = UNSET
 
@@ -93,17 +100,12 @@ class ConversationsQuery(ExportQuery, Paging):
     pass
 
 
-class HasTopics(Protocol):
-    @property
-    def topics(self) -> list[str]: ...
-
-
-def dropped_topics(request: HasTopics, stored: HasTopics) -> list[str]:
+def dropped_topics(request: ConversationRequest, stored: Conversation) -> list[str]:
     return [topic for topic in request.topics if topic not in stored.topics]
 
 
 def dropped_by_id(
-    requests: Iterable[HasTopics], outcomes: Iterable[Outcome[Any]]
+    requests: Iterable[ConversationRequest], outcomes: Iterable[Outcome[Conversation]]
 ) -> dict[UUID, list[str]]:
     """The dropped topics of the reports that were stored with fewer topics."""
     dropped = {}
@@ -114,7 +116,7 @@ def dropped_by_id(
 
 
 def name_dropped(response: BatchResponse, dropped: Mapping[UUID, list[str]]) -> ReportsResponse:
-    """The response to a batch, with the topics that each report was stored without."""
+    """The response to a batch, with the topics of each report that are not counted."""
     results = []
     for each in response.results:
         topics = dropped.get(each.id, UNSET) if each.id else UNSET

@@ -3,7 +3,7 @@ from collections import Counter
 from collections.abc import Callable, Collection, Mapping, Sequence, Set
 from dataclasses import replace
 from functools import partial
-from uuid import UUID
+from uuid import UUID, uuid5
 
 from sqlalchemy import insert, select
 from sqlalchemy.orm import Session
@@ -27,7 +27,8 @@ from services.campaign.conversations.models import (
     Participation,
     monday_of,
 )
-from services.campaign.conversations.schemas import ConversationRequest
+from services.campaign.conversations.schemas import ConversationRequest, DoorConversations
+from services.campaign.conversations.topic_counts import count_topics
 from services.campaign.members.former_members import lock_merges, resolve_member_ids
 from services.campaign.topics.use_cases import known_topics
 from services.campaign.workplaces.models import Workplace
@@ -110,10 +111,15 @@ class _ReportBatch:
     def insert(self, reports: list[ConversationRequest]) -> dict[UUID, Conversation]:
         now = clock.now()
         changed = _changed_references(self._session, {report.logged_by for report in reports})
+        reports = [self._drop_topics(report) for report in reports]
         conversations = []
-        for report in map(self._drop_topics, reports):
+        for report in reports:
             conversation = Conversation(**vars(report), logged_at=now, corrects=self._corrects)
             conversation.logger_changed = None
+            if isinstance(report, DoorConversations):
+                conversation.topics = []
+            elif report.topics:
+                conversation.topic_group = uuid5(report.id, "topics")
             if report.logged_by in changed:
                 conversation.logged_by = changed[report.logged_by]
                 conversation.logger_changed = True
@@ -121,6 +127,7 @@ class _ReportBatch:
         new_ids = insert_ignore(self._session, Conversation, conversations)
         new = [conversation for conversation in conversations if conversation.id in new_ids]
         count_reports(self._session, new, 1)
+        count_topics(self._session, new, {report.id: report.topics for report in reports})
         events = [
             from_attributes(ConversationLogged, each, conversation_id=each.id) for each in new
         ]

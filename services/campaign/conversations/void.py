@@ -5,7 +5,7 @@ from sqlalchemy import select
 from sqlalchemy.orm import Session
 
 from infra.database import for_update
-from infra.errors import Conflict
+from infra.errors import Conflict, invalid
 from infra.events import outbox
 from infra.idempotent_create import ID_IN_USE
 from infra.organisation.tree import Tree
@@ -66,6 +66,9 @@ def correct_conversation(
         return log_conversation(session, tree, report, conversation_id)
     if mistake.voided_at is not None:
         raise Conflict("The conversation was voided or corrected before. Log a new one.")
+    if mistake.area_id is not None and report.topics:
+        message = "Topics in an area are tied to no report, so none can change. Leave them out."
+        raise invalid("topics", message)
     _void(session, mistake, "mistake")
     if mistake.area_id is not None and report.arena == "door":
         report = from_attributes(DoorConversations, mistake, **vars(report))

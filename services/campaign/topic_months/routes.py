@@ -10,5 +10,8 @@ from services.campaign.topic_months.schemas import TopicMonthReply, TopicMonthsQ
 class TopicMonthRoutes(Service):
     @route("GET", "/conversations/topics", "campaign:read", response=TopicMonthReply)
     def list_topic_months(self, query: TopicMonthsQuery) -> Page[Any]:
-        """List how many conversations touched each topic in each month."""
+        """List how many conversations touched each topic in each month.
+
+        Reports that are logged or voided today change the counts tomorrow.
+        """
         return self.list_page(list_topic_months, query)

@@ -1,7 +1,7 @@
 from datetime import date, datetime
 from uuid import UUID
 
-from sqlalchemy import JSON, ForeignKey, String
+from sqlalchemy import ForeignKey, String
 from sqlalchemy.orm import Mapped, mapped_column
 
 from infra.database import Instant
@@ -12,10 +12,7 @@ from services.campaign.households.models import Household
 
 
 class Visit(Replayable):
-    """A visit to a household, in the round of the assignment that was active then.
-
-    `topics` are those of the conversation.
-    """
+    """A visit to a household, in the round of the assignment that was active then."""
 
     __tablename__ = "visit"
 
@@ -25,7 +22,6 @@ class Visit(Replayable):
     round: Mapped[int]
     visited_at: Mapped[datetime] = mapped_column(Instant)
     outcome: Mapped[str] = mapped_column(String(20))
-    topics: Mapped[list[str]] = mapped_column(JSON)
     logged_at: Mapped[datetime] = mapped_column(Instant)
     voided_at: Mapped[datetime | None] = mapped_column(Instant)
 
@@ -44,6 +40,5 @@ class Tally(Replayable):
     declined: Mapped[int]
     return_later: Mapped[int]
     conversation: Mapped[int]
-    topics: Mapped[list[str]] = mapped_column(JSON)
     logged_at: Mapped[datetime] = mapped_column(Instant)
     voided_at: Mapped[datetime | None] = mapped_column(Instant)

@@ -13,16 +13,11 @@ from infra.organisation.tree import Tree
 from infra.schema import from_attributes
 from infra.service import Service
 from services.campaign.area_assignments.models import AreaAssignment
-from services.campaign.conversations.schemas import (
-    ReportsResponse,
-    VoidRequest,
-    dropped_by_id,
-    dropped_topics,
-    name_dropped,
-)
+from services.campaign.conversations.schemas import ReportsResponse, VoidRequest, name_dropped
 from services.campaign.households.models import Household
 from services.campaign.households.use_cases import AreaSummary, area_summaries, get_area_summary
 from services.campaign.visits import schemas, use_cases, void
+from services.campaign.visits.dropped_topics import find_dropped_topics
 from services.campaign.visits.models import Tally, Visit
 from services.campaign.visits.tallies import log_tally
 from services.campaign.volunteers.limits import DailyLimits
@@ -42,12 +37,13 @@ class VisitRoutes(Service):
                 session, tree, areas, [body], self._reporter, limits.add_visit
             )
             visit, new = outcome.result()
+            dropped = find_dropped_topics(session, [(body, visit)])
         response = from_attributes(
             schemas.LoggedVisitResponse,
             visit,
             area_id=body.area_id,
             household=body.household,
-            dropped_topics=dropped_topics(body, visit),
+            dropped_topics=dropped.get(visit.id, []),
         )
         return Created(response, new)
 
@@ -66,7 +62,8 @@ class VisitRoutes(Service):
                 outcomes = use_cases.log_visits(
                     session, tree, areas, part.good, self._reporter, limits.add_visit
                 )
-                dropped.update(dropped_by_id(part.good, outcomes))
+                stored = zip(part.good, (each.thing for each in outcomes), strict=True)
+                dropped.update(find_dropped_topics(session, stored))
             return outcomes
 
         return name_dropped(batch.store_items(schemas.VisitRequest, body.items, store), dropped)
@@ -82,8 +79,9 @@ class VisitRoutes(Service):
             tree = self.authorise_unit(session, area.unit)
             tally, new = log_tally(session, tree, area, body)
             self._check_own(session, tally)
+            dropped = find_dropped_topics(session, [(body, tally)])
         response = from_attributes(
-            schemas.LoggedTallyResponse, tally, dropped_topics=dropped_topics(body, tally)
+            schemas.LoggedTallyResponse, tally, dropped_topics=dropped.get(tally.id, [])
         )
         return Created(response, new)
 

@@ -20,14 +20,14 @@ MAX_DOORS_PER_OUTCOME = 10_000
 
 
 class ReportTopics(Items):
-    """The topics of the conversations."""
+    """Topics are counted by area and day, from the next day on. No report keeps or shows them."""
 
     def __init__(self) -> None:
         super().__init__(TopicWord(), MAX_TOPICS, load_default=list)
 
 
 @dataclass(frozen=True, kw_only=True)
-class VisitRequest:
+class VisitFields:
     id: Annotated[UUID, NewId()]
     area_id: Annotated[UUID, Id(required=True)]
     assignment_id: Annotated[UUID | None, Id(load_default=None)]
@@ -40,11 +40,15 @@ class VisitRequest:
         ),
     ]
     outcome: Annotated[str, Word(*OUTCOMES, required=True)]
+
+
+@dataclass(frozen=True, kw_only=True)
+class VisitRequest(VisitFields):
     topics: Annotated[list[str], ReportTopics()]
 
 
 @dataclass(frozen=True, kw_only=True)
-class VisitResponse(VisitRequest):
+class VisitResponse(VisitFields):
     round: Annotated[int, Count(1)]
     voided_at: Annotated[datetime | None, Moment(allow_none=True)]
 
@@ -60,9 +64,7 @@ class LoggedVisitResponse(VisitResponse):
 
 
 @dataclass(frozen=True, kw_only=True)
-class TallyRequest:
-    """Without `assignment_id`, it belongs to the last assignment of that day."""
-
+class TallyFields:
     id: Annotated[UUID, NewId()]
     assignment_id: Annotated[UUID | None, Id(load_default=None)]
     on: Annotated[date, Day(FIRST_DAY, required=True)]
@@ -70,11 +72,17 @@ class TallyRequest:
     declined: Annotated[int, Count(0, MAX_DOORS_PER_OUTCOME, required=True)]
     return_later: Annotated[int, Count(0, MAX_DOORS_PER_OUTCOME, required=True)]
     conversation: Annotated[int, Count(0, MAX_DOORS_PER_OUTCOME, required=True)]
+
+
+@dataclass(frozen=True, kw_only=True)
+class TallyRequest(TallyFields):
+    """Without `assignment_id`, it belongs to the last assignment of that day."""
+
     topics: Annotated[list[str], ReportTopics()]
 
 
 @dataclass(frozen=True, kw_only=True)
-class TallyResponse(TallyRequest):
+class TallyResponse(TallyFields):
     area_id: Annotated[UUID, Id()]
     assignment_id: Annotated[UUID, Id()]
     round: Annotated[int, Count(1)]

@@ -21,10 +21,9 @@ from services.campaign.area_assignments.history import (
 from services.campaign.area_assignments.models import AreaAssignment
 from services.campaign.areas.progress import RoundProgress, add_progress
 from services.campaign.conversations.events import MAX_COUNT
-from services.campaign.conversations.use_cases import allowed_topics, log_conversations
+from services.campaign.conversations.use_cases import log_conversations
 from services.campaign.households.models import OUTCOMES
 from services.campaign.households.use_cases import AreaSummary
-from services.campaign.topics.use_cases import known_topics
 from services.campaign.visits.events import VisitsLogged
 from services.campaign.visits.models import Tally
 from services.campaign.visits.schemas import TallyRequest
@@ -36,20 +35,16 @@ def log_tally(
     session: Session, tree: Tree, area: AreaSummary, request: TallyRequest
 ) -> tuple[Tally, bool]:
     """Log a tally of a locked area, with its conversations and progress."""
-    tally = Tally(**vars(request), area_id=area.id, logged_at=clock.now())
-    tally.topics = []
+    values = {name: value for name, value in vars(request).items() if name != "topics"}
+    tally = Tally(**values, area_id=area.id, logged_at=clock.now())
     stored, is_new = create_one(
         session,
         tally,
-        check=lambda: _prepare(session, tree, area, tally, request.topics),
-        is_replay=lambda stored: (
-            request_values(stored) == request_values(tally)
-            # Some may have been dropped.
-            and set(stored.topics) <= set(request.topics)
-        ),
+        check=lambda: _prepare(session, tree, area, tally),
+        is_replay=lambda stored: request_values(stored) == request_values(tally),
     )
     if is_new:
-        _report_conversations(session, tree, tally)
+        _report_conversations(session, tree, tally, request.topics)
         reached = tally.declined + tally.return_later + tally.conversation
         doors = tally.no_answer + reached
         # Conversations count with their reports.
@@ -59,9 +54,7 @@ def log_tally(
     return stored, is_new
 
 
-def _prepare(
-    session: Session, tree: Tree, area: AreaSummary, tally: Tally, topics: list[str]
-) -> None:
+def _prepare(session: Session, tree: Tree, area: AreaSummary, tally: Tally) -> None:
     """Check a new tally, and add it to the assignment of its day."""
     check_not_future("on", tally.on)
     tree.check_active_on(area.unit, tally.on, "on")
@@ -81,16 +74,14 @@ def _prepare(
         raise Invalid(message, {name: [message] for name in excessive})
     tally.assignment_id = assignment.id
     tally.round = assignment.round
-    if tally.conversation:
-        tally.topics = allowed_topics(known_topics(session, topics), campaign, topics)
 
 
-def _report_conversations(session: Session, tree: Tree, tally: Tally) -> None:
+def _report_conversations(session: Session, tree: Tree, tally: Tally, topics: list[str]) -> None:
     """Report the conversations, in parts of the largest count that a report may have."""
     assignment = session.get_one(AreaAssignment, tally.assignment_id)
     reports = []
     for part, start in enumerate(range(0, tally.conversation, MAX_COUNT)):
         count, name = min(MAX_COUNT, tally.conversation - start), f"conversation {part}"
-        reports.append(door_report(assignment, tally.id, tally.on, count, tally.topics, name))
+        reports.append(door_report(assignment, tally.id, tally.on, count, topics, name))
     for outcome in log_conversations(session, tree, reports):
         outcome.result()

@@ -25,10 +25,9 @@ from services.campaign.area_assignments.history import (
 )
 from services.campaign.area_assignments.models import AreaAssignment
 from services.campaign.areas.progress import RoundProgress, add_progress
-from services.campaign.conversations.use_cases import allowed_topics, log_conversations
+from services.campaign.conversations.use_cases import log_conversations
 from services.campaign.households.models import OUTCOMES
 from services.campaign.households.use_cases import AreaSummary, household_id
-from services.campaign.topics.use_cases import known_topics
 from services.campaign.visits.events import VisitsLogged
 from services.campaign.visits.models import Visit
 from services.campaign.visits.retention import closed_rounds
@@ -64,12 +63,11 @@ def log_visits(
 
 
 def _is_replay(visit: Visit, request: VisitRequest) -> bool:
+    """Topics are not compared: no visit keeps them, so nobody can guess them by a replay."""
     return (
         visit.household_id == household_id(request.area_id, request.household)
         and visit.visited_at == request.visited_at
         and visit.outcome == request.outcome
-        # Some may have been dropped.
-        and set(visit.topics) <= set(request.topics)
         and request.assignment_id in (None, visit.assignment_id)
     )
 
@@ -92,7 +90,6 @@ class _VisitBatch:
         }
         self._campaigns = campaigns_of(session, chain(*self._assignments.values()))
         self._closed_rounds = closed_rounds(session, list(areas))
-        self._topics = known_topics(session, {topic for each in requests for topic in each.topics})
         self._now = clock.now()
 
     def check(self, request: VisitRequest) -> None:
@@ -164,12 +161,11 @@ class _VisitBatch:
                 round=assignment.round,
                 visited_at=request.visited_at,
                 outcome=request.outcome,
-                topics=self._topics_of(request, assignment),
                 logged_at=self._now,
             )
             if request.outcome == "conversation":
-                day, topics = self._day_of(request), visits[request.id].topics
-                reports.append(door_report(assignment, request.id, day, 1, topics))
+                day = self._day_of(request)
+                reports.append(door_report(assignment, request.id, day, 1, request.topics))
         if len(insert_ignore(self._session, Visit, list(visits.values()))) < len(visits):
             # A concurrent request used the id in another area.
             raise Conflict(ID_IN_USE)
@@ -177,12 +173,6 @@ class _VisitBatch:
             outcome.result()
         outbox.append(self._session, *self._events(requests))
         return visits
-
-    def _topics_of(self, request: VisitRequest, assignment: AreaAssignment) -> list[str]:
-        if request.outcome != "conversation":
-            return []
-        campaign = self._campaigns.get(assignment.campaign_id)
-        return allowed_topics(self._topics, campaign, request.topics)
 
     def _events(self, requests: list[VisitRequest]) -> list[VisitsLogged]:
         counts: defaultdict[tuple[UUID, date], Counter[str]] = defaultdict(Counter)

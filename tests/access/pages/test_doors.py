@@ -227,6 +227,8 @@ def test_a_volunteer_sees_the_next_door_and_every_answer_of_the_page(phone: Phon
     # A trial click fails if another element is in front.
     page.get_by_label("Våning 10, dörr 1").click(trial=True)
     expect(page.get_by_label("Våning 10, dörr 1")).to_be_in_viewport(ratio=1)
+    sent: list[str] = []
+    page.on("request", lambda request: sent.append(request.post_data or ""))
     page.get_by_label("Ämne").select_option("bostad")
     check_at_end(page)
 
@@ -236,8 +238,23 @@ def test_a_volunteer_sees_the_next_door_and_every_answer_of_the_page(phone: Phon
     page.get_by_role("button", name="Klar med området").click()
     expect(page.locator(".area")).to_contain_text("1 av 24 dörrar")
     phone.wait_until_sent()
-    stored = phone.system.call("GET", "campaign", f"/conversations?unit={UNIT}").json()["items"]
-    assert ["bostad"] in [each["topics"] for each in stored]
+    assert any('"topics":["bostad"]' in body for body in sent)
+
+
+@pytest.mark.long
+@pytest.mark.parametrize("mode", ["tally", "visits"])
+def test_volunteer_sees_addresses_also_offline(phone: Phone, mode: str) -> None:
+    entrances = [{"label": f"Ystadgatan {number}", "floors": 2, "doors": 2} for number in (5, 7)]
+    area = {"unit": UNIT, "name": "Möllan", "entrances": entrances, "mode": mode}
+    assert phone.system.call("POST", "campaign", "/areas", area).ok
+    phone.page.get_by_role("button", name="Hämta område").click()
+    expect(phone.page.locator(".area")).to_contain_text("0 av 8 dörrar")
+
+    phone.proxy.cut()
+    phone.page.reload()
+
+    expect(phone.page.get_by_text("Ystadgatan")).to_have_text(["Ystadgatan 5", "Ystadgatan 7"])
+    check_at_end(phone.page)
 
 
 @pytest.mark.long

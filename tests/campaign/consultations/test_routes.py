@@ -18,7 +18,6 @@ from tests.process import Running, answer_token, eventually
 
 DAY = timedelta(days=1)
 TODAY = clock.today()
-MONTH = TODAY.replace(day=1)
 
 
 @pytest.fixture(scope="module")
@@ -185,23 +184,6 @@ def test_an_input_is_answered_and_its_branch_sees_the_answer_of_its_own(campaign
     assert listed["items"] == [answered[1]]
     assert answered[1]["answer"] == reply["text"]
     assert (answered[1]["status"], answered[1]["from"]) == ("answered", "meeting")
-
-
-@pytest.mark.long
-def test_topics_are_shown_by_month(campaign: Running) -> None:
-    said = {"unit": "0003", "arena": "door", "held_on": str(TODAY), "count": 3}
-    for topics in (["skola", "vård"], ["skola"]):
-        assert post(campaign, "/conversations", {**said, "topics": topics})[0] == 201
-    expected = [
-        {"month": str(MONTH), "topic": "skola", "conversations": 6},
-        {"month": str(MONTH), "topic": "vård", "conversations": 3},
-    ]
-    path = "/conversations/topics?unit=syd"
-
-    eventually(
-        lambda: get(campaign, path) == (200, {"items": expected, "next": None}),
-        "topics counted",
-    )
 
 
 def test_the_conference_has_its_year_and_those_who_were_there(campaign: Running) -> None:

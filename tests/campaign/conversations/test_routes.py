@@ -127,7 +127,7 @@ def test_the_export_has_every_report_and_no_formula(campaign: Running) -> None:
 
     assert len({row["id"] for row in rows}) == len(rows) == MANY
     assert {row["logged_by"] for row in rows} == {"'=1+1"}
-    assert (rows[0]["topics"], rows[0]["count"], rows[0]["voided_at"]) == ("skola", "3", "")
+    assert (rows[0]["count"], rows[0]["voided_at"]) == ("3", "")
 
 
 def test_the_export_is_sent_as_it_is_read(campaign: Running) -> None:
@@ -221,7 +221,7 @@ def test_a_topic_is_dropped_and_named_until_the_party_adds_it(campaign: Running)
     status, answer = post(campaign, "/conversations", early)
     _, batch = post(campaign, "/conversations/batch", {"items": [early, body(), {}]})
 
-    assert (status, answer["topics"], answer["dropped_topics"]) == (201, ["skola"], ["badhus"])
+    assert (status, answer["dropped_topics"]) == (201, ["badhus"])
     results = [(each["status"], each.get("dropped_topics")) for each in batch["results"]]
     assert results == [("exists", ["badhus"]), ("created", None), ("rejected", None)]
     added = post(campaign, "/topics", {"words": ["badhus", "skola"]})
@@ -268,7 +268,7 @@ def test_an_import_answers_every_row_and_again_changes_nothing(
             found = [row["problem"].partition(":")[0] for row in csv.DictReader(kept)]
         assert found == [*bad.values()]
     (row,) = listed(campaign, "from=2021-03-01&to=2021-03-01")
-    assert (row["topics"], row["logged_by"]) == (["vård", "skola"], "v-1")
+    assert (row["count"], row["logged_by"]) == (2, "v-1")
 
 
 @pytest.mark.long

@@ -2,7 +2,7 @@
 
 from collections.abc import Iterator
 from dataclasses import replace
-from datetime import date
+from datetime import date, timedelta
 from pathlib import Path
 from typing import Any
 from uuid import uuid4
@@ -12,18 +12,14 @@ from sqlalchemy.orm import Session
 
 from infra import clock
 from infra.database import Database
-from infra.events import outbox
 from infra.organisation import units
 from services.campaign.conversations.schemas import ConversationRequest
 from services.campaign.conversations.use_cases import log_conversations
 from services.campaign.conversations.void import correct_conversation, void_conversation
-from services.campaign.topic_months.monthly_counts import count_next_events, list_topic_months
+from services.campaign.topic_months.monthly_counts import list_topic_months
 from services.campaign.topic_months.schemas import TopicMonthsQuery
-from tests.campaign.consultations.sample_consultations import NOW, migrated, sqlite
-from tests.databases import copied
-from tests.servers import PostgresServer
+from tests.campaign.consultations.sample_consultations import NOW, sqlite
 
-NAME = "campaign_topics"
 MAY, JUNE = date(2026, 5, 1), date(2026, 6, 1)
 
 
@@ -59,11 +55,10 @@ def log(session: Session, *reports: ConversationRequest) -> None:
     assert all(outcome.problem is None for outcome in outcomes)
 
 
-def follow(session: Session) -> None:
-    """Give what was told its positions, and count it."""
-    outbox.sequence(session)
-    while count_next_events(session):
-        pass
+def next_day() -> None:
+    """Move the clock that the fixture has stopped."""
+    tomorrow = clock.now() + timedelta(days=1)
+    clock.now = lambda: tomorrow
 
 
 def months(
@@ -79,7 +74,7 @@ def test_conversations_are_counted_by_topic_and_the_month_they_were_held(session
     first = report(topics=["skola", "vård"])
     log(session, first, report(count=3, topics=["skola", "skola"]), report(topics=[]))
     log(session, first, report(held_on=JUNE, unit="0003"))
-    follow(session)
+    next_day()
 
     assert months(session) == [(MAY, "skola", 5), (JUNE, "skola", 2), (MAY, "vård", 2)]
     assert months(session, "norr") == [(MAY, "skola", 5), (MAY, "vård", 2)]
@@ -96,13 +91,13 @@ def test_what_is_voided_or_corrected_is_taken_off_once(session: Session) -> None
     for _ in range(2):
         correct_conversation(session, units.load_tree(session), mistaken.id, right)
 
-    follow(session)
+    next_day()
     assert months(session) == [(MAY, "klimat", 1), (MAY, "skola", 5)]
 
 
 def test_the_list_is_read_in_pages(session: Session) -> None:
     log(session, report(topics=["skola", "vård"]), report(held_on=JUNE))
-    follow(session)
+    next_day()
     tree = units.load_tree(session)
     query = TopicMonthsQuery(unit="SE", first_day=MAY, last_day=JUNE, limit=2, cursor=None)
     first = list_topic_months(session, tree, query)
@@ -111,37 +106,9 @@ def test_the_list_is_read_in_pages(session: Session) -> None:
     assert [tuple(row) for row in (*first.items, *rest.items)] == months(session)
 
 
-@pytest.fixture(params=["sqlite", "postgresql"])
-def either(request: pytest.FixtureRequest, tmp_path: Path) -> Iterator[Database]:
-    """A database of each kind."""
-    if request.param == "sqlite":
-        made = sqlite(tmp_path)
-    else:
-        server: PostgresServer = request.getfixturevalue("databases")
-        made = migrated(copied(server, NAME, "campaign"))
-    yield made
-    made.close()
-
-
-def test_each_report_is_counted_once_however_often_and_in_how_many_pieces(
-    either: Database, monkeypatch: pytest.MonkeyPatch
-) -> None:
-    monkeypatch.setattr("services.campaign.topic_months.monthly_counts.BATCH_SIZE", 2)
-    with either.transaction() as session:
-        voided = report()
-        log(session, voided, report(topics=["skola", "skola", "vård"]), report(unit="0003"))
-        follow(session)
-    with either.transaction() as session:
-        void_conversation(session, voided.id, None)
-        follow(session)
-        assert not count_next_events(session)
-    with either.read_only() as session:
-        assert months(session) == [(MAY, "skola", 4), (MAY, "vård", 2)]
-
-
 def test_an_old_word_is_counted_as_the_one_that_replaced_it(session: Session) -> None:
-    log(session, report(topics=["jobb"]), report(topics=["arbete", "vård"]))
-    follow(session)
+    log(session, report(topics=["jobb"]), report(topics=["arbete", "jobb", "vård"]))
+    next_day()
 
     assert months(session) == [(MAY, "arbete", 4), (MAY, "vård", 2)]
     assert months(session, limit=1) == [(MAY, "arbete", 4)]

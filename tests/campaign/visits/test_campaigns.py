@@ -6,6 +6,7 @@ from pathlib import Path
 from uuid import UUID
 
 import pytest
+from sqlalchemy import select
 
 from infra import clock
 from infra.database import Database
@@ -13,6 +14,8 @@ from infra.organisation import units
 from services.campaign.campaigns.inactive_branches import list_inactive_branches
 from services.campaign.campaigns.models import Campaign
 from services.campaign.campaigns.progress import campaign_progress
+from services.campaign.conversations.models import TopicCount
+from services.campaign.visits.dropped_topics import find_dropped_topics
 from tests.campaign.campaigns import sample_campaigns
 from tests.campaign.visits.sample_visits import DAY, START, assigned, logged, made, reported, visit
 from tests.campaign.visits.test_tallies import log as log_tally
@@ -67,10 +70,13 @@ def test_a_topic_of_the_door_is_counted_if_the_campaign_has_it(
 
     assert logged(database, sent, visit(visited, "b", "declined", topics=topics)) == [True, True]
     assert logged(database, sent) == [False]
-    stored, _ = log_tally(database, counted, tally(topics=topics))
+    tallied = tally(topics=topics)
+    stored, _ = log_tally(database, counted, tallied)
 
-    assert stored.topics == ["skola"]
-    assert [data["topics"] for data in reported(database)] == [["skola"], ["skola"]]
+    with database.read_only() as session:
+        counts = session.execute(select(TopicCount.topic, TopicCount.conversations))
+        assert [tuple(row) for row in counts] == [("skola", 1), ("skola", 1)]
+        assert find_dropped_topics(session, [(tallied, stored)]) == {stored.id: topics[1:]}
 
 
 def test_nothing_counts_after_the_campaign_and_the_answer_says_what_to_do(

@@ -10,7 +10,7 @@ import pytest
 from infra import clock
 from tests import fork_server
 from tests.campaign.visits.sample_visits import START, area, assign, made
-from tests.process import Running
+from tests.process import Running, eventually
 
 NOBODY = "6f1d0f0e-8a37-4d0a-9f39-0d2b2c0c4a11"
 AT = "2026-03-02T17:00:00+01:00"
@@ -18,7 +18,7 @@ ON = "2026-03-02"
 TOMORROW = (clock.today() + timedelta(days=1)).isoformat()
 NUMBERS = {"no_answer": 2, "declined": 1, "return_later": 0, "conversation": 3}
 
-REPORTED = {"topics": [], "dropped_topics": [], "voided_at": None}
+REPORTED = {"dropped_topics": [], "voided_at": None}
 
 Row = dict[str, Any]
 
@@ -40,9 +40,10 @@ def campaign(tmp_path_factory: pytest.TempPathFactory, areas: dict[str, str]) ->
             found = area(session, 10)
             areas[name] = str(found)
             assign(session, found, mode=mode, assignee=name)
-        north = area(session, 10, unit="0180")
-        assign(session, north)
-        areas["north"] = str(north)
+        for name in ("north", "topics"):
+            in_stockholm = area(session, 10, unit="0180")
+            assign(session, in_stockholm)
+            areas[name] = str(in_stockholm)
     database.close()
     running = fork_server.start(["campaign"], home)
     yield running
@@ -271,3 +272,28 @@ def test_every_route_needs_its_scope(campaign: Running, areas: dict[str, str]) -
     for method, path, body in [*ROUTES, *written, ("GET", "/areas/progress", None)]:
         other = "campaign:read" if method == "POST" else "campaign:write"
         assert call(campaign, method, path.format(areas["bad"]), body, scopes=other)[0] == 403
+
+
+def test_no_response_export_or_event_has_topics(campaign: Running, areas: dict[str, str]) -> None:
+    door = {"area_id": areas["topics"], "household": "a", "visited_at": AT}
+    sent = {**door, "id": str(uuid4()), "outcome": "conversation", "topics": ["klimat", "okänt"]}
+    logged, again = (call(campaign, "POST", "/visits", sent) for _ in range(2))
+    declined = {**sent, "id": str(uuid4()), "household": "b", "outcome": "declined"}
+    _, batch = call(campaign, "POST", "/visits/batch", {"items": [sent, declined]})
+    voided = call(campaign, "POST", f"/visits/{sent['id']}/void", {})
+
+    def read(path: str) -> str:
+        response = campaign.call("GET", "campaign", path)
+        assert response.status_code == 200
+        return response.text
+
+    def feed() -> str:
+        return read("/events?limit=5000")
+
+    eventually(lambda: feed().count(areas["topics"]) >= 6, "the visits and the void are published")
+    shown = [read(f"/conversations{ending}") for ending in ("", ".csv", ".jsonl")]
+    shown += [read(f"/conversations/topics?from={ON}"), feed(), str([logged, again, voided])]
+    assert (logged[0], again[0], voided[0]) == (201, 200, 200)
+    assert [text for text in shown if "klimat" in text] == []
+    assert logged[1]["dropped_topics"] == ["okänt"]
+    assert [each["dropped_topics"] for each in batch["results"]] == [["okänt"], sent["topics"]]

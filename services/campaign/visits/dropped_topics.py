@@ -1,0 +1,44 @@
+from collections.abc import Iterable
+from uuid import UUID
+
+from sqlalchemy.orm import Session
+
+from infra.queries import rows_by_id
+from services.campaign.area_assignments.history import campaigns_of
+from services.campaign.area_assignments.models import AreaAssignment
+from services.campaign.conversations.use_cases import allowed_topics
+from services.campaign.topics.use_cases import known_topics
+from services.campaign.visits.models import Tally, Visit
+from services.campaign.visits.schemas import TallyRequest, VisitRequest
+
+
+def find_dropped_topics(
+    session: Session, reports: Iterable[tuple[VisitRequest | TallyRequest, Visit | Tally | None]]
+) -> dict[UUID, list[str]]:
+    """By id, the topics of the requests that do not count, where there are any.
+
+    Each request comes with its stored report, or None if it was refused.
+    """
+    with_topics = [
+        (request.topics, stored) for request, stored in reports if stored and request.topics
+    ]
+    if not with_topics:
+        return {}
+    known = known_topics(session, {topic for topics, _ in with_topics for topic in topics})
+    assignments = rows_by_id(
+        session, AreaAssignment, {each.assignment_id for _, each in with_topics}
+    )
+    campaigns = campaigns_of(session, assignments.values())
+    dropped = {}
+    for topics, stored in with_topics:
+        campaign = campaigns.get(assignments[stored.assignment_id].campaign_id)
+        counted = allowed_topics(known, campaign, topics) if _has_conversation(stored) else []
+        if words := [topic for topic in topics if topic not in counted]:
+            dropped[stored.id] = words
+    return dropped
+
+
+def _has_conversation(report: Visit | Tally) -> bool:
+    return (
+        report.outcome == "conversation" if isinstance(report, Visit) else report.conversation > 0
+    )

@@ -269,6 +269,8 @@ def test_a_list_is_answered_as_documented_to_its_last_item(given: Given, api: Ap
         query = {"limit": "500"} if "limit" in op.query else {}
         answer = api.send(op, query=query)
         check(op, answer)
+        if op.path == "/conversations/topics":
+            continue  # Today's reports count tomorrow.
         if op.path not in ("/dead-letters", "/areas/held", "/harassment-reports", "/trials"):
             assert answer.json()["items"], f"{op} has something to show"
 

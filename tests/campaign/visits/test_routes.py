@@ -9,7 +9,8 @@ import pytest
 
 from infra import clock
 from tests import fork_server
-from tests.campaign.visits.sample_visits import START, area, assign, made
+from tests.campaign.visits import sample_visits
+from tests.campaign.visits.sample_visits import DAY, START, area, assign, log, made
 from tests.process import Running, eventually
 
 NOBODY = "6f1d0f0e-8a37-4d0a-9f39-0d2b2c0c4a11"
@@ -40,10 +41,16 @@ def campaign(tmp_path_factory: pytest.TempPathFactory, areas: dict[str, str]) ->
             found = area(session, 10)
             areas[name] = str(found)
             assign(session, found, mode=mode, assignee=name)
-        for name in ("north", "topics"):
+        for name in ("north", "topics", "earlier"):
             in_stockholm = area(session, 10, unit="0180")
             assign(session, in_stockholm)
             areas[name] = str(in_stockholm)
+        with pytest.MonkeyPatch.context() as earlier:
+            earlier.setattr(clock, "now", lambda: START + DAY)
+            log(
+                session,
+                [sample_visits.visit(in_stockholm, "earlier", "conversation", topics=["skola"])],
+            )
     database.close()
     running = fork_server.start(["campaign"], home)
     yield running
@@ -292,7 +299,9 @@ def test_no_response_export_or_event_has_topics(campaign: Running, areas: dict[s
 
     eventually(lambda: feed().count(areas["topics"]) >= 6, "the visits and the void are published")
     shown = [read(f"/conversations{ending}") for ending in ("", ".csv", ".jsonl")]
-    shown += [read(f"/conversations/topics?from={ON}"), feed(), str([logged, again, voided])]
+    _, months = call(campaign, "GET", f"/conversations/topics?unit=0180&from={ON}")
+    shown += [feed(), str([logged, again, voided])]
+    assert months["items"] == [{"month": "2026-03-01", "topic": "skola", "conversations": 1}]
     assert (logged[0], again[0], voided[0]) == (201, 200, 200)
     assert [text for text in shown if "klimat" in text] == []
     assert logged[1]["dropped_topics"] == ["okänt"]

@@ -701,6 +701,23 @@ channels:
           autoDelete: false
           vhost: /
         bindingVersion: 0.3.0
+  membership.prospect_signup_withdrawn.v1:
+    address: prospect_signup_withdrawn
+    title: membership.prospect_signup_withdrawn.v1
+    description: Exchange `membership.events`, routing key `prospect_signup_withdrawn`.
+    messages:
+      event:
+        $ref: '#/components/messages/membership.prospect_signup_withdrawn.v1'
+    bindings:
+      amqp:
+        is: routingKey
+        exchange:
+          name: membership.events
+          type: topic
+          durable: true
+          autoDelete: false
+          vhost: /
+        bindingVersion: 0.3.0
   membership.prospect_withdrawn.v1:
     address: prospect_withdrawn
     title: membership.prospect_withdrawn.v1
@@ -1477,6 +1494,19 @@ operations:
         deliveryMode: 2
         mandatory: true
         bindingVersion: 0.3.0
+  membership.publishes.membership.prospect_signup_withdrawn.v1:
+    action: send
+    channel:
+      $ref: '#/channels/membership.prospect_signup_withdrawn.v1'
+    messages:
+    - $ref: '#/channels/membership.prospect_signup_withdrawn.v1/messages/event'
+    tags:
+    - name: membership
+    bindings:
+      amqp:
+        deliveryMode: 2
+        mandatory: true
+        bindingVersion: 0.3.0
   membership.publishes.membership.prospect_withdrawn.v1:
     action: send
     channel:
@@ -2144,7 +2174,16 @@ operations:
     - $ref: '#/channels/membership.prospect_signed_up.v1/messages/event'
     tags:
     - name: campaign
-    description: Reads `prospect_id`, `activity_id`.
+    description: Reads `activity_id`, `signup_id`, `prospect_id`.
+  campaign.withdraw_public_signups.membership.prospect_signup_withdrawn.v1:
+    action: receive
+    channel:
+      $ref: '#/channels/membership.prospect_signup_withdrawn.v1'
+    messages:
+    - $ref: '#/channels/membership.prospect_signup_withdrawn.v1/messages/event'
+    tags:
+    - name: campaign
+    description: Reads `activity_id`, `signup_id`.
   campaign.forget_prospects.membership.prospect_withdrawn.v1:
     action: receive
     channel:
@@ -2154,6 +2193,15 @@ operations:
     tags:
     - name: campaign
     description: Reads `prospect_id`.
+  metrics.count_others.membership.prospect_withdrawn.v1:
+    action: receive
+    channel:
+      $ref: '#/channels/membership.prospect_withdrawn.v1'
+    messages:
+    - $ref: '#/channels/membership.prospect_withdrawn.v1/messages/event'
+    tags:
+    - name: metrics
+    description: Reads `unit`, `source`, `registered_on`, `asked_on`.
   metrics.count_segments.membership.segment_counted.v1:
     action: receive
     channel:
@@ -3880,12 +3928,48 @@ components:
           data:
             prospect_id: 019ac0de-5a2a-7111-9d00-2b6f3c1e7a90
             activity_id: 019ac0de-5a2a-7111-9d00-2b6f3c1e7a90
+            signup_id: 019ac0de-5a2a-7111-9d00-2b6f3c1e7a90
+          position: 9007199254740991
+          epoch: 0b9f7f0e-6a54-4d0e-9a51-5f0a6d0c7f11
+    membership.prospect_signup_withdrawn.v1:
+      name: membership.prospect_signup_withdrawn.v1
+      title: prospect_signup_withdrawn
+      summary: A sign-up from the public page was withdrawn, and the person stays a prospect.
+      contentType: application/json
+      payload:
+        allOf:
+        - $ref: '#/components/schemas/envelope'
+        - type: object
+          properties:
+            source:
+              const: /membership
+            type:
+              const: membership.prospect_signup_withdrawn.v1
+            dataschema:
+              const: urn:samtal:membership.prospect_signup_withdrawn.v1
+            data:
+              $ref: '#/components/schemas/membership.prospect_signup_withdrawn.v1'
+      examples:
+      - payload:
+          specversion: '1.0'
+          id: 019ac0de-5a2b-7c3d-8e4f-a0b1c2d3e4f5
+          source: /membership
+          type: membership.prospect_signup_withdrawn.v1
+          subject: prospect/019ac0de-5a2a-7111-9d00-2b6f3c1e7a90
+          time: '2026-05-01T16:20:31.482913Z'
+          datacontenttype: application/json
+          dataschema: urn:samtal:membership.prospect_signup_withdrawn.v1
+          correlationid: 019ac0de-5a2b-7c3d-8e4f-a0b1c2d3e4f5
+          data:
+            prospect_id: 019ac0de-5a2a-7111-9d00-2b6f3c1e7a90
+            activity_id: 019ac0de-5a2a-7111-9d00-2b6f3c1e7a90
+            signup_id: 019ac0de-5a2a-7111-9d00-2b6f3c1e7a90
           position: 9007199254740991
           epoch: 0b9f7f0e-6a54-4d0e-9a51-5f0a6d0c7f11
     membership.prospect_withdrawn.v1:
       name: membership.prospect_withdrawn.v1
       title: prospect_withdrawn
-      summary: A person deleted the details that they left on the public page.
+      summary: All requests of a prospect from the public page were withdrawn, or discarded as spam.
       contentType: application/json
       payload:
         allOf:
@@ -3913,6 +3997,10 @@ components:
           correlationid: 019ac0de-5a2b-7c3d-8e4f-a0b1c2d3e4f5
           data:
             prospect_id: 019ac0de-5a2a-7111-9d00-2b6f3c1e7a90
+            unit: '1280'
+            source: digital
+            registered_on: '2026-05-01'
+            asked_on: '2026-05-01'
           position: 9007199254740991
           epoch: 0b9f7f0e-6a54-4d0e-9a51-5f0a6d0c7f11
     membership.segment_counted.v1:
@@ -6170,7 +6258,7 @@ components:
     membership.prospect_signed_up.v1:
       title: membership.prospect_signed_up.v1
       description: A person said on the public page that they come to an activity. Nobody has checked
-        it.
+        it. Of two sign-ups of one prospect to one activity, the later has the greater `signup_id`.
       x-subject: prospect/{prospect_id}
       type: object
       properties:
@@ -6180,20 +6268,71 @@ components:
         activity_id:
           type: string
           format: uuid
+        signup_id:
+          type: string
+          format: uuid
       required:
       - prospect_id
       - activity_id
-    membership.prospect_withdrawn.v1:
-      title: membership.prospect_withdrawn.v1
-      description: A person deleted the details that they left on the public page.
+      - signup_id
+    membership.prospect_signup_withdrawn.v1:
+      title: membership.prospect_signup_withdrawn.v1
+      description: A sign-up from the public page was withdrawn, and the person stays a prospect.
       x-subject: prospect/{prospect_id}
       type: object
       properties:
         prospect_id:
           type: string
           format: uuid
+        activity_id:
+          type: string
+          format: uuid
+        signup_id:
+          type: string
+          format: uuid
       required:
       - prospect_id
+      - activity_id
+      - signup_id
+    membership.prospect_withdrawn.v1:
+      title: membership.prospect_withdrawn.v1
+      description: All requests of a prospect from the public page were withdrawn, or discarded as spam.
+        The prospect counts no more, and has no sign-ups. `asked_on` is the day of the first ask.
+      x-subject: prospect/{prospect_id}
+      type: object
+      properties:
+        prospect_id:
+          type: string
+          format: uuid
+        unit:
+          type: string
+          pattern: ^[A-Za-z0-9](?:[A-Za-z0-9-]{0,62}[A-Za-z0-9])?$
+          description: 'A unit''s code: letters, digits and hyphens, at most 64.'
+          examples:
+          - '1280'
+          - SE
+          - stockholms-lan
+          - 1280-rosengard
+        source:
+          type: string
+          enum:
+          - digital
+          - recruiter
+          - conversation
+          - activity
+          - union
+          - import
+        registered_on:
+          type: string
+          format: date
+        asked_on:
+          type: string
+          format: date
+      required:
+      - prospect_id
+      - unit
+      - source
+      - registered_on
     membership.segment_counted.v1:
       title: membership.segment_counted.v1
       description: The number of members of a district, or of the party, who are in a segment on a day.

@@ -67,6 +67,10 @@ def invalid(field: str, message: str) -> Invalid:
     return Invalid(message, {field: [message]})
 
 
+class TooManyRequests(Problem):
+    status, title = 429, "Too many requests"
+
+
 class Unavailable(Problem):
     """The database is unavailable, or the service at capacity. The caller should retry."""
 

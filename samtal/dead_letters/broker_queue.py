@@ -43,11 +43,14 @@ def command() -> None:
 def show(service: str, limit: int) -> None:
     """Show the oldest messages. They stay in the queue."""
     with connect(_load_settings()) as connection:
+        total, _ = queue_counts(connection, dead_letter_queue_of(service)) or (0, 0)
         messages = list(_consume(connection.channel(), service, limit))
         for message in messages:
             _print(message)
     if not messages:
         click.echo(f"{dead_letter_queue_of(service)} is empty.")
+    elif total > len(messages):
+        click.echo(f"These are the oldest {len(messages)} of {total}. Raise --limit to see more.")
 
 
 @command.command("retry")

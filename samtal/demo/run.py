@@ -62,3 +62,5 @@ def _print_differences(differences: list[Difference], where: str) -> None:
     )
     for difference in differences[:MAX_PRINTED_DIFFERENCES]:
         click.echo(f"  {difference}", err=True)
+    if len(differences) > MAX_PRINTED_DIFFERENCES:
+        click.echo(f"  and {len(differences) - MAX_PRINTED_DIFFERENCES} more", err=True)

@@ -162,6 +162,13 @@ class Given:
         assert self.api.system.call("POST", "membership", "/interest", body).ok
         return str(body["key"])
 
+    def curious_prospect(self) -> str:
+        """A new prospect from the public form, whom an officer has registered too."""
+        form = _interest(self) | {"phone": None}
+        assert self.api.system.call("POST", "membership", "/interest", form).ok
+        person = {name: form[name] for name in ("unit", "name", "phone", "email")}
+        return str(self._done("POST", "membership", "/prospects", _prospect(self) | person)["id"])
+
     def task(self) -> str:
         """A new task that nobody has."""
         return str(self._done("POST", "membership", "/tasks", _task(self))["id"])
@@ -734,7 +741,7 @@ def _interest(given: Given) -> Body:
         "unit": given.home,
         "wish": "know_more",
         "name": "Kim Öst",
-        "phone": "+46701740605",
+        "phone": f"+4670{uuid4().int % 10**7:07}",
         "email": f"{uuid4().hex}@example.se",
         "consent": True,
         "activity_id": given.activity_id,
@@ -781,6 +788,7 @@ BODIES: dict[str, Callable[[Given], Body]] = {
     "membership POST /members": _member,
     "membership POST /members/batch": lambda given: {"items": [_member(given)]},
     "membership POST /members/search": lambda given: {"name": "Öberg", "unit": given.home},
+    "membership POST /prospects/search": lambda given: {"name": "Öberg", "unit": given.home},
     "membership PATCH /members/{member_id}": lambda _: {
         "interests": ["vård"],
         "competences": ["juridik"],
@@ -1024,6 +1032,7 @@ BODIES: dict[str, Callable[[Given], Body]] = {
     "access POST /trials/begin": lambda _: {"role": "volunteer", "unit": "1280"},
     "access POST /sessions/{session_id}/revoke": lambda _: {},
     "membership POST /interest": _interest,
+    "membership POST /prospects/{prospect_id}/discard": lambda _: {},
     "membership POST /interest/withdraw": lambda given: {"key": given.interest_key()},
 }
 
@@ -1126,6 +1135,7 @@ IN_PATHS: dict[str, Callable[[Given], object]] = {
 }
 
 IN_PATHS_OF: dict[str, dict[str, Callable[[Given], object]]] = {
+    "membership POST /prospects/{prospect_id}/discard": {"prospect_id": Given.curious_prospect},
     "membership POST /members/{member_id}/rejoin": {"member_id": Given.former_member},
     "membership POST /members/{member_id}/erase": {"member_id": Given.former_member},
     "membership PUT /units/{code}/harassment-contacts": {"code": lambda given: given.district},

@@ -60,6 +60,7 @@ OF_THE_PAST = {
     "campaign POST /areas/take-back",
     "campaign POST /conversations/void",
     "membership POST /members/search",
+    "membership POST /prospects/search",
     "metrics PUT /baselines/{key}",
     "metrics POST /snapshots",
 }

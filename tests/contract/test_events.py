@@ -201,8 +201,23 @@ EVENTS: dict[str, Body] = {
         "registered_on?": "day",
     },
     "membership.prospect_asked.v1": {"prospect_id": "id", "unit": "unit", "asked_on": "day"},
-    "membership.prospect_signed_up.v1": {"prospect_id": "id", "activity_id": "id"},
-    "membership.prospect_withdrawn.v1": {"prospect_id": "id"},
+    "membership.prospect_signed_up.v1": {
+        "prospect_id": "id",
+        "activity_id": "id",
+        "signup_id": "id",
+    },
+    "membership.prospect_signup_withdrawn.v1": {
+        "prospect_id": "id",
+        "activity_id": "id",
+        "signup_id": "id",
+    },
+    "membership.prospect_withdrawn.v1": {
+        "prospect_id": "id",
+        "unit": "unit",
+        "source": SOURCES,
+        "registered_on": "day",
+        "asked_on?": "day",
+    },
     "membership.segment_counted.v1": {
         "unit": "unit",
         "on": "day",
@@ -417,6 +432,10 @@ def drive(given: Given) -> None:
         ("membership POST /members/{member_id}/merge/void", {"member_id": given.merged_member()}),
         ("membership POST /prospects/{prospect_id}/asks", {"prospect_id": given.prospect()}),
         ("membership POST /interest/withdraw", {}),
+        (
+            "membership POST /prospects/{prospect_id}/discard",
+            {"prospect_id": given.curious_prospect()},
+        ),
         ("membership POST /assignments/{assignment_id}/end", {"assignment_id": assignment}),
         ("membership POST /assignments/{assignment_id}/void", {"assignment_id": assignment}),
         ("membership POST /mentorships/{mentorship_id}/end", {"mentorship_id": mentorship}),

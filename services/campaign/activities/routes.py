@@ -36,13 +36,22 @@ class ActivityRoutes(Service):
         ]
         return Page(items, page.next)
 
-    @route("GET", "/activities/open", None, response=schemas.OpenActivity)
-    def list_open_activities(self, query: schemas.OpenActivitiesQuery) -> Page[Activity]:
+    @route("GET", "/activities/open", None)
+    def list_open_activities(
+        self, query: schemas.OpenActivitiesQuery
+    ) -> Page[schemas.OpenActivity]:
         """List what is planned and open to all in a unit, above it and in its neighbours."""
         with self.database.read_only() as session:
             tree = self.unit_tree(session)
             tree.check_known(query.unit)
-            return queries.list_open_activities(session, tree, query)
+            page = queries.list_open_activities(session, tree, query)
+        items = []
+        for activity in page.items:
+            organiser = None
+            if not tree.within(activity.unit, query.unit):
+                organiser = from_attributes(schemas.Organiser, tree.check_known(activity.unit))
+            items.append(from_attributes(schemas.OpenActivity, activity, organiser=organiser))
+        return Page(items, page.next)
 
     @route("GET", "/activities.csv", "campaign:read")
     def export_activities(self, query: schemas.ActivitiesExportQuery) -> Raw:

@@ -115,8 +115,17 @@ class ListedActivity(ActivityResponse):
 
 
 @dataclass(frozen=True, kw_only=True)
+class Organiser:
+    name: Annotated[str, Text()]
+    kind: Annotated[str, Text()]
+
+
+@dataclass(frozen=True, kw_only=True)
 class OpenActivity:
-    """The public details of an open activity. Participants get its link when they sign up."""
+    """The public details of an open activity. Participants get its link when they sign up.
+
+    `organiser` is the activity's unit; null if that is the unit of the query, or below it.
+    """
 
     id: Annotated[UUID, Id()]
     unit: Annotated[str, Code()]
@@ -127,6 +136,7 @@ class OpenActivity:
     place: Annotated[str | None, Text(allow_none=True)]
     starts_at: Annotated[datetime, Moment()]
     ends_at: Annotated[datetime, Moment()]
+    organiser: Annotated[Organiser | None, nested(Organiser, allow_none=True)]
 
 
 @dataclass(frozen=True, kw_only=True)

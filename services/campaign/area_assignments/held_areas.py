@@ -17,11 +17,8 @@ from services.campaign.households.schemas import MAX_HOUSEHOLDS, DoorResponse
 from services.campaign.households.use_cases import AreaSummary, list_next_doors
 from services.campaign.topics.models import Topic
 
-MAX_AREAS = 20
 MAX_DOORS = 200
 """The next doors of an area for tallies: more than anybody visits in an evening."""
-
-MAX_TOPICS = 100
 
 
 def list_held_areas(
@@ -37,12 +34,11 @@ def list_held_areas(
             is_within(AreaAssignment.unit, tree, unit),
         )
         .order_by(AreaAssignment.assigned_at.desc(), AreaAssignment.id)
-        .limit(MAX_AREAS)
     )
     rows = session.execute(query).all()
     campaigns = campaigns_of(session, [row.AreaAssignment for row in rows])
     topics = select(Topic.word).where(Topic.word.not_in(ALIASES)).order_by(Topic.word)
-    party_topics = session.scalars(topics.limit(MAX_TOPICS)).all()
+    party_topics = session.scalars(topics).all()
     areas = []
     for assignment, name, households, entrances in rows:
         campaign = campaigns.get(assignment.campaign_id)

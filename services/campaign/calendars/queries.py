@@ -32,10 +32,18 @@ def _wheel_entries(session: Session, tree: Tree, unit: str, since: date) -> Iter
         .order_by(WheelEntry.from_on.desc(), WheelEntry.id.desc())
     )
     entries = [entry for entry in session.scalars(query) if entry.applies_to(tree, unit)]
+    if len(entries) > MAX_ENTRIES:
+        yield _omission(f"omitted-{unit}@wheel.samtal", "årshjulet", entries[MAX_ENTRIES].from_on)
     entries = entries[:MAX_ENTRIES]
     adaptations = adaptations_for_unit(session, tree, entries, unit)
     for entry in reversed(entries):
         yield _wheel_entry(entry, adaptations[entry.id], unit)
+
+
+def _omission(uid: str, what: str, day: date) -> Occasion:
+    """An entry that tells the reader where the calendar is cut."""
+    title = f"Kalendern är full: {what} före denna dag visas inte"
+    return Occasion(f"{day}-{uid}", title, day, day + timedelta(days=1), 0, False, None)
 
 
 def _wheel_entry(entry: WheelEntry, adaptations: list[WheelAdaptation], unit: str) -> Occasion:
@@ -60,9 +68,12 @@ def _activities(session: Session, tree: Tree, unit: str, since: date) -> Iterato
         select(Activity)
         .where(Activity.unit.in_(tree.path(unit)), Activity.open, Activity.starts_at >= first)
         .order_by(Activity.starts_at.desc(), Activity.id.desc())
-        .limit(MAX_ENTRIES)
+        .limit(MAX_ENTRIES + 1)
     )
-    for activity in reversed(session.scalars(query).all()):
+    activities = session.scalars(query).all()
+    if len(activities) > MAX_ENTRIES:
+        yield _omission(f"omitted-{unit}@activity.samtal", "mötena", activities[-1].held_on)
+    for activity in reversed(activities[:MAX_ENTRIES]):
         node = tree.get(activity.unit)
         yield Occasion(
             uid=f"{activity.id}@activity.samtal",

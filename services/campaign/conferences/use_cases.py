@@ -19,7 +19,6 @@ from services.campaign.conferences.schemas import ConferenceReply
 from services.campaign.wheel.models import Wheel
 
 INVITED_KINDS = ("branch", "district")
-MAX_WHEELS = 100
 
 
 def attend_conference(
@@ -78,5 +77,5 @@ def conference_of_year(session: Session, tree: Tree, year: int, unit: str) -> Co
         status=activity.status,
         present=sorted(code for code in present if tree.within(code, unit)),
         absent=sorted(code for code in set(invited) - set(present) if tree.within(code, unit)),
-        wheels=list(session.scalars(wheels.order_by(Wheel.id).limit(MAX_WHEELS))),
+        wheels=list(session.scalars(wheels.order_by(Wheel.id))),
     )

@@ -34,12 +34,14 @@ class HouseholdRoutes(Service):
         """Show the next doors of an area: not visited in this round, then those to return to."""
         with self.database.read_only() as session:
             area = self._get_area_summary(session, area_id)
-            households = list_next_doors(session, area, query.limit)
+            households = list_next_doors(session, area, query.limit + 1)
         doors = [
             from_attributes(schemas.DoorResponse, each, household=each.reference)
-            for each in households
+            for each in households[: query.limit]
         ]
-        return schemas.DoorsResponse(area_id=area.id, round=area.round, doors=doors)
+        return schemas.DoorsResponse(
+            area_id=area.id, round=area.round, doors=doors, truncated=len(households) > query.limit
+        )
 
     @route("GET", "/areas/<uuid:area_id>/progress", "campaign:read")
     def show_progress(self, area_id: UUID) -> schemas.AreaProgressResponse:

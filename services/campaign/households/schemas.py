@@ -5,7 +5,7 @@ from uuid import UUID
 
 from marshmallow import fields
 
-from infra.fields import Code, Count, Id, Items, Moment, QueryCount, Text, Word
+from infra.fields import Code, Count, Flag, Id, Items, Moment, QueryCount, Text, Word
 from infra.schema import nested
 from services.campaign.fields import ImpersonalText
 from services.campaign.households.models import OUTCOMES
@@ -50,9 +50,12 @@ class DoorResponse:
 
 @dataclass(frozen=True, kw_only=True)
 class DoorsResponse:
+    """If `truncated`, more doors are left than `limit`."""
+
     area_id: Annotated[UUID, Id()]
     round: Annotated[int, Count(1)]
     doors: Annotated[list[DoorResponse], fields.List(nested(DoorResponse))]
+    truncated: Annotated[bool, Flag()]
 
 
 @dataclass(frozen=True, kw_only=True)

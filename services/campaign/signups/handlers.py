@@ -2,8 +2,8 @@ from sqlalchemy.orm import Session
 
 from infra.events.event import Event
 from infra.service import Service, subscribe
-from services.campaign.signups.schemas import SignedUpData
-from services.campaign.signups.use_cases import sign_up_prospect
+from services.campaign.signups.schemas import SignedUpData, WithdrawnSignupData
+from services.campaign.signups.use_cases import sign_up_prospect, withdraw_public_signup
 
 
 class SignupHandlers(Service):
@@ -12,3 +12,8 @@ class SignupHandlers(Service):
         # In one order, so that two batches never wait for each other's activities.
         for event in sorted(events, key=lambda event: event.data["activity_id"]):
             sign_up_prospect(session, **event.data)
+
+    @subscribe("membership.prospect_signup_withdrawn.v1", WithdrawnSignupData)
+    def withdraw_public_signups(self, session: Session, events: list[Event]) -> None:
+        for event in sorted(events, key=lambda event: event.data["activity_id"]):
+            withdraw_public_signup(session, **event.data)

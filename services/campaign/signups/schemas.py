@@ -10,9 +10,13 @@ from infra.query_strings import Paging
 SIGNUP_STATUSES = ("signed_up", "waiting", "cancelled")
 
 
-class SignedUpData(Data):
-    prospect_id = Id(required=True)
+class WithdrawnSignupData(Data):
     activity_id = Id(required=True)
+    signup_id = Id(required=True)
+
+
+class SignedUpData(WithdrawnSignupData):
+    prospect_id = Id(required=True)
 
 
 @dataclass(frozen=True, kw_only=True)

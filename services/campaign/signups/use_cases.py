@@ -12,7 +12,6 @@ from infra import clock
 from infra.database.paging import Page, page
 from infra.errors import Conflict, Invalid, NotFound, invalid
 from infra.idempotent_create import create_one
-from infra.ids import new_id
 from infra.queries import matches
 from services.campaign.activities.models import Activity
 from services.campaign.activities.queries import get_activity
@@ -57,7 +56,9 @@ def sign_up(session: Session, activity: Activity, request: SignupRequest) -> tup
     )
 
 
-def sign_up_prospect(session: Session, activity_id: UUID, prospect_id: UUID) -> None:
+def sign_up_prospect(
+    session: Session, activity_id: UUID, prospect_id: UUID, signup_id: UUID
+) -> None:
     """Sign up a prospect who said on the public page that they come to an activity.
 
     Anybody can send any ids there, so a sign-up that is not possible is ignored.
@@ -65,8 +66,14 @@ def sign_up_prospect(session: Session, activity_id: UUID, prospect_id: UUID) -> 
     if is_erased(session, prospect_id) or session.get(Activity, activity_id) is None:
         return
     activity = get_activity(session, activity_id, lock=True)
+    if session.get(Signup, signup_id) is not None:
+        return
+    # A prospect gets a new sign-up only after a withdrawal, which may not have arrived yet.
+    replaced = (Signup.prospect_id == prospect_id) & Signup.public & (Signup.id < signup_id)
+    for earlier in session.scalars(_active_signups(activity).where(replaced)).all():
+        earlier.status = "cancelled"
     signup = Signup(
-        id=new_id(),
+        id=signup_id,
         activity_id=activity.id,
         number=_next_number(session, activity),
         prospect_id=prospect_id,
@@ -79,6 +86,20 @@ def sign_up_prospect(session: Session, activity_id: UUID, prospect_id: UUID) -> 
     except (Conflict, Invalid):
         return
     session.add(signup)
+
+
+def withdraw_public_signup(session: Session, activity_id: UUID, signup_id: UUID) -> None:
+    """Cancel a sign-up from the public page, also one that has not arrived yet."""
+    if session.get(Activity, activity_id) is None:
+        return
+    activity = get_activity(session, activity_id, lock=True)
+    signup = session.get(Signup, signup_id)
+    if signup is None:
+        number = _next_number(session, activity)
+        values = {"number": number, "remote": False, "public": True, "status": "cancelled"}
+        session.add(Signup(id=signup_id, activity_id=activity_id, **values))
+    elif activity.status == "planned":
+        signup.status = "cancelled"
 
 
 def _next_number(session: Session, activity: Activity) -> int:

@@ -1,6 +1,9 @@
+from uuid import UUID
+
 from infra.http import route
 from services.membership.dependencies import MembershipRoutesBase
 from services.membership.interest_form import schemas, use_cases
+from services.membership.prospects.models import Prospect
 
 MAX_BODY = 2000
 
@@ -8,7 +11,10 @@ MAX_BODY = 2000
 class InterestRoutes(MembershipRoutesBase):
     @route("POST", "/interest", None, max_body=MAX_BODY)
     def register_interest(self, body: schemas.InterestRequest) -> schemas.InterestResponse:
-        """Ask to be contacted. An officer of the unit calls or writes."""
+        """Ask to be contacted. An officer of the unit calls or writes.
+
+        A unit takes 200 requests in 24 hours, and then answers 429.
+        """
         vault = self.open_vault()
         with self.database.transaction() as session:
             tree = self.unit_tree(session, lock=True)
@@ -17,7 +23,20 @@ class InterestRoutes(MembershipRoutesBase):
 
     @route("POST", "/interest/withdraw", None, max_body=MAX_BODY)
     def withdraw_interest(self, body: schemas.WithdrawalRequest) -> schemas.InterestResponse:
-        """Delete the details that a person sent with the same key."""
+        """Delete the request that was sent with this key. The person's other requests stay."""
         with self.database.transaction() as session:
             use_cases.withdraw_interest(session, body.key)
+        return schemas.InterestResponse()
+
+    @route("POST", "/prospects/<uuid:prospect_id>/discard", "membership:welcome")
+    def discard_interest(
+        self, prospect_id: UUID, body: schemas.DiscardRequest
+    ) -> schemas.InterestResponse:
+        """Discard a prospect's requests from the public page as spam, with their sign-ups.
+
+        The prospect is erased and leaves the funnel, unless an officer has registered them too.
+        """
+        with self.database.transaction() as session:
+            prospect = self.get_reachable(session, Prospect, prospect_id, lock=True)
+            use_cases.discard_requests(session, prospect)
         return schemas.InterestResponse()

@@ -20,7 +20,7 @@ class Key(Text):
 class InterestRequest:
     """A person who asks to be contacted, and agrees that the party stores these details.
 
-    With the `key`, the person can withdraw all of it. `activity_id` is an activity that the person
+    With the `key`, the person withdraws this request. `activity_id` is an activity that the person
     says they come to, and `conversation_id` the conversation that made them curious.
     """
 
@@ -45,6 +45,11 @@ class InterestRequest:
 @dataclass(frozen=True, kw_only=True)
 class WithdrawalRequest:
     key: Annotated[str, Key()]
+
+
+@dataclass(frozen=True, kw_only=True)
+class DiscardRequest:
+    """An empty object."""
 
 
 @dataclass(frozen=True, kw_only=True)

@@ -1,20 +1,32 @@
+"""One person's requests share one prospect. Each key withdraws only its own request."""
+
 from uuid import UUID, uuid5
 
 from sqlalchemy import select
 from sqlalchemy.orm import Session
 
 from infra import clock
-from infra.database import advisory_lock, insert_ignore
+from infra.database import advisory_lock, for_update
+from infra.errors import Conflict
 from infra.events import outbox
+from infra.ids import new_id
 from infra.organisation.tree import Tree
+from infra.queries import get_row
+from infra.schema import from_attributes
 from infra.security.url_keys import digest
-from services.membership.interest_form.events import ProspectSignedUp, ProspectWithdrawn
+from services.membership.interest_form.events import (
+    ProspectSignedUp,
+    ProspectSignupWithdrawn,
+    ProspectWithdrawn,
+)
+from services.membership.interest_form.limits import check_unit_limit, prospect_of_full_number
 from services.membership.interest_form.models import InterestKey
+from services.membership.interest_form.queries import requests_of
 from services.membership.interest_form.schemas import InterestRequest
 from services.membership.personal_data.normalisation import fold_name
 from services.membership.personal_data.vault import Vault
-from services.membership.prospects.models import OPEN_STATUSES, Prospect
-from services.membership.prospects.retention import delete_prospect
+from services.membership.prospects.models import OPEN_STATUSES, WISHES, WITHDRAWN, Prospect
+from services.membership.prospects.retention import withdraw_prospect
 from services.membership.prospects.same_person import REGISTRATIONS_LOCK
 from services.membership.prospects.schemas import ProspectRequest
 from services.membership.prospects.use_cases import register_prospect
@@ -26,26 +38,73 @@ def register_interest(session: Session, tree: Tree, request: InterestRequest, va
     A person stays one prospect only with the same name, number and address. With less, a caller
     could change the details of others.
     """
-    known_key = session.get(InterestKey, digest(request.key))
-    if known_key is not None or session.get(Prospect, _prospect_id(request)) is not None:
-        return
     details = (request.unit, fold_name(request.name), request.phone, request.email)
     person_mark = vault.index("interest", "/".join(detail or "" for detail in details))
     # Two requests at once would not see each other's prospect.
     advisory_lock(session, REGISTRATIONS_LOCK)
-    query = select(Prospect).join(InterestKey, InterestKey.prospect_id == Prospect.id)
-    same_person = (InterestKey.person_mark == person_mark) & Prospect.status.in_(OPEN_STATUSES)
-    prospect = session.scalars(query.where(same_person).limit(1)).first()
+    if _is_replay(session, request, person_mark):
+        return
+    # Before the person is looked up, so that known and unknown people get the same refusals.
+    tree.check_active_on(request.unit, clock.today())
+    check_unit_limit(session, request.unit)
+    prospect = _same_person(session, person_mark) or prospect_of_full_number(
+        session, vault, request
+    )
     if prospect is None:
         prospect, _ = register_prospect(session, tree, _prospect(request), vault, request.wish)
-    prospect.wish = request.wish
-    prospect.consent_at = clock.now()
-    prospect.heard_on = clock.today()
-    if request.activity_id is not None:
-        prospect.activity_id = request.activity_id
-        outbox.append(session, ProspectSignedUp(prospect.id, request.activity_id))
-    row = {"prospect_id": prospect.id, "person_mark": person_mark}
-    insert_ignore(session, InterestKey, [{"digest": digest(request.key), **row}], "digest")
+    earlier = requests_of(session, [prospect.id])
+    stored = InterestKey(
+        digest=digest(request.key),
+        prospect_id=prospect.id,
+        person_mark=person_mark,
+        sent_at=clock.now(),
+        wish=request.wish,
+        conversation_id=request.conversation_id,
+        activity_id=request.activity_id,
+    )
+    _sign_up(session, stored, earlier)
+    session.add(stored)
+    _summarise(prospect, [*earlier, stored])
+
+
+def _is_replay(session: Session, request: InterestRequest, person_mark: bytes) -> bool:
+    stored = session.get(InterestKey, digest(request.key))
+    if stored is None:
+        return session.get(Prospect, _prospect_id(request)) is not None
+    sent = (person_mark, request.wish, request.activity_id)
+    if (stored.person_mark, stored.wish, stored.activity_id) != sent:
+        message = "The key belongs to another request. Send a new key."
+        raise Conflict(message, {"key": [message]})
+    return True
+
+
+def _same_person(session: Session, person_mark: bytes) -> Prospect | None:
+    sent_before = select(InterestKey.prospect_id).where(InterestKey.person_mark == person_mark)
+    query = select(Prospect).where(Prospect.id.in_(sent_before), Prospect.status.in_(OPEN_STATUSES))
+    return session.scalars(for_update(session, query.order_by(Prospect.id))).first()
+
+
+def _sign_up(session: Session, request: InterestKey, earlier: list[InterestKey]) -> None:
+    if request.activity_id is None:
+        return
+    signup_id = {each.activity_id: each.signup_id for each in earlier}.get(request.activity_id)
+    request.signup_id = signup_id or new_id()
+    outbox.append(session, from_attributes(ProspectSignedUp, request))
+
+
+def _summarise(prospect: Prospect, requests: list[InterestKey]) -> None:
+    """Set what a prospect has from their requests, which come earliest first."""
+    prospect.wish = max((each.wish for each in requests), key=WISHES.index, default=None)
+    prospect.conversation_id = next(filter(None, (each.conversation_id for each in requests)), None)
+    prospect.activity_id = next(filter(None, (each.activity_id for each in requests)), None)
+    if not requests:
+        return
+    consent_at = requests[-1].sent_at
+    # An officer's registration may have a later consent.
+    if prospect.confirmed and prospect.consent_at is not None:
+        consent_at = max(consent_at, prospect.consent_at)
+    prospect.consent_at = consent_at
+    prospect.heard_on = max(filter(None, (clock.day_of(consent_at), prospect.last_asked_on)))
 
 
 def _prospect_id(request: InterestRequest) -> UUID:
@@ -72,9 +131,40 @@ def _prospect(request: InterestRequest) -> ProspectRequest:
 
 
 def withdraw_interest(session: Session, key: str) -> None:
-    """Delete the prospect with this key, unless they have become a member."""
-    interest_key = session.get(InterestKey, digest(key))
-    if interest_key is not None:
-        prospect_id = interest_key.prospect_id
-        if delete_prospect(session, prospect_id):
-            outbox.append(session, ProspectWithdrawn(prospect_id))
+    """Delete the request with this key. A join has deleted it already."""
+    request = session.get(InterestKey, digest(key))
+    if request is not None:
+        prospect = get_row(session, Prospect, request.prospect_id, lock=True)
+        # Read again: another transaction may have deleted it before the lock.
+        requests = requests_of(session, [prospect.id])
+        if request in requests:
+            _delete_requests(session, prospect, requests, [request])
+
+
+def discard_requests(session: Session, prospect: Prospect) -> None:
+    """Delete all requests of a locked prospect, as if their senders had withdrawn them."""
+    if prospect.status == WITHDRAWN:
+        return
+    requests = requests_of(session, [prospect.id])
+    if requests:
+        _delete_requests(session, prospect, requests, requests)
+    elif not (prospect.confirmed and prospect.status in OPEN_STATUSES):
+        raise Conflict("The prospect has no request from the public page. Decline them instead.")
+
+
+def _delete_requests(
+    session: Session, prospect: Prospect, requests: list[InterestKey], deleted: list[InterestKey]
+) -> None:
+    remaining = [each for each in requests if each not in deleted]
+    if not remaining and not prospect.confirmed:
+        event = from_attributes(ProspectWithdrawn, prospect, prospect_id=prospect.id)
+        outbox.append(session, event)
+        withdraw_prospect(session, prospect.id)
+        return
+    kept_signups = {None, *(each.signup_id for each in remaining)}
+    for signup_id, request in {each.signup_id: each for each in deleted}.items():
+        if signup_id not in kept_signups:
+            outbox.append(session, from_attributes(ProspectSignupWithdrawn, request))
+    for request in deleted:
+        session.delete(request)
+    _summarise(prospect, remaining)

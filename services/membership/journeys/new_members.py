@@ -27,9 +27,6 @@ NEW_MEMBER_MONTHS = 6
 OWED_MONTHS = 12
 """New members are listed for this long if they are still owed training."""
 
-MAX_LISTED = 500
-"""Limits the vacancies, and the mentors."""
-
 NO_DUE_DAY = date(9999, 12, 31)
 
 
@@ -65,7 +62,8 @@ def list_new_members(session: Session, tree: Tree, query: WelcomeQuery) -> Page[
 
 
 def units_without_welcome_officer(session: Session, tree: Tree, unit: str) -> Sequence[Row[Any]]:
-    query = VacanciesQuery(unit=unit, role="welcome_officer", limit=MAX_LISTED, cursor=None)
+    all_units = len(tree.subtree(unit))
+    query = VacanciesQuery(unit=unit, role="welcome_officer", limit=all_units, cursor=None)
     return list_vacancies(session, tree, query).items
 
 
@@ -82,6 +80,5 @@ def list_free_mentors(session: Session, tree: Tree, unit: str) -> Sequence[UUID]
         .where(is_within(Assignment.unit, tree, unit))
         .distinct()
         .order_by(Assignment.member_id)
-        .limit(MAX_LISTED)
     )
     return session.scalars(query).all()

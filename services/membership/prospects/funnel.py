@@ -14,7 +14,7 @@ from infra.organisation.tree import Tree
 from infra.queries import is_within
 from services.membership.prospects import schemas
 from services.membership.prospects.contacts import RecruitmentContact
-from services.membership.prospects.models import Prospect
+from services.membership.prospects.models import WITHDRAWN, Prospect
 from services.membership.prospects.to_contact import count_not_yet_asked
 
 STEPS = ("prospects", "asked", "joined", "declined")
@@ -25,9 +25,11 @@ def recruitment_funnel(
 ) -> schemas.FunnelResponse:
     """The funnel of a unit and all below it, by source and by the units one level down.
 
-    Counts the prospects registered from the day `first` to the day `last`; deleted ones too.
+    Counts the prospects registered from the day `first` to the day `last`. Those whom retention
+    deleted count; withdrawn and discarded ones do not.
     """
-    registered = Prospect.registered_on.between(first or date.min, last or date.max)
+    in_period = Prospect.registered_on.between(first or date.min, last or date.max)
+    registered = in_period & (Prospect.status != WITHDRAWN)
     selected = and_(is_within(Prospect.unit, tree, unit), registered)
     query = select(
         Prospect.source,

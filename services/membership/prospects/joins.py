@@ -11,7 +11,8 @@ from infra.errors import invalid
 from services.membership.checks import Reaches
 from services.membership.interest_form.models import InterestKey
 from services.membership.members.models import Member
-from services.membership.prospects.models import Prospect
+from services.membership.prospects.models import WITHDRAWN, Prospect
+from services.membership.search.name_index import ProspectNameWord
 
 ClaimedProspects = dict[UUID, UUID | None]
 """By prospect, the id of the member they became; None if they are not a member."""
@@ -24,7 +25,7 @@ def lock_prospects(session: Session, ids: set[UUID | None], reaches: Reaches) ->
     # Locked in one order, so that two batches never wait for each other.
     query = select(Prospect.id, Prospect.unit, Prospect.member_id, Prospect.joined_on)
     ordered = query.where(Prospect.id.in_(ids - {None})).order_by(Prospect.id)
-    rows = session.execute(for_update(session, ordered))
+    rows = session.execute(for_update(session, ordered.where(Prospect.status != WITHDRAWN)))
     # The prospect of an erased member stays claimed, by an id that no member has.
     return {
         row.id: row.member_id or (row.id if row.joined_on else None)
@@ -52,7 +53,8 @@ def mark_joined(session: Session, members: Collection[UUID]) -> None:
     if not members:
         return
     became_members = select(Member.prospect_id).where(Member.id.in_(members))
-    session.execute(delete(InterestKey).where(InterestKey.prospect_id.in_(became_members)))
+    for model in (InterestKey, ProspectNameWord):
+        session.execute(delete(model).where(model.prospect_id.in_(became_members)))
     session.execute(
         update(Prospect)
         .where(Member.id.in_(members), Member.prospect_id == Prospect.id)

@@ -1,7 +1,7 @@
 from datetime import date, datetime
 from uuid import UUID
 
-from sqlalchemy import JSON, LargeBinary, String
+from sqlalchemy import JSON, LargeBinary, String, false
 from sqlalchemy.orm import Mapped, mapped_column
 
 from infra.database import Base, Instant
@@ -13,9 +13,12 @@ OPEN_STATUSES = ("registered", "asked")
 DELETED = "deleted"
 """The status of a row that only the funnel counts; for callers it does not exist."""
 
+WITHDRAWN = "withdrawn"
+"""As DELETED, but not counted: the requests from the public page were withdrawn or discarded."""
+
 ANSWERS = ("joined", "declined", "later")
 WISHES = ("know_more", "come", "join")
-"""The choices on the public page: to know more, to come along, or to join."""
+"""The choices on the public page: to know more, to come along, or to join; the strongest last."""
 
 PUBLIC_FIELDS = ("unit", "source", "interests", "conversation_id", "activity_id")
 PERSONAL_FIELDS = ("name", "email", "phone", "union", "birth_year")
@@ -27,6 +30,8 @@ class Prospect(Base):
     `asked_on` is the day of the first ask; `last_asked_on` and `answer` belong to the latest one.
     The retention period counts from `heard_on`, the day of the latest ask or of the consent.
     `personal` holds the encrypted PERSONAL_FIELDS until the prospect joins.
+    `wish` is the strongest wish from the public page. A prospect from that page is `confirmed`
+    once an officer has registered the same person, and then outlasts the page's requests.
     """
 
     __tablename__ = "prospect"
@@ -49,6 +54,7 @@ class Prospect(Base):
     joined_on: Mapped[date | None]
     member_id: Mapped[UUID | None]
     wish: Mapped[str | None] = mapped_column(String(10))
+    confirmed: Mapped[bool] = mapped_column(default=False, server_default=false())
     personal: Mapped[bytes | None] = mapped_column(LargeBinary)
     digest: Mapped[bytes | None] = mapped_column(LargeBinary)
     email_mark: Mapped[bytes | None] = mapped_column(LargeBinary)

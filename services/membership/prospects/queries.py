@@ -6,13 +6,13 @@ from sqlalchemy.orm import Session
 from infra.errors import NotFound
 from infra.queries import get_row
 from services.membership.personal_data.vault import Vault
-from services.membership.prospects.models import DELETED, PERSONAL_FIELDS, Prospect
+from services.membership.prospects.models import DELETED, PERSONAL_FIELDS, WITHDRAWN, Prospect
 
 
 def get_prospect(session: Session, prospect_id: UUID, *, lock: bool = False) -> Prospect:
     """As `get_row`. Raises NotFound for a deleted prospect as well."""
     prospect = get_row(session, Prospect, prospect_id, lock=lock)
-    if prospect.status == DELETED:
+    if prospect.status in (DELETED, WITHDRAWN):
         raise NotFound("There is no such prospect.")
     return prospect
 

@@ -9,14 +9,14 @@ from sqlalchemy import delete, select, update
 from sqlalchemy.orm import Session
 
 from infra import clock
-from infra.database import for_update
 from services.membership.checks import Reaches
 from services.membership.interest_form.models import InterestKey
 from services.membership.members.models import Member
 from services.membership.personal_data.vault import Vault
 from services.membership.prospects.contacts import RecruitmentContact
-from services.membership.prospects.models import DELETED, Prospect
+from services.membership.prospects.models import DELETED, WITHDRAWN, Prospect
 from services.membership.prospects.to_contact import shares_contact_details
+from services.membership.search.name_index import erase_prospect_names
 
 DELETABLE_STATUSES = ("registered", "asked", "declined")
 ERASED_VALUES: Mapping[str, object] = {
@@ -51,14 +51,9 @@ def delete_old_prospects(session: Session, before: date, limit: int = 500) -> in
     return len(prospects)
 
 
-def delete_prospect(session: Session, prospect_id: UUID) -> bool:
-    """Delete a prospect, unless they have become a member; returns whether there was one."""
-    query = select(Prospect.id).where(
-        Prospect.id == prospect_id, Prospect.status.in_(DELETABLE_STATUSES)
-    )
-    prospects = session.scalars(for_update(session, query)).all()
-    _erase(session, prospects, status=DELETED)
-    return bool(prospects)
+def withdraw_prospect(session: Session, prospect_id: UUID) -> None:
+    """Erase a locked prospect, and take them out of the funnel."""
+    _erase(session, [prospect_id], status=WITHDRAWN)
 
 
 def erase_prospects(session: Session, member_id: UUID) -> None:
@@ -101,6 +96,7 @@ def export_prospects(session: Session, _: Vault, member_id: UUID) -> list[Mappin
 
 
 def _erase(session: Session, prospects: Collection[UUID], **others: Any) -> None:
+    erase_prospect_names(session, prospects)
     session.execute(delete(InterestKey).where(InterestKey.prospect_id.in_(prospects)))
     session.execute(
         update(Prospect)

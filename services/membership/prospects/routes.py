@@ -7,6 +7,7 @@ from sqlalchemy.orm import Session
 from infra.database.paging import Page
 from infra.http import Created, route
 from infra.schema import UNSET, from_attributes
+from services.membership.interest_form.queries import wishes_of
 from services.membership.personal_data.access_log import log_access
 from services.membership.personal_data.contacts import contact_of
 from services.membership.personal_data.member_view import PersonalDataRoutesBase
@@ -52,13 +53,22 @@ class ProspectRoutes(PersonalDataRoutesBase):
             tree = self.authorise_unit(view.session, query.unit)
             read = partial(list_prospects_to_contact, view.session, tree)
             page = list_in_union(view.vault, query, read, attrgetter("personal"))
-            view.log([prospect.id for prospect in page.items], "list")
+            ids = [prospect.id for prospect in page.items]
+            view.log(ids, "list")
+            wishes = wishes_of(view.session, ids)
             items = []
             for prospect in page.items:
                 contact = UNSET
                 if view.vault is not None:
                     contact = contact_of(queries.decrypt_prospect(view.vault, prospect))
-                items.append(from_attributes(schemas.ListedProspect, prospect, contact=contact))
+                items.append(
+                    from_attributes(
+                        schemas.ListedProspect,
+                        prospect,
+                        contact=contact,
+                        wishes=wishes[prospect.id],
+                    )
+                )
         return Page(items, page.next)
 
     @route("GET", "/prospects/<uuid:prospect_id>", "membership:read")

@@ -36,6 +36,7 @@ def renew_registration(vault: Vault, prospect: Prospect, requested: Prospect) ->
     """Add what the person said now. New details replace old ones."""
     new = {name: value for name, value in _personal(vault, requested).items() if value is not None}
     prospect.personal = vault.encrypt(_personal(vault, prospect) | new)
+    prospect.confirmed |= prospect.wish is not None
     prospect.email_mark = requested.email_mark or prospect.email_mark
     prospect.phone_mark = requested.phone_mark or prospect.phone_mark
     prospect.interests = list(dict.fromkeys([*prospect.interests, *requested.interests]))

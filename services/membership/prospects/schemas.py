@@ -47,7 +47,7 @@ class ProspectRequest:
 class ProspectResponse:
     """A prospect without personal data; `answer` is that of the latest ask.
 
-    `wish` is what the person asked for on the public page.
+    `wish` is the most that the person asked for on the public page; joining is the most.
     """
 
     id: Annotated[UUID, Id()]
@@ -69,7 +69,19 @@ class ProspectResponse:
 
 
 @dataclass(frozen=True, kw_only=True)
+class Wish:
+    """What a person asked for on the public page, and when they last did."""
+
+    wish: Annotated[str, Word(*WISHES)]
+    activity_id: Annotated[UUID | None, Id(allow_none=True)]
+    sent_on: Annotated[date, Day()]
+
+
+@dataclass(frozen=True, kw_only=True)
 class ListedProspect(ProspectResponse):
+    """`wishes` has every wish from the public page, joining first."""
+
+    wishes: Annotated[list[Wish], fields.List(nested(Wish))]
     contact: Contact = UNSET
 
 

@@ -14,6 +14,7 @@ from services.membership.prospects.events import ProspectRegistered
 from services.membership.prospects.models import PUBLIC_FIELDS, Prospect
 from services.membership.prospects.same_person import find_same_person, renew_registration
 from services.membership.prospects.schemas import ProspectRequest
+from services.membership.search.name_index import replace_prospect_name
 from services.membership.vocabulary.use_cases import check_words
 
 
@@ -38,6 +39,8 @@ def register_prospect(
         if same_person is not None:
             _check(session, tree, request)
             renew_registration(vault, same_person, requested)
+            if request.name is not None:
+                replace_prospect_name(session, vault, same_person.id, request.name)
             return same_person, False
     prospect, new = create_one(
         session,
@@ -46,6 +49,8 @@ def register_prospect(
         is_replay=lambda stored: stored.digest == requested.digest,
     )
     if new:
+        if request.name is not None:
+            replace_prospect_name(session, vault, prospect.id, request.name)
         event = from_attributes(ProspectRegistered, prospect, prospect_id=prospect.id)
         outbox.append(session, event)
     return prospect, new

@@ -1,1 +1,1 @@
-"""Finds members by name, telephone number, e-mail address or personal number."""
+"""Finds members and prospects by name, telephone number, e-mail address or personal number."""

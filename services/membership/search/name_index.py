@@ -1,26 +1,28 @@
-"""Blind indexes of the words in members' names, which are encrypted."""
+"""Blind indexes of how the words in names begin. The names themselves are encrypted."""
 
-import re
-from collections.abc import Mapping
+from collections.abc import Collection, Mapping
 from uuid import UUID
 
-from sqlalchemy import LargeBinary, delete, exists, select
+from sqlalchemy import ColumnElement, LargeBinary, delete, exists, select
 from sqlalchemy.orm import Mapped, Session, mapped_column
 
 from infra.chunks import in_chunks
 from infra.database import Base, for_update, insert_ignore
 from services.membership.members.models import Member
-from services.membership.personal_data.normalisation import fold_name
 from services.membership.personal_data.vault import Vault
+from services.membership.prospects.models import Prospect
+from services.membership.search.spelling import words_of_name
 
-WORD = re.compile(r"[^\W_]+")
+SHORT_PREFIX, LONG_PREFIX = 2, 4
+"""The indexed starts of a word, in letters. All of them would spell out each name's shape."""
+
 BATCH_SIZE = 500
 WORDS_PER_YIELD = 500
 """A name can have 100 words, and a part of a batch 200 names."""
 
 
 class NameWord(Base):
-    """A member has a word in their name. `mark` is the word's blind index."""
+    """A member has a word in their name. `mark` is the blind index of its start."""
 
     __tablename__ = "member_name_word"
 
@@ -28,10 +30,38 @@ class NameWord(Base):
     member_id: Mapped[UUID] = mapped_column(primary_key=True, index=True)
 
 
+class ProspectNameWord(Base):
+    __tablename__ = "prospect_name_word"
+
+    mark: Mapped[bytes] = mapped_column(LargeBinary, primary_key=True)
+    prospect_id: Mapped[UUID] = mapped_column(primary_key=True, index=True)
+
+
 def marks_of_name(vault: Vault, name: str) -> set[bytes]:
     """A name without letters has one mark, so that it is known to be indexed."""
-    words = WORD.findall(fold_name(name)) or [""]
-    return {vault.index("name_word", word) for word in words}
+    words = words_of_name(name) or {""}
+    prefixes = {word[:length] for word in words for length in (SHORT_PREFIX, LONG_PREFIX)}
+    return {vault.index("name_word", prefix) for prefix in prefixes}
+
+
+def may_have_name(
+    vault: Vault, model: type[Member | Prospect], typed: Collection[str]
+) -> list[ColumnElement[bool]]:
+    """Conditions that hold for all people whose name has words that start like these.
+
+    Single letters with no longer word beside them must be whole words.
+    """
+    words = [word for word in typed if len(word) >= SHORT_PREFIX] or typed
+    prefixes = {word[: LONG_PREFIX if len(word) >= LONG_PREFIX else SHORT_PREFIX] for word in words}
+    owner, mark = (
+        (NameWord.member_id, NameWord.mark)
+        if model is Member
+        else (ProspectNameWord.prospect_id, ProspectNameWord.mark)
+    )
+    return [
+        model.id.in_(select(owner).where(mark == vault.index("name_word", prefix)))
+        for prefix in prefixes
+    ]
 
 
 def index_names(session: Session, vault: Vault, names: Mapping[UUID, str]) -> None:
@@ -51,6 +81,16 @@ def replace_name(session: Session, vault: Vault, member_id: UUID, name: str) -> 
 
 def erase_name(session: Session, member_id: UUID) -> None:
     session.execute(delete(NameWord).where(NameWord.member_id == member_id))
+
+
+def replace_prospect_name(session: Session, vault: Vault, prospect_id: UUID, name: str) -> None:
+    erase_prospect_names(session, [prospect_id])
+    rows = [{"mark": mark, "prospect_id": prospect_id} for mark in marks_of_name(vault, name)]
+    insert_ignore(session, ProspectNameWord, rows, "prospect_id")
+
+
+def erase_prospect_names(session: Session, prospect_ids: Collection[UUID]) -> None:
+    session.execute(delete(ProspectNameWord).where(ProspectNameWord.prospect_id.in_(prospect_ids)))
 
 
 def index_next_names(session: Session, vault: Vault) -> bool:

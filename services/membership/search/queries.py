@@ -1,47 +1,72 @@
-from collections.abc import Sequence
+"""Searches return MAX_FOUND people, and one more if there are more.
+
+They do not count all hits: that would reveal people without an entry in their access log.
+"""
+
+from itertools import islice
+from typing import TypeVar
 
 from sqlalchemy import ColumnElement, select
 from sqlalchemy.orm import Session
 
+from infra.chunks import one_by_one
 from infra.organisation.tree import Tree
 from infra.queries import is_within
 from services.membership.members.models import Member
 from services.membership.personal_data.vault import Vault
-from services.membership.search.name_index import NameWord, marks_of_name
-from services.membership.search.schemas import MAX_FOUND, SearchRequest
+from services.membership.prospects.models import Prospect
+from services.membership.search.name_index import may_have_name
+from services.membership.search.schemas import MAX_FOUND, PersonSearchRequest, SearchRequest
+from services.membership.search.spelling import matches_name, typed_words
+
+DECRYPTIONS_PER_YIELD = 100
+
+Person = TypeVar("Person", Member, Prospect)
 
 
 def search_members(
     session: Session, tree: Tree, vault: Vault, unit: str, request: SearchRequest
-) -> Sequence[Member]:
-    """The first MAX_FOUND members of the unit and below who fit.
-
-    The total is not returned: it would reveal people without an entry in their access log.
-    """
-    conditions = [is_within(Member.unit, tree, unit), *_conditions(vault, request)]
-    members: list[Member] = []
-    # One after the other: a common name has thousands of members, which need not all be sorted.
-    for status in ("member", "left"):
-        query = select(Member).where(Member.status == status, *conditions).order_by(Member.id)
-        members += session.scalars(query.limit(MAX_FOUND - len(members)))
-    return members
-
-
-def _conditions(vault: Vault, request: SearchRequest) -> list[ColumnElement[bool]]:
-    conditions = [Member.is_visible()]
-    if request.name:
-        conditions += [
-            Member.id.in_(select(NameWord.member_id).where(NameWord.mark == mark))
-            for mark in marks_of_name(vault, request.name)
-        ]
-    if request.phone:
-        conditions.append(Member.phone_mark == vault.index("phone", request.phone))
-    if request.email:
-        conditions.append(Member.email_mark == vault.index("email", request.email.casefold()))
+) -> list[Member]:
+    """The members of the unit and below who fit, present ones first."""
+    conditions = [is_within(Member.unit, tree, unit), Member.is_visible()]
     if request.personal_number:
         number = vault.index("personal_number", request.personal_number)
         conditions.append(Member.personal_number_mark == number)
     if request.member_number:
         number = vault.index("member_number", request.member_number)
         conditions.append(Member.member_number_mark == number)
-    return conditions
+    members = _search(session, vault, Member, request, Member.status == "member", *conditions)
+    if len(members) <= MAX_FOUND:
+        members += _search(session, vault, Member, request, Member.status == "left", *conditions)
+    return members[: MAX_FOUND + 1]
+
+
+def search_prospects(
+    session: Session, tree: Tree, vault: Vault, unit: str, request: PersonSearchRequest
+) -> list[Prospect]:
+    """The prospects of the unit and below who fit, also those who declined."""
+    return _search(session, vault, Prospect, request, is_within(Prospect.unit, tree, unit))
+
+
+def _search(
+    session: Session,
+    vault: Vault,
+    model: type[Person],
+    request: PersonSearchRequest,
+    *conditions: ColumnElement[bool],
+) -> list[Person]:
+    query = select(model.id, model.personal).where(*conditions).order_by(model.id)
+    if request.phone:
+        query = query.where(model.phone_mark == vault.index("phone", request.phone))
+    if request.email:
+        query = query.where(model.email_mark == vault.index("email", request.email.casefold()))
+    typed = typed_words(request.name or "")
+    candidates = session.execute(query.where(*may_have_name(vault, model, typed))).all()
+    # The index knows only the first letters of each word. The name itself decides.
+    ids = (
+        row.id
+        for row in one_by_one(candidates, DECRYPTIONS_PER_YIELD)
+        if matches_name(vault.decrypt(row.personal).get("name") or "", typed)
+    )
+    hits = select(model).where(model.id.in_(list(islice(ids, MAX_FOUND + 1))))
+    return list(session.scalars(hits.order_by(model.id)))

@@ -4,8 +4,17 @@ from services.membership.personal_data.contacts import contact_of
 from services.membership.personal_data.member_view import PersonalDataRoutesBase
 from services.membership.personal_data.schemas import RequiredPurpose
 from services.membership.personal_data.scopes import CONTACTS_SCOPE, PERSONAL_SCOPE
-from services.membership.search.queries import search_members
-from services.membership.search.schemas import FoundMember, SearchRequest, SearchResponse
+from services.membership.prospects.queries import decrypt_prospect
+from services.membership.search.queries import search_members, search_prospects
+from services.membership.search.schemas import (
+    MAX_FOUND,
+    FoundMember,
+    FoundProspect,
+    PersonSearchRequest,
+    ProspectSearchResponse,
+    SearchRequest,
+    SearchResponse,
+)
 
 
 class SearchRoutes(PersonalDataRoutesBase):
@@ -18,7 +27,8 @@ class SearchRoutes(PersonalDataRoutesBase):
         unit = body.unit or self.caller.unit
         with self.open_view(headers.purpose, CONTACTS_SCOPE) as view:
             tree = self.authorise_unit(view.session, unit)
-            members = search_members(view.session, tree, vault, unit, body)
+            hits = search_members(view.session, tree, vault, unit, body)
+            members = hits[:MAX_FOUND]
             contacts = [contact_of(vault.decrypt(member.personal)) for member in members]
             results = [
                 from_attributes(FoundMember, member, contact=contact)
@@ -26,4 +36,23 @@ class SearchRoutes(PersonalDataRoutesBase):
                     view.show_members(members, "search"), contacts, strict=True
                 )
             ]
-            return SearchResponse(total=len(members), members=results)
+            return SearchResponse(members=results, truncated=len(hits) > MAX_FOUND)
+
+    @route("POST", "/prospects/search", CONTACTS_SCOPE)
+    def search_prospects(
+        self, body: PersonSearchRequest, headers: RequiredPurpose
+    ) -> ProspectSearchResponse:
+        """Find prospects of the caller's units. Those who are shown are in the access log."""
+        vault = self.open_vault()
+        unit = body.unit or self.caller.unit
+        with self.open_view(headers.purpose, CONTACTS_SCOPE) as view:
+            tree = self.authorise_unit(view.session, unit)
+            hits = search_prospects(view.session, tree, vault, unit, body)
+            results = [
+                from_attributes(
+                    FoundProspect, each, contact=contact_of(decrypt_prospect(vault, each))
+                )
+                for each in hits[:MAX_FOUND]
+            ]
+            view.log([each.id for each in results], "search")
+            return ProspectSearchResponse(prospects=results, truncated=len(hits) > MAX_FOUND)

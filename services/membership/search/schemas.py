@@ -3,31 +3,44 @@ from typing import Annotated
 
 from marshmallow import ValidationError, fields
 
-from infra.fields import Code, Count, Text
+from infra.fields import Code, Flag, Text
 from infra.schema import nested
 from services.membership.fields import Email, PersonalNumber, Phone
 from services.membership.personal_data.contacts import Contact
 from services.membership.personal_data.schemas import ShownMemberResponse
+from services.membership.prospects.schemas import ProspectResponse
+from services.membership.search.spelling import typed_words
 
 MAX_FOUND = 50
 
 
 @dataclass(frozen=True, kw_only=True)
-class SearchRequest:
-    """Members who have all of these details. `name` is any words of the name, in any order."""
+class PersonSearchRequest:
+    """People who have all of these details.
+
+    `name` is any words of the name, or their first two or more letters, in any order. Case and
+    accents do not matter.
+    """
 
     unit: Annotated[str | None, Code(load_default=None)]
     name: Annotated[str | None, Text(load_default=None)]
     phone: Annotated[str | None, Phone(load_default=None)]
     email: Annotated[str | None, Email(load_default=None)]
-    personal_number: Annotated[str | None, PersonalNumber(load_default=None)]
-    member_number: Annotated[str | None, Text(high=40, load_default=None)]
 
     def __post_init__(self) -> None:
-        numbers = (self.personal_number, self.member_number)
-        if not any((self.name, self.phone, self.email, *numbers)):
-            details = "`name`, `phone`, `email`, `personal_number` or `member_number`"
-            raise ValidationError(f"Send {details}.", "name")
+        details = {name: value for name, value in vars(self).items() if name != "unit"}
+        if not any(details.values()):
+            raise ValidationError(f"Send one of `{'`, `'.join(details)}`.", "name")
+        if self.name and not typed_words(self.name):
+            raise ValidationError("The name has no letters. Send the start of a name.", "name")
+
+
+@dataclass(frozen=True, kw_only=True)
+class SearchRequest(PersonSearchRequest):
+    """Members who have all of these details. `name` is the start of any words, without accents."""
+
+    personal_number: Annotated[str | None, PersonalNumber(load_default=None)]
+    member_number: Annotated[str | None, Text(high=40, load_default=None)]
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -39,7 +52,20 @@ class FoundMember(ShownMemberResponse):
 
 @dataclass(frozen=True, kw_only=True)
 class SearchResponse:
-    """At most 50 members, present ones first. There may be more if `total`, their number, is 50."""
+    """At most 50 members, present ones first. If `truncated`, more fit: send more details."""
 
-    total: Annotated[int, Count()]
     members: Annotated[list[FoundMember], fields.List(nested(FoundMember))]
+    truncated: Annotated[bool, Flag()]
+
+
+@dataclass(frozen=True, kw_only=True)
+class FoundProspect(ProspectResponse):
+    contact: Contact
+
+
+@dataclass(frozen=True, kw_only=True)
+class ProspectSearchResponse:
+    """At most 50 prospects. If `truncated`, more fit: send more details."""
+
+    prospects: Annotated[list[FoundProspect], fields.List(nested(FoundProspect))]
+    truncated: Annotated[bool, Flag()]

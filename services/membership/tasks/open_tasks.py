@@ -48,7 +48,10 @@ def list_open_tasks(session: Session, tree: Tree, query: OpenTasksQuery) -> Page
         matching: set[UUID] = set()
         for word in [query.competence] if query.competence else task.interests:
             in_unit = (member.id for member in by_word[word] if tree.within(member.unit, task.unit))
-            matching.update(islice(in_unit, MAX_MEMBERS))
+            matching.update(islice(in_unit, MAX_MEMBERS + 1))
         member_ids = sorted(matching, key=places.__getitem__)[:MAX_MEMBERS]
-        items.append(from_attributes(OpenTaskResponse, task, member_ids=member_ids))
+        truncated = len(matching) > MAX_MEMBERS
+        items.append(
+            from_attributes(OpenTaskResponse, task, member_ids=member_ids, truncated=truncated)
+        )
     return Page(items, tasks.next)

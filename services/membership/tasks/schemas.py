@@ -52,13 +52,14 @@ class WithdrawTaskRequest:
 
 @dataclass(frozen=True, kw_only=True)
 class OpenTaskResponse:
-    """A task that nobody has; `member_ids` are members it may suit."""
+    """A task that nobody has; `member_ids` are members it may suit; more do if `truncated`."""
 
     id: Annotated[UUID, Id()]
     unit: Annotated[str, Code()]
     title: Annotated[str, Text()]
     interests: Annotated[list[str], fields.List(Text())]
     member_ids: Annotated[list[UUID], fields.List(Id())]
+    truncated: Annotated[bool, Flag()]
 
 
 @dataclass(frozen=True, kw_only=True)

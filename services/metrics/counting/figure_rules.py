@@ -5,12 +5,19 @@ from collections.abc import Callable, Iterator, Sequence
 from infra.events.event import Event
 from services.metrics.counters.models import FIRST_TASK, Increment
 from services.metrics.counters.use_cases import reversed_increments
+from services.metrics.counting import prospects_asked
 
 
 def prospect_registered(event: Event) -> Iterator[Increment]:
     data = event.data
     day = data["registered_on"] or event.day
     yield Increment(data["unit"], f"prospects.{data['source']}", day, 1)
+
+
+def prospect_withdrawn(event: Event) -> Iterator[Increment]:
+    yield from reversed_increments([*prospect_registered(event)])
+    if event.data["asked_on"] is not None:
+        yield Increment(event.data["unit"], prospects_asked.MEASURE, event.data["asked_on"], -1)
 
 
 def mentorship_started(event: Event) -> Iterator[Increment]:
@@ -59,6 +66,7 @@ def task_voided(event: Event) -> Iterator[Increment]:
 
 RULES: dict[str, Callable[[Event], Iterator[Increment]]] = {
     "membership.prospect_registered.v1": prospect_registered,
+    "membership.prospect_withdrawn.v1": prospect_withdrawn,
     "membership.mentorship_started.v1": mentorship_started,
     "membership.mentorship_ended.v1": mentorship_ended,
     "membership.mentorship_voided.v1": mentorship_voided,

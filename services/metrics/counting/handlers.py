@@ -84,6 +84,7 @@ class CountingHandlers(Service):
         add_increments(session, history, apply_commitments(session, events))
 
     @subscribe("membership.prospect_registered.v1", schemas.ProspectData)
+    @subscribe("membership.prospect_withdrawn.v1", schemas.WithdrawnProspectData)
     @subscribe("membership.mentorship_started.v1", schemas.MentorshipStartedData)
     @subscribe("membership.mentorship_ended.v1", schemas.MentorshipEndedData)
     @subscribe("membership.mentorship_voided.v1", schemas.VoidedMentorshipData)

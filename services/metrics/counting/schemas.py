@@ -129,6 +129,10 @@ class ProspectData(UnitFact):
     registered_on = Day(load_default=None)
 
 
+class WithdrawnProspectData(ProspectData):
+    asked_on = Day(load_default=None)
+
+
 class AskData(UnitFact):
     prospect_id = Id(required=True)
     asked_on = Day(required=True)

@@ -83,9 +83,12 @@ class WeakUnitResponse(schemas.UnitResponse):
 
 @dataclass(frozen=True, kw_only=True)
 class WeakUnitsResponse:
+    """`total` units are behind; `units` has the first `limit` of them."""
+
     goal: Annotated[str, Text()]
     unit: Annotated[str, Code()]
     year: Annotated[int, Count()]
+    total: Annotated[int, Count()]
     units: Annotated[list[WeakUnitResponse], ListOf(WeakUnitResponse)]
 
 

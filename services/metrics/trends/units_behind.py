@@ -26,7 +26,11 @@ def units_behind_target(
     behind = [unit for unit in compared if unit is not None]
     behind.sort(key=lambda unit: (-unit.behind_by, unit.unit))
     return schemas.WeakUnitsResponse(
-        goal=goal.key, unit=query.unit, year=reader.period.year, units=behind[: query.limit]
+        goal=goal.key,
+        unit=query.unit,
+        year=reader.period.year,
+        total=len(behind),
+        units=behind[: query.limit],
     )
 
 

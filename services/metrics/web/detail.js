@@ -142,6 +142,7 @@ function drawUnitsBehind(goal, response) {
   const units = response?.units ?? [];
   $("#units-behind").hidden = !response;
   $("#units-behind p").hidden = units.length > 0;
+  setText($("#behind-count"), response?.total > units.length ? `(${units.length} ${text("of")} ${formatCount(response.total)})` : "");
   renderList(
     $("#units-behind ol"),
     units,

@@ -20,7 +20,6 @@ from services.training.sessions.calendar import calendar_entry
 from services.training.sessions.models import CourseSession
 
 HISTORY_PERIOD = timedelta(days=365)
-MAX_SESSIONS = 500
 
 
 def create_calendar(
@@ -90,7 +89,6 @@ def calendar_entries(session: Session, tree: Tree, member_id: UUID) -> tuple[Occ
         .where(CourseSession.id != Course.id)
         .where(CourseSession.starts_on >= clock.today() - HISTORY_PERIOD)
         .order_by(CourseSession.starts_on.desc(), CourseSession.id.desc())
-        .limit(MAX_SESSIONS)
     )
     rows = session.execute(query).all()
     return tuple(

@@ -161,7 +161,7 @@ def test_curious_people_can_delete_their_details(page: Page, embedded: System) -
     before = count()
     page.get_by_role("link", name="Ta bort mina uppgifter").click()
     page.get_by_role("button", name="Ta bort mina uppgifter").click()
-    expect(page.locator("h1")).to_have_text("Dina uppgifter är borttagna.")
+    expect(page.locator("h1")).to_have_text("Det du skickade är borttaget.")
     assert count() == before - 1
 
 

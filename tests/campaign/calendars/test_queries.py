@@ -124,7 +124,12 @@ def test_of_too_many_the_last_are_shown(session: Session, monkeypatch: pytest.Mo
         activity(session, title=f"Möte {day}", starts_at=datetime(2027, 3, day, 17, tzinfo=UTC))
     published(session, plan.id)
 
-    assert list(shown(session, "1280")) == ["Fönster 2", "Fönster 3", "Möte 2", "Möte 3"]
+    assert list(shown(session, "1280")) == [
+        "Kalendern är full: årshjulet före denna dag visas inte",
+        *("Fönster 2", "Fönster 3"),
+        "Kalendern är full: mötena före denna dag visas inte",
+        *("Möte 2", "Möte 3"),
+    ]
 
 
 def test_times_are_those_of_the_clocks_in_stockholm_and_never_twice(session: Session) -> None:

@@ -107,7 +107,7 @@ def test_two_prospects_at_once_get_a_number_each(database: Database) -> None:
     activity_id = planned(database, open=True)
 
     def sign_up_publicly(session: Session) -> None:
-        sign_up_prospect(session, activity_id, uuid4())
+        sign_up_prospect(session, activity_id, uuid4(), uuid4())
         session.flush()
 
     during(database, sign_up_publicly, sign_up_publicly).result()

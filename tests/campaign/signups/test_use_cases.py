@@ -3,6 +3,8 @@
 from collections.abc import Iterator
 from dataclasses import replace
 from datetime import timedelta
+from functools import partial
+from itertools import permutations
 from typing import Any
 from uuid import uuid4
 
@@ -22,6 +24,7 @@ from services.campaign.signups.use_cases import (
     count_signups,
     list_signups,
     sign_up_prospect,
+    withdraw_public_signup,
 )
 from tests.campaign.activities.sample_activities import (
     ANNA,
@@ -176,7 +179,7 @@ def test_who_signs_up_on_the_public_page_takes_no_place(session: Session) -> Non
     activity = plan(session, limit=1)
 
     for _ in range(3):
-        sign_up_prospect(session, activity.id, uuid4())
+        sign_up_prospect(session, activity.id, uuid4(), uuid4())
 
     assert sign_up(session, activity).status == "signed_up"
     assert sign_up(session, activity).status == "waiting"
@@ -190,17 +193,32 @@ def test_a_public_sign_up_that_is_not_possible_changes_nothing(session: Session)
     cancel_activity(session, cancelled, "weather")
 
     for activity_id in (activity.id, activity.id, over.id, closed.id, cancelled.id, uuid4()):
-        sign_up_prospect(session, activity_id, curious)
+        sign_up_prospect(session, activity_id, curious, uuid4())
 
     counts = count_signups(session, [activity.id, over.id, closed.id, cancelled.id])
     assert [count.prospects for count in counts.values()] == [1, 0, 0, 0]
 
 
+@pytest.mark.parametrize(("events", "coming"), [(2, 0), (3, 1), (4, 0)])
+def test_public_signups_and_withdrawals_agree_in_any_order(
+    session: Session, events: int, coming: int
+) -> None:
+    for order in permutations(range(events)):
+        activity, prospect_id, steps = plan(session), uuid4(), []
+        for signup_id in sorted((uuid4(), uuid4())):
+            steps.append(partial(sign_up_prospect, session, activity.id, prospect_id, signup_id))
+            steps.append(partial(withdraw_public_signup, session, activity.id, signup_id))
+        for index in order * 2:
+            steps[index]()
+
+        assert count_signups(session, [activity.id])[activity.id].prospects == coming, order
+
+
 def test_who_withdraws_does_not_come_whatever_is_heard_first(session: Session) -> None:
     activity, first, second = plan(session), uuid4(), uuid4()
 
-    sign_up_prospect(session, activity.id, first)
+    sign_up_prospect(session, activity.id, first, uuid4())
     erase_members(session, {first, second})
-    sign_up_prospect(session, activity.id, second)
+    sign_up_prospect(session, activity.id, second, uuid4())
 
     assert count_signups(session, [activity.id]) == {activity.id: (0, 0)}

@@ -90,6 +90,8 @@ def test_doors_are_listed_shown_visited_and_counted(
     _, read = call(campaign, "GET", path)
     _, heard = call(campaign, "GET", "/conversations?unit=1280")
 
+    first_door = call(campaign, "GET", f"{path}/next?limit=1")[1]
+    assert (doors["truncated"], first_door["truncated"]) == (False, True)
     answer = {"area_id": areas["visits"], "listed": 2, "households": 10}
     assert listed == [(200, answer)] * 2
     assert (first[0], again[0], other[0], status) == (201, 200, 409, 201)

@@ -93,6 +93,10 @@ def test_who_comes_to_a_meeting_is_signed_up_until_they_withdraw(embedded: Syste
     assert [curious_people(embedded, each) for each in (first, second)] == [1, 1]
 
     assert embedded.call("POST", "membership", "/interest/withdraw", {"key": known["key"]}).ok
+    assert [curious_people(embedded, each) for each in (first, second)] == [0, 1]
+
+    (spam,) = (key for key, name in prospects(embedded).items() if name == "Kim Ek")
+    assert embedded.call("POST", "membership", f"/prospects/{spam}/discard", {}).ok
     assert [curious_people(embedded, each) for each in (first, second)] == [0, 0]
 
 

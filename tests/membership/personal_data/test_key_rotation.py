@@ -46,6 +46,7 @@ NOT_ENCRYPTED = {
     "prospect.digest",
     "prospect.email_mark",
     "prospect.phone_mark",
+    "prospect_name_word.mark",
 }
 """Columns of bytes that are indexes or digests, which no key opens."""
 

@@ -271,7 +271,7 @@ def test_a_bad_ask_or_decline_names_the_field(
 
     assert (status, set(problem["errors"])) == (422, fields)
     listed = get(membership, "/prospects?unit=0180&limit=500")["items"]
-    assert prospect in listed
+    assert {**prospect, "wishes": []} in listed
 
 
 @pytest.mark.parametrize(

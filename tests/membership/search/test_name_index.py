@@ -15,7 +15,7 @@ from tests.switches import count_switches
 
 
 def found(session: Session, vault: Vault, word: str) -> list[UUID]:
-    (mark,) = marks_of_name(vault, word)
+    mark = min(marks_of_name(vault, word))
     return list(session.scalars(select(NameWord.member_id).where(NameWord.mark == mark)))
 
 
@@ -27,7 +27,7 @@ def test_earlier_members_are_indexed_once(database: Database, vault: Vault) -> N
         assert index_next_names(session, vault)
         assert not index_next_names(session, vault)
         assert found(session, vault, "öberg") == [asa.id]
-        assert session.scalar(select(func.count()).select_from(NameWord)) == 3
+        assert session.scalar(select(func.count()).select_from(NameWord)) == 5
 
 
 def test_other_requests_run_while_long_names_are_indexed(database: Database, vault: Vault) -> None:

@@ -1,6 +1,9 @@
 """Whoever is on the phone is found: by name, number or address, within the caller's units."""
 
+import sqlite3
+from contextlib import closing
 from typing import Any
+from uuid import uuid4
 
 import pytest
 
@@ -65,11 +68,12 @@ def test_any_detail_finds_the_member(membership: Running, svea: Row, details: Ro
 
 
 def test_nobody_else_is_found(membership: Running, svea: Row) -> None:
-    assert names(membership, name="Sigru") == []
+    assert names(membership, name="Sigrid") == []
     assert names(membership, name="Sigrun", phone="0701740616") == []
     assert names(membership, "0180", name="Sigrun") == []
     assert search(membership, "0180", name="Sigrun", unit="1280")[0] == 403
     assert set(search(membership)[1]["errors"]) == {"name"}
+    assert set(search(membership, name="?")[1]["errors"]) == {"name"}
 
 
 def test_a_search_is_in_the_access_log_and_needs_its_scope(membership: Running, svea: Row) -> None:
@@ -78,3 +82,31 @@ def test_a_search_is_in_the_access_log_and_needs_its_scope(membership: Running, 
     assert ("search", "Medlemmen ringer") in [(each["what"], each["purpose"]) for each in log]
     token = membership.token("membership:read membership:write")
     assert post(membership, "/members/search", {"name": "Sigrun"}, token=token)[0] == 403
+
+
+def test_search_says_when_more_members_fit(membership: Running) -> None:
+    member = {"unit": "1281", "joined_on": "2024-05-06", "source": "digital", "name": "Ulf Lund"}
+    for count, truncated in ((50, False), (1, True)):
+        post(
+            membership,
+            "/members/batch",
+            {"items": [member | {"id": str(uuid4())} for _ in range(count)]},
+        )
+        response = search(membership, "1281", name="ulf")[1]
+        assert (len(response["members"]), response["truncated"]) == (50, truncated)
+
+
+def test_prospect_search_is_limited_to_the_callers_unit(membership: Running) -> None:
+    person = {"name": "Karin Åberg", "phone": "+46701740617", "email": None}
+    body = {"unit": "1280", "consent_at": "2024-05-06T12:00:00Z", "source": "union", **person}
+    post(membership, "/prospects", body)
+
+    for details in ({"name": "Kar aberg"}, {"phone": "070-174 06 17"}):
+        own, other = (
+            ask(membership, "POST", "/prospects/search", unit, details).json()["prospects"]
+            for unit in ("1280", "0180")
+        )
+        assert ([each["contact"] for each in own], other) == ([person], [])
+    query = "SELECT what, purpose FROM access_log a JOIN prospect p ON p.id = a.member_id"
+    with closing(sqlite3.connect(next(membership.log.parent.rglob("membership.db")))) as database:
+        assert database.execute(query).fetchall() == [("search", "Medlemmen ringer")] * 2

@@ -149,7 +149,7 @@ def test_a_task_shows_so_many_members_and_the_last_to_join(
         tree = load_tree(session)
         willing_members = consenting_members(session, tree, ["SE"], TaskConsent.tasks)
         first = [row.id for row in willing_members][:2]
-    assert one.member_ids == first
+    assert (one.member_ids, one.truncated) == (first, True)
 
 
 def test_what_a_member_agrees_to_holds_until_told_otherwise(

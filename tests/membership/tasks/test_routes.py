@@ -106,7 +106,7 @@ def test_an_open_task_is_shown_to_whom_it_suits_until_somebody_has_it(membership
     taken = post(membership, "/assignments", local)
 
     assert (status, taken[0], agreed.json()["member_id"]) == (201, 201, member)
-    assert shown == [{**task, "member_ids": [member]}]
+    assert shown == [{**task, "member_ids": [member], "truncated": False}]
     assert found["candidates"] == [{"competence": "ekonomi", "members": 1, "member_ids": [member]}]
     assert get(membership, "/open-tasks?unit=1264")["items"] == []
 

@@ -76,6 +76,19 @@ def year(unit: str, version: int, volunteers: int, workplaces: int) -> Told:
     return "year_counted", {"unit": unit, "year": 2026, **found}
 
 
+def test_withdrawn_prospect_leaves_the_figures(metrics: Metrics) -> None:
+    curious = {"unit": "1001", "source": "digital", "registered_on": "2026-02-01"}
+    tell(
+        metrics,
+        ("prospect_withdrawn", {**curious, "asked_on": "2026-02-02"}),
+        ("prospect_withdrawn", {**curious, "asked_on": None}),
+        *[("prospect_registered", curious)] * 3,
+        asked(IDS[0], "1001", date(2026, 2, 2)),
+    )
+    figures = numbers(metrics, "SE")
+    assert (figures["prospects"], figures["prospects_asked"]) == (1, 0)
+
+
 def test_the_way_from_prospect_to_member_is_shown_by_step(metrics: Metrics) -> None:
     curious = {"unit": "1001", "source": "conversation", "registered_on": "2026-02-01"}
     joined = {"unit": "1001", "joined_on": "2026-04-01", "source": "recruiter"}

@@ -75,6 +75,9 @@ def test_a_municipality_that_has_nothing_of_what_is_expected_is_weak(metrics: Ru
     assert metrics.call("PUT", "metrics", path, target).status_code == 200
     found = metrics.call("GET", "metrics", asked).json()
     assert [(unit["unit"], unit["behind_by"]) for unit in found["units"]] == [("1280", 1)]
+    assert metrics.call("PUT", "metrics", path.replace("1280", "1281"), target).status_code == 200
+    cut = metrics.call("GET", "metrics", asked.replace("limit=500", "limit=1")).json()
+    assert (len(cut["units"]), cut["total"]) == (1, 2)
     beside = metrics.call("GET", "metrics", "/goals/members_recruited/comparison?unit=1280").json()
     assert beside["size_class"]["kind"] == "branch"
     assert beside["size_class"]["units"] in (72, 73)

@@ -73,7 +73,9 @@ def test_a_message_is_shown_and_stays(site: Site) -> None:
         assert r"\x1b[2J took hold" in shown
         assert shown.index("took hold") < shown.index("second")
         eventually(lambda: site.waiting(DEAD) == 2, "they are back")
-    assert "second" not in site.dead("broker", "show", "training", "--limit", "1")
+    oldest = site.dead("broker", "show", "training", "--limit", "1")
+    assert "second" not in oldest
+    assert "These are the oldest 1 of 2." in oldest
 
 
 def test_a_message_is_moved_back_unchanged(site: Site) -> None:

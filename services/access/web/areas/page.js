@@ -3,7 +3,7 @@
 import { newId } from "../common/server.js";
 import { formatEnd, textsOf } from "../common/words.js";
 import { html, nothing } from "../lib/lit-html.js";
-import { act, call, longList, office, onSubmit, open, reload } from "../office/office.js";
+import { act, call, callAll, longList, office, onSubmit, open, reload } from "../office/office.js";
 import { accessAddress, shared } from "../office/share.js";
 import { areaForm, areaProblems, changeArea } from "./area_form.js";
 import { availability } from "./availability.js";
@@ -30,18 +30,17 @@ const text = textsOf({
   next_round: ["Börja nästa omgång", "Begin the next round"],
 });
 
-const LIMIT = 200;
 const FOLLOW_MS = 20_000;
 const state = { areas: [], progress: null, devices: [], evening: null, key: null };
 
 async function load({ unit }) {
-  state.areas = (await call(`/campaign/areas?unit=${unit}&limit=${LIMIT}`)).items;
+  state.areas = (await callAll(`/campaign/areas?unit=${unit}`)).items;
   state.progress = await call(`/campaign/areas/progress?unit=${unit}`);
-  const links = (await call(`/access/links?unit=${unit}&open=true&limit=${LIMIT}`)).items;
+  const links = (await callAll(`/access/links?unit=${unit}&open=true`)).items;
   const isEvening = (link) => link.unit === unit && link.role === "volunteer" && link.devices > 1;
   const evenings = new Set(links.filter(isEvening).map((link) => link.id));
   state.evening = links.find(isEvening);
-  const devices = evenings.size ? (await call(`/access/sessions?unit=${unit}&limit=${LIMIT}`)).items : [];
+  const devices = evenings.size ? (await callAll(`/access/sessions?unit=${unit}`)).items : [];
   state.devices = devices.filter((device) => evenings.has(device.link_id) && device.state === "open");
 }
 

@@ -1,6 +1,7 @@
 /** Requests to the services. No answer, and one that is not theirs, count as no coverage. */
 
 const TIMEOUT_MS = 15_000;
+const PAGE_SIZE = 500;
 const TOKEN_LIFE_MS = 8 * 60_000;
 
 /** A service refused the request at `path`. `more` has what else its answer says. */
@@ -44,6 +45,18 @@ export async function send(path, body, headers = {}, method = body ? "POST" : "G
   // Not a problem document, so not from the services: the Wi-Fi wants a sign-in.
   if (isBusy || answer?.status !== response.status) throw new NoCoverage(Number(response.headers.get("Retry-After")), response.status === 429);
   throw new Refusal(path, answer, response.headers.get("X-Request-Id"));
+}
+
+/** A list with the `items` of all its pages. `read` is `send`, or another function that gets a path. */
+export async function readAll(path, read = send) {
+  const first = `${path}${path.includes("?") ? "&" : "?"}limit=${PAGE_SIZE}`;
+  const list = await read(first);
+  while (list.next) {
+    const page = await read(`${first}&cursor=${encodeURIComponent(list.next)}`);
+    list.items.push(...page.items);
+    list.next = page.next;
+  }
+  return list;
 }
 
 /** The session of this device, with a new token. It stays in memory. */

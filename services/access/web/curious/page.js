@@ -1,6 +1,6 @@
 /** The page for curious people: one question at a time, and nothing is stored before the last one. */
 
-import { Refusal, newId, send } from "../common/server.js";
+import { Refusal, newId, readAll, send } from "../common/server.js";
 import { currentLanguage, textsOf } from "../common/words.js";
 import { html, nothing } from "../lib/lit-html.js";
 import { act, open, redraw, state } from "../office/public.js";
@@ -13,6 +13,9 @@ const text = textsOf({
   title: ["Träffa Socialdemokraterna i {unit}", "Meet the Social Democrats in {unit}"],
   no_meetings: ["Inga möten är planerade. Lämna ditt nummer, så hör vi av oss.", "No meetings are planned. Leave your number, and we will be in touch."],
   meeting_over: ["Mötet har varit, eller är inställt.", "That meeting is over, or was cancelled."],
+  all_meetings: ["Visa alla {count} möten", "Show all {count} meetings"],
+  in_town: ["i {name}", "in {name}"],
+  organised_by: ["ordnas av {name}", "organised by {name}"],
   come: ["Jag kommer", "I'm coming"],
   what: ["Vad vill du?", "What would you like?"],
   what_else: ["Eller vill du något annat?", "Or would you like something else?"],
@@ -31,8 +34,8 @@ const text = textsOf({
   thanks: ["Tack! Medlemsansvarig i {unit} hör av sig inom 7 dagar.", "Thank you! The welcome officer in {unit} will be in touch within 7 days."],
   remove: ["Ta bort mina uppgifter", "Delete my details"],
   about_removal: [
-    "Vi tar bort ditt namn och dina kontaktuppgifter, och hör inte av oss mer.",
-    "We delete your name and contact details, and will not contact you again.",
+    "Vi tar bort det du skickade när du fick den här länken. Har du skickat formuläret flera gånger har varje gång sin egen länk.",
+    "We delete what you sent when you got this link. If you sent the form several times, each time has its own link.",
   ],
   meet: ["Tack! Vi ses {time}.", "Thank you! See you {time}."],
   keep_link: ["Vill du kunna ta bort dina uppgifter senare? Spara länken:", "Want to be able to delete your details later? Keep this link:"],
@@ -40,15 +43,15 @@ const text = textsOf({
   not_loaded: ["Sidan kunde inte hämtas.", "The page could not be loaded."],
   again: ["Försök igen", "Try again"],
   unknown_unit: ["Vi hittar inte kommunen. Välj den här.", "We cannot find that municipality. Choose it here."],
-  removed: ["Dina uppgifter är borttagna.", "Your details are deleted."],
+  removed: ["Det du skickade är borttaget.", "What you sent is deleted."],
   wrong_phone: ["Skriv numret med riktnummer, till exempel 070-174 06 15.", "Write the number with its area code, such as 070-174 06 15."],
   wrong_email: ["Skriv hela e-postadressen.", "Write the whole e-mail address."],
   often: ["Många skriver just nu. Vänta en minut, och försök igen.", "Many people are writing right now. Wait a minute, and try again."],
+  full: ["Vi kan inte ta emot fler i dag, så inget är sparat. Försök igen i morgon.", "We cannot take more requests today, so nothing was saved. Try again tomorrow."],
   back: ["Tillbaka", "Back"],
 });
 
 const MEETINGS = 5;
-const OPEN_MEETINGS_LIMIT = 500;
 const [, , unit] = location.pathname.split("/").map(decodeURIComponent);
 const fragment = new URLSearchParams(location.hash.slice(1));
 /** Made here, so that a form that is sent twice makes one prospect, who alone knows the key. */
@@ -56,7 +59,7 @@ const newKeys = () => ({ id: newId(), key: newId() + newId() });
 /** Without it, the form still works: somebody may have copied only a part of the link. */
 const conversation = /^[0-9a-f-]{36}$/.test(fragment.get("c")) ? fragment.get("c") : null;
 const request = { ...newKeys(), conversation_id: conversation };
-const shown = { step: fragment.get("w") ? "remove" : unit ? "wish" : "unit", isLoaded: false, branches: [], meetings: [], linked: null, chosen: null, name: "" };
+const shown = { step: fragment.get("w") ? "remove" : unit ? "wish" : "unit", isLoaded: false, branches: [], meetings: [], isWhole: false, linked: null, chosen: null, name: "" };
 
 async function load() {
   const { items } = await send("/access/branches");
@@ -67,10 +70,10 @@ async function load() {
   else if (unit) await loadMeetings();
 }
 
-/** Reads the next open meetings, and the one that the link is about. */
+/** Reads the open meetings, the branch's own first, and the one that the link is about. */
 async function loadMeetings() {
-  const { items } = await send(`/campaign/activities/open?unit=${unit}&limit=${OPEN_MEETINGS_LIMIT}`);
-  shown.meetings = items.slice(0, MEETINGS);
+  const { items } = await readAll(`/campaign/activities/open?unit=${unit}`);
+  shown.meetings = [...items.filter((each) => !each.organiser), ...items.filter((each) => each.organiser)];
   shown.linked = items.find(({ id }) => id === fragment.get("a"));
 }
 
@@ -103,11 +106,21 @@ function chooseWish() {
   if (shown.linked) return invitation(shown.linked);
   return html`<h1>${text("title", { unit: shown.name })}</h1>
     ${fragment.has("a") ? html`<p class="notice">${text("meeting_over")}</p>` : nothing}
-    ${shown.meetings.length ? html`<ul class="rows">${shown.meetings.map(meetingRow)}</ul>` : html`<p>${text("no_meetings")}</p>`}
+    ${shown.meetings.length ? meetingList() : html`<p>${text("no_meetings")}</p>`}
     <h2>${text(shown.meetings.length ? "what_else" : "what")}</h2>
     <button class=${shown.meetings.length ? "" : "primary"} @click=${() => go("person", { wish: "know_more" })}>${text("know_more")}</button>
     ${shown.meetings.length ? nothing : html`<button @click=${() => go("person", { wish: "come" })}>${text("wish_come")}</button>`}
     <button @click=${() => go("person", { wish: "join" })}>${text("join")}</button>`;
+}
+
+function meetingList() {
+  const meetings = shown.isWhole ? shown.meetings : shown.meetings.slice(0, MEETINGS);
+  const showAll = () => {
+    shown.isWhole = true;
+    redraw();
+  };
+  return html`<ul class="rows">${meetings.map(meetingRow)}</ul>
+    ${meetings.length < shown.meetings.length ? html`<button class="quiet" @click=${showAll}>${text("all_meetings", { count: shown.meetings.length })}</button>` : nothing}`;
 }
 
 const invitation = (meeting) => html`<h1>${meeting.title}</h1>
@@ -123,7 +136,15 @@ const meetingRow = (meeting) => html`<li class="head">
   <button aria-label="${text("come")}: ${meeting.title}" @click=${() => come(meeting)}>${text("come")}</button>
 </li>`;
 
-const timeAndPlace = ({ starts_at: start, place }) => (place ? `${showTime(start)} · ${place}` : showTime(start));
+const joined = (...parts) => parts.filter(Boolean).join(" · ");
+
+const timeAndPlace = (meeting) => joined(showTime(meeting.starts_at), placeOf(meeting));
+
+/** Every town has a library. So a meeting of another branch names its town. */
+function placeOf({ place, organiser, mode }) {
+  const isInTown = organiser?.kind === "branch" && mode !== "remote";
+  return joined(place, organiser && text(isInTown ? "in_town" : "organised_by", organiser));
+}
 
 function come(meeting) {
   shown.chosen = meeting;
@@ -138,7 +159,7 @@ const showTime = (instant) =>
 function askPerson() {
   const { chosen } = shown;
   return html`<h1>${text("who")}</h1>
-    ${chosen ? html`<p>${chosen.title} · ${showTime(chosen.starts_at)}</p>` : nothing}
+    ${chosen ? html`<p>${chosen.title} · ${timeAndPlace(chosen)}</p>` : nothing}
     <form @submit=${sendInterest}>
       <label>${text("name")}<input name="name" required maxlength="100" autocomplete="name"></label>
       <label>${text("phone")}<input name="phone" type="tel" autocomplete="tel"></label>
@@ -184,8 +205,8 @@ async function register({ id, key, ...wishes }) {
   }
 }
 
-function explain({ isOften, errors = {} }) {
-  if (isOften) return text("often");
+function explain({ isOften, seconds, errors = {} }) {
+  if (isOften) return text(seconds > 60 ? "full" : "often");
   if (errors.contact) return text("no_contact");
   const field = ["phone", "email"].find((name) => errors[name]);
   return field && text(`wrong_${field}`);
@@ -195,7 +216,7 @@ function thanks() {
   const address = `${location.origin}/mot-oss#w=${request.key}`;
   const { chosen } = shown;
   return html`<h1>${chosen ? text("meet", { time: showTime(chosen.starts_at) }) : text("thanks", { unit: shown.name })}</h1>
-    ${chosen ? html`<p>${chosen.title}${chosen.place ? ` · ${chosen.place}` : ""}</p>` : nothing}
+    ${chosen ? html`<p>${joined(chosen.title, placeOf(chosen))}</p>` : nothing}
     <p>${text("keep_link")}</p>
     <p><a href=${address}>${text("remove")}</a></p>`;
 }

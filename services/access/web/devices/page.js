@@ -3,7 +3,7 @@
 import { newId, send } from "../common/server.js";
 import { textsOf } from "../common/words.js";
 import { html, nothing } from "../lib/lit-html.js";
-import { act, call, dayIn, longList, office, open, redraw, showDay, showTime, valuesOf } from "../office/office.js";
+import { act, call, callAll, dayIn, longList, office, open, redraw, showDay, showTime, valuesOf } from "../office/office.js";
 import { accessAddress, shared } from "../office/share.js";
 
 const text = textsOf({
@@ -46,31 +46,21 @@ const text = textsOf({
 
 const PURPOSE = "Tillgång till sidorna";
 const POSTS = ["welcome_officer", "programme_officer"];
-const LIMIT = 500;
 const UNTIL = { day: "numeric", month: "long", year: "numeric", hour: "2-digit", minute: "2-digit" };
 const state = { posts: [], links: [], devices: [], branches: new Map(), created: null, withdrawing: null, result: null };
 
 const isLeader = () => office.session.role === "leader";
 
-async function readAll(path, options) {
-  const items = [];
-  for (let next = ""; next !== null; ) {
-    const page = await call(next ? `${path}&cursor=${encodeURIComponent(next)}` : path, undefined, options);
-    items.push(...page.items);
-    next = page.next;
-  }
-  return items;
-}
-
 async function load({ unit }) {
-  const query = `unit=${unit}&limit=${LIMIT}`;
-  state.links = await readAll(`/access/links?${query}&open=true`);
-  state.devices = await readAll(`/access/sessions?${query}`);
+  const query = `unit=${unit}`;
+  state.links = (await callAll(`/access/links?${query}&open=true`)).items;
+  state.devices = (await callAll(`/access/sessions?${query}`)).items;
   state.branches = new Map((await send("/access/branches")).items.map(({ code, name }) => [code, name]));
   state.posts = [];
   if (!isLeader()) return;
   for (const role of POSTS) {
-    state.posts.push(...(await readAll(`/membership/assignments?${query}&open=true&role=${role}`, { purpose: PURPOSE })));
+    const { items } = await callAll(`/membership/assignments?${query}&open=true&role=${role}`, { purpose: PURPOSE });
+    state.posts.push(...items);
   }
 }
 

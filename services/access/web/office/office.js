@@ -1,6 +1,6 @@
 /** The frame of the pages for officers: whose page it is, the way to the others, and what hinders. */
 
-import { isAboutSession, renewToken, send, sendSigned } from "../common/server.js";
+import { isAboutSession, readAll, renewToken, send, sendSigned } from "../common/server.js";
 import { currentLanguage, switchLanguage, textsOf } from "../common/words.js";
 import { html, nothing, render } from "../lib/lit-html.js";
 
@@ -15,6 +15,8 @@ const text = textsOf({
   support: ["Stöd", "Support"],
   goals: ["Målen", "Goals"],
   more: ["Visa fler", "Show more"],
+  shown: ["Visar {shown} av {total}", "Showing {shown} of {total}"],
+  total: ["{total} i listan", "{total} in the list"],
   loading: ["Hämtar …", "Loading …"],
   not_saved: ["Ingen anslutning, så inget är sparat. Försök igen.", "No connection, so nothing was saved. Try again."],
   saved: ["Sparat.", "Saved."],
@@ -52,6 +54,13 @@ const keepSession = (session) => {
 /** The answer of a service. With a `purpose`, names and numbers are shown, and the access is logged. */
 export const call = (path, body, { purpose, method } = {}) =>
   sendSigned(keepSession, path, body, purpose ? { "X-Purpose": purpose } : {}, method);
+
+/** As `call`, for a list: the answer has the `items` of all pages. */
+export const callAll = (path, options) => readAll(path, (address) => call(address, undefined, options));
+
+/** Addresses for links. Encoded, since strangers write them: an e-mail address can hold `?bcc=`. */
+export const telephoneLink = (number) => `tel:${encodeURIComponent(number).replace("%2B", "+")}`;
+export const mailLink = (address) => `mailto:${encodeURIComponent(address).replace(/%40(?!.*%40)/, "@")}`;
 
 /** Opens a page: its `name`, a `load` that fetches what it shows, and the `view` of that. */
 export async function open(opened) {
@@ -155,15 +164,17 @@ const navigation = (session) => html`<nav class="pages" aria-label=${text("pages
 
 const lengths = {};
 
-/** A list of rows, 50 more at a time. Its `name` is its own on the page. */
+/** A list of rows with their number, 50 more at a time. Its `name` is its own on the page. */
 export function longList(name, items, row) {
   const length = lengths[name] ?? ROWS;
   const showMore = () => {
     lengths[name] = length + ROWS;
     redraw();
   };
-  return html`<ul class="rows">${items.slice(0, length).map(row)}</ul>
-    ${items.length > length ? html`<button @click=${showMore}>${text("more")}</button>` : nothing}`;
+  const isCut = items.length > length;
+  return html`<p class="soft">${text(isCut ? "shown" : "total", { shown: length, total: items.length })}</p>
+    <ul class="rows">${items.slice(0, length).map(row)}</ul>
+    ${isCut ? html`<button @click=${showMore}>${text("more")}</button>` : nothing}`;
 }
 
 /** The values of a form, without those that were left empty. */

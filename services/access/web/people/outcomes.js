@@ -2,7 +2,7 @@
 
 import { newId } from "../common/server.js";
 import { textsOf } from "../common/words.js";
-import { html } from "../lib/lit-html.js";
+import { html, nothing } from "../lib/lit-html.js";
 import { act, call, dayIn, office, onSubmit, redraw } from "../office/office.js";
 
 const text = textsOf({
@@ -11,6 +11,8 @@ const text = textsOf({
   later: ["Inte medlem än", "Not a member yet"],
   declined: ["Tackade nej", "Declined"],
   no_reply: ["Svarade inte", "No reply"],
+  spam: ["Skräp", "Spam"],
+  discard_anyway: ["Ta bort som skräp? Uppgifterna och anmälningarna till möten försvinner för gott.", "Discard as spam? The details and the sign-ups to meetings are deleted for good."],
   name: ["Namn", "Name"],
   phone: ["Telefon", "Telephone"],
   email: ["E-post", "E-mail"],
@@ -67,7 +69,12 @@ const recordFeeCall = (row, answer) =>
 const wishAnswers = (row) => answers(html`
   <button @click=${beginJoin}>${text("joined")}</button>
   ${["later", "declined"].map((answer) => html`<button @click=${() => finish(() => ask(row, answer))}>${text(answer)}</button>`)}
-  <button @click=${() => finish(() => ask(row, null))}>${text("no_reply")}</button>`);
+  <button @click=${() => finish(() => ask(row, null))}>${text("no_reply")}</button>
+  ${row.wishes.length ? html`<button @click=${() => discard(row)}>${text("spam")}</button>` : nothing}`);
+
+function discard({ id }) {
+  if (confirm(text("discard_anyway"))) finish(() => call(`/membership/prospects/${id}/discard`, {}));
+}
 
 const ask = (row, answer) =>
   call(`/membership/prospects/${row.id}/asks`, { id: newId(), asked_on: dayIn(), by: office.session.subject, answer });

@@ -2,14 +2,16 @@
 
 import { textsOf } from "../common/words.js";
 import { html, nothing } from "../lib/lit-html.js";
-import { act, call, dayIn, longList, open, showDay, showTime } from "../office/office.js";
+import { act, call, callAll, dayIn, longList, mailLink, open, showDay, showTime, telephoneLink } from "../office/office.js";
 import { expand, missingSteps, outcomeOf } from "./outcomes.js";
 
 const text = textsOf({
   who_called: ["Vem ringde?", "Who called?"],
   name_or_number: ["Namn, telefon eller e-post", "Name, telephone or e-mail"],
   search: ["Sök", "Search"],
-  nobody_found: ["Ingen medlem i {unit} har det. Prova ett ord ur namnet.", "No member of {unit} has this. Try one word of the name."],
+  nobody_found: ["Ingen i {unit} har det. Prova början av namnet, minst två bokstäver.", "Nobody in {unit} has this. Try the start of the name, at least two letters."],
+  more_found: ["Fler passar än de som visas. Skriv mer av namnet.", "More people fit than are shown. Type more of the name."],
+  declined: ["har tackat nej", "has declined"],
   member: ["medlem", "member"],
   left: ["har lämnat", "has left"],
   today: ["Ring i dag", "Call today"],
@@ -47,32 +49,36 @@ const text = textsOf({
 
 /** Written to the access log of each person who is shown, who can read it. */
 const PURPOSE = "Samtal med nya och intresserade";
-const LIMIT = 50;
 
-const state = { rows: [], calledToday: [], found: null, mentors: [] };
+const state = { rows: [], calledToday: [], found: null, isTruncated: false, mentors: [] };
 
-const read = async (path, unit, more = "") => call(`/membership/${path}?unit=${unit}&limit=${LIMIT}${more}`, undefined, { purpose: PURPOSE });
+const read = (path, unit, more = "") => callAll(`/membership/${path}?unit=${unit}${more}`, { purpose: PURPOSE });
 
 async function load({ unit }) {
   const [prospects, welcome, lapsing] = [await read("prospects", unit), await read("welcome", unit), await read("lapsing", unit, "&to_call=true")];
   const meetings = await readMeetings(prospects.items);
   state.mentors = welcome.mentor_ids;
   const rows = [
-    ...prospects.items.map((prospect) => ({ kind: "prospect", ...prospect, meeting: meetings.get(meetingId(prospect)) })),
+    ...prospects.items.map((prospect) => prospectRow(prospect, meetings)),
     ...welcome.items.filter(lacksSomething).map((member) => ({ id: member.member_id, kind: "new", ...member })),
     ...lapsing.items.map((member) => ({ id: member.id, kind: "lapsing", ...member })),
-  ].sort((one, other) => urgency(one).localeCompare(urgency(other)));
+  ].sort((one, other) => newJoinWish(other).localeCompare(newJoinWish(one)) || urgency(one).localeCompare(urgency(other)));
   state.rows = rows.filter((row) => !wasCalledToday(row));
   state.calledToday = rows.filter(wasCalledToday);
 }
 
 /** The meetings that curious people say they come to, by id. */
 async function readMeetings(prospects) {
-  const ids = new Set(prospects.map(meetingId).filter(Boolean));
+  const ids = new Set(prospects.flatMap(({ wishes }) => wishes.map(meetingId)).filter(Boolean));
   return new Map(await Promise.all([...ids].map(async (id) => [id, await readMeeting(id)])));
 }
 
 const meetingId = ({ wish, activity_id: id }) => (wish === "come" ? id : null);
+
+function prospectRow(prospect, meetings) {
+  const wishes = prospect.wishes.map((wish) => ({ ...wish, meeting: meetings.get(meetingId(wish)) }));
+  return { ...prospect, kind: "prospect", wishes };
+}
 
 /** A meeting, unless there is none, or it was held by a unit whose meetings the officer cannot read. */
 async function readMeeting(id) {
@@ -94,12 +100,18 @@ const lacksSomething = (member) => hasJustJoined(member) || missingSteps(member)
 const wantsToLeave = ({ call: last }) => last?.answer === "wants_to_leave";
 const wasCalledToday = (row) => (row.call?.called_on ?? row.last_asked_on) === dayIn();
 
+/** When a person asked to join, if nobody has called since; otherwise empty. The newest are first on the list. */
+function newJoinWish({ wishes = [], last_asked_on: called, consent_at: sentAt }) {
+  const day = wishes.find(({ wish }) => wish === "join")?.sent_on;
+  return day && day > (called ?? "") ? `${day} ${sentAt}` : "";
+}
+
 /**
- * The order of the list, as a text. Those who want to join, or to come to a meeting, and fees that run out
+ * The order of all others, as a text. Those who want to join, or to come to a meeting, and fees that run out
  * this week come first. Within each group, whoever has waited longest comes first.
  */
 function urgency(row) {
-  const isUrgent = row.wish === "join" || (row.meeting && !isOver(row.meeting)) || row.paid_until <= dayIn(7);
+  const isUrgent = row.wish === "join" || row.wishes?.some(({ meeting }) => meeting && !isOver(meeting)) || row.paid_until <= dayIn(7);
   const rank = wantsToLeave(row) ? 4 : isUrgent ? 0 : { prospect: 1, new: 2, lapsing: 3 }[row.kind];
   return `${rank} ${row.registered_on ?? row.paid_until ?? row.joined_on}`;
 }
@@ -115,11 +127,12 @@ function reasonOf(row) {
     return what ? `${joined} · ${text("lacks", { what })}` : joined;
   }
   const asked = row.last_asked_on ? ` · ${text("asked", { day: showDay(row.last_asked_on) })}` : "";
-  return `${wishOf(row)}${asked}`;
+  const wishes = row.wishes.length ? row.wishes : [{ wish: "prospect", sent_on: row.registered_on }];
+  return `${[...new Set(wishes.map(wishOf))].join(" · ")}${asked}`;
 }
 
-function wishOf({ wish, meeting, registered_on: day }) {
-  if (!meeting) return `${text(wish ?? "prospect")} ${text("since", { day: showDay(day) })}`;
+function wishOf({ wish, meeting, sent_on: day }) {
+  if (!meeting) return `${text(wish)} ${text("since", { day: showDay(day) })}`;
   const name = meeting.status === "cancelled" ? "cancelled" : isOver(meeting) ? "came_to" : "come_to";
   return text(name, { title: meeting.title, time: showTime(meeting.starts_at) });
 }
@@ -138,7 +151,8 @@ const view = ({ unit_name: unit }) => html`
       <button>${text("search")}</button>
     </form>
     ${state.found && !state.found.length ? html`<p role="status">${text("nobody_found", { unit })}</p>` : nothing}
-    <ul class="rows">${(state.found ?? []).map(foundRow)}</ul>
+    ${state.isTruncated ? html`<p class="notice" role="status">${text("more_found")}</p>` : nothing}
+    ${state.found?.length ? longList("found", state.found, foundRow) : nothing}
   </section>`;
 
 const personRow = (row) => html`<li>
@@ -151,8 +165,8 @@ const personRow = (row) => html`<li>
 </li>`;
 
 function contactButton(contact, onCall) {
-  if (contact?.phone) return html`<a class="button call" href="tel:${contact.phone}" @click=${onCall}>${text("call")}</a>`;
-  if (contact?.email) return html`<a class="button" href="mailto:${contact.email}" @click=${onCall}>${text("write")}</a>`;
+  if (contact?.phone) return html`<a class="button call" href=${telephoneLink(contact.phone)} @click=${onCall}>${text("call")}</a>`;
+  if (contact?.email) return html`<a class="button" href=${mailLink(contact.email)} @click=${onCall}>${text("write")}</a>`;
   return html`<span class="soft">${text("no_contact")}</span>`;
 }
 
@@ -165,16 +179,22 @@ function search(event) {
   const what = new FormData(event.target).get("what").trim();
   const field = what.includes("@") ? "email" : /^[+\d][\d\s()/-]+$/.test(what) ? "phone" : "name";
   return act(async () => {
-    state.found = (await call("/membership/members/search", { [field]: what }, { purpose: text("who_called") })).members;
+    const find = (people) => call(`/membership/${people}/search`, { [field]: what }, { purpose: text("who_called") });
+    const [members, prospects] = [await find("members"), await find("prospects")];
+    state.found = [...members.members, ...prospects.prospects];
+    state.isTruncated = members.truncated || prospects.truncated;
   }, false);
 }
 
-const foundRow = ({ status, contact, joined_on }) => html`<li class="head">
-  <div><strong>${contact.name}</strong><br><span class="soft">${text(status)} · ${showDay(joined_on, { year: "numeric", month: "long", day: "numeric" })}</span></div>
+const STATUS_TEXTS = { registered: "prospect", asked: "prospect" };
+
+const foundRow = ({ status, contact, joined_on, registered_on }) => html`<li class="head">
+  <div><strong>${contact.name ?? text("unnamed")}</strong><br><span class="soft">${text(STATUS_TEXTS[status] ?? status)} · ${showDay(joined_on ?? registered_on, { year: "numeric", month: "long", day: "numeric" })}</span></div>
   ${contactButton(contact, () => {})}
 </li>`;
 
 const problems = {
+  name: ["Skriv ett namn.", "Write a name."],
   phone: ["Skriv numret med riktnummer, till exempel 040-123 45.", "Write the number with its area code, such as 040-123 45."],
   email: ["Skriv hela e-postadressen.", "Write the whole e-mail address."],
   title: ["Skriv vad uppdraget är, utan telefonnummer.", "Write what the task is, without a telephone number."],

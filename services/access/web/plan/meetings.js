@@ -3,7 +3,7 @@
 import { Refusal } from "../common/server.js";
 import { textsOf } from "../common/words.js";
 import { html, nothing } from "../lib/lit-html.js";
-import { call, office, onSubmit, redraw, showDay, showTime } from "../office/office.js";
+import { call, callAll, office, onSubmit, redraw, showDay, showTime } from "../office/office.js";
 import { shared } from "../office/share.js";
 import { meetingForm } from "./meeting_form.js";
 
@@ -60,21 +60,9 @@ export const heldMeeting = (meeting) => html`<section>
 const cameField = (name, count) =>
   count ? html`<label class="check"><input name=${name} type="checkbox" ?checked=${name === "members"}>${text(`${name}_came`, { count })}</label>` : nothing;
 
-/** All pages of the list: anybody can sign up on the public page, also hundreds before the first member. */
-async function readSignups(id) {
-  const signups = [];
-  let next = "";
-  do {
-    const page = await call(`/campaign/activities/${id}/signups?status=signed_up&limit=500${next}`);
-    signups.push(...page.items);
-    next = page.next && `&cursor=${page.next}`;
-  } while (next);
-  return signups;
-}
-
 /** Those who had signed up are recorded by id. Everybody who is not a member counts as a guest. */
 async function reportAttendance({ id }, { count, grade, members: membersCame, curious }) {
-  const list = membersCame || curious ? await readSignups(id) : [];
+  const list = membersCame || curious ? (await callAll(`/campaign/activities/${id}/signups?status=signed_up`)).items : [];
   const idsOf = (name) => list.map((signup) => signup[name]).filter(Boolean);
   const members = membersCame ? idsOf("member_id") : [];
   const prospects = curious ? idsOf("prospect_id") : [];

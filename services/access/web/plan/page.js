@@ -3,7 +3,7 @@
 import { newId } from "../common/server.js";
 import { currentLanguage, textsOf } from "../common/words.js";
 import { html, nothing } from "../lib/lit-html.js";
-import { act, call, dayIn, longList, office, open, redraw, showDay } from "../office/office.js";
+import { act, call, callAll, dayIn, longList, office, open, redraw, showDay } from "../office/office.js";
 import { shared } from "../office/share.js";
 import { meetingForm } from "./meeting_form.js";
 import { heldMeeting, nextMeeting } from "./meetings.js";
@@ -29,16 +29,14 @@ const text = textsOf({
 });
 
 const AHEAD_DAYS = 60;
-const LIMIT = 100;
 const state = { held: [], upcoming: [], entries: [], commitments: [], kinds: [], planned: null, calendar: null };
 
 async function load({ unit }) {
-  const query = `unit=${unit}&limit=${LIMIT}`;
-  const activities = await call(`/campaign/activities?${query}&status=planned&from=${dayIn(-60)}`);
+  const activities = await callAll(`/campaign/activities?unit=${unit}&status=planned&from=${dayIn(-60)}`);
   const own = activities.items.filter((activity) => activity.unit === unit);
   const isOver = (activity) => Date.parse(activity.ends_at) < Date.now();
   Object.assign(state, { held: own.filter(isOver), upcoming: own.filter((each) => !isOver(each)) });
-  state.kinds = (await call(`/campaign/activity-kinds?limit=${LIMIT}`)).items;
+  state.kinds = (await callAll("/campaign/activity-kinds")).items;
   state.entries = await entriesInTime(unit);
   const { items } = await call(`/membership/commitments?unit=${unit}`);
   state.commitments = items.filter((commitment) => commitment.own && !commitment.fulfilled_on);
@@ -46,7 +44,7 @@ async function load({ unit }) {
 
 /** The wheel's entries of these weeks for which the unit has no activity: the earliest of each template. */
 async function entriesInTime(unit) {
-  const wheels = (await call(`/campaign/wheels?unit=${unit}`)).items;
+  const wheels = (await callAll(`/campaign/wheels?unit=${unit}`)).items;
   const current = wheels.filter((wheel) => wheel.published_at && wheel.starts_on <= dayIn() && wheel.ends_on >= dayIn());
   const whole = [];
   for (const wheel of current) whole.push(...(await call(`/campaign/wheels/${wheel.id}?unit=${unit}`)).entries);

@@ -3,7 +3,7 @@
 import { newId, send } from "../common/server.js";
 import { currentLanguage, textsOf } from "../common/words.js";
 import { html, nothing } from "../lib/lit-html.js";
-import { act, call, dayIn, office, onSubmit, open, redraw, showDay } from "../office/office.js";
+import { act, call, callAll, dayIn, longList, office, onSubmit, open, showDay, telephoneLink } from "../office/office.js";
 
 const text = textsOf({
   title: ["Vilka behöver stöd?", "Who needs support?"],
@@ -28,7 +28,6 @@ const text = textsOf({
   save: ["Spara", "Save"],
   done: ["Klart", "Done"],
   goals: ["Målen", "Goals"],
-  more: ["Visa alla", "Show all"],
   break_down: ["Bryt ner målen", "Break the goals down"],
   about_targets: ["Varje enhet får sin del, efter antalet medlemmar.", "Each unit gets its part, by its number of members."],
   undivided: ["{target} i år, inte fördelat", "{target} this year, not divided"],
@@ -36,9 +35,7 @@ const text = textsOf({
 });
 
 const PURPOSE = "Stöd till enheten";
-const MAX_REASONS = 3;
-const FIRST_ROWS = 50;
-const state = { needs: [], targets: [], names: {}, isWhole: false, opened: null, officers: [] };
+const state = { needs: [], targets: [], names: {}, opened: null, officers: [] };
 
 async function load({ unit }) {
   const { items } = await call(`/membership/follow-ups?unit=${unit}`);
@@ -56,14 +53,13 @@ function reasonsOf({ silent, heard_on, vacancies, members, members_a_year_ago })
   if (silent) reasons.unshift(heard_on ? text("silent", { day: showDay(heard_on) }) : text("never_heard"));
   const count = members_a_year_ago - members;
   if (count > 0) reasons.push(text(count === 1 ? "one_fewer" : "fewer", { count }));
-  return reasons.slice(0, MAX_REASONS);
+  return reasons;
 }
 
 const view = () => html`<section>
   <h1>${text("title")}</h1>
   ${state.needs.some((each) => each.need) ? nothing : html`<p>${text("all_well")}</p>`}
-  <ul class="rows">${(state.isWhole ? state.needs : state.needs.slice(0, FIRST_ROWS)).map(needRow)}</ul>
-  ${state.isWhole || state.needs.length <= FIRST_ROWS ? nothing : html`<button @click=${showAll}>${text("more")}</button>`}
+  ${longList("needs", state.needs, needRow)}
 </section>
 ${state.targets.length ? targetsSection() : nothing}`;
 
@@ -77,11 +73,6 @@ const targetsSection = () => html`<section>
 </section>`;
 
 const divide = ({ key }) => call(`/metrics/targets/${key}/${year()}/${office.session.unit}/break-down`, { by: "members" });
-
-function showAll() {
-  state.isWhole = true;
-  redraw();
-}
 
 const needRow = (need) => html`<li>
   <div class="head">
@@ -98,9 +89,9 @@ const agreement = ({ id, agreed_on, until, text: what }) => html`<div class="hea
 </div>`;
 
 async function show(unit) {
-  const path = `/membership/assignments?unit=${unit}&open=true&limit=50`;
+  const path = `/membership/assignments?unit=${unit}&open=true`;
   const lists = await Promise.all(
-    ["welcome_officer", "programme_officer"].map((role) => call(`${path}&role=${role}`, undefined, { purpose: PURPOSE })),
+    ["welcome_officer", "programme_officer"].map((role) => callAll(`${path}&role=${role}`, { purpose: PURPOSE })),
   );
   state.officers = lists.flatMap((list) => list.items).filter((each) => each.unit === unit);
   state.opened = unit;
@@ -117,7 +108,7 @@ const details = ({ unit }) => html`
 
 const officerRow = ({ role, contact }) => html`<li class="head">
   <div>${contact?.name ?? "–"} · <span class="soft">${text(`post_${role}`)}</span></div>
-  ${contact?.phone ? html`<a class="button call" href="tel:${contact.phone}">${text("call")}</a>` : html`<span class="soft">${text("no_number")}</span>`}
+  ${contact?.phone ? html`<a class="button call" href=${telephoneLink(contact.phone)}>${text("call")}</a>` : html`<span class="soft">${text("no_number")}</span>`}
 </li>`;
 
 const agree = (unit, values) => call("/membership/follow-ups", { id: newId(), unit, agreed_on: dayIn(), ...values });

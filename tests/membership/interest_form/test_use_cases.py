@@ -1,0 +1,198 @@
+"""A stranger who knows a person's name and number cannot delete, alter or flood their request."""
+
+from dataclasses import replace
+from datetime import timedelta
+from typing import Any
+from uuid import UUID, uuid4
+
+import pytest
+from sqlalchemy import select
+
+from infra import clock
+from infra.database import Database
+from infra.errors import Conflict, Invalid, TooManyRequests
+from infra.organisation.units import load_tree
+from services.membership.interest_form.limits import MAX_PROSPECTS_PER_NUMBER
+from services.membership.interest_form.queries import wishes_of
+from services.membership.interest_form.schemas import InterestRequest
+from services.membership.interest_form.use_cases import (
+    discard_requests,
+    register_interest,
+    withdraw_interest,
+)
+from services.membership.personal_data.vault import Vault
+from services.membership.prospects.funnel import recruitment_funnel
+from services.membership.prospects.joins import claim_prospect, lock_prospects
+from services.membership.prospects.models import OPEN_STATUSES, Prospect
+from services.membership.prospects.retention import delete_old_prospects
+from services.membership.units.use_cases import lock_tree
+from tests.membership.concurrency import during
+from tests.membership.prospects.sample_prospects import register
+from tests.membership.sample_members import published
+
+PHONE = "+46701740605"
+
+
+class Form:
+    def __init__(self, database: Database, vault: Vault) -> None:
+        self.database, self.vault = database, vault
+
+    def send(self, **changes: Any) -> InterestRequest:
+        person = {"name": "Kim Öst", "phone": PHONE, "email": None, "consent": True}
+        about = {"unit": "1280", "wish": "join", "activity_id": None, "conversation_id": None}
+        request = InterestRequest(id=uuid4(), key=uuid4().hex, **(person | about | changes))
+        self.send_again(request)
+        return request
+
+    def send_again(self, request: InterestRequest) -> None:
+        with self.database.transaction() as session:
+            register_interest(session, lock_tree(session), request, self.vault)
+
+    def withdraw(self, request: InterestRequest) -> None:
+        with self.database.transaction() as session:
+            withdraw_interest(session, request.key)
+
+    def discard(self, prospect_id: UUID) -> None:
+        with self.database.transaction() as session:
+            discard_requests(session, session.get_one(Prospect, prospect_id))
+
+    def wishes(self) -> dict[UUID, list[str]]:
+        """The wishes of each open prospect."""
+        with self.database.read_only() as session:
+            query = select(Prospect.id).where(Prospect.status.in_(OPEN_STATUSES))
+            wishes = wishes_of(session, session.scalars(query).all())
+        return {key: [each.wish for each in of_one] for key, of_one in wishes.items()}
+
+    def in_funnel(self) -> int:
+        with self.database.read_only() as session:
+            return recruitment_funnel(session, load_tree(session), "1280").remainder.prospects
+
+
+@pytest.fixture
+def form(database: Database, vault: Vault) -> Form:
+    return Form(database, vault)
+
+
+def test_later_wish_does_not_hide_joining(form: Form) -> None:
+    for wish in ("know_more", "join", "come", "know_more"):
+        form.send(wish=wish)
+
+    assert list(form.wishes().values()) == [["join", "come", "know_more"]]
+    with form.database.read_only() as session:
+        assert session.scalars(select(Prospect.wish)).one() == "join"
+
+
+@pytest.mark.parametrize("stranger_is_first", [True, False])
+def test_key_withdraws_only_its_own_request(form: Form, stranger_is_first: bool) -> None:
+    wishes = ["join", "come"] if stranger_is_first else ["come", "join"]
+    requests = {wish: form.send(wish=wish) for wish in wishes}
+
+    form.withdraw(requests["join"])
+    assert (list(form.wishes().values()), form.in_funnel()) == ([["come"]], 1)
+    form.withdraw(requests["come"])
+    assert (form.wishes(), form.in_funnel()) == ({}, 0)
+
+
+def test_withdrawn_request_does_not_extend_retention(
+    form: Form, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    now = clock.now()
+    monkeypatch.setattr(clock, "now", lambda: now - timedelta(days=300))
+    form.send()
+    monkeypatch.undo()
+    form.withdraw(form.send())
+
+    with form.database.transaction() as session:
+        assert delete_old_prospects(session, clock.today()) == 1
+
+
+def test_withdrawal_keeps_an_officers_registration(form: Form) -> None:
+    stranger = form.send()
+    prospect = register(form.database, form.vault, name="Kim Öst", phone=PHONE)
+
+    form.withdraw(stranger)
+
+    assert (form.wishes(), form.in_funnel()) == ({prospect.id: []}, 1)
+
+
+def test_signup_is_withdrawn_with_its_last_request(form: Form) -> None:
+    def withdrawn() -> list[object]:
+        events = published(form.database)
+        return [data["signup_id"] for name, data in events if name == "prospect_signup_withdrawn"]
+
+    form.send()
+    activity_id = uuid4()
+    first, second = (form.send(wish="come", activity_id=activity_id) for _ in range(2))
+    signup_id = published(form.database)[-1][1]["signup_id"]
+
+    form.withdraw(first)
+    assert withdrawn() == []
+    form.withdraw(second)
+    assert withdrawn() == [signup_id]
+
+
+@pytest.mark.parametrize("contact", [{}, {"phone": None, "email": "kim@example.org"}])
+def test_number_limit_stops_flood_but_loses_no_wish(form: Form, contact: dict[str, Any]) -> None:
+    flood = [form.send(name=f"Namn {n}", wish="know_more", **contact) for n in range(12)]
+    form.send(**contact)
+    assert form.in_funnel() == MAX_PROSPECTS_PER_NUMBER
+
+    for request in flood:
+        form.withdraw(request)
+    assert list(form.wishes().values()) == [["join"]]
+
+
+def test_unit_limit_refuses_known_and_unknown_people_alike(
+    form: Form, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.setattr("services.membership.interest_form.limits.MAX_DAILY_REQUESTS_PER_UNIT", 2)
+    accepted, _ = form.send(), form.send()
+
+    for phone in (PHONE, "+46701740606"):
+        with pytest.raises(TooManyRequests):
+            form.send(phone=phone)
+    form.send_again(accepted)
+    form.send(unit="1281")
+    tomorrow = clock.now() + timedelta(days=1)
+    monkeypatch.setattr(clock, "now", lambda: tomorrow)
+    form.send()
+
+
+def test_key_with_another_request_is_refused(form: Form) -> None:
+    with pytest.raises(Conflict):
+        form.send_again(replace(form.send(wish="come"), wish="join"))
+
+
+def test_discard_erases_spam_and_takes_it_from_the_funnel(form: Form) -> None:
+    form.send()
+    form.send(wish="come")
+    (spam,) = form.wishes()
+
+    form.discard(spam)
+    form.discard(spam)
+
+    assert (form.wishes(), form.in_funnel()) == ({}, 0)
+    assert [name for name, _ in published(form.database)].count("prospect_withdrawn") == 1
+    with form.database.transaction() as session:
+        assert session.get_one(Prospect, spam).personal is None
+        with pytest.raises(Invalid):
+            claim_prospect(lock_prospects(session, {spam}, lambda _: True), spam, uuid4())
+
+
+def test_discard_refuses_a_prospect_whom_an_officer_registered(form: Form) -> None:
+    with pytest.raises(Conflict):
+        form.discard(register(form.database, form.vault).id)
+
+
+def test_request_during_a_strangers_withdrawal_is_kept(postgresql: Database, vault: Vault) -> None:
+    form = Form(postgresql, vault)
+    stranger = form.send(wish="come")
+    own = replace(stranger, id=uuid4(), key=uuid4().hex, wish="join")
+
+    during(
+        postgresql,
+        lambda session: withdraw_interest(session, stranger.key),
+        lambda session: register_interest(session, load_tree(session), own, vault),
+    )
+
+    assert (list(form.wishes().values()), form.in_funnel()) == ([["join"]], 1)

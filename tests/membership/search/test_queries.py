@@ -1,0 +1,90 @@
+"""A name is found as it is typed on a phone, for members and prospects alike."""
+
+from uuid import UUID
+
+import pytest
+from cryptography.fernet import Fernet
+from sqlalchemy import select
+
+from infra import clock
+from infra.database import Database
+from infra.organisation.units import load_tree
+from infra.security.encryption import BlindIndex, Cipher
+from services.membership.members.joins import join_all
+from services.membership.personal_data.vault import Vault
+from services.membership.prospects.retention import delete_old_prospects
+from services.membership.search.name_index import ProspectNameWord
+from services.membership.search.queries import search_members, search_prospects
+from services.membership.search.schemas import SearchRequest
+from services.membership.units.use_cases import lock_tree
+from tests.membership.prospects.sample_prospects import register
+from tests.membership.sample_members import joining
+
+
+@pytest.fixture(scope="module")
+def vault() -> Vault:
+    """One for all tests, since they share the database on PostgreSQL."""
+    return Vault(Cipher([Fernet.generate_key().decode()]), BlindIndex(b"a key for tests"))
+
+
+def join(database: Database, vault: Vault, **changes: object) -> UUID:
+    request = joining(**changes)
+    with database.transaction() as session:
+        join_all(session, lock_tree(session), [request], vault)
+    return request.id
+
+
+def search(database: Database, vault: Vault, name: str) -> set[UUID]:
+    details = dict.fromkeys(("unit", "phone", "email", "personal_number", "member_number"))
+    request = SearchRequest(name=name, **details)
+    with database.read_only() as session:
+        tree = load_tree(session)
+        members = search_members(session, tree, vault, "1280", request)
+        prospects = search_prospects(session, tree, vault, "1280", request)
+        return {member.id for member in members} | {prospect.id for prospect in prospects}
+
+
+@pytest.mark.parametrize(
+    ("name", "finding", "missing"),
+    [
+        ("Linnéa Lindén", ["Linnea", "Linden", "li", "lin", "linde L"], ["Linnes", "nea", "Lis"]),
+        ("Jan Müller", ["Muller", "MÜL"], ["Mullers", "Jan X"]),
+        ("Søren Bjørk", ["Sören Björk", "bjork soren"], ["Sören Ek"]),
+        ("Łukasz Kjær-Groß", ["Lukasz", "Kjär", "Kjaer", "Kjær", "gross"], ["Kjer"]),
+        ("Pat O'Brien", ["O\u2019Brien", "OBrien", "brien"], ["Obrian"]),
+        ("Ольга 王", ["оль", "王"], ["李"]),
+    ],
+)
+def test_search_ignores_accents_and_matches_word_starts(
+    either: Database, vault: Vault, name: str, finding: list[str], missing: list[str]
+) -> None:
+    both = {join(either, vault, name=name), register(either, vault, name=name).id}
+
+    for typed in finding:
+        assert both <= search(either, vault, typed), typed
+    for typed in missing:
+        assert not both & search(either, vault, typed), typed
+
+
+def test_renewed_prospect_is_found_by_the_new_name(database: Database, vault: Vault) -> None:
+    prospect = register(database, vault, name="Kim Ek")
+    register(database, vault, name="Kim Lund")
+
+    assert search(database, vault, "Lund") == {prospect.id}
+    assert search(database, vault, "Ek") == set()
+
+
+def test_join_and_retention_remove_the_prospect_name_index(
+    database: Database, vault: Vault
+) -> None:
+    def indexed() -> set[UUID]:
+        with database.read_only() as session:
+            return set(session.scalars(select(ProspectNameWord.prospect_id)))
+
+    joins, expires = register(database, vault), register(database, vault)
+    join(database, vault, prospect_id=joins.id)
+    assert indexed() == {expires.id}
+
+    with database.transaction() as session:
+        delete_old_prospects(session, clock.today())
+    assert indexed() == set()

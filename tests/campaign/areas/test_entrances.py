@@ -76,6 +76,14 @@ def test_a_volunteer_gets_all_doors_of_a_large_area(
     assert len(held.doors) == held.households == 1000
 
 
+def test_held_areas_are_all_listed(database: Database, monkeypatch: pytest.MonkeyPatch) -> None:
+    at(monkeypatch, NOW)
+    for _ in range(21):
+        assign(database, draw(database, polygon=None)[0].id, assignee="volontär 7")
+    with database.read_only() as session:
+        assert len(list_held_areas(session, units.load_tree(session), "1280", "volontär 7")) == 21
+
+
 def test_entrances_change_until_somebody_has_been_at_the_doors(
     database: Database, monkeypatch: pytest.MonkeyPatch
 ) -> None:

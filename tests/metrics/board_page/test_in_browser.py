@@ -79,6 +79,16 @@ def test_numbers_follow_the_events_and_the_reader_keeps_their_place(
     assert page.evaluate("scrollY") == 120
 
 
+def test_units_behind_say_how_many_there_are(page: Page, embedded: System) -> None:
+    year = embedded.call("GET", "metrics", "/goals").json()["year"]
+    for unit in ("2303", "2305", "2309", "2313", "2321", "2326"):
+        path = f"/targets/members_recruited/{year - 1}/{unit}"
+        assert embedded.call("PUT", "metrics", path, {"target": 100}).ok
+    visit(page, embedded, f"?unit=jamtland&goal=members_recruited&year={year - 1}")
+    expect(page.locator("#units-behind h3")).to_have_text("Längst efter (5 av 6)")
+    expect(page.locator("#units-behind li")).to_have_count(5)
+
+
 def test_down_to_a_branch_by_table_and_map_and_up_again(page: Page, embedded: System) -> None:
     page.set_viewport_size({"width": 1440, "height": 900})
     visit(page, embedded)

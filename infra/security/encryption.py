@@ -30,11 +30,15 @@ class Cipher:
 
         Raises InvalidToken when no key fits.
         """
+        return encrypted if self.is_current(encrypted) else self._fernet.rotate(encrypted)
+
+    def is_current(self, encrypted: bytes) -> bool:
+        """Whether the first key encrypted it."""
         try:
             self._first.decrypt(encrypted)
         except InvalidToken:
-            return self._fernet.rotate(encrypted)
-        return encrypted
+            return False
+        return True
 
 
 class BlindIndex:

@@ -99,8 +99,9 @@ def _load_or_create(path: Path) -> Secrets:
         _create(path)
     try:
         stored = json.loads(path.read_text(encoding="utf-8"))
-        return Secrets(token_key=stored["token_key"], data_keys=tuple(stored["data_keys"]))
-    except (ValueError, LookupError, TypeError) as error:
+        secrets = Secrets(token_key=stored["token_key"], data_keys=tuple(stored["data_keys"]))
+        return secrets.checked(decrypts=False)
+    except (ValueError, LookupError, TypeError, AttributeError, ConfigError) as error:
         raise ConfigError(
             f"{path} is damaged. It has the data key: restore the file from your backup."
         ) from error

@@ -1,6 +1,7 @@
 """Encrypts all personal data with the first data key, so that an older key can be removed."""
 
 from collections.abc import Iterator
+from contextlib import suppress
 from dataclasses import dataclass
 from typing import Any, cast
 
@@ -14,7 +15,7 @@ from services.membership.duplicates.merge_details import MergeDetails
 from services.membership.follow_ups.models import FollowUp
 from services.membership.harassment.models import HarassmentReport
 from services.membership.members.models import Member
-from services.membership.personal_data.vault import BlindKey
+from services.membership.personal_data.vault import BlindKey, Vaults, WrongDataKey
 from services.membership.prospects.models import Prospect
 
 ENCRYPTED_COLUMNS: tuple[InstrumentedAttribute[Any], ...] = (
@@ -54,6 +55,7 @@ def rotate_rows(database: Database, cipher: Cipher) -> Iterator[RotatedBatch]:
 
     The work can stop at any time and start again. Other transactions can write meanwhile.
     """
+    _record_first_key(database, cipher)
     for column in ENCRYPTED_COLUMNS:
         row_id = column.class_.id
         first_rows = select(row_id, column).order_by(row_id).limit(BATCH_SIZE)
@@ -66,6 +68,16 @@ def rotate_rows(database: Database, cipher: Cipher) -> Iterator[RotatedBatch]:
             if len(rows) < BATCH_SIZE:
                 break
             query = first_rows.where(row_id > rows[-1][0])
+
+
+def _record_first_key(database: Database, cipher: Cipher) -> None:
+    """From now on, membership needs the first key to start. An unused register needs none."""
+    with database.read_only() as session:
+        is_used = session.scalar(select(func.count()).select_from(BlindKey))
+    if is_used:
+        # The batches count what no key decrypts.
+        with suppress(WrongDataKey):
+            Vaults(cipher).open(database)
 
 
 def _rotate(

@@ -25,7 +25,10 @@ class WrongDataKey(Unavailable):
 
 
 class BlindKey(Base):
-    """The encrypted key of the blind indexes; one row."""
+    """The encrypted key of the blind indexes, once for each data key that has encrypted data.
+
+    So the rows tell which data keys the register needs.
+    """
 
     __tablename__ = "blind_key"
 
@@ -99,21 +102,22 @@ class Vaults:
         return Vault(self._cipher, self._blind_index, sender)
 
     def _read_key(self, database: Database) -> bytes:
-        query = select(BlindKey.sealed)
-        with database.read_only() as session:
-            encrypted = session.scalar(query)
-        if encrypted is None:
-            new_key = self._cipher.encrypt({"key": secrets.token_hex(32)})
+        while True:
+            with database.read_only() as session:
+                rows = session.execute(select(BlindKey.id, BlindKey.sealed)).all()
+            copies = [_decrypt(self._cipher, row.sealed) for row in rows]
+            if any(self._cipher.is_current(row.sealed) for row in rows):
+                return bytes.fromhex(copies[0]["key"])
+            sealed = self._cipher.encrypt(copies[0] if copies else {"key": secrets.token_hex(32)})
+            row_id = max((row.id for row in rows), default=0) + 1
+            # Another process may take the id first, so the loop reads again.
             with database.transaction() as session:
-                insert_ignore(session, BlindKey, [{"id": 1, "sealed": new_key}])
-                encrypted = session.scalars(query).one()
-        return bytes.fromhex(_decrypt(self._cipher, encrypted)["key"])
+                insert_ignore(session, BlindKey, [{"id": row_id, "sealed": sealed}])
 
 
 def check_key(session: Session, cipher: Cipher) -> None:
-    """Raise WrongDataKey, unless the keys fit the register. Any key fits an unused one."""
-    encrypted = session.scalar(select(BlindKey.sealed))
-    if encrypted is not None:
+    """Raise WrongDataKey, unless the keys fit the whole register. Any key fits an unused one."""
+    for encrypted in session.scalars(select(BlindKey.sealed)).all():
         _decrypt(cipher, encrypted)
 
 

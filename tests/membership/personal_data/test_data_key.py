@@ -1,5 +1,6 @@
 """A missing or wrong data key stops membership, with the remedy."""
 
+import json
 import shutil
 import sqlite3
 from collections.abc import Iterator
@@ -57,7 +58,16 @@ def test_lost_secrets_file_is_not_replaced(home: Path) -> None:
     assert not (home / "secrets.json").exists()
 
 
-@pytest.mark.parametrize("content", ["", "{}", "[]"])
+@pytest.mark.parametrize(
+    "content",
+    [
+        "",
+        "{}",
+        "[]",
+        '{"token_key": 5, "data_keys": []}',
+        json.dumps({"token_key": "x" * 48, "data_keys": ["cut short"]}),
+    ],
+)
 def test_damaged_secrets_file_stops_the_start(home: Path, content: str) -> None:
     (home / "secrets.json").write_text(content)
     assert "secrets.json is damaged" in refusal(home, STORED_KEY)

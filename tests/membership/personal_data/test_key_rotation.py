@@ -1,5 +1,6 @@
 """Whatever is sealed is sealed anew with the first key, and nothing else is touched."""
 
+from collections.abc import Iterator
 from dataclasses import replace
 from datetime import date
 from importlib import import_module
@@ -8,7 +9,7 @@ from uuid import UUID
 
 import pytest
 from cryptography.fernet import Fernet
-from sqlalchemy import LargeBinary, Table, update
+from sqlalchemy import LargeBinary, Table, delete, update
 
 from infra.database import Base, Database
 from infra.queries import get_row
@@ -25,7 +26,7 @@ from services.membership.personal_data.key_rotation import (
     count_encrypted_rows,
     rotate_rows,
 )
-from services.membership.personal_data.vault import Vault, Vaults
+from services.membership.personal_data.vault import BlindKey, Vault, Vaults, WrongDataKey, check_key
 from services.membership.units.use_cases import lock_tree
 from tests.membership.sample_members import joining
 
@@ -135,6 +136,30 @@ def test_indexes_are_what_they_were(database: Database) -> None:
 
     after = Vaults(Cipher([NEW])).open(database).index("email", "asa@example.se")
     assert after == before
+
+
+@pytest.fixture
+def unused(either: Database) -> Iterator[Database]:
+    """Other tests share the database on PostgreSQL, so no key stays in it."""
+    yield either
+    with either.transaction() as session:
+        session.execute(delete(BlindKey))
+
+
+@pytest.mark.parametrize("is_interrupted", [False, True])
+def test_both_keys_are_needed_until_rotation_ends(unused: Database, is_interrupted: bool) -> None:
+    before = Vaults(Cipher([OLD])).open(unused).index("email", "asa@example.se")
+    if is_interrupted:
+        next(rotate_rows(unused, KEYS))
+    else:
+        assert Vaults(KEYS).open(unused).index("email", "asa@example.se") == before
+    for key in (OLD, NEW):
+        with pytest.raises(WrongDataKey), unused.read_only() as session:
+            check_key(session, Cipher([key]))
+
+    list(rotate_rows(unused, Cipher([OLD, NEW])))
+
+    assert Vaults(Cipher([OLD])).open(unused).index("email", "asa@example.se") == before
 
 
 def test_erased_person_stays_erased_after_rotation(database: Database) -> None:

@@ -17,6 +17,8 @@ from services.campaign.volunteers.permissions import phone_session
 
 MAX_AREAS_HELD = 2
 MAX_AREAS_PER_DAY = 10
+MAX_HOURS_HELD = 24
+"""Campaign does not learn that a link was withdrawn or ended early."""
 
 
 def check_hand_out(session: Session, caller: Caller, request: HandOutRequest) -> None:
@@ -28,6 +30,8 @@ def check_hand_out(session: Session, caller: Caller, request: HandOutRequest) ->
         raise Forbidden("Your access has ended. Ask for a new link.")
     if request.until > link.until:
         raise invalid("until", f"Your link ends at {clock.rfc3339(link.until)}. End by then.")
+    if request.until > now + timedelta(hours=MAX_HOURS_HELD):
+        raise invalid("until", f"A phone has an area for {MAX_HOURS_HELD} hours. End by then.")
     for field in ("assigned_at", "mode"):
         if getattr(request, field) is not None:
             raise invalid(field, "Only officers can choose this. Leave it out.")

@@ -215,6 +215,13 @@ def test_phone_holds_two_areas_until_its_link_ends(phone: Phone) -> None:
     assert phone.hand_out().status_code == 201
 
 
+def test_long_link_holds_an_area_for_one_day(phone: Phone) -> None:
+    phone.add_area()
+    phone.open_link(clock.now(), clock.now() + timedelta(days=89))
+    assert refusal(phone.hand_out()) == (422, ["until"])
+    assert phone.hand_out(until=(clock.now() + timedelta(hours=24)).isoformat()).ok
+
+
 def test_phone_gets_ten_areas_a_day(phone: Phone) -> None:
     area_id = phone.add_area()
     for _ in range(10):

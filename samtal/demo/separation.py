@@ -2,14 +2,13 @@
 
 import sys
 from pathlib import Path
+from shlex import quote
 
 import click
 
 from infra.config import Config
 from infra.organisation.tree import ROOT
 from samtal.client import Client
-
-LISTS = (("membership", "/members"), ("membership", "/prospects"), ("campaign", "/conversations"))
 
 
 def check_embedded(settings: Config) -> None:
@@ -24,22 +23,30 @@ def check_no_real_data(settings: Config, client: Client) -> None:
     """Raises ClickException if people or conversations are stored, and not by a demo."""
     if settings.plays_demo:
         return
-    for service, path in LISTS:
-        if client.get(service, path, unit=ROOT, limit=1)["items"]:
+    # The list of prospects has only those to contact. The funnel counts all.
+    funnel = client.get("membership", "/funnel", unit=ROOT)
+    stored = {
+        "members": client.get("membership", "/members", unit=ROOT, limit=1)["items"],
+        "prospects": any(source["prospects"] for source in funnel["sources"]),
+        "conversations": client.get("campaign", "/conversations", unit=ROOT, limit=1)["items"],
+    }
+    for kind, is_stored in stored.items():
+        if is_stored:
             raise click.ClickException(
-                f"{settings.home} has real {path.removeprefix('/')}, so the demo does not play "
-                "there. Stop Samtal if it runs, and give the demo its own folder:\n\n"
-                f"  SAMTAL_HOME={settings.home}-demo make run"
+                f"{settings.home} has real {kind}, so the demo does not play there. "
+                "Stop Samtal if it runs, and give the demo its own folder:\n\n"
+                f"  SAMTAL_HOME={quote(f'{settings.home}-demo')} make run"
             )
 
 
 def check_not_demo(settings: Config) -> None:
     """Raises ClickException, with the commands for an empty installation, if this is the demo."""
     if settings.plays_demo:
-        samtal = Path(sys.executable).with_name("samtal")
+        home = quote(f"{settings.home}-real")
+        samtal = quote(str(Path(sys.executable).with_name("samtal")))
         raise click.ClickException(
             f"{settings.home} has the demo, which anybody at this computer can sign in to. Nothing "
             "was imported. Stop the demo, and start an empty installation:\n\n"
-            f"  export SAMTAL_HOME={settings.home}-real\n  {samtal} run\n\n"
+            f"  export SAMTAL_HOME={home}\n  {samtal} run\n\n"
             "Then import in a second terminal, with the same SAMTAL_HOME."
         )

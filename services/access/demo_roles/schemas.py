@@ -23,12 +23,15 @@ class HostHeader:
     host: Annotated[str, Text(0, data_key="Host", load_default="")]
     forwarded: Annotated[str, Text(0, data_key="Forwarded", load_default="")] = ""
     forwarded_for: Annotated[str, Text(0, data_key="X-Forwarded-For", load_default="")] = ""
+    forwarded_host: Annotated[str, Text(0, data_key="X-Forwarded-Host", load_default="")] = ""
+    scheme: Annotated[str, Text(0, data_key="X-Forwarded-Proto", load_default="")] = ""
+    via: Annotated[str, Text(0, data_key="Via", load_default="")] = ""
     real_ip: Annotated[str, Text(0, data_key="X-Real-IP", load_default="")] = ""
 
     @property
     def is_loopback(self) -> bool:
         """Whether the address in the browser is this computer's own, and no proxy is between."""
-        if self.forwarded or self.forwarded_for or self.real_ip:
+        if any(value for name, value in vars(self).items() if name != "host"):
             return False
         try:
             return urlsplit(f"//{self.host}").hostname in LOOPBACK

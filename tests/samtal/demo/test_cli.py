@@ -6,6 +6,7 @@ import subprocess
 import sys
 from collections import Counter
 from collections.abc import Iterator, Mapping
+from contextlib import closing
 from http.server import BaseHTTPRequestHandler, HTTPServer
 from pathlib import Path
 from threading import Thread
@@ -201,6 +202,19 @@ def test_demo_refuses_installation_with_real_member(tmp_path: Path) -> None:
     assert f"SAMTAL_HOME={tmp_path}-demo make run" in done.stderr
 
 
+def test_demo_refuses_installation_with_declined_prospect(tmp_path: Path) -> None:
+    body = {"unit": "1280", "source": "conversation", "name": "Ada Provsson", "phone": "0701740605"}
+    body |= {"consent_at": clock.now().isoformat()}
+    with closing(fork_server.start(SERVICES, tmp_path)) as running:
+        prospect = running.call("POST", "membership", "/prospects", body)
+        assert prospect.ok, prospect.text
+        path = f"/prospects/{prospect.json()['id']}/decline"
+        declined = running.call("POST", "membership", path, {"declined_on": str(clock.today())})
+        assert declined.ok, declined.text
+        done = fork_server.samtal(SMALL, tmp_path, running.env, ok=False)
+    assert "has real prospects" in done.stderr
+
+
 def test_demo_refuses_postgresql(tmp_path: Path) -> None:
     real = {
         "SAMTAL_AMQP_URI": "amqp://127.0.0.1:1/",
@@ -219,7 +233,10 @@ def test_import_into_demo_is_refused(played: Running, tmp_path: Path, kind: str)
     assert f"export SAMTAL_HOME={home_of(played)}-real" in done.stderr
 
 
-@pytest.mark.parametrize("header", ["Forwarded", "X-Forwarded-For", "X-Real-IP"])
+@pytest.mark.parametrize(
+    "header",
+    ["Forwarded", "X-Forwarded-For", "X-Forwarded-Host", "X-Forwarded-Proto", "X-Real-IP", "Via"],
+)
 def test_forwarded_request_cannot_try_a_role(played: Running, header: str) -> None:
     url, body = f"{played.url('access')}/trials/begin", {"role": "leader", "unit": "SE"}
     assert played.http.post(url, json=body, timeout=TIMEOUT_SECONDS).ok

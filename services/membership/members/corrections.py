@@ -54,6 +54,7 @@ def void_leave(
     elif member.previous_left_on != left_on:
         # The leave has been voided before.
         return {}
+    joined_on = member.joined_on
     with corrected(session, member):
         if member.status == "left":
             member.status = "member"
@@ -62,7 +63,8 @@ def void_leave(
             _join_memberships(session, member, must_reach)
         if member.unpublished_until == left_on:
             member.unpublished_until = None
-    update_days_since_joined(session, member)
+    if member.joined_on != joined_on:
+        update_days_since_joined(session, member)
     return _resume(session, tree, member, left_on)
 
 

@@ -6,7 +6,7 @@ import { formatEnd, switchLanguage } from "../common/words.js";
 import { areaProgress, doorReport, getArea, isDone, outcomeButtons, releaseArea } from "./area.js";
 import { afterConversation, hideCode, reportForm } from "./conversations.js";
 import { notices, queueState, refusedReports, unreachable } from "./notices.js";
-import { addReports, dayOf, deleteAll, ownDay, readQueue, readState, readToday, removeReports, saveState, setTopics, undoReports } from "./queue.js";
+import { addReports, changeQueue, dayOf, deleteAll, ownDay, readQueue, readState, readToday, saveState, setTopics, undoReports } from "./queue.js";
 import { sendSoon, start, status } from "./sender.js";
 import { text } from "./texts.js";
 
@@ -107,7 +107,12 @@ async function chooseTopic(topic) {
   await redraw();
 }
 
-const remove = (id) => removeReports(id).then(redraw);
+/** Deletes a refused report, and takes it out of the day's count. */
+async function remove(id) {
+  today = { ...today, count: today.count - countRefused(waiting.filter((entry) => entry.id === id)), last: null };
+  await changeQueue(() => ({ ids: [id] }), today);
+  await redraw();
+}
 
 /** Puts a refused report back into the form. */
 function correct({ id, body }) {
@@ -163,12 +168,15 @@ async function signOut() {
 }
 
 const countToday = () => (today.day === ownDay(now()) ? today.count : 0);
+const countRefused = (entries) =>
+  entries.filter((entry) => entry.problem && ownDay(entry.made_at) === today.day).reduce((sum, entry) => sum + entry.body.count, 0);
 const unsent = () => waiting.filter((entry) => !entry.problem);
 
 function page() {
   const { session, access } = status;
   if (access === "withdrawn") return html`<main><h1>${text("title")}</h1><p class="notice bad" role="alert">${text("withdrawn")}</p></main>`;
   if (!session) return status.isOnline ? nothing : unreachable();
+  const count = Math.max(0, countToday() - countRefused(waiting));
   return html`
     <header>
       <div><strong>${session.unit_name}</strong>
@@ -177,7 +185,7 @@ function page() {
     </header>
     <main>
       <div class="row today">
-        <h1>${text(countToday() === 1 ? "today_one" : "today", { count: countToday() })}</h1>
+        <h1>${text(count === 1 ? "today_one" : "today", { count })}</h1>
         <span role="status">${queueState(unsent())}</span>
       </div>
       <p class="hint" role="status">${status.refusal ? text(status.refusal) : hint}</p>

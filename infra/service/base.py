@@ -103,7 +103,7 @@ class Service(DeadLetters, FeedRevocationRoutes, UnitAccess):
             units = len(self.units.tree(session))
         if is_loading or (self.settings.embedded and units == 0):
             raise Unavailable("The organisation is not loaded yet. Try again in a few seconds.")
-        return {"status": "ready", "units": units}
+        return {"status": "ready", "units": units, "demo": self.settings.plays_demo}
 
     @route("GET", "/prometheus", None)
     def prometheus(self) -> Raw:

@@ -8,7 +8,7 @@ import click
 
 from infra.config import Config
 from infra.organisation.tree import ROOT
-from samtal.client import Client
+from samtal.client import Client, Refused, Unreachable
 
 
 def check_embedded(settings: Config) -> None:
@@ -39,14 +39,23 @@ def check_no_real_data(settings: Config, client: Client) -> None:
             )
 
 
-def check_not_demo(settings: Config) -> None:
+def check_not_demo(settings: Config, client: Client) -> None:
     """Raises ClickException, with the commands for an empty installation, if this is the demo."""
-    if settings.plays_demo:
-        home = quote(f"{settings.home}-real")
+    if settings.plays_demo or _is_demo_running(client):
+        home = quote(f"{settings.home}-real" if settings.plays_demo else str(settings.home))
         samtal = quote(str(Path(sys.executable).with_name("samtal")))
         raise click.ClickException(
-            f"{settings.home} has the demo, which anybody at this computer can sign in to. Nothing "
-            "was imported. Stop the demo, and start an empty installation:\n\n"
+            "Nothing was imported: this Samtal has the demo, which anybody at this computer can "
+            "sign in to. Stop the demo, and start an empty installation:\n\n"
             f"  export SAMTAL_HOME={home}\n  {samtal} run\n\n"
             "Then import in a second terminal, with the same SAMTAL_HOME."
         )
+
+
+def _is_demo_running(client: Client) -> bool:
+    """Whether the demo of another folder answers at membership's address."""
+    try:
+        return bool(client.get_once("membership", "/health/ready").get("demo"))
+    except (Unreachable, Refused):
+        # The import retries, and reports what is wrong.
+        return False

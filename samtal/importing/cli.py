@@ -140,8 +140,9 @@ def completions(session: UUID | None, on: str | None, **values: Any) -> None:
 
 def _client(scopes: list[str]) -> Client:
     settings = config.load()
-    check_not_demo(settings)
-    return Client(settings, scopes)
+    client = Client(settings, scopes)
+    check_not_demo(settings, client)
+    return client
 
 
 def _open(importer: Importer, name: str, options: TableOptions) -> tuple[Table, Columns]:

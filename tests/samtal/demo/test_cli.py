@@ -138,14 +138,14 @@ def test_the_targets_are_broken_down_once(played: Running) -> None:
         path = f"/goals/members_recruited/breakdown?unit={unit}&year={year}"
         found = played.call("GET", "metrics", path).json()
         assert found["remainder"]["target"] == 0
-        return {child["unit"]: child["target"] for child in found["children"]}
+        return {child["unit"]: child["target"] or 0 for child in found["children"]}
 
     assert sum(given("SE").values()) == 20
-    assert sum(given("skane").values()) == given("SE")["skane"] > 0
-    by_hand = {"target": 0}
+    assert sum(given("skane").values()) == given("SE")["skane"] > 1
+    by_hand = {"target": 1}
     assert played.call("PUT", "metrics", f"/targets/members_recruited/{year}/skane", by_hand).ok
     fork_server.samtal([*SMALL, "--exit"], home_of(played), played.env)
-    assert given_to(played, "skane", year) == 0
+    assert given_to(played, "skane", year) == 1
 
 
 def given_to(played: Running, unit: str, year: int) -> float:
@@ -231,6 +231,16 @@ def test_import_into_demo_is_refused(played: Running, tmp_path: Path, kind: str)
     done = fork_server.samtal(["import", kind, str(file)], home_of(played), played.env, ok=False)
     assert "has the demo" in done.stderr
     assert f"export SAMTAL_HOME={home_of(played)}-real" in done.stderr
+
+
+def test_import_from_another_folder_into_running_demo_is_refused(
+    played: Running, tmp_path: Path
+) -> None:
+    done = fork_server.samtal(
+        ["import", "wheel"], tmp_path, {**played.env, "SAMTAL_HOME": str(tmp_path)}, ok=False
+    )
+    assert "has the demo" in done.stderr
+    assert f"export SAMTAL_HOME={tmp_path}\n" in done.stderr
 
 
 @pytest.mark.parametrize(

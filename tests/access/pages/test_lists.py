@@ -71,6 +71,27 @@ def test_spam_has_an_encoded_link_and_can_be_discarded(
 
 
 @pytest.mark.long
+def test_flood_is_discarded_at_once_without_the_real_request(
+    page: Page, embedded: System, new_link: NewLink
+) -> None:
+    unit = "2425"
+    for number in range(8):
+        send_form(embedded, unit, name=f"Påhittad {number}")
+    send_form(embedded, unit)
+    open_page(page, embedded, new_link(role="leader", unit=unit), "/folk")
+
+    page.on("dialog", lambda dialog: dialog.accept())
+    page.get_by_role("button", name="Rensa skräp").click()
+    page.get_by_role("button", name="Markera alla").click()
+    page.get_by_role("checkbox", name="Linnéa Lindén").uncheck()
+    check(page)
+    page.get_by_role("button", name="Ta bort 8 markerade").click()
+
+    expect(page.get_by_role("listitem")).to_have_count(1)
+    expect(row_of(page, "Linnéa Lindén")).to_contain_text("vill bli medlem")
+
+
+@pytest.mark.long
 def test_meeting_of_another_branch_names_its_town(page: Page, embedded: System) -> None:
     for number in range(6):
         plan_meeting(embedded, f"Fika {number}", unit="2580", place="Biblioteket")

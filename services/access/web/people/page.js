@@ -4,6 +4,7 @@ import { textsOf } from "../common/words.js";
 import { html, nothing } from "../lib/lit-html.js";
 import { act, call, callAll, dayIn, longList, mailLink, open, showDay, showTime, telephoneLink } from "../office/office.js";
 import { expand, missingSteps, outcomeOf } from "./outcomes.js";
+import { spamSection } from "./spam.js";
 
 const text = textsOf({
   who_called: ["Vem ringde?", "Who called?"],
@@ -143,6 +144,7 @@ const view = ({ unit_name: unit }) => html`
     ${state.rows.length ? longList("people", state.rows, personRow) : html`<p>${text("nobody")}</p>`}
     <p class="soft">${text("logged")}</p>
   </section>
+  ${spamSection(state.rows)}
   ${state.calledToday.length ? html`<section><h2>${text("called_today")}</h2>${longList("called", state.calledToday, personRow)}</section>` : nothing}
   <section>
     <h2>${text("who_called")}</h2>

@@ -267,6 +267,7 @@ def test_a_good_request_is_answered_as_documented(given: Given, api: Api, servic
 def test_a_list_is_answered_as_documented_to_its_last_item(given: Given, api: Api) -> None:
     lists = [op for op in api.operations if op.is_list and not op.in_path]
     assert lists
+    given.device()
     for op in lists:
         query = {"limit": "500"} if "limit" in op.query else {}
         answer = api.send(op, query=query)

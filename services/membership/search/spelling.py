@@ -10,8 +10,11 @@ WORD = re.compile(r"[^\W_]+")
 PLAIN_LETTERS = str.maketrans("øæœđðłħŧŋıþ", "oaoddlhtnit")
 """Letters that Unicode does not split into a letter and an accent."""
 
-OTHER_SPELLING = str.maketrans({"æ": "ae", "œ": "oe", "þ": "th", "'": "", "\u2019": ""})
-"""Kjær is typed as Kjär or Kjaer, and O'Brien also as OBrien."""
+OTHER_SPELLING = str.maketrans({"æ": "ae", "œ": "oe", "þ": "th"})
+"""Kjær is typed as Kjär or Kjaer."""
+
+JOINERS = str.maketrans("", "", "-\u2010\u2011\u2013'\u2019`\u00b4")
+"""Anna-Karin is also typed as Annakarin, and O'Brien as OBrien."""
 
 
 def typed_words(text: str) -> set[str]:
@@ -22,7 +25,9 @@ def typed_words(text: str) -> set[str]:
 
 def words_of_name(name: str) -> set[str]:
     """The words of a stored name, in each spelling that finds it."""
-    return typed_words(name) | typed_words(fold_name(name).translate(OTHER_SPELLING))
+    spellings = (name, name.translate(JOINERS))
+    others = (fold_name(each).translate(OTHER_SPELLING) for each in spellings)
+    return {word for each in (*spellings, *others) for word in typed_words(each)}
 
 
 def matches_name(name: str, typed: Collection[str]) -> bool:

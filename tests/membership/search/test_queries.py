@@ -47,6 +47,7 @@ def search(database: Database, vault: Vault, name: str) -> set[UUID]:
 @pytest.mark.parametrize(
     ("name", "finding", "missing"),
     [
+        ("Eva-Britt D\u00b4Angelo", ["Evabritt", "Britt", "dangelo", "D'Angelo"], ["Evad"]),
         ("Linnéa Lindén", ["Linnea", "Linden", "li", "lin", "linde L"], ["Linnes", "nea", "Lis"]),
         ("Jan Müller", ["Muller", "MÜL"], ["Mullers", "Jan X"]),
         ("Søren Bjørk", ["Sören Björk", "bjork soren"], ["Sören Ek"]),

@@ -1964,7 +1964,8 @@ operations:
     - $ref: '#/channels/membership.member_joined.v1/messages/event'
     tags:
     - name: campaign
-    description: Reads `member_id`, `revision`, `unit`, `joined_on`, `previous_left_on`, `registered_locally`.
+    description: Reads `member_id`, `revision`, `unit`, `joined_on`, `previous_left_on`, `registered_locally`,
+      `prospect_id`.
   metrics.count.membership.member_joined.v1:
     action: receive
     channel:
@@ -3476,6 +3477,7 @@ components:
             was_prospect: false
             revision: 1
             registered_locally: false
+            prospect_id: 019ac0de-5a2a-7111-9d00-2b6f3c1e7a90
           position: 9007199254740991
           epoch: 0b9f7f0e-6a54-4d0e-9a51-5f0a6d0c7f11
     membership.member_left.v1:
@@ -5721,7 +5723,8 @@ components:
       title: membership.member_joined.v1
       description: A person joined the party, or rejoined it. `rejoined` marks a former member, and `was_prospect`
         a person who was known as a prospect. `registered_locally` says that the caller who registered
-        them has access to only a part of the party.
+        them has access to only a part of the party. `prospect_id` names the prospect, in the first event
+        of the join only.
       x-subject: member/{member_id}
       type: object
       properties:
@@ -5762,6 +5765,9 @@ components:
           maximum: 9007199254740991
         registered_locally:
           type: boolean
+        prospect_id:
+          type: string
+          format: uuid
       required:
       - member_id
       - unit

@@ -172,6 +172,7 @@ EVENTS: dict[str, Body] = {
         "rejoined": bool,
         "previous_left_on?": "day",
         "was_prospect?": bool,
+        "prospect_id?": "id",
         "revision?": int,
         "registered_locally?": bool,
     },

@@ -20,6 +20,8 @@ from services.campaign.conversations.former_volunteers import (
 from services.campaign.members.former_members import (
     has_left,
     is_merge_void,
+    lock_merges,
+    resolve_member_ids,
     store_erased,
     store_joins_and_leaves,
     store_merge,
@@ -31,6 +33,7 @@ from services.campaign.signups.member_changes import (
     reassign_signups,
     release_signups,
     restore_signups,
+    transfer_prospect_signups,
 )
 
 
@@ -43,6 +46,21 @@ def follow_memberships(session: Session, events: Sequence[Event]) -> None:
         restore_signups(session, changes.reinstated)
     if changes.rejoined:
         make_cancellations_final(session, changes.rejoined)
+    for event in events:
+        if prospect_id := event.data.get("prospect_id"):
+            _follow_prospect(session, prospect_id, event.data["member_id"])
+
+
+def _follow_prospect(session: Session, prospect_id: UUID, member_id: UUID) -> None:
+    """The member may have left, or been merged or erased, before the join arrives."""
+    lock_merges(session)
+    current_id = resolve_member_ids(session, [member_id])[member_id]
+    if current_id is None:
+        erase_signups(session, {prospect_id})
+        return
+    transfer_prospect_signups(session, prospect_id, current_id)
+    if has_left(session, current_id):
+        release_signups(session, {current_id})
 
 
 def erase_members(session: Session, member_ids: Collection[UUID]) -> None:

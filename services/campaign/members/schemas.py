@@ -21,6 +21,7 @@ class JoinedData(VoidedMergeData):
     joined_on = Day(required=True)
     previous_left_on = Day(load_default=None)
     registered_locally = Flag(load_default=False, allow_none=True)
+    prospect_id = Id(load_default=None)
 
 
 class LeftData(VoidedMergeData):

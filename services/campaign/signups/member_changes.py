@@ -70,6 +70,22 @@ def reassign_signups(session: Session, member_id: UUID, into_id: UUID) -> None:
     session.execute(of_member.values(member_id=into_id, cancelled_by_leave=False))
 
 
+def transfer_prospect_signups(session: Session, prospect_id: UUID, member_id: UUID) -> None:
+    """Give a prospect's sign-ups to activities that are not over to the member whom they became.
+
+    Where both signed up, the earlier sign-up stays, but rather one that is not public.
+    """
+    for activity, _ in _lock_upcoming(session, (Signup.prospect_id == prospect_id) & IS_ACTIVE):
+        is_theirs = (Signup.prospect_id == prospect_id) | (Signup.member_id == member_id)
+        query = select(Signup).where(Signup.activity_id == activity.id, is_theirs, IS_ACTIVE)
+        signups = session.scalars(query.order_by(Signup.public, Signup.number)).all()
+        for signup in signups:
+            signup.member_id, signup.prospect_id = member_id, None
+        for duplicate in signups[1:]:
+            duplicate.status = "cancelled"
+        fill_free_places(session, activity)
+
+
 def _lock_upcoming(
     session: Session, condition: ColumnElement[bool]
 ) -> Iterator[tuple[Activity, list[Signup]]]:

@@ -20,7 +20,7 @@ class MemberJoined(MembershipFact, subject="member/{member_id}"):
 
     `rejoined` marks a former member, and `was_prospect` a person who was known as a prospect.
     `registered_locally` says that the caller who registered them has access to only a part of the
-    party.
+    party. `prospect_id` names the prospect, in the first event of the join only.
     """
 
     member_id: UUID
@@ -32,6 +32,7 @@ class MemberJoined(MembershipFact, subject="member/{member_id}"):
     was_prospect: bool | None = None
     revision: Revision | None = None
     registered_locally: bool | None = None
+    prospect_id: UUID | None = None
 
 
 @dataclass(frozen=True)

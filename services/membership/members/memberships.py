@@ -115,6 +115,7 @@ def _facts(
         rejoined=membership.previous_left_on is not None,
         # Otherwise, subscribers know it from an earlier event.
         registered_locally=registered_locally or None,
+        prospect_id=None,
     )
     for each in membership.transfers:
         yield MemberTransferred(member_id, each.from_unit, each.to_unit, each.on, revision)

@@ -117,6 +117,7 @@ def rejoin_member(
         member_id=member.id,
         rejoined=True,
         was_prospect=None,
+        prospect_id=None,
         registered_locally=is_caller_local() or None,
     )
     outbox.append(session, event)

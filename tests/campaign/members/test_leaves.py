@@ -85,6 +85,29 @@ def test_freed_place_skips_waiting_member_who_left(session: Session, line: list[
     assert statuses(line) == ["cancelled", "cancelled", "signed_up"]
 
 
+@pytest.mark.parametrize("join_is_late", [False, True])
+def test_leave_frees_place_taken_as_a_prospect(session: Session, join_is_late: bool) -> None:
+    activity, prospect_id = plan(session, limit=1), uuid4()
+    line = [sign_up(session, activity, prospect_id=prospect_id)]
+    line.append(sign_up(session, activity, member_id=BO))
+    joined = event("member_joined", prospect_id=prospect_id)
+
+    deliver(session, *((LEFT, joined) if join_is_late else (joined, LEFT)), joined)
+
+    assert statuses(line) == ["cancelled", "signed_up"]
+
+
+def test_prospect_who_joins_holds_one_place(session: Session) -> None:
+    activity, prospect_id = plan(session, limit=2), uuid4()
+    line = [sign_up(session, activity, prospect_id=prospect_id)]
+    line += [sign_up(session, activity, member_id=each) for each in (ANNA, BO)]
+
+    deliver(session, event("member_joined", prospect_id=prospect_id))
+
+    assert statuses(line) == ["signed_up", "cancelled", "signed_up"]
+    assert (line[0].member_id, line[0].prospect_id) == (ANNA, None)
+
+
 def test_former_member_signs_up_only_after_rejoining(session: Session) -> None:
     activity = plan(session)
     deliver(session, LEFT)

@@ -94,12 +94,10 @@ def members(unit: str | None, update: bool, **values: Any) -> None:
     importer = Importer(_client(scopes), "membership", "/members", rules)
     table, columns = _open(importer, "members", options)
     if update:
-        counts = _run(importer, table, columns, {"update": True, "dry_run": True}).counts
-        click.echo(
-            f"{counts['created']} new, {counts['changed']} changed, {counts['exists']} unchanged, "
-            f"{counts['rejected']} rejected"
-        )
+        preview = _run(importer, table, columns, {"update": True, "dry_run": True})
+        click.echo(f"Preview: {_counts(preview, 'update')}")
         if _is_terminal():
+            _print(preview.rejections())
             click.confirm("Continue?", abort=True)
     _import(importer, table, columns, options.rejects, "update" if update else "compare")
 
@@ -165,11 +163,14 @@ def _import(
     _print(summary.rejections(), err=True)
     if summary.rejected and rejects is None:
         click.echo("--rejects FILE writes every rejected row to a file, to correct.", err=True)
-    statuses = ("created", *(["changed"] if mode == "update" else []), "exists", "rejected")
-    counts = ", ".join(f"{summary.counts[status]} {status}" for status in statuses)
-    click.echo(f"{table.path.name}: {counts}")
+    click.echo(f"{table.path.name}: {_counts(summary, mode)}")
     if summary.rejected:
         sys.exit(1)
+
+
+def _counts(summary: Summary, mode: str) -> str:
+    statuses = ("created", *(["changed"] if mode == "update" else []), "exists", "rejected")
+    return ", ".join(f"{summary.counts[status]} {status}" for status in statuses)
 
 
 def _run(

@@ -10,6 +10,7 @@ import click
 import orjson
 from rich.table import Table as RichTable
 
+from infra.errors import invalid
 from samtal.importing.sheets import IsHeader
 from samtal.importing.tables import Row, Table
 from samtal.terminal import stdout_console
@@ -143,6 +144,13 @@ def fields_of_row(row: Row, columns: Columns) -> dict[str, str]:
     if any(parts):
         cells["name"] = " ".join(filter(None, parts))
     return cells
+
+
+def check_whole_name(row: Row, columns: Columns) -> None:
+    """Raises Invalid for half a name, which would replace the member's whole one."""
+    parts = [name for name, text in row.cells.items() if text and columns.get(name) in NAME_PARTS]
+    if len(parts) == 1:
+        raise invalid("name", "Fill in both the first and the last name, or use one column, name.")
 
 
 def _fields_by_header(fields: Collection[str]) -> dict[str, str]:

@@ -17,6 +17,9 @@ from samtal.importing.tables import Row, Table
 MAX_BATCH_BYTES = 4_000_000
 """The services accept five million."""
 
+Result = dict[str, Any]
+"""What the service says about one row."""
+
 Reject = Callable[[Row, str], object]
 """Reports a rejected row, and why it was rejected."""
 
@@ -44,6 +47,10 @@ class Importer:
         self._items = Items(client, self._body_fields, rules)
         self._unchanged: set[int] = set()
         """The rows that need not be sent again."""
+        self._first_rows: dict[str, int] = {}
+        """By id, the first row that a dry run found to be about it."""
+        self._repeated: dict[int, str] = {}
+        """The error of each later row about the same id."""
 
     @property
     def fields(self) -> list[str]:
@@ -64,8 +71,7 @@ class Importer:
         last_row = table.header_row
         try:
             for batch in _batches(self._items.of(table, columns, self._unchanged)):
-                results = self._send([item.body for item in batch if not item.error], options)
-                self._report(batch, iter(results), summary, reject)
+                self._report(batch, self._results(batch, options), summary, reject)
                 last_row = batch[-1].row.number
                 progress(last_row)
         except Unreachable as error:
@@ -82,19 +88,41 @@ class Importer:
             )
 
     def _report(
-        self, batch: list[Item], results: Iterator[dict[str, Any]], summary: Summary, reject: Reject
+        self, batch: list[Item], results: dict[int, Result], summary: Summary, reject: Reject
     ) -> None:
         for item in batch:
-            result: dict[str, Any] = {"status": "rejected"} if item.error else next(results)
-            summary.counts[result["status"]] += 1
-            if result["status"] == "exists":
-                self._unchanged.add(item.row.number)
-            if result["status"] == "rejected":
-                problem = item.error or _describe(result.get("errors") or {})
-                summary.rejected[problem].append(item.row.number)
+            number = item.row.number
+            error = item.error or self._repeated.get(number)
+            status = "rejected" if error else results[number]["status"]
+            summary.counts[status] += 1
+            if status == "exists":
+                self._unchanged.add(number)
+            if status == "rejected":
+                problem = error or _describe(results[number].get("errors") or {})
+                summary.rejected[problem].append(number)
                 reject(item.row, problem)
 
-    def _send(self, bodies: list[dict[str, Any]], options: dict[str, bool]) -> list[dict[str, Any]]:
+    def _results(self, batch: list[Item], options: dict[str, bool]) -> dict[int, Result]:
+        """The result of each row that can be sent, by its number."""
+        bodies = {
+            item.row.number: item.body
+            for item in batch
+            if not item.error and item.row.number not in self._repeated
+        }
+        results = dict(zip(bodies, self._send([*bodies.values()], options), strict=True))
+        if "dry_run" in options:
+            self._find_repeated(results)
+        return results
+
+    def _find_repeated(self, results: dict[int, Result]) -> None:
+        """Only the register knows that a member number and a personal number are one person's."""
+        for number, result in results.items():
+            if result["status"] != "rejected":
+                first = self._first_rows.setdefault(result["id"], number)
+                if first != number:
+                    self._repeated[number] = f"Row {first} is the same member. Keep one of them."
+
+    def _send(self, bodies: list[dict[str, Any]], options: dict[str, bool]) -> list[Result]:
         if not bodies:
             return []
         body = {"items": bodies, **options}

@@ -13,7 +13,7 @@ from infra.errors import Invalid, invalid
 from infra.organisation.tree import KINDS, ROOT
 from samtal.client import Client, Refused, describe_errors
 from samtal.importing.cells import DateOrder, restore_unit_code
-from samtal.importing.columns import Columns, fields_of_row
+from samtal.importing.columns import Columns, check_whole_name, fields_of_row
 from samtal.importing.duplicates import Duplicates
 from samtal.importing.leave_reasons import leave_reason
 from samtal.importing.openapi_fields import BodyFields
@@ -70,6 +70,7 @@ class Items:
                 yield Item(row, {}, describe_errors(error.detail, error.errors))
 
     def _body(self, row: Row, columns: Columns) -> dict[str, Any]:
+        check_whole_name(row, columns)
         cells = {name: text for name, text in fields_of_row(row, columns).items() if text}
         body = self._body_fields.body(self._rules.defaults | cells, self._rules.date_order)
         if all(body.get(key) is None for key in self._rules.keys):

@@ -3,7 +3,7 @@ from operator import attrgetter
 from uuid import UUID
 
 from infra.database.paging import Page
-from infra.errors import invalid
+from infra.errors import Conflict, invalid
 from infra.http import Created, route
 from infra.query_strings import UnitQuery
 from infra.schema import from_attributes, provided_fields
@@ -61,6 +61,9 @@ class MemberRoutes(PersonalDataRoutesBase):
                 if may_read:
                     duplicate.more["member_id"] = duplicate.member_id
                 raise
+            if not self.caller.reaches(tree, member.unit):
+                # The response to a replay would tell where they are, and whether still a member.
+                raise Conflict("The member was registered, and has moved to another unit.")
         return Created(describe_member(MemberResponse, member), new)
 
     @route("GET", "/members", "membership:read")

@@ -15,8 +15,6 @@ from infra.organisation.tree import Tree
 from services.membership.members.models import Member
 from services.membership.personal_data.identity_indexes import (
     IDENTIFYING_INDEXES,
-    NAME_INDEXES,
-    NUMBER_INDEXES,
     Indexes,
     blocks,
     identifying_indexes,
@@ -68,14 +66,12 @@ class ErasedPeople:
 
 
 def keep_erased_indexes(session: Session, member: Member, records: Sequence[Member]) -> None:
-    """Keep the numbers of `records`, which are the member and those merged into them.
+    """Keep the identifying indexes of `records`, which are the member and those merged into them.
 
-    A record without a number leaves the index of its name with an address or a telephone number.
+    The numbers are not enough: a club's list may have only names and addresses.
     """
     for record in records:
-        indexes = identifying_indexes(record)
-        numbers = {indexes[name] for name in NUMBER_INDEXES} - {None}
-        marks = numbers or {indexes[name] for name in NAME_INDEXES} - {None}
+        marks = set(identifying_indexes(record).values()) - {None}
         last_join = max(member.joined_on, record.joined_on)
         new_from = max(member.left_on or clock.today(), last_join + timedelta(days=1))
         session.add_all(

@@ -46,7 +46,7 @@ def erase_member(session: Session, member_id: UUID, reaches: Reaches) -> tuple[M
 
     Returns the member, and whether there was anything to erase. Dates, units, source and reason
     stay, for the counts. So do prospects of units that the caller does not reach, and the blind
-    indexes of the person's numbers.
+    indexes that identify the person.
     """
     # Locked before the merged members are read, since a merge locks both members.
     member = get_row(session, Member, member_id, lock=True)

@@ -59,18 +59,24 @@ def check_applicable(member: Member, personal: PersonalData, row: RegisterRow) -
 def _check_same_person(member: Member, personal: PersonalData, row: RegisterRow) -> None:
     if row.id not in (None, member.id):
         raise invalid("id", "This person is registered with another id. Correct or remove the id.")
-    name, stored_name = fold_name(row.name or ""), fold_name(personal["name"])
-    if row.personal_number and personal.get("personal_number"):
-        is_other = row.personal_number != personal["personal_number"] and name != stored_name
-    else:
-        # Two registers can give one member number to different people.
-        is_other = bool(name) and not row.id and set(name.split()).isdisjoint(stored_name.split())
-    if is_other:
+    if _seems_another_person(member, personal, row):
         raise invalid(
             "personal_number" if row.personal_number else "name",
             "The member with this id or member number seems to be another person. "
             "Correct the row, or change the member.",
         )
+
+
+def _seems_another_person(member: Member, personal: PersonalData, row: RegisterRow) -> bool:
+    """Two registers can give one member number to different people, also to two Anderssons."""
+    name, stored_name = fold_name(row.name or ""), fold_name(personal["name"])
+    is_other_join = row.joined_on not in (None, member.joined_on)
+    if row.personal_number and personal.get("personal_number"):
+        is_other_number = row.personal_number != personal["personal_number"]
+        return is_other_number and (name != stored_name or is_other_join)
+    if row.id or name in ("", stored_name):
+        return False
+    return is_other_join or set(name.split()).isdisjoint(stored_name.split())
 
 
 def _check_not_outdated(member: Member, row: RegisterRow) -> None:

@@ -56,12 +56,13 @@ def _choose(tree: Tree, row: RegisterRow, matches: list[Match]) -> Member | Ambi
     living = [(name, member) for name, member in matches if member.status != "merged"]
     # With another joining day, the row is a new join, which a doubtful record must not capture.
     same_join = [each for each in matches if row.joined_on in (None, each[1].joined_on)]
-    for name, member in same_join:
+    trusted = [each for each in matches if _is_trusted(tree, each[1], row.unit)]
+    for name, member in trusted + same_join:
         is_only_holder = all(name != other for other, _ in living)
         if member.status == "merged" and is_only_holder and (name in NUMBER_INDEXES or not living):
             return member
-    trusted = [each for each in living if _is_trusted(tree, each[1], row.unit)]
-    candidates = trusted or [each for each in living if each in same_join]
+    candidates = [each for each in living if each in trusted]
+    candidates = candidates or [each for each in living if each in same_join]
     candidates = [each for each in candidates if each[0] in NUMBER_INDEXES] or candidates
     if len({member.id for _, member in candidates}) > 1:
         return Ambiguous(candidates)

@@ -145,3 +145,18 @@ def test_join_scope_registers_no_history(membership: Running, changes: Row, fiel
 
     assert (status, list(problem["errors"])) == (422, [field])
     assert post(membership, "/members", body, token=token)[0] == 201
+
+
+def test_replayed_join_does_not_follow_a_member_who_moved(membership: Running) -> None:
+    today = clock.today().isoformat()
+    body = {"unit": "1280", "joined_on": today, "source": "digital", "name": "Flytt Ek"}
+    body["email"] = "flytt@example.org"
+    officer = membership.token("membership:join", "1280")
+    member = membership.call("POST", "membership", "/members", body, officer).json()
+    move = {"unit": "0180", "on": today}
+    assert membership.call("POST", "membership", f"/members/{member['id']}/transfer", move).ok
+
+    replay = membership.call("POST", "membership", "/members", body, officer)
+
+    assert replay.status_code == 409
+    assert "unit" not in replay.json()

@@ -307,3 +307,30 @@ def test_merged_duplicate_returns_neither_before_nor_after_erasure(register: Reg
     assert "was merged" in str(register.errors({**duplicate, "paid_until": "2030-12-31"}))
     register.erase(member)
     assert "was erased" in str(register.errors(duplicate))
+
+
+@pytest.mark.parametrize("contact", [{"email": "ulf@example.org"}, {"phone": "070-174 06 20"}])
+def test_erased_person_stays_out_of_lists_without_numbers(register: Register, contact: Row) -> None:
+    register.erase(register.add(person(**contact, **LEAVE)))
+    assert "was erased" in str(register.errors(person(member_number=None, **contact)))
+
+
+def test_merged_duplicate_stays_out_with_another_joining_day(register: Register) -> None:
+    register.merge(register.add(person(member_number="8")), register.add(person()))
+    assert "was merged" in str(register.errors(person(member_number="8", joined_on="2021-01-01")))
+
+
+@pytest.mark.parametrize(
+    ("stored", "other"),
+    [
+        ({}, {"name": "Eva Provsson"}),
+        (LEAVE, {"name": "Eva Provsson"}),
+        ({"personal_number": number_of("19600101")}, {"personal_number": number_of("19700101")}),
+    ],
+    ids=["same_surname", "number_of_former_member", "same_name"],
+)
+def test_reused_member_number_overwrites_nobody(
+    register: Register, stored: Row, other: Row
+) -> None:
+    register.add(person(**stored))
+    assert "another person" in str(register.errors(person(joined_on="2025-03-03", **other)))

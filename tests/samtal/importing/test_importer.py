@@ -249,3 +249,32 @@ def test_update_needs_only_member_number_and_paid_until(running: Running, tmp_pa
 
     (stored,) = running.call("GET", "membership", "/members?unit=1267").json()["items"]
     assert (stored["paid_until"], stored["source"]) == ("2030-12-31", "digital")
+
+
+def test_rows_with_different_numbers_of_one_member_apply_once(
+    running: Running, tmp_path: Path
+) -> None:
+    member = {"unit": "1270", "joined_on": "2025-01-02", "source": "digital", "name": "Di Ek"}
+    numbers = {"member_number": "D-1", "personal_number": personal_number(ROWS + 2)}
+    running.call("POST", "membership", "/members", member | numbers)
+    path = tmp_path / "fees.csv"
+    rows = f"D-1;;2030-12-31\n;{numbers['personal_number']};2025-12-31\n"
+    path.write_text(f"Medlemsnr;Personnummer;Betald till\n{rows}")
+
+    lines = run_import(running, "members", path, "--update", ok=False)
+
+    assert "Preview: 0 created, 1 changed, 0 exists, 1 rejected" in lines
+    assert "row 3: Row 2 is the same member. Keep one of them." in lines
+    (stored,) = running.call("GET", "membership", "/members?unit=1270").json()["items"]
+    assert stored["paid_until"] == "2030-12-31"
+
+
+def test_half_a_name_never_replaces_the_whole_one(running: Running, tmp_path: Path) -> None:
+    member = {"unit": "1272", "joined_on": "2025-01-02", "source": "digital", "name": "Di Ek"}
+    running.call("POST", "membership", "/members", {**member, "member_number": "H-1"})
+    path = tmp_path / "names.csv"
+    path.write_text("Medlemsnr;Förnamn;Efternamn\nH-1;;Ek\n", encoding="utf-8")
+
+    lines = run_import(running, "members", path, "--update", ok=False)
+
+    assert any(line.startswith("row 2: name: Fill in both") for line in lines)

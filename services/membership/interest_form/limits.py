@@ -1,8 +1,4 @@
-"""The limit of the public form.
-
-A number has no limit of its own. A refusal would reveal that the number is known, and both a
-refusal and a merge would let a stranger suppress the request of the number's owner.
-"""
+"""Limits of the public form. Neither shows the sender whether the party knows a person."""
 
 from datetime import timedelta
 
@@ -10,11 +6,17 @@ from sqlalchemy import func, select
 from sqlalchemy.orm import Session
 
 from infra import clock
+from infra.database import for_update
 from infra.errors import TooManyRequests
 from services.membership.interest_form.models import InterestKey
-from services.membership.prospects.models import Prospect
+from services.membership.interest_form.schemas import InterestRequest
+from services.membership.personal_data.vault import Vault
+from services.membership.prospects.models import OPEN_STATUSES, Prospect
 
 MAX_DAILY_REQUESTS_PER_UNIT = 200
+MAX_PROSPECTS_PER_NUMBER = 5
+"""In one unit. A family may share a telephone."""
+
 RETRY_SECONDS = 3600
 
 
@@ -29,3 +31,26 @@ def check_unit_limit(session: Session, unit: str) -> None:
         error = TooManyRequests(message, {"unit": [message]})
         error.headers["Retry-After"] = str(RETRY_SECONDS)
         raise error
+
+
+def prospect_of_full_number(
+    session: Session, vault: Vault, request: InterestRequest
+) -> Prospect | None:
+    """If the request's number is at its limit, the locked prospect who takes further requests.
+
+    A refusal would reveal that the number is known, and would let a stranger block its owner.
+    A request without a number is limited by its e-mail address.
+    """
+    if request.phone is not None:
+        is_same = Prospect.phone_mark == vault.index("phone", request.phone)
+    else:
+        email_mark = vault.index("email", str(request.email).casefold())
+        is_same = Prospect.phone_mark.is_(None) & (Prospect.email_mark == email_mark)
+    query = select(Prospect).where(
+        is_same,
+        Prospect.unit == request.unit,
+        Prospect.status.in_(OPEN_STATUSES),
+        Prospect.wish.is_not(None),
+    )
+    prospects = session.scalars(for_update(session, query.order_by(Prospect.id))).all()
+    return prospects[0] if len(prospects) >= MAX_PROSPECTS_PER_NUMBER else None

@@ -19,7 +19,7 @@ from services.membership.interest_form.events import (
     ProspectSignupWithdrawn,
     ProspectWithdrawn,
 )
-from services.membership.interest_form.limits import check_unit_limit
+from services.membership.interest_form.limits import check_unit_limit, prospect_of_full_number
 from services.membership.interest_form.models import InterestKey
 from services.membership.interest_form.queries import requests_of
 from services.membership.interest_form.schemas import InterestRequest
@@ -47,7 +47,9 @@ def register_interest(session: Session, tree: Tree, request: InterestRequest, va
     # Before the person is looked up, so that known and unknown people get the same refusals.
     tree.check_active_on(request.unit, clock.today())
     check_unit_limit(session, request.unit)
-    prospect = _same_person(session, person_mark)
+    prospect = _same_person(session, person_mark) or prospect_of_full_number(
+        session, vault, request
+    )
     if prospect is None:
         prospect, _ = register_prospect(session, tree, _prospect(request), vault, request.wish)
     earlier = requests_of(session, [prospect.id])

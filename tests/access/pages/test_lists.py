@@ -76,7 +76,7 @@ def test_flood_is_discarded_at_once_without_the_real_request(
 ) -> None:
     unit = "2425"
     for number in range(8):
-        send_form(embedded, unit, name=f"Påhittad {number}")
+        send_form(embedded, unit, name=f"Påhittad {number}", phone=f"+4670174064{number}")
     send_form(embedded, unit)
     open_page(page, embedded, new_link(role="leader", unit=unit), "/folk")
 

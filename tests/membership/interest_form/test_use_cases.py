@@ -12,6 +12,7 @@ from infra import clock
 from infra.database import Database
 from infra.errors import Conflict, Invalid, TooManyRequests
 from infra.organisation.units import load_tree
+from services.membership.interest_form.limits import MAX_PROSPECTS_PER_NUMBER
 from services.membership.interest_form.queries import wishes_of
 from services.membership.interest_form.schemas import InterestRequest
 from services.membership.interest_form.use_cases import (
@@ -23,7 +24,6 @@ from services.membership.personal_data.vault import Vault
 from services.membership.prospects.funnel import recruitment_funnel
 from services.membership.prospects.joins import claim_prospect, lock_prospects
 from services.membership.prospects.models import OPEN_STATUSES, Prospect
-from services.membership.prospects.queries import decrypt_prospect
 from services.membership.prospects.retention import delete_old_prospects
 from services.membership.units.use_cases import lock_tree
 from tests.membership.concurrency import during
@@ -132,21 +132,14 @@ def test_signup_is_withdrawn_with_its_last_request(form: Form) -> None:
 
 
 @pytest.mark.parametrize("contact", [{}, {"phone": None, "email": "kim@example.org"}])
-def test_invented_names_do_not_absorb_the_owners_request(
-    form: Form, contact: dict[str, Any]
-) -> None:
-    for number in range(12):
-        form.send(name=f"Namn {number}", wish="know_more", **contact)
-    flood = form.wishes()
+def test_number_limit_stops_flood_but_loses_no_wish(form: Form, contact: dict[str, Any]) -> None:
+    flood = [form.send(name=f"Namn {n}", wish="know_more", **contact) for n in range(12)]
     form.send(**contact)
+    assert form.in_funnel() == MAX_PROSPECTS_PER_NUMBER
 
-    for spam in flood:
-        form.discard(spam)
-
-    ((owner, wishes),) = form.wishes().items()
-    with form.database.read_only() as session:
-        name = decrypt_prospect(form.vault, session.get_one(Prospect, owner))["name"]
-    assert (name, wishes, form.in_funnel()) == ("Kim Öst", ["join"], 1)
+    for request in flood:
+        form.withdraw(request)
+    assert list(form.wishes().values()) == [["join"]]
 
 
 def test_unit_limit_refuses_known_and_unknown_people_alike(

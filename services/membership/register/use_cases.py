@@ -1,7 +1,7 @@
 """Stores the rows of a register. A row is reported as existing only if it equals its member."""
 
 from collections.abc import Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 
 from sqlalchemy.orm import Session
 
@@ -73,11 +73,20 @@ class RegisterImport:
         return outcomes | dict(zip(requests, joins, strict=True))
 
     def _reconcile(self, member: Member, row: RegisterRow) -> Outcome[Member]:
+        if self._names_branch_of(member, row):
+            row = replace(row, unit=member.unit)
         try:
             is_changed = bool(self._differences(member, row)) and self._apply(member, row)
         except Problem as problem:
             return Outcome(member.id, member, problem=problem)
         return Outcome(member.id, member, changed=is_changed)
+
+    def _names_branch_of(self, member: Member, row: RegisterRow) -> bool:
+        """A national register knows only the branch. Its row must not empty the associations."""
+        unit = self.tree.get(row.unit or "")
+        return (
+            unit is not None and unit.kind == "branch" and self.tree.within(member.unit, unit.code)
+        )
 
     def _differences(self, member: Member, row: RegisterRow) -> list[str]:
         """Raises a Problem if the row differs, and must not be applied."""

@@ -22,8 +22,8 @@ from services.membership.personal_data.erasure import erase_member
 from services.membership.personal_data.vault import Vault
 from services.membership.register.schemas import RegisterRow
 from services.membership.register.use_cases import RegisterImport
-from services.membership.units.use_cases import lock_tree
-from tests.membership.sample_members import Row, clear_published, number_of, published
+from services.membership.units.use_cases import lock_tree, register_unit
+from tests.membership.sample_members import Row, clear_published, new_unit, number_of, published
 
 TODAY = clock.today().isoformat()
 LEAVE = {"left_on": "2024-12-01", "reason": "unpaid"}
@@ -198,6 +198,15 @@ def test_update_publishes_the_events_of_its_change(
     assert register.events == events
     assert tuple(map(str, register.read(member, "status", "unit", "joined_on"))) == state
     assert register.status(person(**number, **row)) == "exists"
+
+
+def test_row_with_only_the_branch_keeps_the_association(register: Register) -> None:
+    with register.database.transaction() as session:
+        register_unit(session, lock_tree(session), new_unit("1266-by", "association", "1266"))
+    member = register.add(person(unit="1266-by"))
+
+    assert register.status(person(unit="1266", paid_until="2030-12-31")) == "changed"
+    assert register.read(member, "unit") == ("1266-by",)
 
 
 def test_same_move_twice_on_one_day_is_rejected(register: Register) -> None:

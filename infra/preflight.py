@@ -1,11 +1,16 @@
-"""Checks before the services start: free disk space, write access, free ports."""
+"""Checks before the services start: free disk space, write access, schemas, free ports."""
 
 import os
 import shutil
 import socket
 from collections.abc import Sequence
+from contextlib import suppress
+
+from sqlalchemy import NullPool, create_engine
+from sqlalchemy.exc import DatabaseError
 
 from infra.config import Config
+from infra.database import migrate
 from infra.errors import ConfigError
 
 MIN_FREE_MB = 100
@@ -15,6 +20,7 @@ def check(config: Config, services: Sequence[str]) -> None:
     """Raise ConfigError with a remedy, unless the services can start."""
     if config.embedded:
         check_home(config)
+        _check_schemas(config, services)
     _check_ports(config, services)
 
 
@@ -29,6 +35,21 @@ def check_home(config: Config) -> None:
             f"the disk of {config.home} has {free_mb} MB free, and the databases need at least "
             f"{MIN_FREE_MB} MB. Free some space, or set SAMTAL_HOME to a folder on another disk."
         )
+
+
+def _check_schemas(config: Config, services: Sequence[str]) -> None:
+    for name in services:
+        if not (config.home / f"{name}.db").exists():
+            continue
+        # A plain engine, since `Database` would change the file's mode and settings.
+        engine = create_engine(config.database(name), poolclass=NullPool)
+        # The service itself reports a damaged file.
+        with suppress(DatabaseError), engine.connect() as connection:
+            if migrate.state(connection, name) == "obsolete":
+                raise ConfigError(
+                    f"{config.home} is from an earlier version that cannot be upgraded: move it "
+                    f"aside (mv {config.home} {config.home}-old) and start again."
+                )
 
 
 def _check_ports(config: Config, services: Sequence[str]) -> None:

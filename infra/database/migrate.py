@@ -1,6 +1,7 @@
 """Schema migrations with Alembic: first the tables of `infra`, then those of the service."""
 
 import random
+import re
 import threading
 import time
 from functools import cache
@@ -13,8 +14,13 @@ from alembic.script import ScriptDirectory
 from sqlalchemy import Connection, Engine
 from sqlalchemy.exc import OperationalError
 
+from infra.errors import ConfigError
+
 PROJECT = Path(__file__).resolve().parents[2]
 PARTS = ("infra", "service")
+
+PRERELEASE = re.compile(r"\d+|draft_\w+")
+"""Revision ids from before 1.0. No migration upgrades such a schema."""
 
 LOCK_TIMEOUT_MS = 500
 """Shorter than PostgreSQL's deadlock_timeout, so that in a deadlock no request has to give way."""
@@ -32,6 +38,8 @@ def upgrade(engine: Engine, service: str) -> None:
 
     While the service runs, its requests hold locks on the tables. Requests that come later wait
     behind the migration, so it soon gives up and starts again.
+
+    Raises ConfigError for a schema from before 1.0, other than the current one.
     """
     for attempt in range(1, MAX_ATTEMPTS + 1):
         try:
@@ -48,6 +56,11 @@ def _upgrade(engine: Engine, service: str) -> None:
         if connection.dialect.name == "postgresql":
             connection.exec_driver_sql("SELECT pg_advisory_xact_lock(20210321)")
             connection.exec_driver_sql(f"SET LOCAL lock_timeout = {LOCK_TIMEOUT_MS}")
+        if state(connection, service) == "obsolete":
+            raise ConfigError(
+                f"the database of {service} is from an earlier version that cannot be upgraded: "
+                "move it aside, and create an empty one."
+            )
         for part in PARTS:
             if _state(connection, part, service) == "older":
                 config = _config(part, service)
@@ -61,13 +74,13 @@ def is_ready(connection: Connection, service: str) -> bool:
 
     So it runs on while an upgrade migrates the database, and again if the upgrade is undone.
     """
-    return state(connection, service) != "older"
+    return state(connection, service) in ("current", "newer")
 
 
 def state(connection: Connection, service: str) -> str:
-    """Whether the schema is `older`, `newer` or `current`, compared with this code."""
+    """Whether the schema is `obsolete`, `older`, `newer` or `current`, compared with this code."""
     states = [_state(connection, part, service) for part in PARTS]
-    return next(state for state in ("older", "newer", "current") if state in states)
+    return next(state for state in ("obsolete", "older", "newer", "current") if state in states)
 
 
 def _state(connection: Connection, part: str, service: str) -> str:
@@ -76,7 +89,9 @@ def _state(connection: Connection, part: str, service: str) -> str:
     revisions = _revisions(part, service)
     if revision == revisions[0]:
         return "current"
-    return "older" if revision is None or revision in revisions else "newer"
+    if revision is None or revision in revisions:
+        return "older"
+    return "obsolete" if PRERELEASE.fullmatch(revision) else "newer"
 
 
 @cache

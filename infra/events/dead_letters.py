@@ -9,7 +9,6 @@ The broker's consumer calls it once a second. In embedded mode, local_bus.py cal
 """
 
 import re
-import traceback as python_traceback
 from collections.abc import Sequence
 from contextlib import suppress
 from dataclasses import dataclass
@@ -55,7 +54,6 @@ class DeadLetter(Base):
     type: Mapped[str | None] = mapped_column(String(MAX_TYPE_LENGTH))
     body: Mapped[bytes] = mapped_column(LargeBinary)
     error: Mapped[str] = mapped_column(Text)
-    traceback: Mapped[str] = mapped_column(Text)
     attempts: Mapped[int]
     first_failed_at: Mapped[datetime] = mapped_column(Instant)
     failed_at: Mapped[datetime] = mapped_column(Instant)
@@ -93,7 +91,6 @@ def store(
         type=event_type,
         body=body,
         error=_error_text(error),
-        traceback=_traceback_text(error),
         attempts=1,
         first_failed_at=now,
         failed_at=now,
@@ -139,7 +136,7 @@ def record_failure(letter: DeadLetter, error: Exception) -> None:
     letter.retry_at = now + RETRY_DELAYS[letter.attempts] if can_retry else None
     letter.attempts += 1
     letter.failed_at = now
-    letter.error, letter.traceback = _error_text(error), _traceback_text(error)
+    letter.error = _error_text(error)
 
 
 def make_due(session: Session, subscription: str, selection: Selection) -> list[UUID]:
@@ -196,9 +193,8 @@ def list_letters(
     query = select(DeadLetter).where(*_conditions(subscription, Selection(type=event_type)))
     if exhausted is not None:
         query = query.where(DeadLetter.retry_at.is_(None) == exhausted)
-    unread = (defer(column, raiseload=True) for column in (DeadLetter.body, DeadLetter.traceback))
     key = (DeadLetter.first_failed_at, DeadLetter.id)
-    return page(session, query.options(*unread), key, paging)
+    return page(session, query.options(defer(DeadLetter.body, raiseload=True)), key, paging)
 
 
 def count(session: Session, subscription: str) -> tuple[int, int]:
@@ -241,10 +237,6 @@ def _id_of(subscription: str, body: bytes, event_type: str | None) -> UUID:
 
 def _error_text(error: Exception) -> str:
     return _storable(f"{type(error).__name__}: {error}")[:2000]
-
-
-def _traceback_text(error: Exception) -> str:
-    return _storable("".join(python_traceback.format_exception(error)))[-8000:]
 
 
 def _storable(text: str) -> str:

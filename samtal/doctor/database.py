@@ -56,6 +56,8 @@ def _check_schema(session: Session, service: str) -> str:
     state = migrate.state(session.connection(), service)
     if state == "newer":
         raise click.ClickException("its schema is newer than this Samtal. Install that version")
+    if state == "obsolete":
+        raise click.ClickException("it is from a version that cannot be upgraded. Move it aside")
     if state == "older":
         raise click.ClickException("its schema is missing or old. Run: samtal migrate")
     return "connected, and the schema is current"

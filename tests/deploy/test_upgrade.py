@@ -42,7 +42,7 @@ class Project:
         """What the script says is wrong."""
         command = [sys.executable, PROJECT / "scripts" / "check-migrations", self.root]
         done = subprocess.run(command, capture_output=True, text=True, check=False)
-        assert done.returncode == int("would not" in done.stdout or "was released" in done.stdout)
+        assert done.returncode == int(".py" in done.stdout)
         assert done.stderr == ""
         return done.stdout
 
@@ -103,21 +103,6 @@ def test_a_released_migration_stays_as_it_is(project: Project) -> None:
     assert "0001_change.py: was released with v1.0.0" in project.check()
 
 
-def test_a_released_migration_may_move_and_import_from_elsewhere(project: Project) -> None:
-    alter = 'op.alter_column("visit", "note", nullable=False)'
-    released = project.write("0002", alter, head="from infra import note")
-    old = project.root / "infra/migrations/versions"
-    old.mkdir(parents=True)
-    released.rename(old / released.name)
-    project.commit()
-    project.git("tag", "v1.1.0")
-    project.write("0002", alter, head="from infra.notes import note").rename(old / released.name)
-    new = project.root / "infra/database/migrations"
-    new.parent.mkdir()
-    old.parent.rename(new)
-    assert project.check() == ""
-
-
 def test_a_released_migration_is_not_deleted(project: Project) -> None:
     (project.root / VERSIONS / "0001_change.py").unlink()
     assert "0001_change.py: was released with v1.0.0" in project.check()
@@ -127,3 +112,10 @@ def test_before_the_first_release_there_is_nothing_to_spare(tmp_path: Path) -> N
     project = Project(tmp_path)
     project.write("0001", 'op.drop_table("visit")')
     assert "No release is tagged yet" in project.check()
+
+
+def test_second_migration_is_refused_before_first_release(tmp_path: Path) -> None:
+    project = Project(tmp_path)
+    project.git("tag", "v0.2.0")
+    project.write("0002", NEW_TABLE)
+    assert "0002_change.py: until 1.0, edit 0001_change.py instead" in project.check()

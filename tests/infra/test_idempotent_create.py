@@ -120,7 +120,6 @@ def test_one_row_is_created_once_and_its_replay_returns_it(database: Database) -
             subscription="metrics",
             body=text.encode(),
             error="",
-            traceback="",
             attempts=1,
             first_failed_at=now,
             failed_at=now,

@@ -3,32 +3,15 @@
 from datetime import UTC, datetime, time
 from typing import Any
 
-from sqlalchemy import BigInteger, Column, Date, Integer, String, Table, exists, func, or_, select
+from sqlalchemy import exists, func, or_, select
 from sqlalchemy.orm import Session
 
 from infra import clock
-from infra.database import Base
 from infra.database.paging import Page, page_of_rows
 from infra.organisation.tree import Tree
 from infra.queries import is_within
 from services.campaign.conversations.models import Conversation, TopicCount
 from services.campaign.topic_months.schemas import TopicMonthsQuery
-
-# Only release 0.2.0 uses these two tables. Drop them after the next release.
-Table(
-    "topic_sum",
-    Base.metadata,
-    Column("unit", String(64), primary_key=True),
-    Column("month", Date, primary_key=True),
-    Column("topic", String(50), primary_key=True),
-    Column("conversations", BigInteger, nullable=False),
-)
-Table(
-    "topic_count",
-    Base.metadata,
-    Column("id", Integer, primary_key=True),
-    Column("position", BigInteger, nullable=False),
-)
 
 
 def list_topic_months(session: Session, tree: Tree, query: TopicMonthsQuery) -> Page[Any]:

@@ -2,19 +2,15 @@
 
 from collections import Counter
 from collections.abc import Iterator
-from datetime import date
 from pathlib import Path
 from random import Random
 from typing import Any
-from uuid import UUID, uuid4
+from uuid import UUID
 
 import pytest
-from alembic import command
-from sqlalchemy import text
 from sqlalchemy.orm import Session
 
 from infra import clock
-from infra.database import Database, migrate
 from infra.errors import Invalid
 from infra.organisation.units import load_tree
 from infra.queries import get_row
@@ -177,27 +173,3 @@ def test_a_goal_is_of_a_unit_of_the_campaign(session: Session, unit: str) -> Non
         aim(session, key, unit, 5)
 
     assert set(refused.value.errors) == {"unit"}
-
-
-def test_what_was_reported_before_there_were_campaigns_is_counted(tmp_path: Path) -> None:
-    database = Database(f"sqlite:///{tmp_path}/campaign.db", "campaign")
-    key = uuid4()
-    row = (
-        "INSERT INTO conversation (id, unit, arena, held_on, count, campaign_id, topics,"
-        " logged_by, logged_at, voided_at) VALUES (:id, '1280', 'door', '2026-09-02', 4,"
-        " :campaign, '[]', :by, '2026-09-02 10:00:00', :voided)"
-    )
-    with database.transaction() as session:
-        config = migrate._config("service", "campaign")
-        config.attributes["connection"] = session.connection()
-        config.attributes["version_table"] = migrate._version_table("service")
-        command.upgrade(config, "0001")
-        for by, voided in (("a", None), ("a", None), (None, None), ("b", "2026-09-03 10:00:00")):
-            values = {"id": uuid4().hex, "campaign": key.hex, "by": by, "voided": voided}
-            session.execute(text(row), values)
-    database.close()
-
-    with made_in(tmp_path).transaction() as session:
-        campaign(session, id=key, starts_on=date(2026, 1, 1))
-        found = progress(session, key)
-        assert (found.conversations, found.volunteers) == (12, 1)

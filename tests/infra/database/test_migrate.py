@@ -9,11 +9,13 @@ import pytest
 from alembic import command
 from alembic.autogenerate import compare_metadata
 from alembic.runtime.migration import MigrationContext
-from sqlalchemy import select, text
+from sqlalchemy import text
 
 from infra.config import SERVICES
 from infra.database import Base, Database, migrate
-from infra.events.dead_letters import DeadLetter
+from infra.errors import ConfigError
+from infra.security.secrets import Secrets, embedded_secrets
+from tests import fork_server
 from tests.process import eventually
 from tests.servers import PostgresServer
 
@@ -91,12 +93,21 @@ def test_migrating_again_or_from_several_processes_at_once_changes_nothing(
 
 
 def test_a_migration_gives_way_to_a_request_that_holds_what_it_needs(
-    tmp_path: Path, request: pytest.FixtureRequest
+    tmp_path: Path, request: pytest.FixtureRequest, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     database = Database(database_url("postgresql", "training", tmp_path, request), "training")
-    migrate_to(database, "service", "0016")
+    migrate.upgrade(database.engine, "training")
+
+    def next_migration(config: Any, _revision: str) -> None:
+        for table in ("trainee", "obligation"):
+            config.attributes["connection"].execute(text(f"ALTER TABLE {table} ADD note text"))
+
+    monkeypatch.setattr(
+        migrate, "_state", lambda _, part, __: "older" if part == "service" else "current"
+    )
+    monkeypatch.setattr(command, "upgrade", next_migration)
     migration = threading.Thread(target=migrate.upgrade, args=(database.engine, "training"))
-    # 0017 changes trainee before obligation; this transaction takes them in the other order.
+    # This transaction locks the two tables in the opposite order.
     with database.transaction() as session:
         session.execute(text("SELECT * FROM obligation FOR UPDATE"))
         migration.start()
@@ -104,7 +115,7 @@ def test_a_migration_gives_way_to_a_request_that_holds_what_it_needs(
         session.execute(text("SELECT * FROM trainee FOR UPDATE"))
     migration.join()
     with database.read_only() as session:
-        assert migrate.is_ready(session.connection(), "training")
+        assert session.execute(text("SELECT note FROM obligation")).all() == []
     database.close()
 
 
@@ -114,42 +125,41 @@ def waits_for_lock(database: Database) -> bool:
         return bool(session.scalar(text(query)))
 
 
-def migrate_to(database: Database, part: str, revision: str) -> None:
-    with database.transaction() as session:
-        config = migrate._config(part, database.service)
-        config.attributes["connection"] = session.connection()
-        config.attributes["version_table"] = migrate._version_table(part)
-        command.upgrade(config, revision)
-
-
-def test_a_schema_of_a_later_release_is_worked_on_and_left_alone(tmp_path: Path) -> None:
-    database = Database(f"sqlite:///{tmp_path}/metrics.db", "metrics")
+def with_revision(home: Path, revision: str) -> Database:
+    database = Database(f"sqlite:///{home}/metrics.db", "metrics")
     migrate.upgrade(database.engine, "metrics")
-    table = migrate._version_table("service")
-    for revision, fits in (("later", True), ("0001", False)):
-        with database.transaction() as session:
-            session.execute(text(f"UPDATE {table} SET version_num = '{revision}'"))
-            assert migrate.is_ready(session.connection(), "metrics") is fits
-        if fits:
-            migrate.upgrade(database.engine, "metrics")
-    database.close()
-
-
-@pytest.mark.parametrize("kind", ["sqlite", "postgresql"])
-def test_a_letter_of_before_keeps_its_times(
-    kind: str, tmp_path: Path, request: pytest.FixtureRequest
-) -> None:
-    database = Database(database_url(kind, "campaign", tmp_path, request), "campaign")
-    letter = (
-        "INSERT INTO dead_letter (id, subscription, body, error, traceback, attempts, failed_at)"
-        " VALUES ('5f1f0f5e8f0b4c3e9d7e3a51d3a0c0de', 'campaign', '', '', '', 1,"
-        " '2026-11-01 10:00:00')"
-    )
-    migrate_to(database, "infra", "0001")
     with database.transaction() as session:
-        session.execute(text(letter))
-    migrate.upgrade(database.engine, "campaign")
+        session.execute(text(f"UPDATE schema_version_service SET version_num = '{revision}'"))
+    return database
+
+
+def test_schema_of_later_release_is_used_as_it_is(tmp_path: Path) -> None:
+    database = with_revision(tmp_path, "v9_0")
+    migrate.upgrade(database.engine, "metrics")
     with database.read_only() as session:
-        (found,) = session.scalars(select(DeadLetter))
-    assert found.first_failed_at == found.failed_at
+        assert migrate.state(session.connection(), "metrics") == "newer"
+        assert migrate.is_ready(session.connection(), "metrics")
     database.close()
+
+
+@pytest.mark.parametrize("revision", ["0001", "0012", "draft_0123456789ab"])
+def test_schema_of_earlier_prerelease_is_refused(tmp_path: Path, revision: str) -> None:
+    database = with_revision(tmp_path, revision)
+    with pytest.raises(ConfigError, match="move it aside"):
+        migrate.upgrade(database.engine, "metrics")
+    with database.read_only() as session:
+        assert not migrate.is_ready(session.connection(), "metrics")
+    database.close()
+
+
+@pytest.mark.parametrize("name", ["run", "demo"])
+def test_older_folder_is_left_untouched(tmp_path: Path, name: str) -> None:
+    with_revision(tmp_path, "0012").close()
+    embedded_secrets(tmp_path, Secrets())
+    before = {path: path.read_bytes() for path in tmp_path.iterdir()}
+    done = fork_server.samtal(
+        [name], tmp_path, {"SAMTAL_MEMBERSHIP_ADDRESS": "127.0.0.1:1"}, ok=False
+    )
+    assert done.stderr.count("\n") == 1
+    assert f"move it aside (mv {tmp_path} {tmp_path}-old)" in done.stderr
+    assert {path: path.read_bytes() for path in tmp_path.iterdir()} == before

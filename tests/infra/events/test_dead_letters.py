@@ -86,7 +86,6 @@ def test_what_fails_again_is_set_aside_again_at_once_with_the_new_error(
     (after,) = letters(database)
     assert after.set_aside
     assert after.error == "KeyError: 'another'"
-    assert "another" in after.traceback
     assert after.attempts == before.attempts + 1
     assert after.first_failed_at == before.first_failed_at < before.failed_at < after.failed_at
 

@@ -23,7 +23,6 @@ def test_one_poisoned_event_is_kept_alone_and_the_others_are_handled(
     assert sorted(takes.taken) == [n for n in range(1, 21) if n != 13]
     (letter,) = letters(database)
     assert letter.error == "RuntimeError: cannot take 13"
-    assert "raise RuntimeError" in letter.traceback
     assert b'"number":13' in letter.body
     assert letter.retry_at is not None
 

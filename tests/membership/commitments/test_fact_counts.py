@@ -1,19 +1,14 @@
 """Facts of all services fulfil commitments, and undo what they fulfilled."""
 
-from collections.abc import Iterator
 from dataclasses import replace
 from datetime import date
 from itertools import permutations
-from pathlib import Path
 from typing import Any
 from uuid import uuid4
 
 import pytest
-from alembic import command
-from sqlalchemy import text
-from sqlalchemy.orm import Session
 
-from infra.database import Database, migrate
+from infra.database import Database
 from infra.events.event import Event
 from infra.organisation.commitments import CATALOGUE
 from infra.organisation.units import load_tree
@@ -228,58 +223,6 @@ def test_support_for_a_branch_is_the_districts_care_of_weak_areas(
 
     assert fulfilled_on(small, "norr", "organise.weak_areas") == DAY
     assert fulfilled_on(small, "syd", "organise.weak_areas") is None
-
-
-@pytest.fixture
-def before(tmp_path: Path) -> Iterator[Database]:
-    """A database of the release that did not count facts."""
-    made = Database(f"sqlite:///{tmp_path}/before.db", "membership")
-    with made.transaction() as session:
-        upgrade_to("0011", session)
-    yield made
-    made.close()
-
-
-def upgrade_to(revision: str, session: Session) -> None:
-    for part, target in (("infra", "head"), ("service", revision)):
-        config = migrate._config(part, "membership")
-        config.attributes["connection"] = session.connection()
-        config.attributes["version_table"] = migrate._version_table(part)
-        command.upgrade(config, target)
-
-
-def test_an_existing_installation_reads_past_courses_again(before: Database) -> None:
-    with before.transaction() as session:
-        for source in ("training", "campaign"):
-            names = {"source": source}
-            session.execute(text(HANDLED_MARKS), names)
-            session.execute(text(CURSOR), names)
-        session.execute(text(BRANCH))
-        session.execute(text(SUPPORT))
-
-    migrate.upgrade(before.engine, "membership")
-
-    with before.read_only() as session:
-        for table in ("handled", "cursor"):
-            found = session.scalars(text(f"SELECT source FROM {table}")).all()
-            assert found == ["campaign"]
-        counts = session.execute(text("SELECT unit, fact, day, count FROM fact_count")).all()
-        assert [tuple(row) for row in counts] == [("norr", "follow_up", "2025-03-01", 1)]
-
-
-HANDLED_MARKS = "INSERT INTO handled VALUES ('membership', :source, 'epoch', 0, x'01')"
-CURSOR = """
-INSERT INTO cursor (subscription, source, epoch, position, behind, names)
-VALUES ('membership', :source, 'epoch', 1, false, 'course_completed')
-"""
-BRANCH = """
-INSERT INTO unit (code, name, kind, parent, open, version, valid_from)
-VALUES ('0001', 'Ett', 'branch', 'norr', true, 1, '2020-01-01')
-"""
-SUPPORT = """
-INSERT INTO follow_up (id, unit, agreed_on, until, digest)
-VALUES ('01', '0001', '2025-03-01', '2025-09-01', x'00')
-"""
 
 
 def test_a_conversation_fulfils_until_it_is_voided(system: System) -> None:

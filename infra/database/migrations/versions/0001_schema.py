@@ -1,0 +1,124 @@
+"""The tables that every service has. Until 1.0, edit this migration instead of adding one."""
+
+from uuid import uuid4
+
+import sqlalchemy as sa
+from alembic import op
+
+from infra.database.migrations.operations import (
+    BIG_KEY,
+    INSTANT,
+    draft_revision,
+)
+from infra.events import partitions
+
+revision = draft_revision(__file__)
+down_revision = None
+
+
+def upgrade() -> None:
+    epoch = str(uuid4())
+    op.create_table(
+        "cursor",
+        sa.Column("subscription", sa.String(80), primary_key=True),
+        sa.Column("source", sa.String(40), primary_key=True),
+        sa.Column("epoch", sa.String(36), nullable=False),
+        sa.Column("position", sa.BigInteger, nullable=False),
+        sa.Column("behind", sa.Boolean, nullable=False),
+        sa.Column("names", sa.Text, nullable=False, server_default=""),
+    )
+    op.create_table(
+        "dead_letter",
+        sa.Column("id", sa.Uuid, primary_key=True),
+        sa.Column("subscription", sa.String(80), nullable=False),
+        sa.Column("type", sa.String(120)),
+        sa.Column("body", sa.LargeBinary, nullable=False),
+        sa.Column("error", sa.Text, nullable=False),
+        sa.Column("attempts", sa.Integer, nullable=False),
+        sa.Column("first_failed_at", INSTANT, nullable=False),
+        sa.Column("failed_at", INSTANT, nullable=False),
+        sa.Column("retry_at", INSTANT),
+        sa.Index("ix_dead_letter_retry_at", "retry_at"),
+    )
+    op.create_table(
+        "feed",
+        sa.Column("position", sa.BigInteger, primary_key=True, autoincrement=False),
+        sa.Column("event_id", sa.Uuid, nullable=False),
+        sa.Column("name", sa.String(80), nullable=False),
+        sa.Column("time", INSTANT, nullable=False),
+        sa.Column("body", sa.Text, nullable=False),
+        postgresql_partition_by="RANGE (position)",
+    )
+    feed_epoch = op.create_table(
+        "feed_epoch",
+        sa.Column("since", sa.BigInteger, primary_key=True, autoincrement=False),
+        sa.Column("epoch", sa.String(36), nullable=False),
+    )
+    op.bulk_insert(feed_epoch, [{"since": 1, "epoch": epoch}])
+    feed_head = op.create_table(
+        "feed_head",
+        sa.Column("id", sa.Integer, primary_key=True),
+        sa.Column("epoch", sa.String(36), nullable=False),
+        sa.Column("head", sa.BigInteger, nullable=False),
+        sa.Column("room", sa.BigInteger),
+    )
+    op.bulk_insert(feed_head, [{"id": 1, "epoch": epoch, "head": 0, "room": _create_partitions()}])
+    op.create_table(
+        "feed_revocation",
+        sa.Column("subscriber", sa.String(64), primary_key=True),
+        sa.Column("issued_before", INSTANT, nullable=False),
+    )
+    op.create_table(
+        "handled",
+        sa.Column("subscription", sa.String(80), primary_key=True),
+        sa.Column("source", sa.String(40), primary_key=True),
+        sa.Column("epoch", sa.String(36), primary_key=True),
+        sa.Column("block", sa.BigInteger, primary_key=True),
+        sa.Column("bits", sa.LargeBinary, nullable=False),
+    )
+    op.create_table(
+        "outbox",
+        sa.Column("id", BIG_KEY, primary_key=True),
+        sa.Column("event_id", sa.Uuid, nullable=False),
+        sa.Column("name", sa.String(80), nullable=False),
+        sa.Column("time", INSTANT, nullable=False),
+        sa.Column("body", sa.Text, nullable=False),
+    )
+    published = op.create_table(
+        "published",
+        sa.Column("id", sa.Integer, primary_key=True),
+        sa.Column("position", sa.BigInteger, nullable=False),
+    )
+    op.bulk_insert(published, [{"id": 1, "position": 0}])
+    op.create_table(
+        "returned",
+        sa.Column("name", sa.String(80), primary_key=True),
+        sa.Column("count", sa.BigInteger, nullable=False),
+        sa.Column("first_position", sa.BigInteger, nullable=False),
+        sa.Column("last_position", sa.BigInteger, nullable=False),
+        sa.Column("returned_at", INSTANT, nullable=False),
+    )
+    tree_version = op.create_table(
+        "tree_version",
+        sa.Column("id", sa.Integer, primary_key=True),
+        sa.Column("version", sa.BigInteger, nullable=False),
+    )
+    op.bulk_insert(tree_version, [{"id": 1, "version": 0}])
+    op.create_table(
+        "unit",
+        sa.Column("code", sa.String(64), primary_key=True),
+        sa.Column("name", sa.String(200), nullable=False),
+        sa.Column("kind", sa.String(20), nullable=False),
+        sa.Column("parent", sa.String(64)),
+        sa.Column("population", sa.Integer),
+        sa.Column("open", sa.Boolean, nullable=False),
+        sa.Column("version", sa.Integer, nullable=False),
+        sa.Column("valid_from", sa.Date, nullable=False),
+        sa.Index("ix_unit_parent", "parent"),
+    )
+
+
+def _create_partitions() -> int | None:
+    """The last position that the feed's partitions hold; None on SQLite, which has none."""
+    connection = op.get_bind()
+    return partitions.extend(connection, 0, 0) if connection.dialect.name == "postgresql" else None

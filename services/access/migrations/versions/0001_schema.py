@@ -1,0 +1,89 @@
+"""The schema of access. Until 1.0, edit this migration instead of adding one."""
+
+import sqlalchemy as sa
+from alembic import op
+
+from infra.database.migrations.operations import (
+    INSTANT,
+    draft_revision,
+)
+
+revision = draft_revision(__file__)
+down_revision = None
+
+
+def upgrade() -> None:
+    op.create_table(
+        "code",
+        sa.Column("digest", sa.LargeBinary, primary_key=True),
+        sa.Column("link_id", sa.Uuid, nullable=False),
+        sa.Column("subject", sa.String(64), nullable=False),
+        sa.Column("expires_at", INSTANT, nullable=False),
+        sa.Column("used_by", sa.Uuid),
+    )
+    op.create_table(
+        "consultation_link",
+        sa.Column("digest", sa.LargeBinary, primary_key=True),
+        sa.Column("consultation_id", sa.Uuid, nullable=False),
+        sa.Column("member_id", sa.Uuid),
+        sa.Column("created_at", INSTANT, nullable=False),
+        sa.Index("ix_consultation_link_created_at", "created_at"),
+        sa.Index("ix_consultation_link_member_id", "member_id"),
+    )
+    op.create_table(
+        "device_session",
+        sa.Column("device_id", sa.Uuid, primary_key=True),
+        sa.Column("link_id", sa.Uuid, primary_key=True),
+        sa.Column("id", sa.Uuid, nullable=False),
+        sa.Column("digest", sa.LargeBinary, nullable=False),
+        sa.Column("subject", sa.String(64), nullable=False),
+        sa.Column("opened_at", INSTANT, nullable=False),
+        sa.Column("used_at", INSTANT, nullable=False),
+        sa.Column("revoked_at", INSTANT),
+        sa.Index("device_session_by_digest", "digest", unique=True),
+        sa.Index("device_session_by_id", "id", unique=True),
+        sa.Index("device_session_by_link", "link_id"),
+    )
+    op.create_table(
+        "link",
+        sa.Column("id", sa.Uuid, primary_key=True),
+        sa.Column("sender", sa.LargeBinary),
+        sa.Column("digest", sa.LargeBinary, nullable=False),
+        sa.Column("role", sa.String(20), nullable=False),
+        sa.Column("unit", sa.String(64), nullable=False),
+        sa.Column("until", INSTANT, nullable=False),
+        sa.Column("devices", sa.Integer, nullable=False),
+        sa.Column("opened", sa.Integer, nullable=False),
+        sa.Column("created_at", INSTANT, nullable=False),
+        sa.Column("revoked_at", INSTANT),
+        sa.Column("label", sa.String(100)),
+        sa.Column("assignment_id", sa.Uuid),
+        sa.Column("activity_id", sa.Uuid),
+        sa.Column("creator", sa.String(64)),
+        sa.Column("creator_session_id", sa.Uuid),
+        sa.Index("ix_link_assignment_id", "assignment_id"),
+        sa.Index("ix_link_creator", "creator"),
+        sa.Index("link_by_creator_session", "creator_session_id"),
+        sa.Index("link_by_digest", "digest", unique=True),
+        sa.Index("link_by_unit", "unit", "created_at", "id"),
+    )
+    op.create_table(
+        "post",
+        sa.Column("assignment_id", sa.Uuid, primary_key=True),
+        sa.Column("member_id", sa.Uuid, nullable=False),
+        sa.Column("unit", sa.String(64), nullable=False),
+        sa.Column("role", sa.String(40), nullable=False),
+        sa.Column("started_on", sa.Date),
+        sa.Column("ended_on", sa.Date),
+        sa.Column("revision", sa.Integer, nullable=False, server_default="0"),
+        sa.Index("post_by_member", "member_id"),
+    )
+    op.create_table(
+        "sign_in",
+        sa.Column("digest", sa.LargeBinary, primary_key=True),
+        sa.Column("state", sa.String(64)),
+        sa.Column("nonce", sa.String(64), nullable=False),
+        sa.Column("verifier", sa.String(128), nullable=False),
+        sa.Column("expires_at", INSTANT, nullable=False),
+        sa.Column("member_id", sa.Uuid),
+    )

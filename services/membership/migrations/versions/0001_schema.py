@@ -1,0 +1,472 @@
+"""The schema of membership. Until 1.0, edit this migration instead of adding one."""
+
+import sqlalchemy as sa
+from alembic import op
+
+from infra.database.migrations.operations import (
+    BIG_KEY,
+    INSTANT,
+    draft_revision,
+    forbid_changes,
+    where,
+)
+
+revision = draft_revision(__file__)
+down_revision = None
+
+INTERESTS = (
+    "a-kassa", "antirasism", "arbete", "arbetslöshet", "arbetsmiljö", "barn", "bostad", "brott",
+    "demokrati", "ekonomi", "el", "energi", "eu", "facket", "familj", "folkbildning", "fred",
+    "fritid", "funktionsrätt", "förskola", "försvar", "hbtq", "hyra", "hälsa", "idrott",
+    "integration", "internationellt", "jämlikhet", "jämställdhet", "kampanj", "klimat",
+    "kollektivtrafik", "kultur", "landsbygd", "löner", "matpriser", "migration", "miljö",
+    "mänskliga_rättigheter", "näringsliv", "omsorg", "pension", "psykisk hälsa", "rättspolitik",
+    "skatter", "skola", "socialpolitik", "stadsutveckling", "studier", "tandvård", "trafik",
+    "trygghet", "unga", "utbildning", "välfärd", "vård", "äldre",
+)  # fmt: skip
+COMPETENCES = (
+    "administration", "arrangemang", "design", "ekonomi", "film", "foto", "förhandling",
+    "insamling", "it", "journalistik", "juridik", "kampanj", "kommunikation", "körkort",
+    "ledarskap", "matlagning", "musik", "mötesledning", "organisering", "pedagogik",
+    "projektledning", "samtal", "skrivande", "sociala_medier", "språk", "studieledning",
+    "talarvana", "teknik", "översättning",
+)  # fmt: skip
+LABELS = {"eu": "EU", "hbtq": "HBTQ", "it": "IT"}
+
+
+def upgrade() -> None:
+    op.create_table(
+        "access_log",
+        sa.Column("id", BIG_KEY, primary_key=True),
+        sa.Column("member_id", sa.Uuid, nullable=False),
+        sa.Column("at", INSTANT, nullable=False),
+        sa.Column("who", sa.Text, nullable=False),
+        sa.Column("purpose", sa.String(200), nullable=False),
+        sa.Column("what", sa.String(10), nullable=False),
+        sa.Index("access_log_by_member", "member_id", "id"),
+    )
+    forbid_changes("access_log", "the access log is only added to")
+    op.create_table(
+        "member",
+        sa.Column("id", sa.Uuid, primary_key=True),
+        sa.Column("unit", sa.String(64), nullable=False),
+        sa.Column("joined_unit", sa.String(64), nullable=False),
+        sa.Column("status", sa.String(10), nullable=False),
+        sa.Column("joined_on", sa.Date, nullable=False),
+        sa.Column("source", sa.String(20), nullable=False),
+        sa.Column("recruited_by", sa.String(64)),
+        sa.Column("prospect_id", sa.Uuid),
+        sa.Column("moved_on", sa.Date),
+        sa.Column("left_on", sa.Date),
+        sa.Column("leave_reason", sa.String(20)),
+        sa.Column("interests", sa.JSON, nullable=False),
+        sa.Column("competences", sa.JSON, nullable=False),
+        sa.Column("personal", sa.LargeBinary, nullable=False),
+        sa.Column("digest", sa.LargeBinary),
+        sa.Column("paid_until", sa.Date),
+        sa.Column("previous_left_on", sa.Date),
+        sa.Column("merged_into", sa.Uuid),
+        sa.Column("personal_number_mark", sa.LargeBinary),
+        sa.Column("name_email_mark", sa.LargeBinary),
+        sa.Column("name_phone_mark", sa.LargeBinary),
+        sa.Column("email_mark", sa.LargeBinary),
+        sa.Column("phone_mark", sa.LargeBinary),
+        sa.Column("name_birth_mark", sa.LargeBinary),
+        sa.Column("member_number_mark", sa.LargeBinary),
+        sa.Column("revision", sa.Integer),
+        sa.Column("unpublished_until", sa.Date),
+        sa.Column("protected", sa.Boolean, nullable=False, server_default=sa.false()),
+        sa.Column("registered_by", sa.String(64)),
+        sa.Column("identified_by", sa.String(64)),
+        sa.Index("member_by_cohort", "joined_unit", "joined_on", "left_on", "status"),
+        sa.Index("member_by_day", "joined_on", "id"),
+        sa.Index("member_by_email_mark", "email_mark", **where("email_mark IS NOT NULL")),
+        sa.Index("member_by_leave", "left_on", **where("left_on IS NOT NULL")),
+        sa.Index(
+            "member_by_member_number_mark",
+            "member_number_mark",
+            **where("member_number_mark IS NOT NULL"),
+        ),
+        sa.Index("member_by_merge", "merged_into", **where("merged_into IS NOT NULL")),
+        sa.Index(
+            "member_by_name_birth_mark", "name_birth_mark", **where("name_birth_mark IS NOT NULL")
+        ),
+        sa.Index(
+            "member_by_name_email_mark", "name_email_mark", **where("name_email_mark IS NOT NULL")
+        ),
+        sa.Index(
+            "member_by_name_phone_mark", "name_phone_mark", **where("name_phone_mark IS NOT NULL")
+        ),
+        sa.Index(
+            "member_by_payment", "status", "paid_until", "id", **where("paid_until IS NOT NULL")
+        ),
+        sa.Index(
+            "member_by_personal_number_mark",
+            "personal_number_mark",
+            **where("personal_number_mark IS NOT NULL"),
+        ),
+        sa.Index("member_by_phone_mark", "phone_mark", **where("phone_mark IS NOT NULL")),
+        sa.Index("member_by_status", "status", "joined_on", "id"),
+        sa.Index("member_by_unit", "unit", "status"),
+        sa.Index("member_by_unit_and_day", "unit", "joined_on", "id"),
+    )
+    op.create_table(
+        "assignment",
+        sa.Column("id", sa.Uuid, primary_key=True),
+        sa.Column("member_id", sa.Uuid, sa.ForeignKey("member.id"), nullable=False),
+        sa.Column("unit", sa.String(64), nullable=False),
+        sa.Column("role", sa.String(40), nullable=False),
+        sa.Column("title", sa.String(80)),
+        sa.Column("sphere", sa.String(10)),
+        sa.Column("area", sa.String(80)),
+        sa.Column("question", sa.String(80)),
+        sa.Column("task_id", sa.Uuid),
+        sa.Column("post", sa.String(255)),
+        sa.Column("started_on", sa.Date, nullable=False),
+        sa.Column("mandate_until", sa.Date),
+        sa.Column("ended_on", sa.Date),
+        sa.Column("first", sa.Boolean, nullable=False),
+        sa.Column("days_since_joined", sa.Integer, nullable=False),
+        sa.Column("sender", sa.LargeBinary),
+        sa.Column("grade", sa.Integer),
+        sa.Column("experience", sa.String(1000)),
+        sa.Column("revision", sa.Integer),
+        sa.Column("voided", sa.Boolean, nullable=False, server_default=sa.false()),
+        sa.Column("ended_by_leave", sa.Date),
+        sa.Index("assignment_by_day", "started_on", "id"),
+        sa.Index("assignment_by_mandate", "mandate_until", "id"),
+        sa.Index("assignment_by_member", "member_id"),
+        sa.Index("assignment_by_task", "task_id"),
+        sa.Index("assignment_by_unit", "unit", "role", "ended_on"),
+        sa.Index("assignment_of_post", "unit", "post", unique=True, **where("ended_on IS NULL")),
+    )
+    op.create_table(
+        "blind_key",
+        sa.Column("id", sa.Integer, primary_key=True),
+        sa.Column("sealed", sa.LargeBinary, nullable=False),
+    )
+    op.create_table(
+        "commitment",
+        sa.Column("unit", sa.String(64), primary_key=True),
+        sa.Column("key", sa.String(64), primary_key=True),
+        sa.Column("year", sa.Integer, primary_key=True),
+        sa.Column("fulfilled_on", sa.Date, nullable=False),
+    )
+    counting = op.create_table(
+        "counting",
+        sa.Column("id", sa.Integer, primary_key=True),
+        sa.Column("run", sa.Integer, nullable=False),
+        sa.Column("begun_at", INSTANT),
+        sa.Column("shown", sa.Integer, nullable=False),
+        sa.Column("counted_on", sa.Date),
+    )
+    op.bulk_insert(counting, [{"id": 1, "run": 0, "shown": 0}])
+    op.create_table(
+        "different",
+        sa.Column("first", sa.Uuid, primary_key=True),
+        sa.Column("second", sa.Uuid, primary_key=True),
+    )
+    op.create_table(
+        "erased_index",
+        sa.Column("id", sa.Uuid, primary_key=True),
+        sa.Column("mark", sa.LargeBinary, nullable=False),
+        sa.Column("new_from", sa.Date, nullable=False),
+        sa.Column("unit", sa.String(64), nullable=False),
+        sa.Column("protected", sa.Boolean, nullable=False),
+        sa.Column("identified_by", sa.String(64)),
+        sa.Index("erased_index_by_mark", "mark"),
+    )
+    op.create_table(
+        "fact_change",
+        sa.Column("unit", sa.String(64), primary_key=True),
+        sa.Column("year", sa.Integer, primary_key=True),
+    )
+    op.create_table(
+        "fact_count",
+        sa.Column("unit", sa.String(64), primary_key=True),
+        sa.Column("fact", sa.String(64), primary_key=True),
+        sa.Column("day", sa.Date, primary_key=True),
+        sa.Column("count", sa.Integer, nullable=False),
+    )
+    op.create_table(
+        "fee_call",
+        sa.Column("member_id", sa.Uuid, sa.ForeignKey("member.id"), primary_key=True),
+        sa.Column("paid_until", sa.Date, nullable=False),
+        sa.Column("called_on", sa.Date, nullable=False),
+        sa.Column("answer", sa.String(20), nullable=False),
+        sa.Column("call_again_on", sa.Date),
+    )
+    op.create_table(
+        "follow_up",
+        sa.Column("id", sa.Uuid, primary_key=True),
+        sa.Column("unit", sa.String(64), nullable=False),
+        sa.Column("agreed_on", sa.Date, nullable=False),
+        sa.Column("until", sa.Date, nullable=False),
+        sa.Column("text", sa.LargeBinary),
+        sa.Column("ended_on", sa.Date),
+        sa.Column("digest", sa.LargeBinary, nullable=False),
+        sa.Index("follow_up_by_unit", "unit", "ended_on"),
+    )
+    op.create_table(
+        "harassment_contacts",
+        sa.Column("unit", sa.String(64), primary_key=True),
+        sa.Column("first", sa.Uuid, nullable=False),
+        sa.Column("second", sa.Uuid, nullable=False),
+    )
+    op.create_table(
+        "harassment_report",
+        sa.Column("id", sa.Uuid, primary_key=True),
+        sa.Column("first", sa.Uuid),
+        sa.Column("second", sa.Uuid),
+        sa.Column("content", sa.LargeBinary, nullable=False),
+        sa.Column("digest", sa.LargeBinary, nullable=False),
+    )
+    op.create_table(
+        "interest_key",
+        sa.Column("digest", sa.LargeBinary, primary_key=True),
+        sa.Column("prospect_id", sa.Uuid, nullable=False),
+        sa.Column("person_mark", sa.LargeBinary, nullable=False),
+        sa.Column("sent_at", INSTANT, nullable=False),
+        sa.Column("wish", sa.String(10), nullable=False),
+        sa.Column("conversation_id", sa.Uuid),
+        sa.Column("activity_id", sa.Uuid),
+        sa.Column("signup_id", sa.Uuid),
+        sa.Index("ix_interest_key_person_mark", "person_mark"),
+        sa.Index("ix_interest_key_prospect_id", "prospect_id"),
+        sa.Index("ix_interest_key_sent_at", "sent_at"),
+    )
+    op.create_table(
+        "journey",
+        sa.Column("member_id", sa.Uuid, primary_key=True),
+        sa.Column("next_due_on", sa.Date),
+        sa.Column("introduction_completed_on", sa.Date),
+        sa.Column("education_completed_on", sa.Date),
+        sa.Column("first_activity_on", sa.Date),
+        sa.Index("journey_by_due", "next_due_on"),
+    )
+    op.create_table(
+        "journey_completion",
+        sa.Column("member_id", sa.Uuid, primary_key=True),
+        sa.Column("kind", sa.String(40), primary_key=True),
+        sa.Column("completed_on", sa.Date, primary_key=True),
+        sa.Column("count", sa.Integer, nullable=False),
+    )
+    op.create_table(
+        "journey_owed",
+        sa.Column("member_id", sa.Uuid, primary_key=True),
+        sa.Column("kind", sa.String(40), primary_key=True),
+        sa.Column("obligation_id", sa.Uuid, nullable=False),
+        sa.Column("opened_on", sa.Date, nullable=False),
+        sa.Column("version", sa.Integer, nullable=False),
+        sa.Column("due_on", sa.Date),
+        sa.Column("offered_on", sa.Date),
+    )
+    op.create_table(
+        "local_task",
+        sa.Column("id", sa.Uuid, primary_key=True),
+        sa.Column("unit", sa.String(64), nullable=False),
+        sa.Column("title", sa.String(80), nullable=False),
+        sa.Column("interests", sa.JSON, nullable=False),
+        sa.Column("sender", sa.LargeBinary),
+        sa.Column("withdrawn", sa.Boolean, nullable=False, server_default=sa.false()),
+        sa.Column("digest", sa.LargeBinary),
+        sa.Index("local_task_by_unit", "unit"),
+    )
+    op.create_table(
+        "member_name_word",
+        sa.Column("mark", sa.LargeBinary, primary_key=True),
+        sa.Column("member_id", sa.Uuid, primary_key=True),
+        sa.Index("ix_member_name_word_member_id", "member_id"),
+    )
+    op.create_table(
+        "mentorship",
+        sa.Column("id", sa.Uuid, primary_key=True),
+        sa.Column("mentor_id", sa.Uuid, sa.ForeignKey("member.id"), nullable=False),
+        sa.Column("mentee_id", sa.Uuid, sa.ForeignKey("member.id"), nullable=False),
+        sa.Column("unit", sa.String(64), nullable=False),
+        sa.Column("started_on", sa.Date, nullable=False),
+        sa.Column("ended_on", sa.Date),
+        sa.Column("sender", sa.LargeBinary),
+        sa.Column("ended_by_leave", sa.Date),
+        sa.Index("mentorship_by_day", "started_on", "id"),
+        sa.Index("mentorship_by_mentee", "mentee_id"),
+        sa.Index("mentorship_by_mentor", "mentor_id"),
+        sa.Index("mentorship_of_mentee", "mentee_id", unique=True, **where("ended_on IS NULL")),
+    )
+    op.create_table(
+        "merge_details",
+        sa.Column("id", sa.Uuid, primary_key=True),
+        sa.Column("into_id", sa.Uuid, nullable=False),
+        sa.Column("merged_on", sa.Date, nullable=False),
+        sa.Column("details", sa.LargeBinary, nullable=False),
+        sa.Index("ix_merge_details_into_id", "into_id"),
+    )
+    op.create_table(
+        "panel_wave",
+        sa.Column("id", sa.Uuid, primary_key=True),
+        sa.Column("name", sa.String(200), nullable=False),
+        sa.Column("opens_on", sa.Date, nullable=False),
+        sa.Column("closes_on", sa.Date, nullable=False),
+        sa.Column("sample", sa.Integer),
+        sa.Column("closed_on", sa.Date),
+        sa.Column("sender", sa.LargeBinary),
+        sa.Index("panel_wave_by_day", "opens_on", "id"),
+        sa.Index("panel_wave_by_end", "closed_on", "closes_on"),
+    )
+    op.create_table(
+        "panel_draw",
+        sa.Column("wave_id", sa.Uuid, sa.ForeignKey("panel_wave.id"), primary_key=True),
+        sa.Column("seed", sa.BigInteger, primary_key=True),
+        sa.Column("size", sa.Integer, nullable=False),
+        sa.Column("invited", sa.Integer, nullable=False),
+    )
+    op.create_table(
+        "panel_drawn",
+        sa.Column("wave_id", sa.Uuid, sa.ForeignKey("panel_wave.id"), primary_key=True),
+        sa.Column("member_id", sa.Uuid, primary_key=True),
+        sa.Index("panel_drawn_by_member", "member_id"),
+    )
+    op.create_table(
+        "panel_invitation",
+        sa.Column("token", sa.LargeBinary, primary_key=True),
+        sa.Column("wave_id", sa.Uuid, sa.ForeignKey("panel_wave.id"), nullable=False),
+        sa.Column("unit", sa.String(64), nullable=False),
+        sa.Column("used", sa.Boolean, nullable=False),
+        sa.Index("panel_invitation_by_wave", "wave_id"),
+    )
+    op.create_table(
+        "panel_tally",
+        sa.Column("wave_id", sa.Uuid, sa.ForeignKey("panel_wave.id"), primary_key=True),
+        sa.Column("unit", sa.String(64), primary_key=True),
+        sa.Column("invited", sa.Integer, nullable=False),
+        sa.Column("answered", sa.Integer, nullable=False),
+        sa.Column("answers", sa.JSON, nullable=False),
+    )
+    op.create_table(
+        "past_membership",
+        sa.Column("member_id", sa.Uuid, sa.ForeignKey("member.id"), primary_key=True),
+        sa.Column("number", sa.Integer, primary_key=True),
+        sa.Column("unit", sa.String(64), nullable=False),
+        sa.Column("source", sa.String(20), nullable=False),
+        sa.Column("joined_on", sa.Date, nullable=False),
+        sa.Column("left_unit", sa.String(64), nullable=False),
+        sa.Column("left_on", sa.Date, nullable=False),
+        sa.Column("reason", sa.String(20), nullable=False),
+        sa.Index("past_membership_by_join", "joined_on"),
+        sa.Index("past_membership_by_leave", "left_on"),
+        sa.Index("past_membership_by_unit", "unit", "joined_on", "left_on"),
+    )
+    op.create_table(
+        "prospect",
+        sa.Column("id", sa.Uuid, primary_key=True),
+        sa.Column("unit", sa.String(64), nullable=False),
+        sa.Column("status", sa.String(10), nullable=False),
+        sa.Column("source", sa.String(20), nullable=False),
+        sa.Column("registered_on", sa.Date, nullable=False),
+        sa.Column("heard_on", sa.Date, nullable=False),
+        sa.Column("consent_at", INSTANT),
+        sa.Column("interests", sa.JSON, nullable=False),
+        sa.Column("conversation_id", sa.Uuid),
+        sa.Column("activity_id", sa.Uuid),
+        sa.Column("asks", sa.Integer, nullable=False),
+        sa.Column("asked_on", sa.Date),
+        sa.Column("last_asked_on", sa.Date),
+        sa.Column("answer", sa.String(10)),
+        sa.Column("declined_on", sa.Date),
+        sa.Column("joined_on", sa.Date),
+        sa.Column("member_id", sa.Uuid),
+        sa.Column("personal", sa.LargeBinary),
+        sa.Column("digest", sa.LargeBinary),
+        sa.Column("email_mark", sa.LargeBinary),
+        sa.Column("phone_mark", sa.LargeBinary),
+        sa.Column("wish", sa.String(10)),
+        sa.Column("confirmed", sa.Boolean, nullable=False, server_default=sa.false()),
+        sa.Index("prospect_by_age", "status", "heard_on", "id"),
+        sa.Index("prospect_by_day", "registered_on", "id"),
+        sa.Index("prospect_by_email_mark", "email_mark"),
+        sa.Index("prospect_by_member", "member_id"),
+        sa.Index("prospect_by_phone_mark", "phone_mark"),
+        sa.Index("prospect_by_unit", "unit", "status"),
+    )
+    op.create_table(
+        "prospect_ask",
+        sa.Column("id", sa.Uuid, primary_key=True),
+        sa.Column("prospect_id", sa.Uuid, sa.ForeignKey("prospect.id"), nullable=False),
+        sa.Column("unit", sa.String(64), nullable=False),
+        sa.Column("asked_on", sa.Date, nullable=False),
+        sa.Column("by", sa.String(64), nullable=False),
+        sa.Column("answer", sa.String(10)),
+        sa.Column("sender", sa.LargeBinary),
+        sa.Index("ask_by_prospect", "prospect_id"),
+        sa.Index("ask_by_unit", "unit", "by"),
+    )
+    op.create_table(
+        "prospect_name_word",
+        sa.Column("mark", sa.LargeBinary, primary_key=True),
+        sa.Column("prospect_id", sa.Uuid, primary_key=True),
+        sa.Index("ix_prospect_name_word_prospect_id", "prospect_id"),
+    )
+    op.create_table(
+        "published_commitment",
+        sa.Column("unit", sa.String(64), primary_key=True),
+        sa.Column("year", sa.Integer, primary_key=True),
+        sa.Column("key", sa.String(64), primary_key=True),
+        sa.Column("fulfilled_on", sa.Date, nullable=False),
+    )
+    op.create_table(
+        "segment_count",
+        sa.Column("run", sa.Integer, primary_key=True),
+        sa.Column("unit", sa.String(64), primary_key=True),
+        sa.Column("segment", sa.String(40), primary_key=True),
+        sa.Column("word", sa.String(50), primary_key=True),
+        sa.Column("count", sa.Integer, nullable=False),
+    )
+    op.create_table(
+        "segment_published",
+        sa.Column("population", sa.String(10), primary_key=True),
+        sa.Column("segment", sa.String(40), primary_key=True),
+        sa.Column("district", sa.String(64), primary_key=True),
+        sa.Column("branch", sa.String(64), primary_key=True),
+        sa.Column("alone", sa.Boolean, nullable=False),
+        sa.Column("numbers", sa.JSON, nullable=False),
+    )
+    op.create_table(
+        "transfer",
+        sa.Column("id", BIG_KEY, primary_key=True),
+        sa.Column("member_id", sa.Uuid, sa.ForeignKey("member.id"), nullable=False),
+        sa.Column("from_unit", sa.String(64), nullable=False),
+        sa.Column("to_unit", sa.String(64), nullable=False),
+        sa.Column("on", sa.Date, nullable=False),
+        sa.Index("transfer_by_day", "on"),
+        sa.Index("transfer_once", "member_id", "to_unit", "on", unique=True),
+    )
+    op.create_table(
+        "unit_version",
+        sa.Column("unit", sa.String(64), sa.ForeignKey("unit.code"), primary_key=True),
+        sa.Column("version", sa.Integer, primary_key=True),
+        sa.Column("parent", sa.String(64)),
+        sa.Column("valid_from", sa.Date, nullable=False),
+    )
+    vocabulary_word = op.create_table(
+        "vocabulary_word",
+        sa.Column("kind", sa.String(20), primary_key=True),
+        sa.Column("word", sa.String(50), primary_key=True),
+        sa.Column("label", sa.String(100), nullable=False),
+    )
+    op.bulk_insert(
+        vocabulary_word, _words("interest", INTERESTS) + _words("competence", COMPETENCES)
+    )
+    op.create_table(
+        "willingness",
+        sa.Column("member_id", sa.Uuid, sa.ForeignKey("member.id"), primary_key=True),
+        sa.Column("tasks", sa.Boolean, nullable=False),
+        sa.Column("posts", sa.Boolean, nullable=False),
+        sa.Column("consent_at", INSTANT, nullable=False),
+    )
+
+
+def _words(kind: str, words: tuple[str, ...]) -> list[dict[str, str]]:
+    return [
+        {"kind": kind, "word": word, "label": LABELS.get(word, word.replace("_", " ").capitalize())}
+        for word in words
+    ]

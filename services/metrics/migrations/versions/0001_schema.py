@@ -1,0 +1,191 @@
+"""The schema of metrics. Until 1.0, edit this migration instead of adding one."""
+
+import sqlalchemy as sa
+from alembic import op
+
+from infra.database.migrations.operations import (
+    BIG_KEY,
+    INSTANT,
+    draft_revision,
+    forbid_changes,
+)
+
+revision = draft_revision(__file__)
+down_revision = None
+
+
+def upgrade() -> None:
+    op.create_table(
+        "baseline",
+        sa.Column("goal", sa.String(60), primary_key=True),
+        sa.Column("unit", sa.String(64), primary_key=True),
+        sa.Column("value", sa.Float, nullable=False),
+        sa.Column("source", sa.String(200), nullable=False),
+        sa.Column("set_by", sa.String(200), nullable=False),
+        sa.Column("set_at", INSTANT, nullable=False),
+    )
+    op.create_table(
+        "counted_activity",
+        sa.Column("id", sa.Uuid, primary_key=True),
+        sa.Column("version", sa.Integer, nullable=False),
+        sa.Column("unit", sa.String(64), nullable=False),
+        sa.Column("kind", sa.String(40), nullable=False),
+        sa.Column("held_on", sa.Date, nullable=False),
+        sa.Column("held", sa.Boolean, nullable=False),
+        sa.Column("members", sa.Integer, nullable=False),
+        sa.Column("guests", sa.Integer, nullable=False),
+    )
+    op.create_table(
+        "counted_ask",
+        sa.Column("prospect_id", sa.Uuid, primary_key=True),
+        sa.Column("asked_on", sa.Date, nullable=False),
+        sa.Column("unit", sa.String(64), nullable=False),
+    )
+    op.create_table(
+        "counted_assignment",
+        sa.Column("id", sa.Uuid, primary_key=True),
+        sa.Column("member_id", sa.Uuid),
+        sa.Column("unit", sa.String(64), nullable=False),
+        sa.Column("role", sa.String(40), nullable=False),
+        sa.Column("started_on", sa.Date),
+        sa.Column("ended_on", sa.Date),
+        sa.Column("revision", sa.Integer, nullable=False, server_default="0"),
+        sa.Column("holder_id", sa.Uuid),
+        sa.Index("ix_counted_assignment_member_id", "member_id"),
+        sa.Index("ix_counted_assignment_unit_role", "unit", "role"),
+    )
+    op.create_table(
+        "counted_commitment",
+        sa.Column("unit", sa.String(64), primary_key=True),
+        sa.Column("key", sa.String(64), primary_key=True),
+        sa.Column("fulfilled_on", sa.Date, primary_key=True),
+        sa.Column("count", sa.Integer, nullable=False, server_default="1"),
+    )
+    op.create_table(
+        "counted_double",
+        sa.Column("member_id", sa.Uuid, primary_key=True),
+        sa.Column("into_id", sa.Uuid),
+        sa.Column("revision", sa.Integer, nullable=False, server_default="0"),
+    )
+    op.create_table(
+        "counted_obligation",
+        sa.Column("id", sa.Uuid, primary_key=True),
+        sa.Column("version", sa.Integer, nullable=False),
+        sa.Column("unit", sa.String(64), nullable=False),
+        sa.Column("kind", sa.String(40), nullable=False),
+        sa.Column("due_on", sa.Date),
+        sa.Column("counted", sa.Boolean, nullable=False),
+        sa.Column("on_time", sa.Boolean, nullable=False),
+    )
+    op.create_table(
+        "counted_offer",
+        sa.Column("id", sa.Uuid, primary_key=True),
+        sa.Column("member_id", sa.Uuid, nullable=False),
+        sa.Column("version", sa.Integer, nullable=False),
+        sa.Column("offered_on", sa.Date),
+        sa.Index("ix_counted_offer_member_id", "member_id"),
+    )
+    op.create_table(
+        "day_counter",
+        sa.Column("unit", sa.String(64), primary_key=True),
+        sa.Column("measure", sa.String(60), primary_key=True),
+        sa.Column("day", sa.Date, primary_key=True),
+        sa.Column("value", sa.BigInteger, nullable=False),
+        sa.Column("own", sa.BigInteger, nullable=False),
+    )
+    op.create_table(
+        "goal_status",
+        sa.Column("unit", sa.String(64), primary_key=True),
+        sa.Column("year", sa.Integer, primary_key=True),
+        sa.Column("goal", sa.String(60), primary_key=True),
+        sa.Column("status", sa.String(20), nullable=False),
+        sa.Column("version", sa.Integer, nullable=False),
+    )
+    op.create_table(
+        "panel_count",
+        sa.Column("unit", sa.String(64), primary_key=True),
+        sa.Column("goal", sa.String(60), primary_key=True),
+        sa.Column("wave_id", sa.Uuid, primary_key=True),
+        sa.Column("closed_on", sa.Date, nullable=False),
+        sa.Column("answers", sa.Integer, nullable=False),
+        sa.Column("good", sa.Integer, nullable=False),
+        sa.Column("shown", sa.Boolean, nullable=False),
+    )
+    op.create_table(
+        "placement",
+        sa.Column("unit", sa.String(64), primary_key=True),
+        sa.Column("version", sa.Integer, primary_key=True),
+        sa.Column("parent", sa.String(64)),
+        sa.Column("valid_from", sa.Date, nullable=False),
+    )
+    op.create_table(
+        "rebuild",
+        sa.Column("number", BIG_KEY, primary_key=True),
+        sa.Column("id", sa.Uuid, nullable=False),
+        sa.Column("state", sa.String(10), nullable=False),
+        sa.Column("sources", sa.JSON, nullable=False),
+        sa.Column("started_at", INSTANT, nullable=False),
+        sa.Column("finished_at", INSTANT),
+        sa.Column("error", sa.Text),
+        sa.UniqueConstraint("id"),
+    )
+    op.create_table(
+        "snapshot",
+        sa.Column("unit", sa.String(64), primary_key=True),
+        sa.Column("name", sa.String(64), primary_key=True),
+        sa.Column("year", sa.Integer, nullable=False),
+        sa.Column("as_of", sa.Date),
+        sa.Column("taken_by", sa.String(200), nullable=False),
+        sa.Column("taken_at", INSTANT, nullable=False),
+        sa.Column("checksum", sa.String(64), nullable=False),
+        sa.Column("content", sa.Text, nullable=False),
+    )
+    forbid_changes("snapshot", "a snapshot is never changed")
+    op.create_table(
+        "target",
+        sa.Column("goal", sa.String(60), primary_key=True),
+        sa.Column("year", sa.Integer, primary_key=True),
+        sa.Column("unit", sa.String(64), primary_key=True),
+        sa.Column("local", sa.Boolean, primary_key=True),
+        sa.Column("value", sa.Float, nullable=False),
+        sa.Column("set_by", sa.String(200), nullable=False),
+        sa.Column("set_at", INSTANT, nullable=False),
+    )
+    op.create_table(
+        "target_change",
+        sa.Column("number", BIG_KEY, primary_key=True),
+        sa.Column("goal", sa.String(60), nullable=False),
+        sa.Column("unit", sa.String(64), nullable=False),
+        sa.Column("year", sa.Integer),
+        sa.Column("what", sa.String(20), nullable=False),
+        sa.Column("how", sa.String(20), nullable=False),
+        sa.Column("previous", sa.Float),
+        sa.Column("value", sa.Float),
+        sa.Column("source", sa.String(200)),
+        sa.Column("changed_by", sa.String(200), nullable=False),
+        sa.Column("changed_at", INSTANT, nullable=False),
+        sa.Index("target_change_of_unit", "unit", "goal", "number"),
+    )
+    op.create_table(
+        "told_segment",
+        sa.Column("day", sa.Date, primary_key=True),
+        sa.Column("unit", sa.String(64), primary_key=True),
+        sa.Column("segment", sa.String(40), primary_key=True),
+        sa.Column("count", sa.Integer, nullable=False),
+    )
+    op.create_table(
+        "told_year",
+        sa.Column("unit", sa.String(64), primary_key=True),
+        sa.Column("year", sa.Integer, primary_key=True),
+        sa.Column("version", sa.Integer, primary_key=True),
+        sa.Column("day", sa.Date, nullable=False),
+        sa.Column("volunteers", sa.Integer, nullable=False),
+        sa.Column("workplaces_reached", sa.Integer, nullable=False),
+    )
+    op.create_table(
+        "year_counter",
+        sa.Column("unit", sa.String(64), primary_key=True),
+        sa.Column("measure", sa.String(60), primary_key=True),
+        sa.Column("year", sa.Integer, primary_key=True),
+        sa.Column("value", sa.BigInteger, nullable=False),
+    )

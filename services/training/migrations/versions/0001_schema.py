@@ -1,0 +1,211 @@
+"""The schema of training. Until 1.0, edit this migration instead of adding one."""
+
+import sqlalchemy as sa
+from alembic import op
+
+from infra.database.migrations.operations import (
+    INSTANT,
+    draft_revision,
+    where,
+)
+
+revision = draft_revision(__file__)
+down_revision = None
+
+
+def upgrade() -> None:
+    op.create_table(
+        "completion",
+        sa.Column("id", sa.Uuid, primary_key=True),
+        sa.Column("member_id", sa.Uuid, nullable=False),
+        sa.Column("course_id", sa.Uuid, nullable=False),
+        sa.Column("session_id", sa.Uuid, nullable=False),
+        sa.Column("completed_on", sa.Date, nullable=False),
+        sa.Column("sender", sa.LargeBinary),
+        sa.Column("voided_at", INSTANT),
+        sa.Index("completion_by_member", "member_id", "course_id"),
+        sa.Index("completion_by_session", "session_id"),
+    )
+    op.create_table(
+        "course",
+        sa.Column("id", sa.Uuid, primary_key=True),
+        sa.Column("kind", sa.String(40), nullable=False),
+        sa.Column("title", sa.String(200), nullable=False),
+        sa.Column("unit", sa.String(64), nullable=False),
+        sa.Column("version", sa.Integer, nullable=False, server_default="1"),
+        sa.Column("sender", sa.LargeBinary),
+        sa.Column("description", sa.Text),
+        sa.Column("partners", sa.JSON),
+        sa.Column("always_open", sa.Boolean, nullable=False, server_default=sa.false()),
+        sa.Index("course_by_kind", "kind", "id"),
+        sa.Index("course_by_unit", "unit", "id"),
+    )
+    op.create_table(
+        "course_requirement",
+        sa.Column("course_id", sa.Uuid, sa.ForeignKey("course.id"), primary_key=True),
+        sa.Column("required_id", sa.Uuid, sa.ForeignKey("course.id"), primary_key=True),
+    )
+    op.create_table(
+        "course_session",
+        sa.Column("id", sa.Uuid, primary_key=True),
+        sa.Column("course_id", sa.Uuid, nullable=False),
+        sa.Column("unit", sa.String(64), nullable=False),
+        sa.Column("starts_on", sa.Date, nullable=False),
+        sa.Column("mode", sa.String(20), nullable=False),
+        sa.Column("starts_at", INSTANT),
+        sa.Column("ends_at", INSTANT),
+        sa.Column("place", sa.String(64)),
+        sa.Column("link", sa.String(500)),
+        sa.Column("capacity", sa.Integer),
+        sa.Column("status", sa.String(20), nullable=False, server_default="planned"),
+        sa.Column("cancel_reason", sa.String(20)),
+        sa.Column("version", sa.Integer, nullable=False, server_default="1"),
+        sa.Column("grades", sa.Integer, nullable=False, server_default="0"),
+        sa.Column("grade_sum", sa.Integer, nullable=False, server_default="0"),
+        sa.Column("sender", sa.LargeBinary),
+        sa.Column("open", sa.Boolean, nullable=False, server_default=sa.true()),
+        sa.Column("shown_grades", sa.Integer, nullable=False, server_default="0"),
+        sa.Column("shown_grade_sum", sa.Integer, nullable=False, server_default="0"),
+        sa.Column("address", sa.String(200)),
+        sa.Column("new_independent_grades", sa.Integer, nullable=False, server_default="0"),
+        sa.Index("course_session_by_course", "course_id", "starts_on", "id"),
+        sa.Index("course_session_by_day", "starts_on", "id"),
+        sa.Index("course_session_by_unit", "unit", "starts_on", "id"),
+    )
+    op.create_table(
+        "double_seen",
+        sa.Column("member_id", sa.Uuid, primary_key=True),
+        sa.Column("into_id", sa.Uuid),
+        sa.Column("revision", sa.Integer, nullable=False, server_default="0"),
+    )
+    op.create_table(
+        "enrolment",
+        sa.Column("id", sa.Uuid, primary_key=True),
+        sa.Column("session_id", sa.Uuid, sa.ForeignKey("course_session.id"), nullable=False),
+        sa.Column("member_id", sa.Uuid),
+        sa.Column("number", sa.Integer, nullable=False),
+        sa.Column("enrolled_at", INSTANT, nullable=False),
+        sa.Column("state", sa.String(20), nullable=False),
+        sa.Column("grade", sa.Integer),
+        sa.Column("review_id", sa.Uuid),
+        sa.Column("offer_id", sa.Uuid),
+        sa.UniqueConstraint("session_id", "member_id"),
+        sa.Index("enrolment_by_member", "member_id"),
+        sa.Index("enrolment_by_number", "session_id", "number", "id"),
+        sa.Index("enrolment_by_state", "session_id", "state", "number"),
+    )
+    op.create_table(
+        "leave_seen",
+        sa.Column("member_id", sa.Uuid, primary_key=True),
+        sa.Column("left_on", sa.Date, primary_key=True),
+        sa.Column("revision", sa.Integer, nullable=False, server_default="0"),
+    )
+    op.create_table(
+        "local_trainee",
+        sa.Column("member_id", sa.Uuid, primary_key=True),
+    )
+    op.create_table(
+        "move_seen",
+        sa.Column("member_id", sa.Uuid, primary_key=True),
+        sa.Column("moved_on", sa.Date, primary_key=True),
+        sa.Column("event_id", sa.Uuid, primary_key=True),
+        sa.Column("to_unit", sa.String(64), nullable=False),
+        sa.Column("revision", sa.Integer, nullable=False, server_default="0"),
+    )
+    op.create_table(
+        "moved_record",
+        sa.Column("record_id", sa.Uuid, primary_key=True),
+        sa.Column("member_id", sa.Uuid, primary_key=True),
+        sa.Index("ix_moved_record_member_id", "member_id"),
+    )
+    op.create_table(
+        "obligation",
+        sa.Column("id", sa.Uuid, primary_key=True),
+        sa.Column("member_id", sa.Uuid, nullable=False),
+        sa.Column("unit", sa.String(64), nullable=False),
+        sa.Column("kind", sa.String(40), nullable=False),
+        sa.Column("opened_on", sa.Date, nullable=False),
+        sa.Column("previous_left_on", sa.Date),
+        sa.Column("due_on", sa.Date),
+        sa.Column("offered_on", sa.Date),
+        sa.Column("status", sa.String(20), nullable=False),
+        sa.Column("version", sa.Integer, nullable=False),
+        sa.Column("due_order", sa.Date, nullable=False),
+        sa.Column("opened_in", sa.String(64)),
+        sa.Column("remind_on", sa.Date),
+        sa.Column("remind_last_on", sa.Date),
+        sa.Column("revision", sa.Integer, nullable=False, server_default="0"),
+        sa.Index("obligation_by_deadline", "due_order", "id", **where("status = 'open'")),
+        sa.Index("obligation_by_due", "due_order", "id"),
+        sa.Index("obligation_by_member", "member_id"),
+        sa.Index(
+            "obligation_by_remind_last_on",
+            "remind_last_on",
+            "id",
+            **where("remind_last_on IS NOT NULL"),
+        ),
+        sa.Index("obligation_by_remind_on", "remind_on", "id", **where("remind_on IS NOT NULL")),
+        sa.Index("obligation_by_status", "status", "due_order", "id"),
+        sa.Index("obligation_of_unit", "unit", "due_order", "id", postgresql_include=["status"]),
+    )
+    op.create_table(
+        "offer",
+        sa.Column("id", sa.Uuid, primary_key=True),
+        sa.Column("obligation_id", sa.Uuid, nullable=False),
+        sa.Column("member_id", sa.Uuid, nullable=False),
+        sa.Column("kind", sa.String(40), nullable=False),
+        sa.Column("offered_on", sa.Date, nullable=False),
+        sa.Column("via", sa.String(64)),
+        sa.Column("recorded_at", INSTANT, nullable=False),
+        sa.Column("withdrawn_at", INSTANT),
+        sa.Column("sender", sa.LargeBinary),
+        sa.Index("offer_by_member", "member_id"),
+    )
+    op.create_table(
+        "participant_calendar",
+        sa.Column("id", sa.Uuid, primary_key=True),
+        sa.Column("member_id", sa.Uuid, nullable=False),
+        sa.Column("digest", sa.LargeBinary, nullable=False),
+        sa.Column("made_at", INSTANT, nullable=False),
+        sa.Column("revoked_at", INSTANT),
+        sa.Column("unit", sa.String(64)),
+        sa.Column("sender", sa.LargeBinary),
+        sa.Index("participant_calendar_by_member", "member_id"),
+    )
+    op.create_table(
+        "planned_course",
+        sa.Column("year", sa.Integer, primary_key=True),
+        sa.Column("unit", sa.String(64), primary_key=True),
+        sa.Column("course_id", sa.Uuid, sa.ForeignKey("course.id"), primary_key=True),
+        sa.Column("level", sa.String(20), primary_key=True),
+        sa.Column("sessions", sa.Integer, nullable=False),
+    )
+    op.create_table(
+        "post_seen",
+        sa.Column("assignment_id", sa.Uuid, primary_key=True),
+        sa.Column("member_id", sa.Uuid, nullable=False),
+        sa.Column("unit", sa.String(64), nullable=False),
+        sa.Column("started_on", sa.Date),
+        sa.Column("ended_on", sa.Date),
+        sa.Column("revision", sa.Integer, nullable=False, server_default="0"),
+        sa.Column("holder_id", sa.Uuid),
+        sa.Index("post_seen_by_member", "member_id"),
+    )
+    op.create_table(
+        "released_place",
+        sa.Column("enrolment_id", sa.Uuid, primary_key=True),
+        sa.Column("member_id", sa.Uuid, nullable=False),
+        sa.Index("ix_released_place_member_id", "member_id"),
+    )
+    op.create_table(
+        "trainee",
+        sa.Column("member_id", sa.Uuid, primary_key=True),
+        sa.Column("revision", sa.Integer, nullable=False, server_default="0"),
+    )
+    op.create_table(
+        "trainee_departure",
+        sa.Column("member_id", sa.Uuid, primary_key=True),
+        sa.Column("revision", sa.Integer, nullable=False),
+        sa.Column("left_on", sa.Date, nullable=False),
+        sa.Column("rejoined_after", sa.Date, nullable=False),
+    )

@@ -3,7 +3,7 @@
 `python -m bench.bare run campaign`
 """
 
-import infra.runner  # noqa: F401, I001  It patches the standard library and must come first.
+import infra.startup.runner  # noqa: F401, I001  It patches the standard library and must come first.
 
 import os
 from typing import Any

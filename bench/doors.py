@@ -18,7 +18,7 @@ from bench.asking import read_at_rate
 from bench.table import Row
 from infra.database import Database
 from infra.organisation import units
-from infra.schema import load
+from infra.validation.schema import load
 from services.campaign.areas.schemas import MAX_HOUSEHOLDS, AreaRequest
 from services.campaign.areas.use_cases import create_area
 from tests.process import Running

@@ -16,8 +16,8 @@ from bench import board, figures, real, table
 from bench.table import Row, show_latency
 from infra.database import Database
 from infra.organisation.units import VersionCache, load_tree
-from infra.schema import load
 from infra.security.encryption import Cipher
+from infra.validation.schema import load
 from services.membership.members.joins import join_all
 from services.membership.members.schemas import MemberRequest
 from services.membership.personal_data.vault import Vaults

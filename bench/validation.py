@@ -28,8 +28,8 @@ from infra.events.fast_validation import Fields, make_fast
 from infra.events.feed_table import with_position
 from infra.events.outbox import encode
 from infra.events.subscription import Handler, Subscription
-from infra.fields import Data
 from infra.organisation.units import VersionCache
+from infra.validation.fields import Data
 from services.campaign.conversations.events import ConversationLogged
 from services.membership.members.events import MemberJoined
 from services.metrics.counters.use_cases import add_increments, load_history

@@ -3,7 +3,8 @@ from uuid import UUID
 
 import click
 
-from infra import config, csv
+from infra import config
+from infra.formats import csv
 from samtal.client import BATCH_SIZE, Client, Json
 
 SCOPES = (

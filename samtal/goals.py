@@ -5,7 +5,8 @@ from typing import Any
 import click
 from rich.live import Live
 
-from infra import config, csv
+from infra import config
+from infra.formats import csv
 from infra.organisation.tree import ROOT
 from samtal.board import board
 from samtal.client import Client, Unreachable, sign_token

@@ -4,8 +4,9 @@ from typing import Any
 
 import click
 
-from infra import config, preflight
+from infra import config
 from infra.config import SERVICES
+from infra.startup import preflight
 
 
 @click.command("run")
@@ -23,7 +24,7 @@ def command(services: tuple[str, ...]) -> None:
     settings = config.load(decrypts="membership" in names)
     preflight.check(settings, names)
     # The runner patches the standard library for eventlet, so it comes before the services.
-    runner_module: Any = import_module("infra.runner")
+    runner_module: Any = import_module("infra.startup.runner")
     runner = runner_module.Runner([service_class(name) for name in names], settings)
     status = runner.run()
     for reason in runner.refusals:

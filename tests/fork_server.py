@@ -178,7 +178,7 @@ def _whole(file: int) -> str:
 def _import_all(kind: str) -> None:
     main, run = import_module("samtal.main"), import_module("samtal.run")
     if kind == "green":
-        import_module("infra.runner")
+        import_module("infra.startup.runner")
     for service in SERVICES:
         run.service_class(service)
     for name in main.COMMANDS:

@@ -3,7 +3,7 @@
 `python -m tests.traced FILE run membership`
 """
 
-import infra.runner  # noqa: F401, I001  it patches the standard library, so it comes first
+import infra.startup.runner  # noqa: F401, I001  it patches the standard library, so it comes first
 
 import json
 import sys

@@ -3,9 +3,9 @@
 from collections.abc import Mapping
 from typing import Any, TypeVar
 
-from infra.fields import NewId
 from infra.ids import new_id
-from infra.schema import schema_of
+from infra.validation.fields import NewId
+from infra.validation.schema import schema_of
 
 Request = TypeVar("Request")
 

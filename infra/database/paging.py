@@ -10,7 +10,7 @@ from sqlalchemy import ColumnElement, Row, Select, tuple_
 from sqlalchemy.orm import InstrumentedAttribute, Session
 
 from infra.errors import invalid
-from infra.query_strings import Paging
+from infra.validation.query_strings import Paging
 
 Item = TypeVar("Item")
 Key = Sequence[InstrumentedAttribute[Any] | ColumnElement[Any]]

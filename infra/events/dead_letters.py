@@ -25,8 +25,8 @@ from infra.errors import DecodeError, NotFound
 from infra.events import inbox
 from infra.events.event import Event, decode
 from infra.events.feed_table import Entry
-from infra.fields import UNSTORABLE
-from infra.query_strings import Paging
+from infra.validation.fields import UNSTORABLE
+from infra.validation.query_strings import Paging
 
 RETRY_DELAYS = tuple(timedelta(seconds=s) for s in (1, 5, 30, 120, 600))
 """The delay before each retry. After the last one the letter is exhausted."""

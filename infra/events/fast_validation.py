@@ -9,7 +9,7 @@ from typing import Any, Protocol
 
 from marshmallow import Schema, ValidationError, fields, missing
 
-from infra.fields import Data, Id
+from infra.validation.fields import Data, Id
 
 CACHE_SIZE = 4096
 

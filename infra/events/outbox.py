@@ -12,12 +12,13 @@ from uuid import UUID, uuid4
 from sqlalchemy import String, Table, Text, delete, func, insert, select, text, update
 from sqlalchemy.orm import Mapped, Session, mapped_column
 
-from infra import clock, context, json
+from infra import clock, context
 from infra.context import NOTHING, Context
 from infra.database import Base, BigKey, Instant, insert_all
 from infra.events import partitions
 from infra.events.event import Event, Fact
 from infra.events.feed_table import FEED, HEAD
+from infra.formats import json
 from infra.ids import new_id
 
 APPENDED = "facts_appended"

@@ -15,7 +15,7 @@ from sqlalchemy.orm import Mapped, Session, mapped_column
 from infra import clock
 from infra.database import Base, Instant
 from infra.events.feed_table import Entry
-from infra.schema import from_attributes
+from infra.validation.schema import from_attributes
 
 
 class Returned(Base):

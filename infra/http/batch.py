@@ -9,11 +9,11 @@ from uuid import UUID
 from eventlet import sleep
 from marshmallow import ValidationError, fields
 
-from infra.batch_results import BatchResponse, Result
+from infra.database.idempotent_create import Outcome
 from infra.errors import Problem
-from infra.fields import HEX_ID, Items
-from infra.idempotent_create import Outcome
-from infra.schema import MAX_ERRORS, first_errors, schema_of
+from infra.validation.batch_results import BatchResponse, Result
+from infra.validation.fields import HEX_ID, Items
+from infra.validation.schema import MAX_ERRORS, first_errors, schema_of
 
 MAX_ITEMS = 1000
 

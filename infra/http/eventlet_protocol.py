@@ -17,7 +17,7 @@ from wsgiref.types import WSGIApplication, WSGIEnvironment
 
 from eventlet import sleep, wsgi
 
-from infra import json
+from infra.formats import json
 
 MAX_PENDING_REQUESTS = 2000
 """Connections that may wait for a request, about 10 kB each."""

@@ -3,8 +3,8 @@
 from collections.abc import Callable, Sequence
 from typing import Any
 
-from infra import csv, json
 from infra.database.paging import Page
+from infra.formats import csv, json
 from infra.http.responses import Raw
 
 PAGE_ROWS = 500

@@ -15,9 +15,9 @@ from nameko.extensions import ENTRYPOINT_EXTENSIONS_ATTR
 
 from infra.chunks import one_by_one
 from infra.errors import NotFound
-from infra.fields import Code, Day, Id, Word
 from infra.http.route import HttpEntrypoint, Route
-from infra.schema import schema_of
+from infra.validation.fields import Code, Day, Id, Word
+from infra.validation.schema import schema_of
 
 PATH_VARIABLE = re.compile(r"<(?:(?P<kind>\w+):)?(?P<name>\w+)>")
 PAGE = """<!doctype html>

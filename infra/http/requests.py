@@ -6,12 +6,12 @@ from typing import TypeVar
 from marshmallow import ValidationError
 from werkzeug.wrappers import Request
 
-from infra import json
 from infra.context import Context
 from infra.errors import Invalid, Malformed, TooLarge, Unsupported, invalid
-from infra.fields import safe_field_name
+from infra.formats import json
 from infra.ids import new_id
-from infra.schema import load, schema_of
+from infra.validation.fields import safe_field_name
+from infra.validation.schema import load, schema_of
 
 SMALL_BODY = 64_000
 """Bytes of a request about one object."""

@@ -13,12 +13,12 @@ from werkzeug.exceptions import HTTPException, MethodNotAllowed
 from werkzeug.exceptions import NotFound as NoSuchRoute
 from werkzeug.wrappers import Request, Response
 
-from infra import json
 from infra.chunks import one_by_one
 from infra.database import DATABASE_ERRORS
 from infra.database.paging import Page
 from infra.errors import Malformed, NotAllowed, NotFound, Problem, Unavailable
-from infra.schema import dump
+from infra.formats import json
+from infra.validation.schema import dump
 
 log = structlog.get_logger("infra.http")
 

@@ -9,7 +9,6 @@ from werkzeug.wrappers import Request, Response
 
 from infra import context
 from infra.database.paging import Page
-from infra.fields import Within
 from infra.http.batch import Batch
 from infra.http.eventlet_protocol import REQUEST_RECEIVED
 from infra.http.requests import (
@@ -22,8 +21,9 @@ from infra.http.requests import (
 )
 from infra.http.responses import Created, Raw, response_to
 from infra.http.server import HttpServer
-from infra.schema import has_schema, load, schema_of
 from infra.security.auth import Caller
+from infra.validation.fields import Within
+from infra.validation.schema import has_schema, load, schema_of
 
 Method = TypeVar("Method", bound=Callable[..., Any])
 

@@ -7,8 +7,8 @@ from uuid import UUID
 from sqlalchemy import select
 from sqlalchemy.orm import Mapped, Session, mapped_column
 
+from infra.database.queries import rows_by_id
 from infra.events.event import Event
-from infra.queries import rows_by_id
 
 VOIDED_EVENT = "membership.merge_voided.v1"
 

@@ -12,7 +12,6 @@ from infra.errors import Forbidden, Unavailable
 from infra.events import feed, feed_table
 from infra.events.lag_report import Lag
 from infra.events.subscription import BATCH_SIZE
-from infra.fields import Id, QueryCount, QueryNames
 from infra.http import Raw, openapi, route
 from infra.organisation.tree import ROOT
 from infra.service import gauges
@@ -27,6 +26,7 @@ from infra.service.dependencies import (
 )
 from infra.service.feed_revocations import FeedRevocationRoutes, check_not_revoked
 from infra.service.unit_access import UnitAccess
+from infra.validation.fields import Id, QueryCount, QueryNames
 
 OVERRIDABLE = (
     "batch_size",

@@ -14,12 +14,12 @@ from infra.database.paging import Page
 from infra.errors import Forbidden
 from infra.events import dead_letters
 from infra.events.dead_letters import DeadLetter, Selection
-from infra.fields import Count, Flag, Id, Items, Moment, QueryFlag, Text
 from infra.http import route
 from infra.organisation.tree import ROOT
-from infra.query_strings import Paging
-from infra.schema import UNSET, from_attributes, provided_fields
 from infra.security.auth import Caller
+from infra.validation.fields import Count, Flag, Id, Items, Moment, QueryFlag, Text
+from infra.validation.query_strings import Paging
+from infra.validation.schema import UNSET, from_attributes, provided_fields
 
 log = structlog.get_logger(__name__)
 

@@ -11,11 +11,11 @@ from sqlalchemy.orm import Mapped, mapped_column
 from infra import clock
 from infra.database import Base, Database, Instant, upsert_all
 from infra.errors import Forbidden, Unauthorized, invalid
-from infra.fields import Moment, Text
 from infra.http import route
 from infra.organisation.tree import ROOT
 from infra.rabbitmq import users
 from infra.security.auth import Caller
+from infra.validation.fields import Moment, Text
 
 log = structlog.get_logger(__name__)
 

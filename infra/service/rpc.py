@@ -19,9 +19,9 @@ from nameko.exceptions import MalformedRequest, MethodNotFound
 from nameko.extensions import Entrypoint, SharedExtension
 from nameko.rpc import Responder, get_rpc_exchange
 
-from infra import json
 from infra.config import SERVICES
 from infra.context import Context, working_on
+from infra.formats import json
 from infra.ids import new_id
 from infra.observability import tracing
 from infra.rabbitmq.connections import AMQP_ERRORS, Nodes, connect, time_limit

@@ -9,10 +9,10 @@ from sqlalchemy.orm import Session
 
 from infra.database import Database
 from infra.database.paging import Page
+from infra.database.queries import get_row
 from infra.http import Created, exports
 from infra.organisation.tree import Tree
 from infra.organisation.units import Units
-from infra.queries import get_row
 from infra.security.auth import Caller
 
 

@@ -3,10 +3,10 @@
 from sqlalchemy.orm import Session
 
 from infra.events.event import Event
-from infra.fields import UnitData
 from infra.organisation import units
 from infra.service.base import Service
 from infra.service.subscribe import subscribe
+from infra.validation.fields import UnitData
 
 
 class UnitHandlers(Service):

@@ -5,8 +5,9 @@ from importlib import import_module
 
 import click
 
-from infra import config, preflight
+from infra import config
 from infra.config import SERVICES, Config
+from infra.startup import preflight
 from samtal.client import Client, Refused, sign_token
 from samtal.demo import separation
 from samtal.demo.plan import DEFAULT_SCALE, DEFAULT_SEED

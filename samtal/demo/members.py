@@ -5,8 +5,8 @@ from collections.abc import Callable, Iterator
 from dataclasses import dataclass
 from datetime import date, timedelta
 
-from infra.apportion import apportion
 from infra.clock import add_months
+from infra.organisation.apportion import apportion
 from samtal.demo import people
 from samtal.demo.calendar import joining_weight, spread
 from samtal.demo.facts import Count, Fact, Request

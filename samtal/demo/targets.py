@@ -1,6 +1,6 @@
 """Targets and baselines of the party, broken down to every district and branch."""
 
-from infra.apportion import apportion
+from infra.organisation.apportion import apportion
 from infra.organisation.tree import ROOT
 from samtal.client import Client
 from samtal.demo.facts import Request

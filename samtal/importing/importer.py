@@ -6,7 +6,7 @@ from typing import Any
 import click
 import orjson
 
-from infra.batch_results import DIFFERS
+from infra.validation.batch_results import DIFFERS
 from samtal.client import BATCH_SIZE, Client, Unreachable, describe_errors
 from samtal.importing.columns import Columns
 from samtal.importing.items import PURPOSE, Item, Items, RowRules

@@ -8,7 +8,7 @@ from pathlib import Path
 
 import click
 
-from infra import csv
+from infra.formats import csv
 from samtal.importing.columns import PROBLEM_COLUMN
 from samtal.importing.importer import Reject
 from samtal.importing.tables import Table

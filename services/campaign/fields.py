@@ -6,7 +6,7 @@ from typing import Any
 from marshmallow import ValidationError, validate
 
 from infra.clock import STOCKHOLM
-from infra.fields import Text
+from infra.validation.fields import Text
 from services.campaign.contact_detection import find_contact_details
 
 FIRST_DAY = date(2015, 1, 1)

@@ -6,9 +6,9 @@ from typing import Any
 
 from marshmallow import ValidationError, validate
 
-from infra.fields import Items, Text
 from infra.organisation.topics import ALIASES
-from infra.text_fields import PatternText
+from infra.validation.fields import Items, Text
+from infra.validation.text_fields import PatternText
 from services.membership.personal_data.normalisation import (
     MAX_EMAIL_LENGTH,
     normalise_email,

@@ -7,7 +7,7 @@ from typing import Any
 import pytest
 
 from infra import clock
-from infra.schema import load
+from infra.validation.schema import load
 from services.campaign.activities.schemas import ActivityRequest
 from services.campaign.activities.use_cases import plan_activity
 from services.campaign.areas.schemas import AreaRequest

@@ -3,7 +3,7 @@
 `python -m tests.chaos.command no-marks run metrics`: the suite must notice.
 """
 
-import infra.runner  # noqa: F401, I001  it patches the standard library, so it comes first
+import infra.startup.runner  # noqa: F401, I001  it patches the standard library, so it comes first
 
 import sys
 from collections.abc import Callable, Sequence

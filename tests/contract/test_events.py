@@ -14,8 +14,8 @@ import pytest
 from jsonschema import Draft202012Validator, FormatChecker
 
 from infra import clock
-from infra.cell_suppression import MIN_PANEL_ANSWERS
 from infra.config import SERVICES
+from infra.security.cell_suppression import MIN_PANEL_ANSWERS
 from samtal.published import documents
 from tests.conftest import System
 from tests.contract.api import Api

@@ -12,8 +12,8 @@ from jsonschema import Draft202012Validator, FormatChecker
 from infra.config import SERVICES
 from infra.events.event import Event, Fact, decode
 from infra.events.schema_hints import ADDED_LATER, UnitCode, between, characters, one_of
-from infra.fields import Code, Count, Data, Day, Flag, Id, Moment, Text, Word
 from infra.service import subscribe
+from infra.validation.fields import Code, Count, Data, Day, Flag, Id, Moment, Text, Word
 from samtal.catalogue import facts
 from samtal.published import schema
 from samtal.published.samples import bodies

@@ -46,7 +46,7 @@ MISTAKES = [
     ("infra/clock.py", "def now()", "def tell_time()", ": tell_time: not tell, but publish"),
     ("infra/context.py", "class Context", "class ToldContext", ": ToldContext: not told, but"),
     (
-        "infra/json.py",
+        "infra/formats/json.py",
         "import orjson",
         "import orjson\n\nMOST = 1",
         ": MOST: not most, but `MAX_…`",

@@ -1,6 +1,6 @@
 """Calls RPC methods of the embedded mode from within its process; prints what it was answered."""
 
-import infra.runner as runner  # noqa: I001  it patches the standard library, so it comes first
+import infra.startup.runner as runner  # noqa: I001  it patches the standard library, so it comes first
 
 import json
 import os

@@ -12,7 +12,7 @@ from infra.events import feed_table
 from infra.events.dead_letters import DeadLetter
 from infra.events.event import Event
 from infra.events.subscription import Handler, Subscription
-from infra.fields import Count, Data
+from infra.validation.fields import Count, Data
 from tests.infra.samples import published
 
 TYPE = "sample.thing_happened.v1"

@@ -8,8 +8,8 @@ from uuid import UUID
 from sqlalchemy import select
 from sqlalchemy.orm import Session
 
+from infra.database.queries import get_row
 from infra.organisation.tree import Tree
-from infra.queries import get_row
 from services.training.completions.models import Completion
 from services.training.completions.schemas import CompletionRequest
 from services.training.completions.use_cases import complete_course

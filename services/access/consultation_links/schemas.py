@@ -4,8 +4,8 @@ from uuid import UUID
 
 from marshmallow import fields
 
-from infra.fields import Id, Items, Text
-from infra.schema import nested
+from infra.validation.fields import Id, Items, Text
+from infra.validation.schema import nested
 
 MAX_LINKS = 1000
 

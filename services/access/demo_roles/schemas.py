@@ -4,7 +4,7 @@ from urllib.parse import urlsplit
 
 from marshmallow import fields
 
-from infra.fields import Text, Word
+from infra.validation.fields import Text, Word
 from services.access.roles import ROLES
 
 LOOPBACK = ("127.0.0.1", "localhost")

@@ -6,8 +6,8 @@ from sqlalchemy.orm import Mapped, foreign, mapped_column, relationship
 
 from infra import clock
 from infra.database import Instant
+from infra.database.idempotent_create import Replayable
 from infra.errors import Conflict
-from infra.idempotent_create import Replayable
 from services.access.posts.models import Post
 
 REFUSALS = {

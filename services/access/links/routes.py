@@ -3,8 +3,8 @@ from uuid import UUID
 from infra.database.paging import Page
 from infra.errors import Forbidden
 from infra.http import Created, route
-from infra.schema import from_attributes
 from infra.service import Service
+from infra.validation.schema import from_attributes
 from services.access.links import schemas, use_cases
 from services.access.links.models import Link
 from services.access.roles import require_role

@@ -3,9 +3,9 @@ from datetime import datetime
 from typing import Annotated
 from uuid import UUID
 
-from infra.fields import Code, Count, Id, Moment, NewId, QueryFlag, Text, Word
-from infra.query_strings import UnitPageQuery
-from infra.text_fields import Label
+from infra.validation.fields import Code, Count, Id, Moment, NewId, QueryFlag, Text, Word
+from infra.validation.query_strings import UnitPageQuery
+from infra.validation.text_fields import Label
 from services.access.roles import ROLES
 
 MAX_DEVICES = 500

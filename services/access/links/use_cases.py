@@ -7,12 +7,12 @@ from sqlalchemy.orm import Session
 
 from infra import clock
 from infra.database import for_update
+from infra.database.idempotent_create import create_one, matches_request
 from infra.database.paging import Page, page
+from infra.database.queries import agrees, is_within
 from infra.errors import NotFound, invalid
-from infra.idempotent_create import create_one, matches_request
 from infra.ids import new_id
 from infra.organisation.tree import Tree
-from infra.queries import agrees, is_within
 from infra.security.auth import LinkSession
 from infra.security.url_keys import digest, new_key
 from services.access.links.models import Link

@@ -1,7 +1,7 @@
 from dataclasses import dataclass
 from typing import Annotated
 
-from infra.fields import Code, Text
+from infra.validation.fields import Code, Text
 
 
 @dataclass(frozen=True, kw_only=True)

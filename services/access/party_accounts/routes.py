@@ -2,12 +2,12 @@ from collections.abc import Mapping
 
 import structlog
 
-from infra import json
 from infra.config import OpenIdClient
 from infra.errors import NotFound, Unavailable
+from infra.formats import json
 from infra.http import Raw, route
-from infra.schema import from_attributes
 from infra.service import Service
+from infra.validation.schema import from_attributes
 from services.access.party_accounts import schemas, use_cases
 from services.access.party_accounts.identity_provider import IdentityProvider, SignInFailed
 from services.access.sessions.cookies import SESSION, set_cookie

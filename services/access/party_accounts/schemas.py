@@ -3,8 +3,8 @@ from dataclasses import dataclass
 from typing import Annotated
 from uuid import UUID
 
-from infra.fields import Id, Text
-from infra.schema import ListOf
+from infra.validation.fields import Id, Text
+from infra.validation.schema import ListOf
 
 
 @dataclass(frozen=True, kw_only=True)

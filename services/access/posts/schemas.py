@@ -1,6 +1,6 @@
 """The fields that access reads from membership's events."""
 
-from infra.fields import Code, Count, Data, Day, Id, Text
+from infra.validation.fields import Code, Count, Data, Day, Id, Text
 
 
 class PostData(Data):

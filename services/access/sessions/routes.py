@@ -2,13 +2,14 @@ from uuid import UUID
 
 from sqlalchemy import select
 
-from infra import clock, json
+from infra import clock
 from infra.database.paging import Page
 from infra.errors import NotFound
+from infra.formats import json
 from infra.http import Raw, route
-from infra.schema import from_attributes
 from infra.security.auth import LinkSession
 from infra.service import Service
+from infra.validation.schema import from_attributes
 from services.access.links.models import Link
 from services.access.links.schemas import DeviceRequest, LinkPreview
 from services.access.links.use_cases import find_link

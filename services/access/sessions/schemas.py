@@ -6,8 +6,8 @@ from uuid import UUID
 from werkzeug.http import parse_cookie
 
 from infra.errors import Forbidden
-from infra.fields import Flag, Id, Moment, Text, Word
-from infra.query_strings import UnitPageQuery
+from infra.validation.fields import Flag, Id, Moment, Text, Word
+from infra.validation.query_strings import UnitPageQuery
 from services.access.links.schemas import DeviceRequest
 from services.access.sessions.cookies import SESSION
 

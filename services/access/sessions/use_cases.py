@@ -7,13 +7,13 @@ from sqlalchemy.orm import Session
 from infra import clock
 from infra.database import for_update
 from infra.database.paging import Page, page_of_rows
+from infra.database.queries import get_row, is_within
 from infra.errors import Conflict, Forbidden, Unauthorized
 from infra.ids import new_id
 from infra.organisation.tree import Tree
-from infra.queries import get_row, is_within
-from infra.schema import from_attributes
 from infra.security.auth import Caller
 from infra.security.url_keys import digest, new_key
+from infra.validation.schema import from_attributes
 from services.access.links.models import Link
 from services.access.links.use_cases import close_created_links, find_link, gives_access
 from services.access.posts.models import Post

@@ -6,9 +6,9 @@ from sqlalchemy.orm import Mapped, mapped_column
 
 from infra import clock
 from infra.database import Instant
-from infra.date_checks import check_not_future
+from infra.database.idempotent_create import Replayable
 from infra.errors import Conflict, invalid
-from infra.idempotent_create import Replayable
+from infra.validation.date_checks import check_not_future
 from services.campaign.activities.events import (
     MAX_KIND_LENGTH,
     ActivityCancelled,

@@ -7,8 +7,8 @@ from sqlalchemy.orm import Session
 
 from infra import clock
 from infra.database.paging import Page, page
+from infra.database.queries import get_row, is_within, matches
 from infra.organisation.tree import Tree
-from infra.queries import get_row, is_within, matches
 from services.campaign.activities.models import Activity
 from services.campaign.activities.schemas import ActivitiesQuery, OpenActivitiesQuery
 from services.campaign.members.former_members import lock_merges

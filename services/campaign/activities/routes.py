@@ -4,8 +4,8 @@ from sqlalchemy.orm import Session
 
 from infra.database.paging import Page
 from infra.http import Created, Raw, exports, route
-from infra.schema import from_attributes
 from infra.service import Service
+from infra.validation.schema import from_attributes
 from services.campaign.activities import queries, schemas, use_cases
 from services.campaign.activities.attendance import record_attendance
 from services.campaign.activities.models import Activity

@@ -5,10 +5,10 @@ from uuid import UUID
 
 from marshmallow import validate
 
-from infra.fields import Code, Count, Day, Flag, Id, Items, Moment, NewId, Text, Word
 from infra.organisation.tree import ROOT
-from infra.query_strings import DaysQuery, Paging, UnitQuery
-from infra.schema import UNSET, nested
+from infra.validation.fields import Code, Count, Day, Flag, Id, Items, Moment, NewId, Text, Word
+from infra.validation.query_strings import DaysQuery, Paging, UnitQuery
+from infra.validation.schema import UNSET, nested
 from services.campaign.activities.events import MAX_GUESTS, MODES
 from services.campaign.activities.models import CANCEL_REASONS, LEADER_GROUPS, PARTNERS, STATUSES
 from services.campaign.activity_kinds.schemas import KindWord

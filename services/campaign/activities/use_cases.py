@@ -6,11 +6,11 @@ from sqlalchemy import select
 from sqlalchemy.orm import Session
 
 from infra import clock
+from infra.database.idempotent_create import create_one, digest
 from infra.errors import invalid
 from infra.events import outbox
-from infra.idempotent_create import create_one, digest
 from infra.organisation.tree import ROOT, Tree
-from infra.schema import from_attributes, provided_fields
+from infra.validation.schema import from_attributes, provided_fields
 from services.campaign.activities.models import EVENT_OF_STATUS, Activity
 from services.campaign.activities.schemas import ActivityChange, ActivityRequest
 from services.campaign.activity_kinds.use_cases import check_kind

@@ -1,8 +1,8 @@
 from infra.database.paging import Page
 from infra.http import Created, route
 from infra.organisation.tree import ROOT
-from infra.query_strings import Paging
 from infra.service import Service
+from infra.validation.query_strings import Paging
 from services.campaign.activity_kinds.models import ActivityKind
 from services.campaign.activity_kinds.schemas import ActivityKindRequest
 from services.campaign.activity_kinds.use_cases import add_kind, list_kinds

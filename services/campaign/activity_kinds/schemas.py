@@ -3,7 +3,7 @@ from typing import Annotated, Any
 
 from marshmallow import validate
 
-from infra.fields import Text
+from infra.validation.fields import Text
 from services.campaign.activities.events import KIND_PATTERN, MAX_KIND_LENGTH
 from services.campaign.fields import ImpersonalText
 

@@ -6,7 +6,7 @@ from sqlalchemy.orm import Session
 from infra.database import insert_ignore
 from infra.database.paging import Page, page
 from infra.errors import Conflict, invalid
-from infra.query_strings import Paging
+from infra.validation.query_strings import Paging
 from services.campaign.activity_kinds.models import ActivityKind
 from services.campaign.activity_kinds.schemas import ActivityKindRequest
 

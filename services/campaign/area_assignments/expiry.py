@@ -10,7 +10,7 @@ from sqlalchemy import Select, select
 from sqlalchemy.orm import InstrumentedAttribute, Session
 
 from infra.events import outbox
-from infra.schema import from_attributes
+from infra.validation.schema import from_attributes
 from services.campaign.area_assignments.events import AreaExpiring
 from services.campaign.area_assignments.models import AreaAssignment
 from services.campaign.area_assignments.use_cases import end_assignments

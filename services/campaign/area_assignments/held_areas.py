@@ -4,10 +4,10 @@ from sqlalchemy import select
 from sqlalchemy.orm import Session
 
 from infra import clock
+from infra.database.queries import is_within
 from infra.organisation.topics import ALIASES
 from infra.organisation.tree import Tree
-from infra.queries import is_within
-from infra.schema import from_attributes
+from infra.validation.schema import from_attributes
 from services.campaign.area_assignments.history import campaigns_of
 from services.campaign.area_assignments.models import AreaAssignment
 from services.campaign.area_assignments.queries import is_active

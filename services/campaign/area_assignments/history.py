@@ -9,9 +9,9 @@ from sqlalchemy import select
 from sqlalchemy.orm import Session
 
 from infra import clock
+from infra.database.queries import rows_by_id
 from infra.errors import invalid
 from infra.organisation.tree import Tree
-from infra.queries import rows_by_id
 from services.campaign.area_assignments.models import AreaAssignment
 from services.campaign.campaigns.models import Campaign
 from services.campaign.conversations.schemas import DoorConversations

@@ -5,7 +5,7 @@ from sqlalchemy import ForeignKey, String
 from sqlalchemy.orm import Mapped, mapped_column
 
 from infra.database import Instant
-from infra.idempotent_create import Replayable
+from infra.database.idempotent_create import Replayable
 from services.campaign.areas.models import Area
 
 MAX_DURATION = timedelta(days=90)

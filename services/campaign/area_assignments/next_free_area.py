@@ -7,8 +7,8 @@ from sqlalchemy.orm import Session
 
 from infra import clock
 from infra.database import for_update
+from infra.database.idempotent_create import ID_IN_USE, is_of_caller
 from infra.errors import Conflict, invalid
-from infra.idempotent_create import ID_IN_USE, is_of_caller
 from infra.organisation.tree import Tree
 from services.campaign.activities.models import Activity
 from services.campaign.area_assignments.models import AreaAssignment

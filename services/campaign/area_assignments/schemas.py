@@ -5,7 +5,7 @@ from uuid import UUID
 
 from marshmallow import ValidationError
 
-from infra.fields import Code, Count, Id, Moment, NewId, Word
+from infra.validation.fields import Code, Count, Id, Moment, NewId, Word
 from services.campaign.area_assignments.events import END_REASONS, MODES
 from services.campaign.area_assignments.models import RELEASE_REASONS
 from services.campaign.fields import ImpersonalText

@@ -7,8 +7,8 @@ from sqlalchemy.orm import Session
 
 from infra import clock
 from infra.database import for_update
+from infra.database.queries import is_within
 from infra.organisation.tree import Tree
-from infra.queries import is_within
 from services.campaign.area_assignments.models import AreaAssignment
 from services.campaign.area_assignments.queries import is_active
 from services.campaign.area_assignments.schemas import TakeBackRequest, TakeBackResponse

@@ -7,12 +7,12 @@ from sqlalchemy.orm import Session
 
 from infra import clock
 from infra.database import for_update
+from infra.database.idempotent_create import create_one
 from infra.errors import Conflict, invalid
 from infra.events import outbox
-from infra.fields import HEX_ID
-from infra.idempotent_create import create_one
 from infra.organisation.tree import Tree
-from infra.schema import from_attributes
+from infra.validation.fields import HEX_ID
+from infra.validation.schema import from_attributes
 from services.campaign.activities.models import Activity
 from services.campaign.area_assignments.events import AreaAssigned, AreaExpiring, AreaReleased
 from services.campaign.area_assignments.models import (

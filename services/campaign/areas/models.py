@@ -6,7 +6,7 @@ from sqlalchemy import JSON, Double, LargeBinary, String
 from sqlalchemy.orm import Mapped, mapped_column
 
 from infra.database import Instant
-from infra.idempotent_create import Replayable
+from infra.database.idempotent_create import Replayable
 
 REQUEST_FIELDS = ("unit", "name", "polygon", "households", "exclusive")
 MAX_ROUNDS = 100

@@ -9,8 +9,8 @@ from sqlalchemy import ForeignKey, func, select
 from sqlalchemy.orm import Mapped, Session, mapped_column
 
 from infra.database import Base, increment_all
+from infra.database.queries import is_within
 from infra.organisation.tree import Tree
-from infra.queries import is_within
 from services.campaign.areas.models import Area
 from services.campaign.households import schemas
 from services.campaign.households.use_cases import AreaSummary

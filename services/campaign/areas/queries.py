@@ -5,9 +5,9 @@ from sqlalchemy.orm import Session
 
 from infra import clock
 from infra.database.paging import Page, page
+from infra.database.queries import agrees, is_within
 from infra.organisation.tree import Tree
-from infra.queries import agrees, is_within
-from infra.schema import from_attributes
+from infra.validation.schema import from_attributes
 from services.campaign.area_assignments.models import AreaAssignment
 from services.campaign.area_assignments.queries import is_active, is_free
 from services.campaign.areas.models import Area

@@ -4,8 +4,8 @@ from sqlalchemy.orm import Session
 
 from infra.database.paging import Page
 from infra.http import Created, route
-from infra.schema import from_attributes
 from infra.service import Service
+from infra.validation.schema import from_attributes
 from services.campaign.areas import queries, schemas, use_cases
 from services.campaign.areas.models import Area
 from services.campaign.areas.progress import rounds_of_area

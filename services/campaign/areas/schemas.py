@@ -5,9 +5,20 @@ from uuid import UUID
 
 from marshmallow import ValidationError, fields
 
-from infra.fields import Code, Count, Flag, Id, Items, Moment, NewId, QueryFlag, Text, Word
-from infra.query_strings import UnitPageQuery
-from infra.schema import UNSET, ListOf, nested
+from infra.validation.fields import (
+    Code,
+    Count,
+    Flag,
+    Id,
+    Items,
+    Moment,
+    NewId,
+    QueryFlag,
+    Text,
+    Word,
+)
+from infra.validation.query_strings import UnitPageQuery
+from infra.validation.schema import UNSET, ListOf, nested
 from services.campaign.area_assignments.events import MODES
 from services.campaign.area_assignments.schemas import AreaAssignmentResponse
 from services.campaign.areas.models import MAX_ROUNDS

@@ -8,11 +8,11 @@ from sqlalchemy.orm import Session
 
 from infra import clock
 from infra.database import for_update
+from infra.database.idempotent_create import create_one, digest
 from infra.errors import Conflict, invalid
-from infra.idempotent_create import create_one, digest
 from infra.organisation.tree import Tree
 from infra.organisation.units import Unit
-from infra.schema import provided_fields
+from infra.validation.schema import provided_fields
 from services.campaign.area_assignments.queries import assigned_conflict, current_assignment
 from services.campaign.areas.entrances import add_doors, change_entrances, count_households
 from services.campaign.areas.models import REQUEST_FIELDS, Area

@@ -6,13 +6,13 @@ from sqlalchemy.orm import Mapped, Session, mapped_column
 
 from infra import clock
 from infra.database import Instant
+from infra.database.idempotent_create import Replayable, create_one
 from infra.database.paging import Page, page
+from infra.database.queries import get_row, is_within
 from infra.errors import Unauthorized
-from infra.idempotent_create import Replayable, create_one
 from infra.organisation.tree import Tree
-from infra.queries import get_row, is_within
-from infra.query_strings import UnitPageQuery
 from infra.security.url_keys import digest, new_key
+from infra.validation.query_strings import UnitPageQuery
 
 
 class CalendarKey(Replayable):

@@ -5,7 +5,7 @@ from sqlalchemy import select
 from sqlalchemy.orm import Session
 
 from infra import clock
-from infra.ical import Occasion, local
+from infra.formats.ical import Occasion, local
 from infra.organisation.tree import Tree
 from services.campaign.activities.models import Activity
 from services.campaign.wheel.adaptations import adaptations_for_unit, apply_adaptations

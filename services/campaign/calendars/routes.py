@@ -2,11 +2,11 @@ from uuid import UUID
 
 from infra import clock
 from infra.database.paging import Page
+from infra.formats.ical import CONTENT_TYPE, render
 from infra.http import Created, Raw, route
-from infra.ical import CONTENT_TYPE, render
-from infra.query_strings import UnitPageQuery
-from infra.schema import from_attributes
 from infra.service import Service
+from infra.validation.query_strings import UnitPageQuery
+from infra.validation.schema import from_attributes
 from services.campaign.calendars import queries, schemas
 from services.campaign.calendars.keys import (
     CalendarKey,

@@ -6,9 +6,9 @@ from sqlalchemy import select
 from sqlalchemy.orm import Session
 
 from infra import clock
+from infra.database.queries import is_within
 from infra.organisation.tree import Tree
 from infra.organisation.units import Unit
-from infra.queries import is_within
 from services.campaign.campaigns.models import Campaign
 from services.campaign.campaigns.schemas import SilentResponse
 from services.campaign.campaigns.use_cases import check_unit_in_campaign

@@ -4,10 +4,10 @@ from uuid import UUID
 from sqlalchemy import JSON, LargeBinary, String
 from sqlalchemy.orm import Mapped, mapped_column
 
-from infra.date_checks import check_not_future
+from infra.database.idempotent_create import Replayable
 from infra.errors import Conflict, invalid
-from infra.idempotent_create import Replayable
 from infra.organisation.tree import Tree
+from infra.validation.date_checks import check_not_future
 
 METHODS = ("social_media", "listen", "petition", "mobilise", "door_knocking")
 REQUEST_FIELDS = ("unit", "method", "starts_on", "name", "ends_on", "topics")

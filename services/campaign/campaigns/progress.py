@@ -6,9 +6,9 @@ from typing import Any
 from sqlalchemy import Select, func, select
 from sqlalchemy.orm import Session
 
+from infra.database.queries import is_within
 from infra.organisation.tree import Node, Tree
-from infra.queries import is_within
-from infra.schema import from_attributes
+from infra.validation.schema import from_attributes
 from services.campaign.campaigns.goals import targets_by_unit
 from services.campaign.campaigns.models import Campaign
 from services.campaign.campaigns.schemas import CampaignChildResponse, CampaignProgressResponse

@@ -1,10 +1,10 @@
 from uuid import UUID
 
 from infra.database.paging import Page
+from infra.database.queries import get_row
 from infra.http import Created, route
-from infra.queries import get_row
-from infra.query_strings import UnitQuery
 from infra.service import Service
+from infra.validation.query_strings import UnitQuery
 from services.campaign.campaigns import schemas, use_cases
 from services.campaign.campaigns.goals import set_campaign_goal
 from services.campaign.campaigns.inactive_branches import list_inactive_branches

@@ -5,9 +5,9 @@ from uuid import UUID
 
 from marshmallow import fields
 
-from infra.fields import Code, Count, Day, Id, Items, NewId, QueryCount, Text, Word
-from infra.query_strings import UnitPageQuery, UnitQuery
-from infra.schema import UNSET, nested
+from infra.validation.fields import Code, Count, Day, Id, Items, NewId, QueryCount, Text, Word
+from infra.validation.query_strings import UnitPageQuery, UnitQuery
+from infra.validation.schema import UNSET, nested
 from services.campaign.campaigns.models import MAX_TARGET, MAX_TEXT_LENGTH, METHODS
 from services.campaign.conversations.events import MAX_TOPICS
 from services.campaign.fields import FIRST_DAY, ImpersonalText, TopicWord

@@ -5,13 +5,13 @@ from sqlalchemy import select
 from sqlalchemy.orm import Session
 
 from infra import clock
+from infra.database.idempotent_create import create_one, digest
 from infra.database.paging import Page, page
-from infra.date_checks import check_not_before
+from infra.database.queries import is_related, matches
 from infra.errors import Conflict, invalid
-from infra.idempotent_create import create_one, digest
 from infra.organisation.tree import Tree
-from infra.queries import is_related, matches
-from infra.schema import provided_fields
+from infra.validation.date_checks import check_not_before
+from infra.validation.schema import provided_fields
 from services.campaign.campaigns.models import REQUEST_FIELDS, Campaign
 from services.campaign.campaigns.schemas import CampaignChange, CampaignRequest, CampaignsQuery
 from services.campaign.topics.use_cases import check_topics

@@ -2,8 +2,8 @@ from uuid import UUID
 
 from infra.http import route
 from infra.organisation.tree import ROOT
-from infra.query_strings import UnitQuery
 from infra.service import Service
+from infra.validation.query_strings import UnitQuery
 from services.campaign.conferences import schemas, use_cases
 
 

@@ -5,7 +5,7 @@ from uuid import UUID
 
 from marshmallow import fields
 
-from infra.fields import Code, Count, Day, Id, Items, Word
+from infra.validation.fields import Code, Count, Day, Id, Items, Word
 from services.campaign.activities.models import STATUSES
 
 MAX_UNITS = 400

@@ -2,8 +2,8 @@ from dataclasses import dataclass
 from typing import Annotated
 from uuid import UUID
 
-from infra.cell_suppression import MIN_PEOPLE
 from infra.events.schema_hints import SchemaHint, UnitCode, between
+from infra.security.cell_suppression import MIN_PEOPLE
 from services.campaign.events import CampaignFact
 
 MAX_OPTIONS = 10

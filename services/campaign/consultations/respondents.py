@@ -7,7 +7,7 @@ from sqlalchemy.orm import Session
 
 from infra.errors import Forbidden
 from infra.organisation.tree import Tree
-from infra.schema import from_attributes
+from infra.validation.schema import from_attributes
 from services.campaign.consultations.models import Answer, Consultation
 from services.campaign.consultations.results import show_results
 from services.campaign.consultations.schemas import QuestionReply

@@ -4,12 +4,13 @@ from collections.abc import Mapping, Sequence
 from sqlalchemy import exists, func, select
 from sqlalchemy.orm import Session
 
-from infra import clock, csv
-from infra.cell_suppression import add, total
+from infra import clock
 from infra.database.paging import Page, page
+from infra.database.queries import agrees, is_related
+from infra.formats import csv
 from infra.organisation.tree import ROOT, Node, Tree
-from infra.queries import agrees, is_related
-from infra.schema import from_attributes
+from infra.security.cell_suppression import add, total
+from infra.validation.schema import from_attributes
 from services.campaign.consultations.comparisons import Origin, count_others, is_independent
 from services.campaign.consultations.models import Answer, AskedUnit, Consultation, Results
 from services.campaign.consultations.schemas import ConsultationsQuery, ResultsReply, UnitResult

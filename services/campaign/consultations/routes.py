@@ -2,14 +2,14 @@ from uuid import UUID
 
 from sqlalchemy.orm import Session
 
-from infra import csv
 from infra.database.paging import Page
+from infra.database.queries import get_row
 from infra.errors import Forbidden
+from infra.formats import csv
 from infra.http import Created, Raw, route
-from infra.queries import get_row
-from infra.query_strings import UnitQuery
-from infra.schema import from_attributes
 from infra.service import Service
+from infra.validation.query_strings import UnitQuery
+from infra.validation.schema import from_attributes
 from services.campaign.consultations import schemas, use_cases
 from services.campaign.consultations.models import Consultation
 from services.campaign.consultations.respondents import show_question

@@ -5,9 +5,9 @@ from uuid import UUID
 
 from marshmallow import fields
 
-from infra.fields import Code, Count, Flag, Id, Items, Moment, NewId, Text, Word
-from infra.query_strings import UnitPageQuery
-from infra.schema import nested
+from infra.validation.fields import Code, Count, Flag, Id, Items, Moment, NewId, Text, Word
+from infra.validation.query_strings import UnitPageQuery
+from infra.validation.schema import nested
 from services.campaign.consultations.events import MAX_OPTIONS
 from services.campaign.fields import ImpersonalText
 

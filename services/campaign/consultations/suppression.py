@@ -2,8 +2,8 @@
 
 from collections.abc import Mapping
 
-from infra.cell_suppression import MIN_PEOPLE, Numbers, parts_to_show, total
 from infra.organisation.tree import ROOT, Tree
+from infra.security.cell_suppression import MIN_PEOPLE, Numbers, parts_to_show, total
 
 CountsBySource = Mapping[str | None, Numbers]
 """The answers for each option, by the district whose callers may have made them up, or None."""

@@ -8,11 +8,11 @@ from sqlalchemy.orm import Session
 
 from infra import clock, context
 from infra.database import insert_ignore
+from infra.database.idempotent_create import create_one
+from infra.database.queries import get_row
 from infra.errors import Conflict, Forbidden, invalid
 from infra.events import outbox
-from infra.idempotent_create import create_one
 from infra.organisation.tree import ROOT, Tree
-from infra.queries import get_row
 from services.campaign.consultations.events import (
     ConsultationAnswered,
     ConsultationOpened,

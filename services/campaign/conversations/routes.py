@@ -4,14 +4,14 @@ from uuid import UUID
 
 from sqlalchemy.orm import Session
 
+from infra.database.idempotent_create import Outcome
 from infra.database.paging import Page
 from infra.http import Created, Raw, batch, exports, route
 from infra.http.batch import Batch, LoadedItems
-from infra.idempotent_create import Outcome
 from infra.organisation.tree import Tree
-from infra.schema import dump, from_attributes, load
 from infra.service import Service
 from infra.service.rpc import rpc
+from infra.validation.schema import dump, from_attributes, load
 from services.campaign.conversations import queries, schemas, use_cases, void
 from services.campaign.conversations.models import Conversation
 from services.campaign.visits.void import void_conversation_at_door

@@ -6,11 +6,11 @@ from uuid import UUID
 
 from marshmallow import fields
 
-from infra.batch_results import BatchResponse, Result
-from infra.fields import Code, Count, Day, Flag, Id, Items, Moment, NewId, Text, Word
-from infra.idempotent_create import Outcome
-from infra.query_strings import DaysQuery, Paging, UnitQuery
-from infra.schema import UNSET, ListOf, from_attributes
+from infra.database.idempotent_create import Outcome
+from infra.validation.batch_results import BatchResponse, Result
+from infra.validation.fields import Code, Count, Day, Flag, Id, Items, Moment, NewId, Text, Word
+from infra.validation.query_strings import DaysQuery, Paging, UnitQuery
+from infra.validation.schema import UNSET, ListOf, from_attributes
 from services.campaign.conversations.events import ARENAS, MAX_COUNT, MAX_TOPICS
 from services.campaign.conversations.models import VOID_REASONS, Conversation
 from services.campaign.fields import FIRST_DAY, ImpersonalText, TopicWord

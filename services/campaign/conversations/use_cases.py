@@ -10,13 +10,13 @@ from sqlalchemy.orm import Session
 
 from infra import clock
 from infra.database import increment_all, insert_ignore
-from infra.date_checks import check_not_future
+from infra.database.idempotent_create import Outcome, create_all
+from infra.database.queries import rows_by_id
 from infra.errors import invalid
 from infra.events import outbox
-from infra.idempotent_create import Outcome, create_all
 from infra.organisation.tree import Tree
-from infra.queries import rows_by_id
-from infra.schema import from_attributes
+from infra.validation.date_checks import check_not_future
+from infra.validation.schema import from_attributes
 from services.campaign.areas.progress import RoundProgress, add_progress
 from services.campaign.campaigns.models import Campaign
 from services.campaign.conversations.events import ConversationLogged

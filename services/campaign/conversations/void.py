@@ -5,12 +5,12 @@ from sqlalchemy import select
 from sqlalchemy.orm import Session
 
 from infra.database import for_update
+from infra.database.idempotent_create import ID_IN_USE
+from infra.database.queries import get_row
 from infra.errors import Conflict, invalid
 from infra.events import outbox
-from infra.idempotent_create import ID_IN_USE
 from infra.organisation.tree import Tree
-from infra.queries import get_row
-from infra.schema import from_attributes
+from infra.validation.schema import from_attributes
 from services.campaign.conversations.events import ConversationVoided
 from services.campaign.conversations.models import Conversation
 from services.campaign.conversations.schemas import ConversationRequest, DoorConversations

@@ -1,8 +1,8 @@
 from infra.database.paging import Page
 from infra.http import route
 from infra.organisation.tree import ROOT
-from infra.query_strings import Paging
 from infra.service import Service
+from infra.validation.query_strings import Paging
 from services.campaign.guides.models import Guide
 from services.campaign.guides.schemas import GuideRequest, GuideResponse
 from services.campaign.guides.use_cases import list_guides, replace_guide

@@ -2,7 +2,7 @@ from dataclasses import dataclass
 from datetime import datetime
 from typing import Annotated
 
-from infra.fields import Moment, Text
+from infra.validation.fields import Moment, Text
 from services.campaign.fields import ImpersonalText
 
 MAX_GUIDE_LENGTH = 10_000

@@ -3,8 +3,8 @@ from sqlalchemy.orm import Session
 
 from infra import clock
 from infra.database.paging import Page, page
-from infra.queries import get_row
-from infra.query_strings import Paging
+from infra.database.queries import get_row
+from infra.validation.query_strings import Paging
 from services.campaign.guides.models import Guide
 from services.campaign.guides.schemas import GuideRequest
 

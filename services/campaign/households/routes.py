@@ -3,9 +3,9 @@ from uuid import UUID
 from sqlalchemy.orm import Session
 
 from infra.http import MAX_BODY, route
-from infra.query_strings import UnitQuery
-from infra.schema import from_attributes
 from infra.service import Service
+from infra.validation.query_strings import UnitQuery
+from infra.validation.schema import from_attributes
 from services.campaign.areas.progress import area_progress, unit_progress
 from services.campaign.households import schemas
 from services.campaign.households.use_cases import (

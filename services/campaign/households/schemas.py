@@ -5,8 +5,8 @@ from uuid import UUID
 
 from marshmallow import fields
 
-from infra.fields import Code, Count, Flag, Id, Items, Moment, QueryCount, Text, Word
-from infra.schema import nested
+from infra.validation.fields import Code, Count, Flag, Id, Items, Moment, QueryCount, Text, Word
+from infra.validation.schema import nested
 from services.campaign.fields import ImpersonalText
 from services.campaign.households.models import OUTCOMES
 

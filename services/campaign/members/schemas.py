@@ -1,4 +1,4 @@
-from infra.fields import Code, Count, Data, Day, Flag, Id
+from infra.validation.fields import Code, Count, Data, Day, Flag, Id
 
 
 class ErasedData(Data):

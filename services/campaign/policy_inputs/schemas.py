@@ -3,8 +3,8 @@ from datetime import date, datetime
 from typing import Annotated
 from uuid import UUID
 
-from infra.fields import Code, Day, Moment, NewId, Text, Word
-from infra.query_strings import UnitPageQuery
+from infra.validation.fields import Code, Day, Moment, NewId, Text, Word
+from infra.validation.query_strings import UnitPageQuery
 from services.campaign.fields import FIRST_DAY, MAX_TOPIC_LENGTH, ImpersonalText
 from services.campaign.policy_inputs.events import ORIGINS
 from services.campaign.policy_inputs.models import STATUSES

@@ -5,13 +5,13 @@ from sqlalchemy import select
 from sqlalchemy.orm import Session
 
 from infra import clock
+from infra.database.idempotent_create import create_one, matches_request
 from infra.database.paging import Page, page
+from infra.database.queries import get_row, is_within
 from infra.errors import invalid
 from infra.events import outbox
-from infra.idempotent_create import create_one, matches_request
 from infra.organisation.tree import Tree
-from infra.queries import get_row, is_within
-from infra.schema import from_attributes
+from infra.validation.schema import from_attributes
 from services.campaign.policy_inputs.events import PolicyInputAnswered, PolicyInputReceived
 from services.campaign.policy_inputs.models import PolicyInput
 from services.campaign.policy_inputs.schemas import PolicyInputRequest, PolicyInputsQuery

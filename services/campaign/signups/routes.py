@@ -5,8 +5,8 @@ from sqlalchemy.orm import Session
 from infra.database.paging import Page
 from infra.errors import Forbidden
 from infra.http import Created, route
-from infra.schema import from_attributes
 from infra.service import Service
+from infra.validation.schema import from_attributes
 from services.campaign.activities import queries
 from services.campaign.activities.attendance import attended_ids
 from services.campaign.activities.models import Activity

@@ -4,8 +4,8 @@ from uuid import UUID
 
 from marshmallow import ValidationError
 
-from infra.fields import Count, Data, Flag, Id, NewId, Word
-from infra.query_strings import Paging
+from infra.validation.fields import Count, Data, Flag, Id, NewId, Word
+from infra.validation.query_strings import Paging
 
 SIGNUP_STATUSES = ("signed_up", "waiting", "cancelled")
 

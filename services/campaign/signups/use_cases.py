@@ -9,10 +9,10 @@ from sqlalchemy import Select, func, select, update
 from sqlalchemy.orm import Session
 
 from infra import clock
+from infra.database.idempotent_create import create_one
 from infra.database.paging import Page, page
+from infra.database.queries import matches
 from infra.errors import Conflict, Invalid, NotFound, invalid
-from infra.idempotent_create import create_one
-from infra.queries import matches
 from services.campaign.activities.models import Activity
 from services.campaign.activities.queries import get_activity
 from services.campaign.members.former_members import has_left, is_erased

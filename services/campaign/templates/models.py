@@ -5,8 +5,8 @@ from sqlalchemy import JSON, ForeignKey, String, Text
 from sqlalchemy.orm import Mapped, mapped_column
 
 from infra.database import Instant
+from infra.database.idempotent_create import Replayable
 from infra.errors import Forbidden, invalid
-from infra.idempotent_create import Replayable
 from infra.organisation.tree import ROOT, Tree
 from services.campaign.activities.events import MAX_KIND_LENGTH
 

@@ -5,9 +5,9 @@ from sqlalchemy import select
 from sqlalchemy.orm import Session
 
 from infra.database.paging import Page, page_of_rows
+from infra.database.queries import agrees, is_related, matches
 from infra.errors import NotFound
 from infra.organisation.tree import Tree
-from infra.queries import agrees, is_related, matches
 from services.campaign.templates.models import Template, TemplateVersion
 from services.campaign.templates.schemas import TemplatesQuery
 

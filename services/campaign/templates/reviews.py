@@ -11,10 +11,10 @@ from sqlalchemy.orm import InstrumentedAttribute, Mapped, Session, mapped_column
 from infra import clock
 from infra.database import Base, Instant, upsert_all
 from infra.database.paging import Page, page
-from infra.date_checks import check_not_future
 from infra.organisation.tree import Tree
-from infra.query_strings import Paging
-from infra.schema import from_attributes
+from infra.validation.date_checks import check_not_future
+from infra.validation.query_strings import Paging
+from infra.validation.schema import from_attributes
 from services.campaign.templates import queries, schemas
 from services.campaign.templates.models import Template
 

@@ -1,10 +1,10 @@
 from uuid import UUID
 
 from infra.database.paging import Page
+from infra.database.queries import get_row
 from infra.http import Created, route
-from infra.queries import get_row
-from infra.query_strings import Paging
 from infra.service import Service
+from infra.validation.query_strings import Paging
 from services.campaign.templates import queries, use_cases
 from services.campaign.templates.models import Template, TemplateVersion
 from services.campaign.templates.reviews import (

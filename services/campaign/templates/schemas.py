@@ -5,7 +5,7 @@ from uuid import UUID
 
 from marshmallow import fields
 
-from infra.fields import (
+from infra.validation.fields import (
     Code,
     Count,
     Day,
@@ -18,8 +18,8 @@ from infra.fields import (
     QueryFlag,
     Text,
 )
-from infra.query_strings import UnitPageQuery
-from infra.schema import nested
+from infra.validation.query_strings import UnitPageQuery
+from infra.validation.schema import nested
 from services.campaign.activities.schemas import Link
 from services.campaign.activity_kinds.schemas import KindWord
 from services.campaign.fields import FIRST_DAY, ImpersonalText

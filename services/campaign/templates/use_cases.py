@@ -6,10 +6,10 @@ from sqlalchemy.orm import Session
 
 from infra import clock
 from infra.database import insert_ignore
+from infra.database.idempotent_create import ID_IN_USE, create_one
+from infra.database.queries import get_row
 from infra.errors import Conflict
-from infra.idempotent_create import ID_IN_USE, create_one
 from infra.organisation.tree import Tree
-from infra.queries import get_row
 from services.campaign.activity_kinds.use_cases import check_kind
 from services.campaign.templates.models import MAX_VERSIONS, Template, TemplateVersion
 from services.campaign.templates.schemas import TemplateRequest, VersionRequest

@@ -8,8 +8,8 @@ from sqlalchemy.orm import Session
 
 from infra import clock
 from infra.database.paging import Page, page_of_rows
+from infra.database.queries import is_within
 from infra.organisation.tree import Tree
-from infra.queries import is_within
 from services.campaign.conversations.models import Conversation, TopicCount
 from services.campaign.topic_months.schemas import TopicMonthsQuery
 

@@ -3,8 +3,8 @@ from datetime import date
 from typing import Annotated
 
 from infra import clock
-from infra.fields import Count, Day, Text
-from infra.query_strings import DaysQuery, UnitPageQuery
+from infra.validation.fields import Count, Day, Text
+from infra.validation.query_strings import DaysQuery, UnitPageQuery
 from services.campaign.fields import FIRST_DAY
 
 

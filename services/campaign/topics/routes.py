@@ -1,9 +1,9 @@
 from infra.database.paging import Page
 from infra.http import route
 from infra.organisation.tree import ROOT
-from infra.query_strings import Paging
-from infra.schema import from_attributes
 from infra.service import Service
+from infra.validation.query_strings import Paging
+from infra.validation.schema import from_attributes
 from services.campaign.topics import use_cases
 from services.campaign.topics.models import Topic
 from services.campaign.topics.schemas import TopicResponse, TopicsRequest, TopicsResponse

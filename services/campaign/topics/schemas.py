@@ -4,8 +4,8 @@ from typing import Annotated
 
 from marshmallow import fields
 
-from infra.fields import Items, Moment, Text
-from infra.schema import nested
+from infra.validation.fields import Items, Moment, Text
+from infra.validation.schema import nested
 from services.campaign.fields import TopicWord
 
 MAX_WORDS = 100

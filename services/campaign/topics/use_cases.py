@@ -11,7 +11,7 @@ from infra.database import insert_ignore
 from infra.database.paging import Page, page
 from infra.errors import Invalid
 from infra.events import outbox
-from infra.query_strings import Paging
+from infra.validation.query_strings import Paging
 from services.campaign.topics.events import TopicAdded
 from services.campaign.topics.models import Topic
 

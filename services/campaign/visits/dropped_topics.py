@@ -3,7 +3,7 @@ from uuid import UUID
 
 from sqlalchemy.orm import Session
 
-from infra.queries import rows_by_id
+from infra.database.queries import rows_by_id
 from services.campaign.area_assignments.history import campaigns_of
 from services.campaign.area_assignments.models import AreaAssignment
 from services.campaign.conversations.use_cases import allowed_topics

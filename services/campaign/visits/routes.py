@@ -6,12 +6,12 @@ from eventlet import sleep
 from sqlalchemy.orm import Session
 
 from infra import clock
+from infra.database.idempotent_create import Outcome
 from infra.http import Created, batch, route
 from infra.http.batch import PART_ITEMS, Batch, LoadedItems
-from infra.idempotent_create import Outcome
 from infra.organisation.tree import Tree
-from infra.schema import from_attributes
 from infra.service import Service
+from infra.validation.schema import from_attributes
 from services.campaign.area_assignments.models import AreaAssignment
 from services.campaign.conversations.schemas import ReportsResponse, VoidRequest, name_dropped
 from services.campaign.households.models import Household

@@ -6,7 +6,7 @@ from uuid import UUID
 from marshmallow import ValidationError, fields, validate
 
 from infra import clock
-from infra.fields import Code, Count, Day, Id, Items, Moment, NewId, Text, Word
+from infra.validation.fields import Code, Count, Day, Id, Items, Moment, NewId, Text, Word
 from services.campaign.conversations.events import MAX_TOPICS
 from services.campaign.conversations.schemas import VoidRequest
 from services.campaign.fields import FIRST_DAY, FIRST_INSTANT, ImpersonalText, TopicWord

@@ -5,12 +5,12 @@ from operator import attrgetter
 from sqlalchemy.orm import Session
 
 from infra import clock
-from infra.date_checks import check_not_future
+from infra.database.idempotent_create import create_one
 from infra.errors import Invalid, invalid
 from infra.events import outbox
-from infra.idempotent_create import create_one
 from infra.organisation.tree import Tree
-from infra.schema import from_attributes
+from infra.validation.date_checks import check_not_future
+from infra.validation.schema import from_attributes
 from services.campaign.area_assignments.history import (
     assignment_on,
     assignments_of_areas,

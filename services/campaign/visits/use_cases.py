@@ -10,11 +10,11 @@ from sqlalchemy.orm import Session
 
 from infra import clock
 from infra.database import insert_ignore
+from infra.database.idempotent_create import ID_IN_USE, Outcome, create_all
+from infra.database.queries import rows_by_id
 from infra.errors import Conflict, Problem, invalid
 from infra.events import outbox
-from infra.idempotent_create import ID_IN_USE, Outcome, create_all
 from infra.organisation.tree import Tree
-from infra.queries import rows_by_id
 from services.campaign.area_assignments.history import (
     CLOCK_TOLERANCE,
     assignment_at,

@@ -10,10 +10,10 @@ from sqlalchemy import select, update
 from sqlalchemy.orm import Session
 
 from infra import clock
+from infra.database.queries import get_row, is_within
 from infra.events import outbox
 from infra.organisation.tree import Tree
-from infra.queries import get_row, is_within
-from infra.schema import from_attributes
+from infra.validation.schema import from_attributes
 from services.campaign.area_assignments.models import AreaAssignment
 from services.campaign.areas.progress import RoundProgress, add_progress
 from services.campaign.conversations.events import MAX_COUNT

@@ -11,8 +11,8 @@ from sqlalchemy.orm import Session
 
 from infra import clock
 from infra.database import advisory_lock
+from infra.database.idempotent_create import HasId
 from infra.errors import invalid
-from infra.idempotent_create import HasId
 from infra.security.auth import Caller
 from services.campaign.area_assignments.history import CLOCK_TOLERANCE
 from services.campaign.area_assignments.models import AreaAssignment

@@ -8,10 +8,10 @@ from sqlalchemy.orm import Session
 
 from infra import clock
 from infra.database import insert_ignore
-from infra.idempotent_create import digest_of
+from infra.database.idempotent_create import digest_of
+from infra.database.queries import get_row
 from infra.ids import new_id
 from infra.organisation.tree import Tree
-from infra.queries import get_row
 from services.campaign.templates.models import Template
 from services.campaign.wheel.models import Wheel, WheelEntry
 from services.campaign.wheel.queries import active_entries

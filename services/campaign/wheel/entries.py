@@ -7,10 +7,10 @@ from sqlalchemy import func, select
 from sqlalchemy.orm import Session
 
 from infra import clock
+from infra.database.idempotent_create import create_one
+from infra.database.queries import get_row
 from infra.errors import Conflict, invalid
-from infra.idempotent_create import create_one
 from infra.organisation.tree import Tree
-from infra.queries import get_row
 from services.campaign.templates.models import Template
 from services.campaign.templates.queries import get_version
 from services.campaign.wheel.models import Wheel, WheelEntry

@@ -5,8 +5,8 @@ from sqlalchemy import JSON, ForeignKey, LargeBinary, String, Text
 from sqlalchemy.orm import Mapped, mapped_column
 
 from infra.database import Base, Instant
+from infra.database.idempotent_create import Replayable
 from infra.errors import invalid
-from infra.idempotent_create import Replayable
 from infra.organisation.tree import Tree
 
 

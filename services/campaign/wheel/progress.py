@@ -8,9 +8,9 @@ from uuid import UUID
 from sqlalchemy import func, select
 from sqlalchemy.orm import Session
 
+from infra.database.queries import is_within
 from infra.organisation.tree import Tree
-from infra.queries import is_within
-from infra.schema import from_attributes
+from infra.validation.schema import from_attributes
 from services.campaign.activities.models import Activity
 from services.campaign.wheel.models import WheelAdaptation, WheelEntry
 from services.campaign.wheel.queries import active_entries

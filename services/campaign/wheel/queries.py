@@ -6,10 +6,10 @@ from sqlalchemy.orm import Session
 
 from infra.database import for_update
 from infra.database.paging import Page, page
+from infra.database.queries import is_related
 from infra.errors import NotFound
 from infra.organisation.tree import Tree
-from infra.queries import is_related
-from infra.query_strings import UnitPageQuery
+from infra.validation.query_strings import UnitPageQuery
 from services.campaign.wheel.models import Wheel, WheelEntry
 
 

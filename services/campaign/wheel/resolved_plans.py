@@ -9,7 +9,7 @@ from sqlalchemy.orm import Session
 
 from infra.errors import NotFound
 from infra.organisation.tree import Tree
-from infra.schema import from_attributes
+from infra.validation.schema import from_attributes
 from services.campaign.templates.models import Template
 from services.campaign.templates.queries import get_version
 from services.campaign.wheel.adaptations import Adaptations, adaptations_for_unit, apply_adaptations

@@ -3,13 +3,13 @@ from uuid import UUID
 from sqlalchemy.orm import Session
 
 from infra.database.paging import Page
+from infra.database.queries import get_row
 from infra.errors import invalid
 from infra.http import Created, route
 from infra.organisation.tree import ROOT, Tree
-from infra.queries import get_row
-from infra.query_strings import UnitPageQuery
-from infra.schema import from_attributes
 from infra.service import Service
+from infra.validation.query_strings import UnitPageQuery
+from infra.validation.schema import from_attributes
 from services.campaign.wheel import queries, schemas, use_cases
 from services.campaign.wheel.adaptations import adapt_entry
 from services.campaign.wheel.copies import copy_wheel

@@ -5,8 +5,8 @@ from uuid import UUID
 
 from marshmallow import fields
 
-from infra.fields import Code, Count, Day, Flag, Id, Items, Moment, NewId, Text, Word
-from infra.schema import UNSET, nested
+from infra.validation.fields import Code, Count, Day, Flag, Id, Items, Moment, NewId, Text, Word
+from infra.validation.schema import UNSET, nested
 from services.campaign.fields import FIRST_DAY, ImpersonalText
 from services.campaign.templates.models import MAX_VERSIONS
 from services.campaign.templates.schemas import MAX_LINKS, MAX_MATERIAL_LENGTH, LinkToMaterial

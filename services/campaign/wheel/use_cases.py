@@ -6,11 +6,11 @@ from sqlalchemy import exists, select
 from sqlalchemy.orm import Session
 
 from infra import clock
+from infra.database.idempotent_create import create_one, digest
+from infra.database.queries import get_row
 from infra.errors import Conflict, invalid
-from infra.idempotent_create import create_one, digest
 from infra.organisation.tree import Tree
-from infra.queries import get_row
-from infra.schema import provided_fields
+from infra.validation.schema import provided_fields
 from services.campaign.activities.models import Activity
 from services.campaign.templates.models import TemplateVersion
 from services.campaign.wheel.models import Wheel, WheelEntry

@@ -3,7 +3,7 @@ from uuid import UUID
 from sqlalchemy import String, UniqueConstraint
 from sqlalchemy.orm import Mapped, mapped_column
 
-from infra.idempotent_create import Replayable
+from infra.database.idempotent_create import Replayable
 
 
 class Workplace(Replayable):

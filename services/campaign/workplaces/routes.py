@@ -1,8 +1,8 @@
 from infra import clock
 from infra.database.paging import Page
 from infra.http import Created, route
-from infra.query_strings import UnitPageQuery
 from infra.service import Service
+from infra.validation.query_strings import UnitPageQuery
 from services.campaign.workplaces import use_cases
 from services.campaign.workplaces.models import Workplace
 from services.campaign.workplaces.schemas import ReachedQuery, ReachedResponse, WorkplaceRequest

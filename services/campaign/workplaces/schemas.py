@@ -2,8 +2,8 @@ from dataclasses import dataclass
 from typing import Annotated
 from uuid import UUID
 
-from infra.fields import Code, Count, NewId, QueryCount
-from infra.query_strings import UnitQuery
+from infra.validation.fields import Code, Count, NewId, QueryCount
+from infra.validation.query_strings import UnitQuery
 from services.campaign.fields import FIRST_DAY, ImpersonalText
 
 LAST_YEAR = 2100

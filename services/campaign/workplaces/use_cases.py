@@ -6,12 +6,12 @@ from sqlalchemy import func, select
 from sqlalchemy.orm import Session
 
 from infra import clock
+from infra.database.idempotent_create import create_one, matches_request
 from infra.database.paging import Page, page
+from infra.database.queries import is_related
 from infra.errors import Conflict
-from infra.idempotent_create import create_one, matches_request
 from infra.organisation.tree import Tree
-from infra.queries import is_related
-from infra.query_strings import UnitPageQuery
+from infra.validation.query_strings import UnitPageQuery
 from services.campaign.conversations.models import Conversation
 from services.campaign.workplaces.models import Workplace
 from services.campaign.workplaces.schemas import ReachedResponse, WorkplaceRequest

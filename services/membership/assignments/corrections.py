@@ -9,11 +9,11 @@ from sqlalchemy import select
 from sqlalchemy.orm import Session
 
 from infra.database import for_update
+from infra.database.queries import get_row
 from infra.errors import Conflict, Problem
 from infra.events import outbox
 from infra.organisation.tree import Tree
-from infra.queries import get_row
-from infra.schema import from_attributes
+from infra.validation.schema import from_attributes
 from services.membership.assignments.events import (
     AssignmentEnded,
     AssignmentStarted,

@@ -4,9 +4,9 @@ from uuid import UUID
 from sqlalchemy import ForeignKey, String, false
 from sqlalchemy.orm import Mapped, mapped_column
 
-from infra.date_checks import check_not_before, check_not_future
+from infra.database.idempotent_create import Replayable
 from infra.errors import Conflict
-from infra.idempotent_create import Replayable
+from infra.validation.date_checks import check_not_before, check_not_future
 
 UNIT_KINDS_OF_ROLE = {
     "welcome_officer": ("district", "branch", "association"),

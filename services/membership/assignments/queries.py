@@ -7,8 +7,8 @@ from sqlalchemy.orm import Session
 
 from infra.database import for_update
 from infra.database.paging import Page, page
+from infra.database.queries import agrees, is_within, matches
 from infra.organisation.tree import Tree
-from infra.queries import agrees, is_within, matches
 from services.membership.assignments.models import Assignment
 from services.membership.assignments.schemas import AssignmentsQuery
 

@@ -6,7 +6,7 @@ from sqlalchemy import Row
 
 from infra.database.paging import Page
 from infra.http import Created, route
-from infra.schema import from_attributes
+from infra.validation.schema import from_attributes
 from services.membership.assignments import corrections, queries, schemas, use_cases
 from services.membership.assignments.events import TASK_ROLES
 from services.membership.assignments.models import Assignment

@@ -3,10 +3,10 @@ from datetime import date
 from typing import Annotated
 from uuid import UUID
 
-from infra.fields import Code, Count, Day, Flag, Id, NewId, QueryFlag, Text, Word
-from infra.query_strings import UnitPageQuery
-from infra.schema import UNSET
-from infra.text_fields import Label
+from infra.validation.fields import Code, Count, Day, Flag, Id, NewId, QueryFlag, Text, Word
+from infra.validation.query_strings import UnitPageQuery
+from infra.validation.schema import UNSET
+from infra.validation.text_fields import Label
 from services.membership.assignments.events import ROLES, SPHERES
 from services.membership.assignments.models import UNIT_KINDS_OF_ROLE
 from services.membership.personal_data.contacts import Contact

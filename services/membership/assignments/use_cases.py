@@ -7,13 +7,13 @@ from sqlalchemy import delete, exists, or_, select, update
 from sqlalchemy.orm import Session
 
 from infra.database import for_update
-from infra.date_checks import check_not_before
+from infra.database.idempotent_create import create_one, matches_request
+from infra.database.queries import get_row
 from infra.errors import Conflict
 from infra.events import outbox
-from infra.idempotent_create import create_one, matches_request
 from infra.organisation.tree import Tree
-from infra.queries import get_row
-from infra.schema import from_attributes
+from infra.validation.date_checks import check_not_before
+from infra.validation.schema import from_attributes
 from services.membership.assignments.events import AssignmentEnded, AssignmentStarted
 from services.membership.assignments.models import Assignment
 from services.membership.assignments.roles import check_role, post_of

@@ -7,9 +7,9 @@ from sqlalchemy import ColumnElement, Row, Select, exists, literal, select, unio
 from sqlalchemy.orm import Session
 
 from infra.database.paging import Page, page_of_rows
+from infra.database.queries import is_within
 from infra.organisation.tree import Tree
 from infra.organisation.units import Unit
-from infra.queries import is_within
 from services.membership.assignments.models import UNIT_KINDS_OF_ROLE, Assignment
 from services.membership.assignments.schemas import VacanciesQuery
 

@@ -4,9 +4,9 @@ from typing import Annotated
 
 from marshmallow import fields
 
-from infra.fields import Code, Count, Data, Day, Flag, QueryCount, Text, Word
 from infra.organisation.commitments import LEVEL_OF_KIND, REFORMS
-from infra.query_strings import UnitQuery
+from infra.validation.fields import Code, Count, Data, Day, Flag, QueryCount, Text, Word
+from infra.validation.query_strings import UnitQuery
 
 
 @dataclass(frozen=True, kw_only=True)

@@ -6,7 +6,6 @@ from sqlalchemy import select
 from sqlalchemy.orm import Session
 
 from infra.database import insert_ignore
-from infra.date_checks import check_not_future
 from infra.errors import Conflict, invalid
 from infra.events import outbox
 from infra.organisation.commitments import (
@@ -16,7 +15,8 @@ from infra.organisation.commitments import (
     get_commitment_kind,
 )
 from infra.organisation.tree import Tree
-from infra.schema import from_attributes
+from infra.validation.date_checks import check_not_future
+from infra.validation.schema import from_attributes
 from services.membership.commitments.events import CommitmentFulfilled
 from services.membership.commitments.fact_counts import fulfilled_by_facts
 from services.membership.commitments.models import NOT_YEARLY, Commitment

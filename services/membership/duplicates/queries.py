@@ -5,9 +5,9 @@ from sqlalchemy import ColumnElement, Row, Select, and_, exists, func, literal, 
 from sqlalchemy.orm import Session, aliased
 
 from infra.database.paging import Page, page_of_rows
+from infra.database.queries import is_within
 from infra.organisation.tree import Tree
-from infra.queries import is_within
-from infra.query_strings import UnitPageQuery
+from infra.validation.query_strings import UnitPageQuery
 from services.membership.duplicates.models import REASONS, DifferentMembers
 from services.membership.members.models import Member
 from services.membership.personal_data.identity_indexes import LIKELY_INDEXES, NUMBER_INDEXES

@@ -3,7 +3,7 @@ from uuid import UUID
 
 from infra.database.paging import Page
 from infra.http import route
-from infra.query_strings import UnitPageQuery
+from infra.validation.query_strings import UnitPageQuery
 from services.membership.assignments.schemas import VoidRequest
 from services.membership.duplicates import merge, queries
 from services.membership.duplicates.models import REASONS

@@ -4,7 +4,7 @@ from uuid import UUID
 
 from marshmallow import fields
 
-from infra.fields import Id, Word
+from infra.validation.fields import Id, Word
 from services.membership.duplicates.models import REASONS
 
 

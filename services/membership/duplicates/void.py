@@ -9,10 +9,10 @@ from sqlalchemy import select, update
 from sqlalchemy.orm import Session
 
 from infra.database import for_update
+from infra.database.queries import get_row
 from infra.errors import Conflict
 from infra.events import outbox
 from infra.organisation.tree import Tree
-from infra.queries import get_row
 from services.membership.assignments.corrections import (
     corrected_assignment,
     mark_first,

@@ -2,7 +2,7 @@ from dataclasses import dataclass
 from datetime import date
 from typing import Annotated
 
-from infra.fields import Day, Word
+from infra.validation.fields import Day, Word
 from services.membership.fee_calls.models import ANSWERS
 
 

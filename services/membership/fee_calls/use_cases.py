@@ -6,9 +6,9 @@ from sqlalchemy.orm import Session
 
 from infra import clock
 from infra.database import upsert_all
-from infra.date_checks import check_not_future
 from infra.errors import Conflict
-from infra.schema import from_attributes
+from infra.validation.date_checks import check_not_future
+from infra.validation.schema import from_attributes
 from services.membership.fee_calls.models import FeeCall, next_call
 from services.membership.fee_calls.schemas import FeeCallRequest, FeeCallResponse
 from services.membership.members.models import Member

@@ -5,8 +5,8 @@ from sqlalchemy import LargeBinary, String
 from sqlalchemy.orm import Mapped, mapped_column
 
 from infra.database import Base
-from infra.date_checks import check_not_before, check_not_future
 from infra.errors import Conflict
+from infra.validation.date_checks import check_not_before, check_not_future
 
 
 class FollowUp(Base):

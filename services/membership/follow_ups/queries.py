@@ -3,7 +3,7 @@ from collections.abc import Collection
 from sqlalchemy import select
 from sqlalchemy.orm import Session
 
-from infra.schema import from_attributes
+from infra.validation.schema import from_attributes
 from services.membership.follow_ups.models import FollowUp
 from services.membership.follow_ups.schemas import FollowUpResponse
 from services.membership.personal_data.vault import Vault

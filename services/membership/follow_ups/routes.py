@@ -5,7 +5,7 @@ from uuid import UUID
 from infra import clock
 from infra.database.paging import Page
 from infra.http import Created, route
-from infra.query_strings import UnitQuery
+from infra.validation.query_strings import UnitQuery
 from services.membership.dependencies import MembershipRoutesBase
 from services.membership.follow_ups import queries, schemas, use_cases
 from services.membership.follow_ups.models import FollowUp

@@ -6,8 +6,8 @@ from uuid import UUID
 
 from marshmallow import ValidationError, fields
 
-from infra.fields import Code, Count, Day, Flag, NewId, Text
-from infra.schema import nested
+from infra.validation.fields import Code, Count, Day, Flag, NewId, Text
+from infra.validation.schema import nested
 
 CONTACT_DETAILS = re.compile(
     r"@|(?:\+|(?<![\d.])0)(?:[ ()/.-]{0,3}\d){6}|(?<!\d)(?:\d{2})?\d{6}[-+ ]?\d{4}(?!\d)"

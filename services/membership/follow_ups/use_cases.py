@@ -1,8 +1,8 @@
 from sqlalchemy.orm import Session
 
-from infra.date_checks import check_not_before, check_not_future
-from infra.idempotent_create import create_one
+from infra.database.idempotent_create import create_one
 from infra.organisation.tree import Tree
+from infra.validation.date_checks import check_not_before, check_not_future
 from services.membership.checks import Reaches
 from services.membership.commitments.fact_counts import count_facts
 from services.membership.follow_ups.models import FollowUp

@@ -1,7 +1,7 @@
 from infra.database.paging import Page
 from infra.http import Created, route
 from infra.organisation.tree import ROOT
-from infra.query_strings import Paging
+from infra.validation.query_strings import Paging
 from services.membership.harassment import schemas, use_cases
 from services.membership.harassment.models import HarassmentContacts, HarassmentReport
 from services.membership.personal_data.member_view import PersonalDataRoutesBase

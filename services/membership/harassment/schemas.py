@@ -5,7 +5,7 @@ from uuid import UUID
 
 from marshmallow import fields
 
-from infra.fields import Code, Id, Items, Moment, NewId, Text
+from infra.validation.fields import Code, Id, Items, Moment, NewId, Text
 
 
 @dataclass(frozen=True, kw_only=True)

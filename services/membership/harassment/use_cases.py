@@ -6,12 +6,12 @@ from sqlalchemy.orm import Session
 
 from infra import clock
 from infra.database import upsert_all
+from infra.database.idempotent_create import create_one
 from infra.database.paging import Page, page
 from infra.errors import invalid
-from infra.fields import HEX_ID
-from infra.idempotent_create import create_one
 from infra.organisation.tree import Tree
-from infra.query_strings import Paging
+from infra.validation.fields import HEX_ID
+from infra.validation.query_strings import Paging
 from services.membership.checks import check_open_unit
 from services.membership.harassment.models import HarassmentContacts, HarassmentReport
 from services.membership.harassment.schemas import HarassmentReportRequest

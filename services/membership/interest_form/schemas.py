@@ -4,7 +4,7 @@ from uuid import UUID
 
 from marshmallow import ValidationError
 
-from infra.fields import Code, Flag, Id, NewId, Text, Word
+from infra.validation.fields import Code, Flag, Id, NewId, Text, Word
 from services.membership.fields import Email, Phone
 from services.membership.prospects.models import WISHES
 

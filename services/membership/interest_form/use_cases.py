@@ -7,13 +7,13 @@ from sqlalchemy.orm import Session
 
 from infra import clock
 from infra.database import advisory_lock, for_update
+from infra.database.queries import get_row
 from infra.errors import Conflict
 from infra.events import outbox
 from infra.ids import new_id
 from infra.organisation.tree import Tree
-from infra.queries import get_row
-from infra.schema import from_attributes
 from infra.security.url_keys import digest
+from infra.validation.schema import from_attributes
 from services.membership.interest_form.events import (
     ProspectSignedUp,
     ProspectSignupWithdrawn,

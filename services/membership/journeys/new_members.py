@@ -10,9 +10,9 @@ from sqlalchemy.orm import Session
 
 from infra import clock
 from infra.database.paging import Page, page_of_rows
+from infra.database.queries import is_within
 from infra.organisation.tree import Tree
-from infra.queries import is_within
-from infra.schema import UNSET, from_attributes
+from infra.validation.schema import UNSET, from_attributes
 from services.membership.assignments.models import Assignment
 from services.membership.assignments.schemas import VacanciesQuery
 from services.membership.assignments.vacancies import list_vacancies

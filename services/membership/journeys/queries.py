@@ -5,7 +5,7 @@ from uuid import UUID
 from sqlalchemy import func, select
 from sqlalchemy.orm import Session
 
-from infra.schema import from_attributes
+from infra.validation.schema import from_attributes
 from services.membership.assignments.queries import first_assignment_day
 from services.membership.journeys.models import (
     COMPLETION_COLUMNS,

@@ -3,7 +3,7 @@ from functools import partial
 from uuid import UUID
 
 from infra.http import route
-from infra.schema import from_attributes
+from infra.validation.schema import from_attributes
 from services.membership.assignments.schemas import VacancyResponse
 from services.membership.journeys import new_members
 from services.membership.journeys.queries import describe_journey

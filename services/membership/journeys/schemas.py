@@ -5,9 +5,9 @@ from uuid import UUID
 
 from marshmallow import fields
 
-from infra.fields import Code, Count, Data, Day, Id, Text
-from infra.query_strings import UnitPageQuery
-from infra.schema import UNSET, nested
+from infra.validation.fields import Code, Count, Data, Day, Id, Text
+from infra.validation.query_strings import UnitPageQuery
+from infra.validation.schema import UNSET, nested
 from services.membership.assignments.schemas import VacancyResponse
 from services.membership.personal_data.contacts import Contact
 from services.membership.personal_data.unions import UnionQuery

@@ -8,10 +8,10 @@ from sqlalchemy.orm import Session
 
 from infra import clock
 from infra.database import for_update
-from infra.date_checks import check_not_before, check_not_future
 from infra.errors import Conflict, invalid
 from infra.organisation.tree import Tree
-from infra.schema import provided_fields
+from infra.validation.date_checks import check_not_before, check_not_future
+from infra.validation.schema import provided_fields
 from services.membership.assignments.corrections import (
     Refusals,
     corrected_assignment,

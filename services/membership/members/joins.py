@@ -11,15 +11,15 @@ from sqlalchemy.orm import Session
 
 from infra import clock
 from infra.database import insert_ignore
-from infra.date_checks import check_not_before, check_not_future
+from infra.database.idempotent_create import Outcome, create_all
+from infra.database.queries import rows_by_id
 from infra.errors import Problem, invalid
 from infra.events import outbox
-from infra.idempotent_create import Outcome, create_all
 from infra.ids import new_id
 from infra.organisation.local_members import caller_unit, is_caller_local
 from infra.organisation.tree import Tree
-from infra.queries import rows_by_id
-from infra.schema import from_attributes
+from infra.validation.date_checks import check_not_before, check_not_future
+from infra.validation.schema import from_attributes
 from services.membership.checks import Reaches, check_open_unit, reaches_all
 from services.membership.members.events import MemberJoined
 from services.membership.members.models import HOME_KINDS, Member

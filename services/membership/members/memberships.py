@@ -11,7 +11,7 @@ from sqlalchemy.orm import Session
 from infra.events import outbox
 from infra.events.event import Fact
 from infra.organisation.local_members import is_caller_local
-from infra.schema import from_attributes
+from infra.validation.schema import from_attributes
 from services.membership.members.events import (
     MemberJoined,
     MemberLeft,

@@ -6,10 +6,10 @@ from sqlalchemy.orm import Mapped, mapped_column
 
 from infra import context
 from infra.database import Base, BigKey
-from infra.date_checks import check_not_before, check_not_future
 from infra.errors import Conflict, Forbidden, invalid
 from infra.organisation.local_members import caller_unit
 from infra.organisation.tree import Tree
+from infra.validation.date_checks import check_not_before, check_not_future
 from services.membership.checks import check_open_unit
 
 STATUSES = ("member", "left", "erased", "merged")

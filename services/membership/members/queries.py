@@ -7,10 +7,10 @@ from sqlalchemy.orm import Session
 
 from infra import clock
 from infra.database.paging import Page, page
-from infra.date_checks import check_not_before, check_not_future
+from infra.database.queries import is_within, matches
 from infra.errors import invalid
 from infra.organisation.tree import Tree
-from infra.queries import is_within, matches
+from infra.validation.date_checks import check_not_before, check_not_future
 from services.membership.fee_calls.use_cases import needs_no_call
 from services.membership.members.models import PERSONAL_FIELDS, Member
 from services.membership.members.schemas import LapsingQuery, MembersQuery

@@ -7,9 +7,9 @@ from sqlalchemy import ColumnElement, case, extract, func, select, union_all
 from sqlalchemy.orm import Session
 
 from infra import clock
+from infra.database.queries import is_within
 from infra.organisation.tree import Tree
-from infra.queries import is_within
-from infra.schema import from_attributes
+from infra.validation.schema import from_attributes
 from services.membership.members.models import Member, PastMembership
 from services.membership.members.schemas import CohortResponse, QuarterResponse, YearResponse
 

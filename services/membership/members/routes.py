@@ -5,8 +5,8 @@ from uuid import UUID
 from infra.database.paging import Page
 from infra.errors import Conflict, invalid
 from infra.http import Created, route
-from infra.query_strings import UnitQuery
-from infra.schema import from_attributes, provided_fields
+from infra.validation.query_strings import UnitQuery
+from infra.validation.schema import from_attributes, provided_fields
 from services.membership.fee_calls.use_cases import fee_calls
 from services.membership.members import corrections, queries
 from services.membership.members.joins import JOINING, check_recent_join, join

@@ -5,7 +5,7 @@ from uuid import UUID
 
 from marshmallow import ValidationError, fields, missing
 
-from infra.fields import (
+from infra.validation.fields import (
     Code,
     Count,
     Day,
@@ -18,8 +18,8 @@ from infra.fields import (
     Word,
     check_distinct,
 )
-from infra.query_strings import UnitPageQuery
-from infra.schema import UNSET, nested, provided_fields
+from infra.validation.query_strings import UnitPageQuery
+from infra.validation.schema import UNSET, nested, provided_fields
 from services.membership.fields import CONSENT_PERIOD, Email, PersonalNumber, Phone, text_list
 from services.membership.members.events import LEAVE_REASONS, SOURCES
 from services.membership.members.models import STATUSES

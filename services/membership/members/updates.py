@@ -5,10 +5,10 @@ from uuid import UUID
 from sqlalchemy import func, select
 from sqlalchemy.orm import Session
 
-from infra.date_checks import check_not_before
+from infra.database.queries import get_row
 from infra.errors import Conflict, invalid
-from infra.queries import get_row
-from infra.schema import provided_fields
+from infra.validation.date_checks import check_not_before
+from infra.validation.schema import provided_fields
 from services.membership.members.models import LIST_FIELDS, PERSONAL_FIELDS, Member, PastMembership
 from services.membership.members.schemas import MemberPatch
 from services.membership.members.use_cases import check_personal_dates, personal_part

@@ -6,12 +6,12 @@ from sqlalchemy import exists, func, select
 from sqlalchemy.orm import Session
 
 from infra import clock
-from infra.date_checks import check_not_future
+from infra.database.queries import get_row
 from infra.events import outbox
 from infra.organisation.local_members import is_caller_local
 from infra.organisation.tree import Tree
-from infra.queries import get_row
-from infra.schema import from_attributes, provided_fields
+from infra.validation.date_checks import check_not_future
+from infra.validation.schema import from_attributes, provided_fields
 from services.membership.assignments.models import Term
 from services.membership.assignments.queries import lock_open_assignments
 from services.membership.assignments.use_cases import end_assignments

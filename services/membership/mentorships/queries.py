@@ -6,8 +6,8 @@ from sqlalchemy.orm import Session
 
 from infra.database import for_update
 from infra.database.paging import Page, page
+from infra.database.queries import agrees, is_within
 from infra.organisation.tree import Tree
-from infra.queries import agrees, is_within
 from services.membership.mentorships.models import Mentorship
 from services.membership.mentorships.schemas import MentorshipsQuery
 

@@ -3,8 +3,8 @@ from datetime import date
 from typing import Annotated
 from uuid import UUID
 
-from infra.fields import Code, Day, Id, NewId, QueryFlag
-from infra.query_strings import UnitPageQuery
+from infra.validation.fields import Code, Day, Id, NewId, QueryFlag
+from infra.validation.query_strings import UnitPageQuery
 
 
 @dataclass(frozen=True, kw_only=True)

@@ -7,12 +7,12 @@ from sqlalchemy.orm import Session
 
 from infra import clock
 from infra.database import for_update
+from infra.database.idempotent_create import create_one, matches_request
+from infra.database.queries import get_row
 from infra.errors import Conflict, invalid
 from infra.events import outbox
-from infra.idempotent_create import create_one, matches_request
 from infra.organisation.tree import Tree
-from infra.queries import get_row
-from infra.schema import from_attributes
+from infra.validation.schema import from_attributes
 from services.membership.assignments.models import Assignment
 from services.membership.checks import check_open_unit
 from services.membership.members.models import Member

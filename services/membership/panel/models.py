@@ -7,7 +7,7 @@ from sqlalchemy import JSON, ForeignKey, LargeBinary, String
 from sqlalchemy.orm import Mapped, mapped_column
 
 from infra.database import Base
-from infra.idempotent_create import Replayable
+from infra.database.idempotent_create import Replayable
 
 QUESTIONS = (
     "participated",

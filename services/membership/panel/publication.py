@@ -3,8 +3,8 @@
 from collections.abc import Mapping, Sequence
 from uuid import UUID
 
-from infra.cell_suppression import MIN_PANEL_ANSWERS, Numbers, parts_to_show, total
 from infra.organisation.tree import ROOT
+from infra.security.cell_suppression import MIN_PANEL_ANSWERS, Numbers, parts_to_show, total
 from services.membership.panel.events import PanelAnswered
 
 LOCAL = "local"

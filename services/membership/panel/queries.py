@@ -4,8 +4,8 @@ from sqlalchemy import func, select
 from sqlalchemy.orm import Session
 
 from infra.database.paging import Page, page
-from infra.query_strings import Paging
-from infra.schema import from_attributes
+from infra.validation.query_strings import Paging
+from infra.validation.schema import from_attributes
 from services.membership.panel.models import Tally, Wave
 from services.membership.panel.schemas import WaveResponse
 

@@ -3,11 +3,11 @@ from uuid import UUID
 from sqlalchemy.orm import Session
 
 from infra.database.paging import Page
+from infra.database.queries import get_row
 from infra.http import Created, route
 from infra.organisation.tree import ROOT
-from infra.queries import get_row
-from infra.query_strings import Paging
-from infra.schema import from_attributes
+from infra.validation.query_strings import Paging
+from infra.validation.schema import from_attributes
 from services.membership.dependencies import MembershipRoutesBase
 from services.membership.panel import schemas, use_cases
 from services.membership.panel.models import Wave

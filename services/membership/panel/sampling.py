@@ -10,13 +10,13 @@ from sqlalchemy import BigInteger, ForeignKey, exists, func, select
 from sqlalchemy.orm import Mapped, Session, mapped_column
 
 from infra import clock
-from infra.apportion import apportion
-from infra.cell_suppression import MIN_PANEL_ANSWERS
 from infra.chunks import in_chunks, one_by_one
 from infra.database import Base, insert_ignore
+from infra.database.queries import get_row
 from infra.errors import Conflict, invalid
+from infra.organisation.apportion import apportion
 from infra.organisation.tree import ROOT, Tree
-from infra.queries import get_row
+from infra.security.cell_suppression import MIN_PANEL_ANSWERS
 from services.membership.members.models import Member
 from services.membership.panel.models import Drawn, Invitation, Tally, Wave
 from services.membership.panel.publication import LOCAL

@@ -5,8 +5,8 @@ from uuid import UUID
 
 from marshmallow import ValidationError
 
-from infra.fields import Count, Day, Flag, Id, NewId, Text
-from infra.schema import ListOf
+from infra.validation.fields import Count, Day, Flag, Id, NewId, Text
+from infra.validation.schema import ListOf
 
 MAX_DRAW_SIZE = 10_000
 """Limits one draw, so that other requests do not wait long."""

@@ -9,11 +9,11 @@ from sqlalchemy.orm import Session
 
 from infra import clock
 from infra.database import for_update
-from infra.date_checks import check_not_before
+from infra.database.idempotent_create import create_one, matches_request
+from infra.database.queries import get_row
 from infra.errors import Conflict, NotFound, invalid
 from infra.events import outbox
-from infra.idempotent_create import create_one, matches_request
-from infra.queries import get_row
+from infra.validation.date_checks import check_not_before
 from services.membership.panel.models import Drawn, Invitation, Tally, Wave
 from services.membership.panel.publication import answers_to_publish
 from services.membership.panel.schemas import PanelRequest, WaveRequest

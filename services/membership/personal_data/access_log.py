@@ -10,7 +10,7 @@ from sqlalchemy.orm import Mapped, Session, mapped_column
 from infra import clock
 from infra.database import Base, BigKey, Instant
 from infra.database.paging import Page, page
-from infra.query_strings import Paging
+from infra.validation.query_strings import Paging
 from services.membership.personal_data.vault import Vault
 
 ACCESS_KINDS = ("read", "list", "access_log", "export", "patch", "duplicate", "search")

@@ -2,8 +2,8 @@ from collections.abc import Mapping
 from dataclasses import dataclass
 from typing import Annotated, Any
 
-from infra.fields import Text
-from infra.schema import nested
+from infra.validation.fields import Text
+from infra.validation.schema import nested
 
 
 @dataclass(frozen=True, kw_only=True)

@@ -5,9 +5,9 @@ from uuid import UUID
 
 from sqlalchemy.orm import Session
 
+from infra.database.queries import get_row
 from infra.errors import Conflict
 from infra.events import outbox
-from infra.queries import get_row
 from services.membership.assignments.use_cases import erase_assignments
 from services.membership.checks import Reaches
 from services.membership.duplicates.merge_details import erase_details

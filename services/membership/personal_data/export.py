@@ -7,7 +7,7 @@ from sqlalchemy import LargeBinary, inspect, select
 from sqlalchemy.orm import Session
 
 from infra.database import Base
-from infra.queries import get_row
+from infra.database.queries import get_row
 from services.membership.assignments.use_cases import export_assignments
 from services.membership.duplicates.merge_details import export_details
 from services.membership.duplicates.queries import merged_ids_of

@@ -9,11 +9,11 @@ from sqlalchemy import or_, select, update
 from sqlalchemy.orm import Session, undefer
 
 from infra.database import advisory_lock
+from infra.database.queries import get_row
 from infra.errors import Conflict
 from infra.organisation.local_members import caller_unit
 from infra.organisation.tree import Tree
 from infra.organisation.units import load_tree
-from infra.queries import get_row
 from services.membership.members.models import Member
 from services.membership.personal_data.normalisation import birth_date_of, fold_name
 from services.membership.personal_data.vault import PersonalData, Vault

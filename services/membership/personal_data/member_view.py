@@ -9,7 +9,7 @@ from uuid import UUID
 from sqlalchemy import select
 from sqlalchemy.orm import Session
 
-from infra.schema import UNSET, from_attributes
+from infra.validation.schema import UNSET, from_attributes
 from services.membership.checks import Reaches
 from services.membership.dependencies import MembershipRoutesBase
 from services.membership.members.models import Member

@@ -7,9 +7,9 @@ from uuid import UUID
 
 from marshmallow import ValidationError, fields
 
-from infra.fields import Code, Day, Flag, Id, Moment, Text, Word
-from infra.query_strings import Paging
-from infra.schema import UNSET, nested
+from infra.validation.fields import Code, Day, Flag, Id, Moment, Text, Word
+from infra.validation.query_strings import Paging
+from infra.validation.schema import UNSET, nested
 from services.membership.fee_calls.schemas import FeeCallResponse
 from services.membership.members.schemas import MemberResponse, UnionResponse
 from services.membership.personal_data.access_log import ACCESS_KINDS

@@ -6,8 +6,8 @@ from typing import Annotated, Any, TypeVar
 
 from infra.database.paging import Page
 from infra.errors import invalid
-from infra.fields import QueryFlag, Text
-from infra.query_strings import Paging
+from infra.validation.fields import QueryFlag, Text
+from infra.validation.query_strings import Paging
 from services.membership.personal_data.scopes import CONTACTS_SCOPE, PERSONAL_SCOPE
 from services.membership.personal_data.vault import Vault
 

@@ -6,8 +6,8 @@ from uuid import UUID
 from sqlalchemy import ForeignKey, String
 from sqlalchemy.orm import Mapped, Session, mapped_column
 
+from infra.database.idempotent_create import Replayable, create_one, matches_request
 from infra.events import outbox
-from infra.idempotent_create import Replayable, create_one, matches_request
 from services.membership.prospects.events import ProspectAsked
 from services.membership.prospects.queries import get_prospect
 from services.membership.prospects.schemas import AskRequest

@@ -10,8 +10,8 @@ from sqlalchemy import ColumnElement, and_, func, select
 from sqlalchemy.orm import InstrumentedAttribute, Session
 
 from infra.database import days_between
+from infra.database.queries import is_within
 from infra.organisation.tree import Tree
-from infra.queries import is_within
 from services.membership.prospects import schemas
 from services.membership.prospects.contacts import RecruitmentContact
 from services.membership.prospects.models import WITHDRAWN, Prospect

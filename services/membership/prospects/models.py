@@ -5,8 +5,8 @@ from sqlalchemy import JSON, LargeBinary, String, false
 from sqlalchemy.orm import Mapped, mapped_column
 
 from infra.database import Base, Instant
-from infra.date_checks import check_not_before, check_not_future
 from infra.errors import Conflict
+from infra.validation.date_checks import check_not_before, check_not_future
 
 STATUSES = ("registered", "asked", "joined", "declined")
 OPEN_STATUSES = ("registered", "asked")

@@ -3,8 +3,8 @@ from uuid import UUID
 
 from sqlalchemy.orm import Session
 
+from infra.database.queries import get_row
 from infra.errors import NotFound
-from infra.queries import get_row
 from services.membership.personal_data.vault import Vault
 from services.membership.prospects.models import DELETED, PERSONAL_FIELDS, WITHDRAWN, Prospect
 

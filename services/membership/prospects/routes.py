@@ -6,7 +6,7 @@ from sqlalchemy.orm import Session
 
 from infra.database.paging import Page
 from infra.http import Created, route
-from infra.schema import UNSET, from_attributes
+from infra.validation.schema import UNSET, from_attributes
 from services.membership.interest_form.queries import wishes_of
 from services.membership.personal_data.access_log import log_access
 from services.membership.personal_data.contacts import contact_of

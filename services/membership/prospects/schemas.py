@@ -5,9 +5,9 @@ from uuid import UUID
 
 from marshmallow import fields
 
-from infra.fields import Code, Count, Day, Id, Moment, NewId, Text, Word
-from infra.query_strings import DaysQuery, UnitPageQuery, UnitQuery
-from infra.schema import UNSET, nested
+from infra.validation.fields import Code, Count, Day, Id, Moment, NewId, Text, Word
+from infra.validation.query_strings import DaysQuery, UnitPageQuery, UnitQuery
+from infra.validation.schema import UNSET, nested
 from services.membership.fields import CONSENT_PERIOD, Email, Phone, text_list
 from services.membership.members.events import SOURCES
 from services.membership.members.schemas import UnionRequest, UnionResponse

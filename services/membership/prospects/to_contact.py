@@ -7,9 +7,9 @@ from sqlalchemy import ColumnElement, Select, exists, false, func, or_, select, 
 from sqlalchemy.orm import Session, aliased
 
 from infra.database.paging import Page, page
+from infra.database.queries import is_within, matches
 from infra.organisation.tree import ROOT, Tree
 from infra.organisation.units import Unit
-from infra.queries import is_within, matches
 from services.membership.members.models import Member
 from services.membership.prospects.models import OPEN_STATUSES, Prospect
 from services.membership.prospects.schemas import ProspectsQuery

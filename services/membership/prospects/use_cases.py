@@ -3,11 +3,11 @@ from datetime import UTC, date
 from sqlalchemy.orm import Session
 
 from infra import clock
-from infra.date_checks import check_not_future
+from infra.database.idempotent_create import create_one
 from infra.events import outbox
-from infra.idempotent_create import create_one
 from infra.organisation.tree import Tree
-from infra.schema import from_attributes
+from infra.validation.date_checks import check_not_future
+from infra.validation.schema import from_attributes
 from services.membership.members.use_cases import union_data
 from services.membership.personal_data.vault import Vault
 from services.membership.prospects.events import ProspectRegistered

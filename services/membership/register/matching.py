@@ -4,9 +4,9 @@ from collections.abc import Sequence
 
 from sqlalchemy.orm import Session
 
+from infra.database.queries import rows_by_id
 from infra.errors import Conflict
 from infra.organisation.tree import Tree
-from infra.queries import rows_by_id
 from services.membership.checks import Reaches
 from services.membership.members.models import Member
 from services.membership.members.use_cases import personal_part

@@ -5,13 +5,13 @@ from typing import Annotated, Any
 
 from sqlalchemy.orm import Session
 
-from infra.batch_results import BatchResponse
+from infra.database.idempotent_create import Outcome
 from infra.errors import invalid
-from infra.fields import Flag
 from infra.http import route
 from infra.http.batch import Batch, LoadedItems, store_items
-from infra.idempotent_create import Outcome
 from infra.ids import new_id
+from infra.validation.batch_results import BatchResponse
+from infra.validation.fields import Flag
 from services.membership.members.joins import JOINING, join_all
 from services.membership.members.models import Member
 from services.membership.members.schemas import MemberRequest

@@ -6,8 +6,8 @@ from uuid import UUID
 from marshmallow import ValidationError
 
 from infra.errors import Invalid
-from infra.fields import Code, Day, Id, Word
-from infra.schema import first_errors, provided_fields, schema_of
+from infra.validation.fields import Code, Day, Id, Word
+from infra.validation.schema import first_errors, provided_fields, schema_of
 from services.membership.members.events import LEAVE_REASONS, SOURCES
 from services.membership.members.schemas import MemberPatch, MemberRequest
 

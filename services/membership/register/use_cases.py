@@ -5,11 +5,11 @@ from dataclasses import dataclass, replace
 
 from sqlalchemy.orm import Session
 
-from infra.batch_results import DIFFERS
+from infra.database.idempotent_create import Outcome
 from infra.errors import Conflict, Problem, invalid
-from infra.idempotent_create import Outcome
 from infra.ids import new_id
 from infra.organisation.tree import Tree
+from infra.validation.batch_results import DIFFERS
 from services.membership.checks import Reaches
 from services.membership.members.joins import join_all
 from services.membership.members.models import Member

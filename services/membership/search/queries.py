@@ -10,8 +10,8 @@ from sqlalchemy import ColumnElement, select
 from sqlalchemy.orm import Session
 
 from infra.chunks import one_by_one
+from infra.database.queries import is_within
 from infra.organisation.tree import Tree
-from infra.queries import is_within
 from services.membership.members.models import Member
 from services.membership.personal_data.vault import Vault
 from services.membership.prospects.models import Prospect

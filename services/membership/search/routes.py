@@ -1,5 +1,5 @@
 from infra.http import route
-from infra.schema import from_attributes
+from infra.validation.schema import from_attributes
 from services.membership.personal_data.contacts import contact_of
 from services.membership.personal_data.member_view import PersonalDataRoutesBase
 from services.membership.personal_data.schemas import RequiredPurpose

@@ -3,8 +3,8 @@ from typing import Annotated
 
 from marshmallow import ValidationError, fields
 
-from infra.fields import Code, Flag, Text
-from infra.schema import nested
+from infra.validation.fields import Code, Flag, Text
+from infra.validation.schema import nested
 from services.membership.fields import Email, PersonalNumber, Phone
 from services.membership.personal_data.contacts import Contact
 from services.membership.personal_data.schemas import ShownMemberResponse

@@ -2,8 +2,8 @@ from dataclasses import dataclass
 from datetime import date
 from typing import Annotated
 
-from infra.cell_suppression import MIN_PEOPLE
 from infra.events.schema_hints import UnitCode, between, one_of
+from infra.security.cell_suppression import MIN_PEOPLE
 from services.membership.events import MembershipFact
 
 SEGMENTS = (

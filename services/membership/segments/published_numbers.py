@@ -10,7 +10,9 @@ from typing import NamedTuple
 from sqlalchemy import JSON, String, select
 from sqlalchemy.orm import Mapped, Session, mapped_column
 
-from infra.cell_suppression import (
+from infra.database import Base, Row
+from infra.organisation.tree import ROOT
+from infra.security.cell_suppression import (
     KNOWN_BRANCHES,
     Numbers,
     add,
@@ -19,8 +21,6 @@ from infra.cell_suppression import (
     is_large,
     total,
 )
-from infra.database import Base, Row
-from infra.organisation.tree import ROOT
 from services.membership.segments.events import SEGMENTS
 
 MIN_MEMBERS = 500

@@ -1,7 +1,7 @@
 from uuid import UUID
 
 from infra.http import route
-from infra.query_strings import UnitQuery
+from infra.validation.query_strings import UnitQuery
 from services.membership.dependencies import MembershipRoutesBase
 from services.membership.members.models import Member
 from services.membership.segments.genders import set_gender

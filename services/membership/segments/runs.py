@@ -8,7 +8,7 @@ from sqlalchemy.orm import Session
 
 from infra.database import insert_all
 from infra.events import outbox
-from infra.schema import from_attributes
+from infra.validation.schema import from_attributes
 from services.membership.members.models import Member
 from services.membership.segments.events import SegmentCounted
 from services.membership.segments.models import SegmentCount, SegmentRun

@@ -4,8 +4,8 @@ from typing import Annotated
 
 from marshmallow import fields
 
-from infra.fields import Code, Count, Day, Text, Word
-from infra.schema import nested
+from infra.validation.fields import Code, Count, Day, Text, Word
+from infra.validation.schema import nested
 from services.membership.segments.genders import GENDERS
 
 

@@ -8,8 +8,8 @@ from uuid import UUID
 from sqlalchemy import Row, select
 from sqlalchemy.orm import Session
 
-from infra.cell_suppression import MIN_PEOPLE, Numbers
 from infra.organisation.tree import Tree
+from infra.security.cell_suppression import MIN_PEOPLE, Numbers
 from services.membership.assignments.models import Assignment
 from services.membership.members.models import Member
 from services.membership.personal_data.normalisation import is_younger

@@ -9,10 +9,10 @@ from sqlalchemy.orm import InstrumentedAttribute, Mapped, Session, mapped_column
 
 from infra import clock
 from infra.database import Base, Instant, upsert_all
+from infra.database.queries import get_row, is_within
 from infra.errors import Conflict, invalid
 from infra.organisation.tree import Tree
-from infra.queries import get_row, is_within
-from infra.schema import from_attributes
+from infra.validation.schema import from_attributes
 from services.membership.members.models import Member
 from services.membership.personal_data.vault import Vault
 from services.membership.tasks.schemas import WillingnessRequest

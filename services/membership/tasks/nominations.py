@@ -8,8 +8,8 @@ from sqlalchemy.orm import Session
 
 from infra import clock
 from infra.database.paging import Page, page
+from infra.database.queries import is_within
 from infra.organisation.tree import Tree
-from infra.queries import is_within
 from services.membership.assignments.models import Assignment
 from services.membership.segments.published_numbers import share_of_holders
 from services.membership.tasks.consents import TaskConsent, consenting_members

@@ -8,9 +8,9 @@ from sqlalchemy import exists, select
 from sqlalchemy.orm import Session
 
 from infra.database.paging import Page, page
+from infra.database.queries import is_within
 from infra.organisation.tree import Tree
-from infra.queries import is_within
-from infra.schema import from_attributes
+from infra.validation.schema import from_attributes
 from services.membership.assignments.models import Assignment
 from services.membership.tasks.consents import TaskConsent, consenting_members
 from services.membership.tasks.models import LocalTask

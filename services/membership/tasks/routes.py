@@ -2,7 +2,7 @@ from uuid import UUID
 
 from infra.database.paging import Page
 from infra.http import Created, route
-from infra.schema import from_attributes
+from infra.validation.schema import from_attributes
 from services.membership.dependencies import MembershipRoutesBase
 from services.membership.members.models import Member
 from services.membership.tasks import nominations, schemas, use_cases

@@ -5,10 +5,21 @@ from uuid import UUID
 
 from marshmallow import ValidationError, fields, missing
 
-from infra.fields import Code, Count, Day, Flag, Id, Moment, NewId, QueryCount, Text, Word
-from infra.query_strings import UnitPageQuery
-from infra.schema import UNSET, nested, provided_fields
-from infra.text_fields import Label
+from infra.validation.fields import (
+    Code,
+    Count,
+    Day,
+    Flag,
+    Id,
+    Moment,
+    NewId,
+    QueryCount,
+    Text,
+    Word,
+)
+from infra.validation.query_strings import UnitPageQuery
+from infra.validation.schema import UNSET, nested, provided_fields
+from infra.validation.text_fields import Label
 from services.membership.assignments.events import SPHERES
 from services.membership.fields import CONSENT_PERIOD, text_list
 from services.membership.vocabulary.filters import InterestQuery

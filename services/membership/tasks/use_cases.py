@@ -3,10 +3,10 @@ from uuid import UUID
 from sqlalchemy import exists, select
 from sqlalchemy.orm import Session
 
+from infra.database.idempotent_create import create_one, digest, matches_request
 from infra.errors import Conflict, invalid
-from infra.idempotent_create import create_one, digest, matches_request
 from infra.organisation.tree import Tree
-from infra.schema import provided_fields
+from infra.validation.schema import provided_fields
 from services.membership.assignments.models import Assignment
 from services.membership.checks import check_open_unit
 from services.membership.tasks.models import LocalTask

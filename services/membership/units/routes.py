@@ -7,8 +7,8 @@ from infra.events import outbox
 from infra.http import MAX_BODY, Created, route
 from infra.organisation.tree import ROOT
 from infra.organisation.units import Unit
-from infra.schema import dump
 from infra.service.rpc import rpc
+from infra.validation.schema import dump
 from services.membership.dependencies import MembershipRoutesBase
 from services.membership.units import schemas, use_cases
 from services.membership.units.organisation_file import reference_units

@@ -4,10 +4,10 @@ from typing import Annotated
 
 from marshmallow import ValidationError, validate
 
-from infra.fields import Code, Count, Day, Flag, Items, Text, Word
 from infra.organisation.tree import KINDS
-from infra.query_strings import Paging
-from infra.schema import nested
+from infra.validation.fields import Code, Count, Day, Flag, Items, Text, Word
+from infra.validation.query_strings import Paging
+from infra.validation.schema import nested
 from services.membership.units.events import MAX_POPULATION
 
 MAX_UNITS = 5000

@@ -9,15 +9,15 @@ from infra import clock
 from infra.chunks import in_chunks
 from infra.database import for_update
 from infra.database.paging import Page, page
-from infra.date_checks import check_not_before, check_not_future
+from infra.database.queries import matches
 from infra.errors import Conflict, Invalid, NotFound, invalid
 from infra.events import outbox
 from infra.organisation.local_members import is_caller_local
 from infra.organisation.tree import KINDS, Tree
 from infra.organisation.unit_history import Place
 from infra.organisation.units import TreeVersion, Unit, changed, load_tree
-from infra.queries import matches
-from infra.schema import from_attributes
+from infra.validation.date_checks import check_not_before, check_not_future
+from infra.validation.schema import from_attributes
 from services.membership.assignments.use_cases import end_assignments_of_unit
 from services.membership.checks import check_open_unit
 from services.membership.members.models import Member

@@ -7,9 +7,9 @@ from typing import Annotated
 from sqlalchemy import ColumnElement, String, cast, or_, true
 from sqlalchemy.orm import InstrumentedAttribute, Session
 
+from infra.database.queries import agrees
 from infra.errors import invalid
-from infra.fields import QueryFlag
-from infra.queries import agrees
+from infra.validation.fields import QueryFlag
 from services.membership.fields import current_word
 from services.membership.members.models import Member
 from services.membership.vocabulary.models import VocabularyWord

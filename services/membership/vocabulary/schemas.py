@@ -3,8 +3,8 @@ from typing import Annotated, Any
 
 from marshmallow import ValidationError
 
-from infra.fields import Data, Text, Word
-from infra.query_strings import Paging
+from infra.validation.fields import Data, Text, Word
+from infra.validation.query_strings import Paging
 from services.membership.vocabulary.models import WORD_KINDS, is_word
 
 

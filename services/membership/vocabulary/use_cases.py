@@ -6,8 +6,8 @@ from sqlalchemy.orm import Session
 
 from infra.database import insert_ignore
 from infra.database.paging import Page, page
+from infra.database.queries import matches
 from infra.errors import Conflict, Invalid
-from infra.queries import matches
 from services.membership.vocabulary.models import KIND_OF_FIELD, VocabularyWord, Words
 from services.membership.vocabulary.schemas import VocabularyQuery, WordRequest
 

@@ -1,7 +1,7 @@
 from infra.http import route
 from infra.organisation.commitments import CATALOGUE
-from infra.schema import from_attributes
 from infra.service import Service
+from infra.validation.schema import from_attributes
 from services.metrics.commitments.schemas import OpenCommitment, OpenCommitmentsResponse
 from services.metrics.counting.commitments import open_commitments
 from services.metrics.goals.period import requested_period

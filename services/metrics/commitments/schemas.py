@@ -3,8 +3,8 @@ from typing import Annotated
 
 from marshmallow import fields
 
-from infra.fields import Code, Count, Flag, Text
-from infra.schema import nested
+from infra.validation.fields import Code, Count, Flag, Text
+from infra.validation.schema import nested
 
 
 @dataclass(frozen=True, kw_only=True)

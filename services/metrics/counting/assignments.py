@@ -7,9 +7,9 @@ from sqlalchemy import Index, String
 from sqlalchemy.orm import Mapped, Session, mapped_column
 
 from infra.database import Base, advisory_lock
+from infra.database.queries import rows_by_id
 from infra.events.event import Event
 from infra.organisation.assignments import AssignmentTerm
-from infra.queries import rows_by_id
 
 ASSIGNMENTS_LOCK = 20181231
 

@@ -5,10 +5,10 @@ from collections.abc import Collection
 from sqlalchemy.orm import Session
 
 from infra.events.event import Event
-from infra.fields import UnitData
 from infra.organisation import units
 from infra.organisation.units import VersionCache
 from infra.service import Service, subscribe
+from infra.validation.fields import UnitData
 from services.metrics.counters.intervals import unit_states
 from services.metrics.counters.latest_state import apply_latest
 from services.metrics.counters.models import Increment

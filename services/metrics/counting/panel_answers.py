@@ -9,10 +9,10 @@ from uuid import UUID
 from sqlalchemy import Select, String, select
 from sqlalchemy.orm import Mapped, Session, mapped_column
 
-from infra.cell_suppression import MIN_PANEL_ANSWERS, Numbers, parts_to_show, total
 from infra.database import Base, advisory_lock, increment_all, update_all
 from infra.events.event import Event
 from infra.organisation.tree import ROOT
+from infra.security.cell_suppression import MIN_PANEL_ANSWERS, Numbers, parts_to_show, total
 from services.metrics.goals.programme import ratio
 
 PANEL_LOCK = 20181201

@@ -2,7 +2,7 @@
 
 from marshmallow import fields
 
-from infra.fields import Code, Count, Data, Day, Flag, Id, Text
+from infra.validation.fields import Code, Count, Data, Day, Flag, Id, Text
 
 
 class UnitFact(Data):

@@ -7,7 +7,7 @@ from typing import NamedTuple
 from sqlalchemy.orm import Session
 
 from infra.organisation.tree import Node, Tree
-from infra.schema import from_attributes
+from infra.validation.schema import from_attributes
 from services.metrics.counters.models import STOCKS
 from services.metrics.counters.queries import Measures, changes_after, values_in_year
 from services.metrics.counting.panel_answers import latest_answers

@@ -6,8 +6,8 @@ from infra.database.paging import Page
 from infra.errors import invalid
 from infra.http import Raw, exports, route
 from infra.organisation.tree import ROOT
-from infra.schema import dump, from_attributes, load
 from infra.service.rpc import rpc
+from infra.validation.schema import dump, from_attributes, load
 from services.metrics.dependencies import WithLag
 from services.metrics.goals import leavers, schemas
 from services.metrics.goals.board_cache import FAST_CHANGING, SLOW_CHANGING, BoardCacheProvider

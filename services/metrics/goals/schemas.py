@@ -6,8 +6,8 @@ from typing import Annotated, Any
 
 from marshmallow import fields
 
-from infra.fields import Code, Count, Day, Flag, QueryCount, Text, Word
-from infra.schema import ListOf, nested
+from infra.validation.fields import Code, Count, Day, Flag, QueryCount, Text, Word
+from infra.validation.schema import ListOf, nested
 from services.metrics.goals.pace import STATUSES
 from services.metrics.goals.programme import Kind
 

@@ -7,8 +7,8 @@ from uuid import UUID
 
 from marshmallow import fields
 
-from infra.fields import Count, Id, Moment, NewId, Text, Word
-from infra.schema import nested
+from infra.validation.fields import Count, Id, Moment, NewId, Text, Word
+from infra.validation.schema import nested
 
 
 @dataclass(frozen=True, kw_only=True)

@@ -8,8 +8,8 @@ from typing import Annotated, Any
 import orjson
 from marshmallow import ValidationError, fields
 
-from infra.fields import Code, Count, Day, Moment, Text
-from infra.schema import ListOf, schema_of
+from infra.validation.fields import Code, Count, Day, Moment, Text
+from infra.validation.schema import ListOf, schema_of
 from services.metrics.goals.schemas import FIRST_YEAR, LAST_YEAR, GoalResponse, UnitResponse
 
 NAME = re.compile(r"^[a-z0-9][a-z0-9-]{0,63}\Z")

@@ -10,8 +10,8 @@ from infra.chunks import in_chunks, one_by_one
 from infra.database import insert_ignore
 from infra.errors import Conflict, NotFound
 from infra.organisation.tree import ROOT, Tree
-from infra.schema import from_attributes
 from infra.security.auth import Caller
+from infra.validation.schema import from_attributes
 from services.metrics.goals import leavers
 from services.metrics.goals.reader import GoalReader
 from services.metrics.goals.schemas import GoalResponse

@@ -3,9 +3,9 @@
 from collections.abc import Mapping
 from dataclasses import replace
 
-from infra.apportion import apportion
 from infra.errors import Conflict, invalid
 from infra.events import outbox
+from infra.organisation.apportion import apportion
 from services.metrics.goals.period import Period
 from services.metrics.goals.programme import GOALS, Goal, goals_of
 from services.metrics.goals.reader import GoalReader

@@ -8,9 +8,9 @@ from infra import clock
 from infra.errors import Forbidden, invalid
 from infra.http import route
 from infra.organisation.tree import ROOT
-from infra.query_strings import Paging
-from infra.schema import from_attributes
 from infra.service import Service
+from infra.validation.query_strings import Paging
+from infra.validation.schema import from_attributes
 from services.metrics.goals.period import Period, requested_period
 from services.metrics.goals.programme import get_goal
 from services.metrics.goals.reader import GoalReader

@@ -6,8 +6,8 @@ from typing import Annotated
 
 from marshmallow import ValidationError, fields
 
-from infra.fields import Code, Count, Flag, Moment, QueryFlag, Text, Word
-from infra.schema import ListOf
+from infra.validation.fields import Code, Count, Flag, Moment, QueryFlag, Text, Word
+from infra.validation.schema import ListOf
 from services.metrics.goals.schemas import Figure, Number, UnitResponse
 from services.metrics.targets.effective_targets import ORIGINS
 

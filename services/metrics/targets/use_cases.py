@@ -9,7 +9,7 @@ from infra import clock
 from infra.database import advisory_lock
 from infra.database.paging import Page, page
 from infra.errors import invalid
-from infra.query_strings import Paging
+from infra.validation.query_strings import Paging
 from services.metrics.goals.pace import as_number
 from services.metrics.goals.programme import SHARES, Goal
 from services.metrics.targets.models import Baseline, Target, TargetChange

@@ -2,7 +2,8 @@
 
 from datetime import date
 
-from infra import clock, csv
+from infra import clock
+from infra.formats import csv
 from infra.http import Raw, route
 from infra.service import Service
 from services.metrics.goals import leavers

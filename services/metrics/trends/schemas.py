@@ -8,8 +8,8 @@ from uuid import UUID
 
 from marshmallow import ValidationError, fields
 
-from infra.fields import Code, Count, Day, Flag, Id, QueryCount, Text, Word
-from infra.schema import ListOf, nested
+from infra.validation.fields import Code, Count, Day, Flag, Id, QueryCount, Text, Word
+from infra.validation.schema import ListOf, nested
 from services.metrics.goals import schemas
 from services.metrics.goals.programme import GOALS
 

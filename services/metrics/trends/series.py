@@ -8,9 +8,9 @@ from typing import NamedTuple
 from sqlalchemy import func, select
 from sqlalchemy.orm import Session
 
-from infra import csv
 from infra.chunks import one_by_one
 from infra.errors import invalid
+from infra.formats import csv
 from infra.organisation.tree import Tree
 from services.metrics.counters.models import STOCKS, DayCounter, YearCounter
 from services.metrics.goals.pace import expected_value

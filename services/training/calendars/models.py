@@ -5,7 +5,7 @@ from sqlalchemy import LargeBinary, String
 from sqlalchemy.orm import Mapped, mapped_column
 
 from infra.database import Instant
-from infra.idempotent_create import Replayable
+from infra.database.idempotent_create import Replayable
 from infra.security.url_keys import digest
 
 

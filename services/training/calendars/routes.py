@@ -1,11 +1,11 @@
 from uuid import UUID
 
 from infra import clock
+from infra.database.queries import get_row
+from infra.formats.ical import CONTENT_TYPE, render
 from infra.http import Created, Raw, route
-from infra.ical import CONTENT_TYPE, render
-from infra.queries import get_row
-from infra.schema import from_attributes
 from infra.service import Service
+from infra.validation.schema import from_attributes
 from services.training.calendars import schemas, use_cases
 from services.training.calendars.models import ParticipantCalendar
 

@@ -3,7 +3,7 @@ from datetime import datetime
 from typing import Annotated
 from uuid import UUID
 
-from infra.fields import Id, Moment, NewId, Text
+from infra.validation.fields import Id, Moment, NewId, Text
 
 
 @dataclass(frozen=True, kw_only=True)

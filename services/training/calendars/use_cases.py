@@ -6,9 +6,9 @@ from sqlalchemy import delete, select
 from sqlalchemy.orm import Session
 
 from infra import clock
+from infra.database.idempotent_create import create_one
 from infra.errors import Conflict, Forbidden, NotFound, Unauthorized
-from infra.ical import Occasion
-from infra.idempotent_create import create_one
+from infra.formats.ical import Occasion
 from infra.organisation.tree import ROOT, Tree
 from infra.security.url_keys import digest, new_key
 from services.training.calendars.models import ParticipantCalendar

@@ -4,7 +4,7 @@ from uuid import UUID
 from sqlalchemy.orm import Mapped, mapped_column
 
 from infra.database import Instant
-from infra.idempotent_create import Replayable
+from infra.database.idempotent_create import Replayable
 
 
 class Completion(Replayable):

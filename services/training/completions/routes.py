@@ -1,12 +1,12 @@
 from functools import partial
 from uuid import UUID
 
-from infra.batch_results import BatchResponse
+from infra.database.idempotent_create import Outcome
+from infra.database.queries import get_row
 from infra.http import Created, batch, route
 from infra.http.batch import Batch, LoadedItems
-from infra.idempotent_create import Outcome
-from infra.queries import get_row
 from infra.service import Service
+from infra.validation.batch_results import BatchResponse
 from services.training.completions import schemas, use_cases
 from services.training.completions.models import Completion
 from services.training.members.locks import lock_known_members

@@ -3,7 +3,7 @@ from datetime import date, datetime
 from typing import Annotated
 from uuid import UUID
 
-from infra.fields import Day, Id, Moment
+from infra.validation.fields import Day, Id, Moment
 
 
 @dataclass(frozen=True, kw_only=True)

@@ -10,13 +10,13 @@ from sqlalchemy.orm import Session
 from infra import clock
 from infra.chunks import in_chunks
 from infra.database import for_update, insert_ignore
-from infra.date_checks import check_not_before, check_not_future
+from infra.database.idempotent_create import Outcome, is_of_caller
+from infra.database.queries import get_row
 from infra.errors import Conflict, Forbidden, Problem, invalid
 from infra.events import outbox
-from infra.idempotent_create import Outcome, is_of_caller
 from infra.ids import new_id
-from infra.queries import get_row
-from infra.schema import from_attributes
+from infra.validation.date_checks import check_not_before, check_not_future
+from infra.validation.schema import from_attributes
 from services.training.completions.events import CourseCompleted, CourseCompletionVoided
 from services.training.completions.models import Completion
 from services.training.completions.schemas import CompletionRequest, SessionCompletionRequest

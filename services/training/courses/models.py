@@ -5,8 +5,8 @@ from sqlalchemy import JSON, ForeignKey, String, Text, false
 from sqlalchemy.orm import Mapped, mapped_column
 
 from infra.database import Base
+from infra.database.idempotent_create import Replayable
 from infra.events.schema_hints import one_of
-from infra.idempotent_create import Replayable
 from services.training.obligations.events import OBLIGATION_KINDS
 
 COURSE_KINDS = (

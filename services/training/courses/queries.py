@@ -5,8 +5,8 @@ from sqlalchemy import select
 from sqlalchemy.orm import Session
 
 from infra.database.paging import Page, page
+from infra.database.queries import is_related, matches
 from infra.organisation.tree import Tree
-from infra.queries import is_related, matches
 from services.training.courses.models import Course, Requirement
 from services.training.courses.schemas import CoursesQuery
 

@@ -4,10 +4,10 @@ from uuid import UUID
 from sqlalchemy.orm import Session
 
 from infra.database.paging import Page
+from infra.database.queries import get_row
 from infra.http import Created, route
-from infra.queries import get_row
-from infra.schema import from_attributes
 from infra.service import Service
+from infra.validation.schema import from_attributes
 from services.training.courses import queries, schemas, use_cases
 from services.training.courses.models import Course
 from services.training.enrolments.reviews import SUPPRESSED, grades_of_courses

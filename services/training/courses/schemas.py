@@ -4,11 +4,11 @@ from uuid import UUID
 
 from marshmallow import fields, validate
 
-from infra.cell_suppression import MIN_PEOPLE
-from infra.fields import Code, Count, Flag, Id, Items, NewId, Text, Word
 from infra.organisation.tree import ROOT
-from infra.query_strings import UnitPageQuery
-from infra.schema import UNSET
+from infra.security.cell_suppression import MIN_PEOPLE
+from infra.validation.fields import Code, Count, Flag, Id, Items, NewId, Text, Word
+from infra.validation.query_strings import UnitPageQuery
+from infra.validation.schema import UNSET
 from services.training.courses.models import COURSE_KINDS
 
 MAX_REQUIRED = 20

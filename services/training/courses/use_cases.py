@@ -6,10 +6,10 @@ from sqlalchemy.orm import Session
 
 from infra import clock
 from infra.database import advisory_lock, insert_ignore
+from infra.database.idempotent_create import create_one
 from infra.errors import invalid
-from infra.idempotent_create import create_one
 from infra.organisation.tree import Tree
-from infra.schema import provided_fields
+from infra.validation.schema import provided_fields
 from services.training.courses.models import Course, Requirement
 from services.training.courses.queries import required_courses
 from services.training.courses.schemas import CourseChange, CourseRequest

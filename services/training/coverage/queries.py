@@ -9,10 +9,10 @@ from sqlalchemy.orm import Session
 from infra import clock
 from infra.chunks import one_by_one
 from infra.database.paging import Page, page
+from infra.database.queries import matches
 from infra.organisation.tree import Tree
 from infra.organisation.units import Unit
-from infra.queries import matches
-from infra.schema import from_attributes
+from infra.validation.schema import from_attributes
 from services.training.courses.models import Course
 from services.training.coverage.distances import municipalities_within
 from services.training.coverage.schemas import CoverageOffer, CoverageQuery, CoverageResponse

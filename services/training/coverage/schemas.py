@@ -5,9 +5,9 @@ from uuid import UUID
 
 from marshmallow import fields
 
-from infra.fields import Code, Count, Day, Flag, Id, QueryCount, Word
-from infra.query_strings import UnitPageQuery
-from infra.schema import nested
+from infra.validation.fields import Code, Count, Day, Flag, Id, QueryCount, Word
+from infra.validation.query_strings import UnitPageQuery
+from infra.validation.schema import nested
 from services.training.courses.models import COURSE_KINDS
 
 MAX_KM = 2000

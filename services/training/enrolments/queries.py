@@ -5,7 +5,7 @@ from sqlalchemy import select
 from sqlalchemy.orm import Session
 
 from infra.database.paging import Page, page
-from infra.queries import matches
+from infra.database.queries import matches
 from services.training.enrolments.models import Enrolment
 from services.training.enrolments.schemas import EnrolmentsQuery
 from services.training.sessions.models import CourseSession

@@ -12,9 +12,9 @@ from sqlalchemy import func, select
 from sqlalchemy.orm import Session
 
 from infra import context
-from infra.cell_suppression import MIN_PEOPLE
 from infra.errors import Conflict, invalid
 from infra.organisation.local_members import is_independent
+from infra.security.cell_suppression import MIN_PEOPLE
 from services.training.enrolments import queries
 from services.training.enrolments.models import Enrolment
 from services.training.enrolments.schemas import SessionReviewRequest

@@ -4,12 +4,12 @@ from uuid import UUID
 from sqlalchemy.orm import Session
 
 from infra.database.paging import Page
+from infra.database.queries import get_row
 from infra.errors import Forbidden
 from infra.http import Created, route
 from infra.organisation.tree import ROOT
-from infra.queries import get_row
-from infra.schema import from_attributes
 from infra.service import Service
+from infra.validation.schema import from_attributes
 from services.training.enrolments import queries, schemas, use_cases
 from services.training.enrolments.models import Enrolment
 from services.training.enrolments.reviews import grade_session

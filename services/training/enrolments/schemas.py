@@ -5,9 +5,9 @@ from uuid import UUID
 
 from marshmallow import fields
 
-from infra.fields import Count, Flag, Id, Items, Moment, NewId, Word
-from infra.query_strings import Paging
-from infra.schema import nested
+from infra.validation.fields import Count, Flag, Id, Items, Moment, NewId, Word
+from infra.validation.query_strings import Paging
+from infra.validation.schema import nested
 from services.training.enrolments.models import STATES
 
 MAX_MEMBERS = 1000

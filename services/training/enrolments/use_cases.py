@@ -9,9 +9,9 @@ from sqlalchemy.orm import Session
 
 from infra import clock
 from infra.chunks import in_chunks
+from infra.database.queries import get_row
 from infra.errors import Conflict, NotFound, invalid
 from infra.ids import new_id
-from infra.queries import get_row
 from services.training.completions.queries import completed_courses, has_completions
 from services.training.courses.models import Course
 from services.training.courses.queries import required_courses

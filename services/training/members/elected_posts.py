@@ -9,9 +9,9 @@ from sqlalchemy import String, select
 from sqlalchemy.orm import Mapped, Session, mapped_column
 
 from infra.database import Base
+from infra.database.queries import rows_by_id
 from infra.events.event import Event
 from infra.organisation.assignments import AssignmentTerm
-from infra.queries import rows_by_id
 from services.training.members.locks import lock_members
 from services.training.members.queries import resolve_merged_ids
 

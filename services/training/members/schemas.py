@@ -1,6 +1,6 @@
 """The fields that training reads from membership's events."""
 
-from infra.fields import Code, Count, Data, Day, Flag, Id, Text
+from infra.validation.fields import Code, Count, Data, Day, Flag, Id, Text
 
 
 class MemberData(Data):

@@ -8,7 +8,7 @@ from sqlalchemy import Computed, String
 from sqlalchemy.orm import Mapped, mapped_column
 
 from infra.database import Base
-from infra.schema import from_attributes
+from infra.validation.schema import from_attributes
 from services.training.obligations.deadlines import LEADERS
 from services.training.obligations.events import (
     ObligationCancelled,

@@ -7,10 +7,10 @@ from sqlalchemy import Row, and_, func, select
 from sqlalchemy.orm import Session
 
 from infra.database.paging import Page, page
+from infra.database.queries import is_within, matches
 from infra.errors import Forbidden
 from infra.organisation.tree import Tree
-from infra.queries import is_within, matches
-from infra.schema import from_attributes
+from infra.validation.schema import from_attributes
 from services.training.completions.models import Completion
 from services.training.courses.models import Course
 from services.training.members.queries import is_void, leave_days, merged_ids

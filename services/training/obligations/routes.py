@@ -6,9 +6,9 @@ from eventlet import sleep
 from infra import clock
 from infra.database.paging import Page
 from infra.http import Raw, exports, route
-from infra.schema import dump, load
 from infra.service import Service
 from infra.service.rpc import rpc
+from infra.validation.schema import dump, load
 from services.training.obligations import queries, schemas, use_cases
 
 BATCH_SIZE = 500

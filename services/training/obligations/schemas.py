@@ -5,9 +5,9 @@ from uuid import UUID
 
 from marshmallow import fields
 
-from infra.fields import Code, Count, Day, Flag, Id, Word
 from infra.organisation.tree import ROOT
-from infra.query_strings import Paging, UnitQuery
+from infra.validation.fields import Code, Count, Day, Flag, Id, Word
+from infra.validation.query_strings import Paging, UnitQuery
 from services.training.obligations.deadlines import INTRODUCTION
 from services.training.obligations.events import OBLIGATION_KINDS, STATUSES
 

@@ -9,11 +9,11 @@ from sqlalchemy.orm import Session, aliased
 
 from infra import clock
 from infra.database import insert_ignore
-from infra.date_checks import check_not_future
+from infra.database.queries import is_within
 from infra.events import outbox
 from infra.events.event import Event, Fact
 from infra.organisation.tree import Tree
-from infra.queries import is_within
+from infra.validation.date_checks import check_not_future
 from services.training.members.elected_posts import elected_offices
 from services.training.members.locks import lock_members, store_revisions
 from services.training.obligations.deadlines import (

@@ -5,7 +5,7 @@ from sqlalchemy import String
 from sqlalchemy.orm import Mapped, mapped_column
 
 from infra.database import Instant
-from infra.idempotent_create import Replayable
+from infra.database.idempotent_create import Replayable
 
 REQUEST_FIELDS = ("member_id", "kind", "offered_on", "via")
 

@@ -3,11 +3,11 @@ from uuid import UUID
 
 from eventlet import sleep
 
-from infra.batch_results import BatchResponse
+from infra.database.idempotent_create import Outcome
 from infra.http import Created, batch, route
 from infra.http.batch import Batch, LoadedItems
-from infra.idempotent_create import Outcome
 from infra.service import Service
+from infra.validation.batch_results import BatchResponse
 from services.training.offers import schemas, use_cases
 from services.training.offers.models import Offer
 

@@ -3,7 +3,7 @@ from datetime import date, datetime
 from typing import Annotated
 from uuid import UUID
 
-from infra.fields import Code, Count, Day, Id, Moment, NewId, Text, Word
+from infra.validation.fields import Code, Count, Day, Id, Moment, NewId, Text, Word
 from services.training.obligations.events import OBLIGATION_KINDS
 
 

@@ -12,12 +12,12 @@ from sqlalchemy.orm import Session
 from infra import clock
 from infra.chunks import in_chunks
 from infra.database import for_update, insert_ignore
-from infra.date_checks import check_not_before, check_not_future
+from infra.database.idempotent_create import Outcome, create_all
+from infra.database.queries import get_row, is_within, rows_by_id
 from infra.errors import Conflict, invalid
-from infra.idempotent_create import Outcome, create_all
 from infra.ids import new_id
 from infra.organisation.tree import Tree
-from infra.queries import get_row, is_within, rows_by_id
+from infra.validation.date_checks import check_not_before, check_not_future
 from services.training.members.locks import lock_known_members
 from services.training.obligations.deadlines import LEADERS
 from services.training.obligations.member_state import MemberState, member_states

@@ -1,6 +1,6 @@
 from datetime import date, timedelta
 
-from infra.ical import Occasion, local
+from infra.formats.ical import Occasion, local
 from infra.organisation.tree import Tree
 from services.training.courses.models import Course
 from services.training.sessions.models import CourseSession

@@ -6,8 +6,8 @@ from sqlalchemy.orm import Mapped, mapped_column
 
 from infra import clock
 from infra.database import Instant
+from infra.database.idempotent_create import Replayable
 from infra.errors import Conflict
-from infra.idempotent_create import Replayable
 
 MODES = ("physical", "remote", "hybrid")
 STATUSES = ("planned", "cancelled")

@@ -4,8 +4,8 @@ from sqlalchemy import select
 from sqlalchemy.orm import Session
 
 from infra.database.paging import Page, page
+from infra.database.queries import is_within, matches
 from infra.organisation.tree import Tree
-from infra.queries import is_within, matches
 from services.training.sessions.models import CourseSession
 from services.training.sessions.schemas import SessionsQuery
 

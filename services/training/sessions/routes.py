@@ -2,11 +2,11 @@ from uuid import UUID
 
 from infra import clock
 from infra.database.paging import Page
+from infra.database.queries import get_row
+from infra.formats.ical import CONTENT_TYPE, render
 from infra.http import Created, Raw, route
-from infra.ical import CONTENT_TYPE, render
-from infra.queries import get_row
-from infra.schema import from_attributes
 from infra.service import Service
+from infra.validation.schema import from_attributes
 from services.training.courses.models import Course
 from services.training.enrolments.reviews import grade_of_session
 from services.training.enrolments.use_cases import cancel_session, fit_capacity

@@ -5,11 +5,11 @@ from uuid import UUID
 
 from marshmallow import ValidationError, fields, validate
 
-from infra.cell_suppression import MIN_PEOPLE
 from infra.clock import STOCKHOLM
-from infra.fields import Code, Count, Day, Flag, Id, Moment, NewId, Text, Word
-from infra.query_strings import UnitPageQuery
-from infra.schema import UNSET
+from infra.security.cell_suppression import MIN_PEOPLE
+from infra.validation.fields import Code, Count, Day, Flag, Id, Moment, NewId, Text, Word
+from infra.validation.query_strings import UnitPageQuery
+from infra.validation.schema import UNSET
 from services.training.sessions.models import CANCEL_REASONS, MODES, STATUSES
 
 FIRST_START = datetime(1900, 1, 2, tzinfo=STOCKHOLM)

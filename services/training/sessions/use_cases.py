@@ -4,10 +4,10 @@ from datetime import UTC
 from sqlalchemy.orm import Session
 
 from infra import clock
+from infra.database.idempotent_create import create_one
 from infra.errors import invalid
-from infra.idempotent_create import create_one
 from infra.organisation.tree import Tree
-from infra.schema import from_attributes, provided_fields
+from infra.validation.schema import from_attributes, provided_fields
 from services.training.courses.models import Course
 from services.training.sessions.models import MAX_LENGTH, CourseSession
 from services.training.sessions.schemas import SessionChange, SessionRequest

@@ -2,8 +2,8 @@ from dataclasses import dataclass
 from typing import Annotated
 from uuid import UUID
 
-from infra.fields import Code, Count, Id, Text, Word
-from infra.query_strings import UnitQuery
+from infra.validation.fields import Code, Count, Id, Text, Word
+from infra.validation.query_strings import UnitQuery
 from services.training.courses.models import COURSE_KINDS
 from services.training.study_plans.models import FIRST_YEAR, LAST_YEAR, LEVELS
 

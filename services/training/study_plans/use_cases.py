@@ -6,10 +6,10 @@ from sqlalchemy.orm import Session
 
 from infra import clock
 from infra.database import upsert_all
+from infra.database.queries import get_row, is_within
 from infra.errors import Conflict, invalid
 from infra.organisation.tree import Tree
-from infra.queries import get_row, is_within
-from infra.schema import from_attributes
+from infra.validation.schema import from_attributes
 from services.training.courses.models import Course
 from services.training.sessions.models import CourseSession
 from services.training.study_plans import schemas

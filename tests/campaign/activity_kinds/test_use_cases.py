@@ -9,7 +9,7 @@ from sqlalchemy.orm import Session
 
 from infra import clock
 from infra.errors import Conflict
-from infra.query_strings import Paging
+from infra.validation.query_strings import Paging
 from services.campaign.activity_kinds.schemas import ActivityKindRequest
 from services.campaign.activity_kinds.use_cases import add_kind, list_kinds
 from tests.campaign.activities.sample_activities import (

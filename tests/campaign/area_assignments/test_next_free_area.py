@@ -9,8 +9,8 @@ import pytest
 
 from infra import clock
 from infra.database import Database
+from infra.database.queries import get_row
 from infra.errors import Conflict, Invalid
-from infra.queries import get_row
 from services.campaign.activities.queries import get_activity
 from services.campaign.activities.use_cases import cancel_activity
 from services.campaign.areas.models import Area

@@ -14,9 +14,9 @@ from sqlalchemy import text
 
 from infra import clock
 from infra.database import Database
+from infra.database.queries import get_row
 from infra.errors import Conflict, Invalid, Problem
 from infra.organisation import units
-from infra.queries import get_row
 from services.campaign.area_assignments.expiry import expire_assignments
 from services.campaign.area_assignments.queries import assigned_conflict
 from services.campaign.area_assignments.schemas import AreaAssignmentRequest, ReleaseRequest

@@ -9,8 +9,8 @@ from uuid import UUID, uuid4
 import pytest
 
 from infra.database import Database
+from infra.database.queries import get_row
 from infra.errors import Conflict, Invalid
-from infra.queries import get_row
 from services.campaign.area_assignments.history import assignment_at, assignments_of_areas
 from services.campaign.area_assignments.models import AreaAssignment
 from services.campaign.area_assignments.use_cases import erase_assignees, reassign_areas

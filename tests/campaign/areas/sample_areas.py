@@ -14,10 +14,10 @@ from sqlalchemy.orm import Session
 
 from infra import clock
 from infra.database import Database
+from infra.database.queries import get_row
 from infra.events.event import Event
 from infra.events.outbox import OutboxRow
 from infra.organisation import units
-from infra.queries import get_row
 from services.campaign.activities.models import Activity
 from services.campaign.area_assignments.models import AreaAssignment
 from services.campaign.area_assignments.next_free_area import (

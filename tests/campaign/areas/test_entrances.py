@@ -9,10 +9,10 @@ from uuid import UUID
 import pytest
 
 from infra.database import Database
+from infra.database.queries import get_row
 from infra.errors import Conflict, Invalid
 from infra.organisation import units
-from infra.queries import get_row
-from infra.schema import load
+from infra.validation.schema import load
 from services.campaign.area_assignments.held_areas import list_held_areas
 from services.campaign.areas.models import Area
 from services.campaign.areas.schemas import AreaChange, AreaRequest, Entrance

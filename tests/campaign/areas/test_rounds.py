@@ -7,8 +7,8 @@ from uuid import UUID
 import pytest
 
 from infra.database import Database
+from infra.database.queries import get_row
 from infra.errors import Conflict
-from infra.queries import get_row
 from services.campaign.areas.models import Area
 from services.campaign.areas.use_cases import begin_round
 from tests.campaign.areas.sample_areas import NOW, assign, at, drawn, made, release

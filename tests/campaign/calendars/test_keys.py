@@ -8,7 +8,7 @@ import pytest
 from sqlalchemy.orm import Session
 
 from infra.errors import Conflict, Invalid, NotFound, Unauthorized
-from infra.query_strings import UnitPageQuery
+from infra.validation.query_strings import UnitPageQuery
 from services.campaign.calendars.keys import check_key, create_key, list_keys, revoke_key
 from tests.campaign.wheel.sample_wheel import opened, tree
 

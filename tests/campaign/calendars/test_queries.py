@@ -9,7 +9,7 @@ import pytest
 from sqlalchemy.orm import Session
 
 from infra import clock
-from infra.ical import Occasion
+from infra.formats.ical import Occasion
 from services.campaign.calendars.queries import calendar_entries
 from services.campaign.wheel.adaptations import adapt_entry
 from services.campaign.wheel.entries import withdraw_entry

@@ -9,9 +9,9 @@ import pytest
 from sqlalchemy.orm import Session
 
 from infra import clock
+from infra.database.queries import get_row
 from infra.errors import Invalid
 from infra.organisation.units import load_tree
-from infra.queries import get_row
 from services.campaign.campaigns.inactive_branches import list_inactive_branches
 from services.campaign.campaigns.models import Campaign
 from services.campaign.conversations.void import void_conversation

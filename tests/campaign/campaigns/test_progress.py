@@ -11,9 +11,9 @@ import pytest
 from sqlalchemy.orm import Session
 
 from infra import clock
+from infra.database.queries import get_row
 from infra.errors import Invalid
 from infra.organisation.units import load_tree
-from infra.queries import get_row
 from services.campaign.campaigns.goals import set_campaign_goal
 from services.campaign.campaigns.models import Campaign
 from services.campaign.campaigns.progress import campaign_progress

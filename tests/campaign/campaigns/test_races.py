@@ -13,10 +13,10 @@ from sqlalchemy.orm import Session
 from infra import clock
 from infra.database import Database
 from infra.database.paging import Page
+from infra.database.queries import get_row
 from infra.errors import Conflict
 from infra.organisation.units import load_tree
-from infra.queries import get_row
-from infra.query_strings import UnitPageQuery
+from infra.validation.query_strings import UnitPageQuery
 from services.campaign.campaigns.goals import set_campaign_goal
 from services.campaign.campaigns.inactive_branches import list_inactive_branches
 from services.campaign.campaigns.models import Campaign

@@ -12,9 +12,9 @@ from sqlalchemy import event
 from sqlalchemy.orm import Session
 
 from infra import clock
+from infra.database.queries import get_row
 from infra.errors import Conflict, Invalid, NotFound
 from infra.organisation.units import load_tree
-from infra.queries import get_row
 from services.campaign.campaigns.models import Campaign
 from services.campaign.campaigns.schemas import CampaignChange, CampaignsQuery
 from services.campaign.campaigns.use_cases import change_campaign, list_campaigns

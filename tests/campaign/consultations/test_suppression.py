@@ -7,8 +7,8 @@ from itertools import product
 from hypothesis import given
 from hypothesis import strategies as st
 
-from infra.cell_suppression import MIN_PEOPLE, Numbers, total
 from infra.organisation.tree import Node, Tree
+from infra.security.cell_suppression import MIN_PEOPLE, Numbers, total
 from services.campaign.consultations.suppression import SuppressedCounts, suppress_small_counts
 from tests.example_counts import tried
 

@@ -12,10 +12,10 @@ from sqlalchemy.orm import Session
 
 from infra import clock
 from infra.database import Database
+from infra.database.queries import get_row
 from infra.errors import Conflict
 from infra.organisation import units
 from infra.organisation.tree import Tree
-from infra.queries import get_row
 from services.campaign.conversations.former_volunteers import (
     erase_volunteers,
     reassign_conversations,

@@ -5,7 +5,7 @@ from pathlib import Path
 import pytest
 
 from infra.errors import NotFound
-from infra.query_strings import Paging
+from infra.validation.query_strings import Paging
 from services.campaign.campaigns.models import METHODS
 from services.campaign.guides.schemas import GuideRequest
 from services.campaign.guides.use_cases import list_guides, replace_guide

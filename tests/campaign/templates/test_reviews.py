@@ -11,7 +11,7 @@ from sqlalchemy.orm import Session
 
 from infra import clock
 from infra.errors import Forbidden, Invalid
-from infra.query_strings import Paging
+from infra.validation.query_strings import Paging
 from services.campaign.templates.models import Template
 from services.campaign.templates.reviews import (
     describe_template,

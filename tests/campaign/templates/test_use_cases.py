@@ -9,8 +9,8 @@ from uuid import uuid4
 import pytest
 from sqlalchemy.orm import Session
 
+from infra.database.queries import get_row
 from infra.errors import Conflict, Forbidden, Invalid, NotFound
-from infra.queries import get_row
 from services.campaign.templates.models import Template
 from services.campaign.templates.queries import (
     get_version,

@@ -13,7 +13,7 @@ from infra import clock
 from infra.database import Database
 from infra.errors import Invalid
 from infra.organisation import units
-from infra.schema import from_attributes
+from infra.validation.schema import from_attributes
 from services.campaign.conversations.models import Conversation, TopicCount
 from services.campaign.conversations.schemas import ConversationRequest
 from services.campaign.conversations.void import correct_conversation

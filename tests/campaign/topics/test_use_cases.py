@@ -11,7 +11,7 @@ from sqlalchemy.orm import Session
 from infra.database import Database
 from infra.errors import Invalid
 from infra.organisation import units
-from infra.query_strings import Paging
+from infra.validation.query_strings import Paging
 from samtal.demo.conversations import TOPICS
 from services.campaign.conversations.schemas import ConversationRequest
 from services.campaign.conversations.use_cases import log_conversation, log_conversations

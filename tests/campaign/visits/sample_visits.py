@@ -12,9 +12,9 @@ from sqlalchemy import select
 from sqlalchemy.orm import Session
 
 from infra.database import Database
+from infra.database.idempotent_create import Outcome
 from infra.events.event import Event
 from infra.events.outbox import OutboxRow
-from infra.idempotent_create import Outcome
 from infra.organisation import units
 from services.campaign.area_assignments.models import AreaAssignment
 from services.campaign.areas.models import Area

@@ -9,8 +9,8 @@ from sqlalchemy import select
 
 from infra import clock
 from infra.database import Database
+from infra.database.queries import get_row
 from infra.organisation import units
-from infra.queries import get_row
 from services.campaign.area_assignments.models import AreaAssignment
 from services.campaign.area_assignments.schemas import AreaAssignmentRequest
 from services.campaign.area_assignments.use_cases import assign_area

@@ -9,9 +9,9 @@ import pytest
 from sqlalchemy.orm import Session
 
 from infra.database import Database
+from infra.database.queries import get_row
 from infra.errors import Conflict
-from infra.queries import get_row
-from infra.query_strings import UnitPageQuery
+from infra.validation.query_strings import UnitPageQuery
 from services.campaign.calendars.keys import create_key, list_keys
 from services.campaign.calendars.queries import calendar_entries
 from services.campaign.templates.queries import list_templates

@@ -11,9 +11,9 @@ import pytest
 from sqlalchemy.orm import Session
 
 from infra import clock
+from infra.database.queries import get_row
 from infra.errors import Conflict, Invalid, NotFound
-from infra.queries import get_row
-from infra.query_strings import UnitPageQuery
+from infra.validation.query_strings import UnitPageQuery
 from services.campaign.wheel.models import Wheel
 from services.campaign.wheel.queries import list_wheels
 from services.campaign.wheel.schemas import WheelPhase

@@ -12,7 +12,7 @@ from sqlalchemy.orm import Session
 from infra import clock
 from infra.errors import Conflict, Invalid
 from infra.organisation.units import load_tree
-from infra.query_strings import UnitPageQuery
+from infra.validation.query_strings import UnitPageQuery
 from services.campaign.conversations.use_cases import log_conversations
 from services.campaign.conversations.void import void_conversation
 from services.campaign.workplaces.schemas import WorkplaceRequest

@@ -3,7 +3,7 @@
 `green_databases.py postgresql URL` or `green_databases.py sqlite URL` prints what it saw as JSON.
 """
 
-import infra.runner  # noqa: F401, I001  it patches the standard library, so it comes first
+import infra.startup.runner  # noqa: F401, I001  it patches the standard library, so it comes first
 
 import json
 import sys

@@ -15,7 +15,7 @@ from infra.events.feed import LocalFeed
 from infra.events.feed_reader import FeedReader
 from infra.events.lag_report import LagReport
 from infra.events.subscription import Handler, Subscription
-from infra.query_strings import Paging
+from infra.validation.query_strings import Paging
 from tests.infra.takes import TYPE, Takes, bodies, letters, make_due
 from tests.typed_requests import request_of
 

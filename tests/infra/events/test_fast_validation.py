@@ -9,7 +9,7 @@ from hypothesis import strategies as st
 from marshmallow import Schema, ValidationError, fields, post_load, validates
 
 from infra.events.fast_validation import FastSchema, make_fast
-from infra.fields import Code, Count, Data, Day, Flag, Id, Text, UnitData, Word
+from infra.validation.fields import Code, Count, Data, Day, Flag, Id, Text, UnitData, Word
 from services.metrics.counting import schemas as counting_schemas
 from services.metrics.counting.schemas import ConversationData, ObligationData, TransferredData
 from services.training.members.schemas import JoinedData, LeftData, MergedData

@@ -5,11 +5,11 @@ from dataclasses import dataclass
 from typing import Annotated, Any
 from uuid import UUID
 
-from infra.batch_results import BatchResponse
-from infra.fields import Count
+from infra.database.idempotent_create import Outcome
 from infra.http.batch import PART_ITEMS, LoadedItems, store_items
-from infra.idempotent_create import Outcome
-from infra.schema import MAX_ERRORS
+from infra.validation.batch_results import BatchResponse
+from infra.validation.fields import Count
+from infra.validation.schema import MAX_ERRORS
 
 
 @dataclass(frozen=True, kw_only=True)

@@ -8,8 +8,8 @@ from werkzeug.test import EnvironBuilder
 from werkzeug.wrappers import Request as HttpRequest
 
 from infra.errors import Invalid
-from infra.fields import Text
 from infra.http.requests import load_headers
+from infra.validation.fields import Text
 
 
 @dataclass(frozen=True, kw_only=True)

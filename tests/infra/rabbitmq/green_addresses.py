@@ -3,7 +3,7 @@
 `green_addresses.py URI` publishes by an exchange, and as the operator into the queue itself.
 """
 
-import infra.runner  # noqa: F401, I001  it patches the standard library, so it comes first
+import infra.startup.runner  # noqa: F401, I001  it patches the standard library, so it comes first
 
 import sys
 

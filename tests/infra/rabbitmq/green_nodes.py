@@ -1,6 +1,6 @@
 """Run in a process of its own, patched as a service is: which node answers, each time?"""
 
-import infra.runner  # noqa: F401, I001  it patches the standard library, so it comes first
+import infra.startup.runner  # noqa: F401, I001  it patches the standard library, so it comes first
 
 import sys
 

@@ -3,7 +3,7 @@
 `green_patience.py URIS` tries twenty times, and for days, then takes the node for good.
 """
 
-import infra.runner  # noqa: F401, I001  it patches the standard library, so it comes first
+import infra.startup.runner  # noqa: F401, I001  it patches the standard library, so it comes first
 
 import json
 import sys

@@ -12,7 +12,7 @@ from infra import clock
 from infra.database import Database
 from infra.errors import Conflict, Invalid, NotFound
 from infra.organisation.units import load_tree
-from infra.schema import from_attributes
+from infra.validation.schema import from_attributes
 from services.membership.assignments.models import Assignment
 from services.membership.assignments.queries import first_assignment_day, list_assignments
 from services.membership.assignments.schemas import AssignmentRequest, AssignmentsQuery

@@ -10,8 +10,8 @@ from sqlalchemy.orm import Session
 
 from infra import clock
 from infra.database import Database
+from infra.database.queries import get_row
 from infra.errors import Conflict, Forbidden, Invalid, NotFound
-from infra.queries import get_row
 from services.membership.duplicates.merge import merge_members
 from services.membership.members import joins as members_joins
 from services.membership.members.models import Member, PastMembership

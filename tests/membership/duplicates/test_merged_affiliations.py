@@ -3,7 +3,7 @@
 import pytest
 
 from infra.database import Database
-from infra.queries import get_row
+from infra.database.queries import get_row
 from services.membership.duplicates.merge import merge_members
 from services.membership.members.joins import join
 from services.membership.members.models import Member

@@ -11,7 +11,7 @@ from sqlalchemy.orm import Session
 
 from infra.database import Database
 from infra.errors import Forbidden, Invalid
-from infra.query_strings import UnitPageQuery
+from infra.validation.query_strings import UnitPageQuery
 from services.membership.duplicates.merge import dismiss_duplicate
 from services.membership.duplicates.models import REASONS
 from services.membership.duplicates.queries import MAX_SHARING, list_duplicates

@@ -7,8 +7,8 @@ import pytest
 
 from infra import clock, context
 from infra.database import Database
+from infra.database.queries import get_row
 from infra.errors import Conflict
-from infra.queries import get_row
 from services.membership.assignments.models import Assignment
 from services.membership.assignments.queries import lock_open_assignments
 from services.membership.duplicates.merge import merge_members

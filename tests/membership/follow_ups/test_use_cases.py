@@ -10,9 +10,9 @@ from sqlalchemy import event
 
 from infra import clock
 from infra.database import Database
+from infra.database.queries import get_row
 from infra.errors import Conflict, Invalid, NotFound
 from infra.organisation.units import load_tree
-from infra.queries import get_row
 from services.membership.checks import reaches_all
 from services.membership.commitments.fact_counts import count_facts
 from services.membership.commitments.use_cases import fulfil_commitment

@@ -9,7 +9,7 @@ import pytest
 from infra.database import Database
 from infra.errors import Conflict, Invalid
 from infra.organisation.units import load_tree
-from infra.query_strings import Paging
+from infra.validation.query_strings import Paging
 from services.membership.harassment.models import HarassmentContacts, HarassmentReport
 from services.membership.harassment.schemas import HarassmentReportRequest
 from services.membership.harassment.use_cases import (

@@ -8,7 +8,7 @@ from uuid import UUID, uuid4
 from sqlalchemy import func, select, update
 
 from infra.database import Database
-from infra.queries import get_row
+from infra.database.queries import get_row
 from services.membership.journeys.models import Journey, OwedTraining
 from services.membership.journeys.queries import describe_journey, journey_steps
 from services.membership.journeys.use_cases import (

@@ -9,8 +9,8 @@ import pytest
 from infra import clock
 from infra.context import Context, working_on
 from infra.database import Database
+from infra.database.queries import get_row
 from infra.errors import Conflict, Forbidden, Invalid
-from infra.queries import get_row
 from services.membership.assignments.queries import lock_open_assignments
 from services.membership.members.corrections import correct_membership, void_leave
 from services.membership.members.models import Member

@@ -12,7 +12,7 @@ from sqlalchemy.orm import Session
 from infra.database import Database
 from infra.errors import Conflict, Invalid
 from infra.organisation.units import load_tree
-from infra.query_strings import UnitPageQuery
+from infra.validation.query_strings import UnitPageQuery
 from services.membership.duplicates.merge import dismiss_duplicate, merge_members
 from services.membership.duplicates.queries import list_duplicates
 from services.membership.duplicates.schemas import DifferentRequest

@@ -11,8 +11,8 @@ from sqlalchemy import select
 
 from infra import clock
 from infra.database import Database
+from infra.database.queries import get_row
 from infra.errors import Conflict, Invalid, NotFound
-from infra.queries import get_row
 from services.membership.members.events import LEAVE_REASONS
 from services.membership.members.joins import join
 from services.membership.members.models import Member, PastMembership

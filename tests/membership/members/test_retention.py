@@ -13,8 +13,8 @@ from hypothesis import strategies as st
 
 from infra import clock
 from infra.database import Database
+from infra.database.queries import get_row
 from infra.organisation.units import load_tree
-from infra.queries import get_row
 from services.membership.members import joins as members_joins
 from services.membership.members.models import Member, PastMembership
 from services.membership.members.retention import retention_by_year

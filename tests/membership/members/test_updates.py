@@ -10,9 +10,9 @@ from sqlalchemy import text
 
 from infra import clock
 from infra.database import Database
+from infra.database.queries import get_row
 from infra.errors import Conflict, Invalid, NotFound
-from infra.queries import get_row
-from infra.schema import load
+from infra.validation.schema import load
 from services.membership.members.joins import join
 from services.membership.members.models import PERSONAL_FIELDS, Member
 from services.membership.members.schemas import (

@@ -10,9 +10,9 @@ from sqlalchemy import func, select, text
 
 from infra import clock
 from infra.database import Database
+from infra.database.idempotent_create import Outcome
+from infra.database.queries import get_row
 from infra.errors import Conflict, Invalid, NotFound
-from infra.idempotent_create import Outcome
-from infra.queries import get_row
 from services.membership.members import joins as members_joins
 from services.membership.members.models import Member
 from services.membership.members.schemas import (

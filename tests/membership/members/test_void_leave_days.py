@@ -1,7 +1,7 @@
 from datetime import date
 
 from infra.database import Database
-from infra.queries import get_row
+from infra.database.queries import get_row
 from services.membership.assignments.use_cases import start_assignment
 from services.membership.members.corrections import void_leave
 from services.membership.members.joins import join

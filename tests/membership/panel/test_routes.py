@@ -10,8 +10,8 @@ import pytest
 import requests
 
 from infra import clock
-from infra.cell_suppression import MIN_PANEL_ANSWERS
 from infra.security.auth import SCOPES
+from infra.security.cell_suppression import MIN_PANEL_ANSWERS
 from services.access.roles import ROLES
 from tests import fork_server
 from tests.membership.requests import post

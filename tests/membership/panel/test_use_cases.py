@@ -15,7 +15,7 @@ from sqlalchemy import select, text
 from infra import clock
 from infra.database import Base, Database
 from infra.errors import Conflict, Invalid, NotFound
-from infra.query_strings import Paging
+from infra.validation.query_strings import Paging
 from services.membership.panel.models import QUESTIONS, Drawn, Invitation, Tally, Wave
 from services.membership.panel.publication import answers_to_publish
 from services.membership.panel.queries import list_waves, waves_with_counts

@@ -12,7 +12,7 @@ from sqlalchemy.exc import DBAPIError
 
 from infra.database import Database
 from infra.errors import Invalid
-from infra.query_strings import Paging
+from infra.validation.query_strings import Paging
 from services.membership.duplicates.queries import merged_ids_of
 from services.membership.members.joins import join
 from services.membership.members.models import Member

@@ -10,9 +10,9 @@ from uuid import uuid4
 import pytest
 
 from infra.database import Database
+from infra.database.idempotent_create import ID_IN_USE
 from infra.errors import Conflict
-from infra.idempotent_create import ID_IN_USE
-from infra.schema import load
+from infra.validation.schema import load
 from services.membership.checks import reaches_all
 from services.membership.follow_ups.schemas import FollowUpRequest
 from services.membership.follow_ups.use_cases import create_follow_up

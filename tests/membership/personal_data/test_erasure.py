@@ -10,8 +10,8 @@ from sqlalchemy import select, update
 from sqlalchemy.orm import Session
 
 from infra.database import Database
+from infra.database.queries import get_row
 from infra.errors import Conflict, NotFound
-from infra.queries import get_row
 from services.membership.checks import reaches_all
 from services.membership.duplicates.merge import merge_members
 from services.membership.members import joins as members_joins

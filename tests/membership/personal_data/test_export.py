@@ -8,9 +8,9 @@ import pytest
 from sqlalchemy import LargeBinary, update
 from sqlalchemy.orm import Session
 
-from infra import json
 from infra.database import Database
 from infra.errors import NotFound
+from infra.formats import json
 from services.membership.members.joins import join
 from services.membership.members.models import PERSONAL_FIELDS, Member, PastMembership
 from services.membership.members.schemas import TransferRequest

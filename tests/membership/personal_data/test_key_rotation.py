@@ -12,7 +12,7 @@ from cryptography.fernet import Fernet
 from sqlalchemy import LargeBinary, Table, delete, update
 
 from infra.database import Base, Database
-from infra.queries import get_row
+from infra.database.queries import get_row
 from infra.security.encryption import BlindIndex, Cipher
 from services.membership.checks import reaches_all
 from services.membership.members.joins import join

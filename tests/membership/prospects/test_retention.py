@@ -6,9 +6,10 @@ from uuid import uuid4
 import pytest
 from sqlalchemy import func, select, text
 
-from infra import clock, json
+from infra import clock
 from infra.database import Database
 from infra.errors import Conflict, Invalid, NotFound
+from infra.formats import json
 from infra.organisation.units import load_tree
 from services.membership.interest_form.models import InterestKey
 from services.membership.interest_form.schemas import InterestRequest

@@ -8,11 +8,11 @@ from uuid import UUID, uuid4
 import pytest
 
 from infra import clock
-from infra.batch_results import DIFFERS
 from infra.database import Database
-from infra.idempotent_create import Outcome
-from infra.queries import get_row
-from infra.schema import load
+from infra.database.idempotent_create import Outcome
+from infra.database.queries import get_row
+from infra.validation.batch_results import DIFFERS
+from infra.validation.schema import load
 from services.membership.checks import reaches_all
 from services.membership.duplicates.merge import merge_members
 from services.membership.members.models import Member

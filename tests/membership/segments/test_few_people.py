@@ -12,8 +12,8 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from infra import cell_suppression
-from infra.cell_suppression import MIN_PEOPLE, Numbers, add, are_large, total
+from infra.security import cell_suppression
+from infra.security.cell_suppression import MIN_PEOPLE, Numbers, add, are_large, total
 from services.membership.segments import published_numbers
 from services.membership.segments.published_numbers import Cell, Place, Publication
 from tests.example_counts import tried

@@ -4,7 +4,7 @@ import pytest
 
 from infra.database import Database
 from infra.errors import Conflict
-from infra.schema import load
+from infra.validation.schema import load
 from services.membership.members.models import Member
 from services.membership.members.schemas import MemberPatch
 from services.membership.members.updates import update_member

@@ -1,6 +1,6 @@
 """Which districts have numbers of their own, and when published numbers are replaced."""
 
-from infra.cell_suppression import Numbers
+from infra.security.cell_suppression import Numbers
 from services.membership.segments.published_numbers import (
     Cell,
     Place,

@@ -14,9 +14,9 @@ from sqlalchemy.orm import Session
 
 from infra import context
 from infra.database import Database
+from infra.database.queries import get_row
 from infra.organisation.tree import Tree
 from infra.organisation.units import load_tree
-from infra.queries import get_row
 from services.membership.members.corrections import void_leave
 from services.membership.members.joins import join_all
 from services.membership.members.models import Member

@@ -10,9 +10,9 @@ from sqlalchemy import select
 
 from infra import clock
 from infra.database import Database
+from infra.database.queries import get_row
 from infra.errors import Conflict, Invalid, NotFound
 from infra.organisation.units import TreeVersion, Unit, VersionCache, load_tree
-from infra.queries import get_row
 from services.membership.assignments.models import Assignment
 from services.membership.members import joins as members_joins
 from services.membership.members.models import Member

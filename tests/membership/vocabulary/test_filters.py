@@ -8,7 +8,7 @@ from infra import clock
 from infra.database import Database
 from infra.errors import Invalid
 from infra.organisation.units import load_tree
-from infra.schema import load
+from infra.validation.schema import load
 from services.membership.journeys.new_members import list_new_members
 from services.membership.journeys.schemas import WelcomeQuery
 from services.membership.members.queries import list_lapsing, list_members

@@ -9,8 +9,8 @@ from sqlalchemy import event
 from infra.database import Database
 from infra.errors import Conflict, Invalid
 from infra.organisation.topics import ALIASES
-from infra.query_strings import Paging
-from infra.schema import load
+from infra.validation.query_strings import Paging
+from infra.validation.schema import load
 from services.campaign.topics.use_cases import add_topics, list_topics
 from services.membership.members.joins import join_all
 from services.membership.members.schemas import MemberPatch

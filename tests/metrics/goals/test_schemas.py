@@ -1,7 +1,7 @@
 """What a response about goals looks like as JSON."""
 
-from infra import json
-from infra.schema import dump
+from infra.formats import json
+from infra.validation.schema import dump
 from services.metrics.goals.schemas import RemainderResponse
 
 

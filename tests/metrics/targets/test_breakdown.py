@@ -12,7 +12,7 @@ from infra.database import Database
 from infra.errors import Conflict, Invalid
 from infra.events.outbox import OutboxRow
 from infra.organisation.tree import Node, Tree
-from infra.query_strings import Paging
+from infra.validation.query_strings import Paging
 from services.metrics.counters.models import DayCounter, Increment, YearCounter
 from services.metrics.counters.use_cases import add_increments, load_history
 from services.metrics.goals.period import Period

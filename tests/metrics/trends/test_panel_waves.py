@@ -12,11 +12,11 @@ from hypothesis import given
 from hypothesis import strategies as st
 
 from infra import clock
-from infra.cell_suppression import MIN_PANEL_ANSWERS
 from infra.errors import Invalid
 from infra.events.feed_table import Entry
 from infra.events.rebuild import Rebuilds
 from infra.organisation import units
+from infra.security.cell_suppression import MIN_PANEL_ANSWERS
 from services.metrics.goals.programme import GOALS
 from services.metrics.trends.panel_waves import is_more_than_noise, panel_waves, share_interval
 from services.metrics.trends.schemas import WaveResponse

@@ -9,7 +9,7 @@ from sqlalchemy.orm import Session
 from infra.database import Database
 from infra.errors import Invalid
 from infra.organisation.tree import Node, Tree
-from infra.schema import load
+from infra.validation.schema import load
 from services.metrics.counters.models import Increment
 from services.metrics.counters.use_cases import add_increments, load_history
 from services.metrics.goals.period import Period

@@ -11,9 +11,9 @@ from icalendar import Calendar
 from sqlalchemy.orm import Session
 
 from infra import clock
+from infra.database.queries import get_row
 from infra.errors import NotFound
 from infra.organisation import units
-from infra.queries import get_row
 from services.training.calendars.models import ParticipantCalendar
 from services.training.calendars.use_cases import create_calendar
 from services.training.service import TrainingService

@@ -8,9 +8,9 @@ import pytest
 from sqlalchemy.orm import Session
 
 from infra import clock
+from infra.database.queries import get_row
 from infra.errors import Conflict, Forbidden, Invalid
 from infra.organisation.tree import Tree
-from infra.queries import get_row
 from services.training.calendars.use_cases import calendar_entries
 from services.training.completions.schemas import CompletionRequest
 from services.training.completions.use_cases import complete_course

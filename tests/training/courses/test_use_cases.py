@@ -7,9 +7,9 @@ import pytest
 from sqlalchemy.orm import Session
 
 from infra import clock
+from infra.database.queries import get_row
 from infra.errors import Conflict, Invalid, NotFound
 from infra.organisation.tree import Tree
-from infra.queries import get_row
 from services.training.courses.models import Course
 from services.training.courses.queries import list_courses, required_courses
 from services.training.courses.schemas import CourseRequest, CoursesQuery

@@ -10,9 +10,9 @@ from sqlalchemy.orm import Session
 
 from infra import clock
 from infra.database import Database
+from infra.database.queries import get_row
 from infra.errors import Invalid
 from infra.organisation import units
-from infra.queries import get_row
 from services.training.courses.models import Course
 from services.training.courses.use_cases import require_courses
 from services.training.enrolments.use_cases import enrol_members, withdraw_enrolment

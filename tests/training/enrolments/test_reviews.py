@@ -8,9 +8,9 @@ from sqlalchemy.orm import Session
 
 from infra import clock
 from infra.context import Context, working_on
+from infra.database.queries import get_row
 from infra.errors import Conflict, Invalid
 from infra.organisation.tree import Tree
-from infra.queries import get_row
 from services.training.courses.models import Course
 from services.training.enrolments.reviews import (
     SUPPRESSED,

@@ -7,9 +7,9 @@ import pytest
 from sqlalchemy.orm import Session
 
 from infra import clock
+from infra.database.queries import get_row
 from infra.errors import Conflict, Invalid, NotFound
 from infra.organisation.tree import Tree
-from infra.queries import get_row
 from services.training.courses.models import Course
 from services.training.enrolments.queries import list_enrolments
 from services.training.enrolments.schemas import EnrolmentsQuery

@@ -7,9 +7,9 @@ from uuid import uuid4
 
 import pytest
 
-from infra import json
 from infra.database import Database
 from infra.events.event import Event
+from infra.formats import json
 from services.training.obligations.deadline_run import mark_overdue
 from services.training.obligations.events import ObligationOverdue
 from services.training.offers.schemas import OfferRequest

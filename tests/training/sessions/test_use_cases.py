@@ -9,10 +9,10 @@ from icalendar import Calendar
 from sqlalchemy.orm import Session
 
 from infra import clock
+from infra.database.queries import get_row
 from infra.errors import Conflict, Invalid, NotFound
-from infra.ical import render
+from infra.formats.ical import render
 from infra.organisation.tree import Tree
-from infra.queries import get_row
 from services.training.courses.models import Course
 from services.training.sessions.calendar import calendar_entry
 from services.training.sessions.models import CourseSession

@@ -8,9 +8,9 @@ import pytest
 
 from infra import clock
 from infra.database import Database
+from infra.database.idempotent_create import ID_IN_USE, Outcome, create_all, create_one
 from infra.errors import Conflict, Invalid, Problem
 from infra.events.dead_letters import DeadLetter
-from infra.idempotent_create import ID_IN_USE, Outcome, create_all, create_one
 
 ONE, TWO, THREE = (UUID(int=n) for n in (1, 2, 3))
 

@@ -6,7 +6,7 @@ from typing import Annotated
 
 from marshmallow import ValidationError
 
-from infra.fields import Day, QueryCount, Text, Within
+from infra.validation.fields import Day, QueryCount, Text, Within
 
 
 @dataclass(frozen=True, kw_only=True)

@@ -28,7 +28,7 @@ from infra.observability import logging, telemetry, tracing  # noqa: E402
 from infra.service import Container, Service  # noqa: E402
 
 psycopg_eventlet.install()
-log = structlog.get_logger("infra.runner")
+log = structlog.get_logger("infra.startup.runner")
 
 REPEATS_INTERVAL_SECONDS = 60.0
 """Time between two log lines that count a repeated warning."""

@@ -14,7 +14,7 @@ from typing import Any, TypeVar, get_args, get_type_hints
 from marshmallow import RAISE, Schema, ValidationError, fields, missing, post_load, validate
 
 from infra.errors import Invalid
-from infra.fields import safe_field_name
+from infra.validation.fields import safe_field_name
 
 Loaded = TypeVar("Loaded")
 

@@ -4,7 +4,7 @@ from typing import Any
 
 from marshmallow import validate
 
-from infra.fields import Text
+from infra.validation.fields import Text
 
 LABEL = r"(?:[^\d@]*\d){0,4}[^\d@]*\Z"
 

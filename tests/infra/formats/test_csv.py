@@ -8,7 +8,7 @@ from typing import Any
 
 import pytest
 
-from infra.csv import lines
+from infra.formats.csv import lines
 
 
 def read(rows: list[list[Any]], delimiter: str = ",") -> list[list[str]]:

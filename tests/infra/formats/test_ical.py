@@ -7,7 +7,7 @@ import pytest
 from icalendar import Calendar, Event, Timezone
 
 from infra.clock import STOCKHOLM
-from infra.ical import Occasion, render
+from infra.formats.ical import Occasion, render
 
 TODAY = date(2027, 3, 10)
 MEETING = Occasion(

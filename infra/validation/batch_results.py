@@ -7,8 +7,8 @@ from uuid import UUID
 
 from marshmallow import fields
 
-from infra.fields import Count, Id, Text, Word
-from infra.schema import UNSET, ListOf
+from infra.validation.fields import Count, Id, Text, Word
+from infra.validation.schema import UNSET, ListOf
 
 DIFFERS = "Differs from what is stored."
 """The error of each field that differs, in a batch that compares."""

@@ -7,9 +7,9 @@ from pathlib import Path
 
 import pytest
 
-from infra import preflight
 from infra.config import Config, load
 from infra.errors import ConfigError
+from infra.startup import preflight
 
 
 @pytest.fixture

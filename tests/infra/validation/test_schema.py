@@ -7,8 +7,8 @@ import pytest
 from marshmallow import fields
 
 from infra.errors import Invalid
-from infra.fields import Count, Items, Text
-from infra.schema import MAX_ERRORS, load, nested
+from infra.validation.fields import Count, Items, Text
+from infra.validation.schema import MAX_ERRORS, load, nested
 
 validated: list[str] = []
 

@@ -3,7 +3,7 @@
 from hypothesis import given
 from hypothesis import strategies as st
 
-from infra.apportion import apportion
+from infra.organisation.apportion import apportion
 from tests.example_counts import tried
 
 

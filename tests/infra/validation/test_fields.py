@@ -3,7 +3,7 @@
 import pytest
 from marshmallow import ValidationError
 
-from infra.fields import Text, UnitData
+from infra.validation.fields import Text, UnitData
 
 LINE, LINES = Text(), Text(high=1000)
 NEVER = ["\x00", "\x07", "\v", "\f", "\x1b", "\x7f", "\x85", "\u2028", "\u2029", "\ud800", "a\rb"]

@@ -1,0 +1,1 @@
+"""Marshmallow fields and schemas for requests, responses and events."""

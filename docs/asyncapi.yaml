@@ -2507,7 +2507,7 @@ components:
     campaign.activity_held.v1:
       name: campaign.activity_held.v1
       title: activity_held
-      summary: An activity was held, or its attendance has changed. The highest version is valid.
+      summary: An activity was held, or its attendance changed.
       contentType: application/json
       payload:
         allOf:
@@ -2548,7 +2548,7 @@ components:
     campaign.activity_planned.v1:
       name: campaign.activity_planned.v1
       title: activity_planned
-      summary: An activity was planned or changed. The event with the highest version is valid.
+      summary: An activity was planned or changed.
       contentType: application/json
       payload:
         allOf:
@@ -2627,7 +2627,7 @@ components:
     campaign.area_expiring.v1:
       name: campaign.area_expiring.v1
       title: area_expiring
-      summary: An assignment ends in a day or less, at `until`. Published once per assignment.
+      summary: An assignment expires within 24 hours, at `until`. Published once per assignment.
       contentType: application/json
       payload:
         allOf:
@@ -2738,7 +2738,7 @@ components:
     campaign.consultation_answered.v1:
       name: campaign.consultation_answered.v1
       title: consultation_answered
-      summary: A member of the unit answered a consultation. The event has no member and no answer.
+      summary: A member of the unit answered a consultation.
       contentType: application/json
       payload:
         allOf:
@@ -2772,7 +2772,7 @@ components:
     campaign.consultation_closed.v1:
       name: campaign.consultation_closed.v1
       title: consultation_closed
-      summary: A consultation has closed. `results` are of the party and its districts.
+      summary: A consultation has closed. `results` covers the whole party and each district.
       contentType: application/json
       payload:
         allOf:
@@ -2845,7 +2845,7 @@ components:
     campaign.consultation_withdrawn.v1:
       name: campaign.consultation_withdrawn.v1
       title: consultation_withdrawn
-      summary: A consultation was withdrawn before its end. It takes no more answers and has no results.
+      summary: A consultation was withdrawn before it closed.
       contentType: application/json
       payload:
         allOf:
@@ -2879,7 +2879,7 @@ components:
     campaign.conversation_logged.v1:
       name: campaign.conversation_logged.v1
       title: conversation_logged
-      summary: A volunteer reported `count` conversations of one day in one unit.
+      summary: A volunteer reported `count` conversations, held on one day in one unit.
       contentType: application/json
       payload:
         allOf:
@@ -2918,7 +2918,7 @@ components:
     campaign.conversation_voided.v1:
       name: campaign.conversation_voided.v1
       title: conversation_voided
-      summary: A report was voided. The fields are those of the report.
+      summary: A conversation report was voided. The fields repeat the report's values.
       contentType: application/json
       payload:
         allOf:
@@ -2994,7 +2994,7 @@ components:
     campaign.policy_input_received.v1:
       name: campaign.policy_input_received.v1
       title: policy_input_received
-      summary: A unit sent a proposal or an opinion. The event does not have its text.
+      summary: A unit submitted a proposal or an opinion. The event does not include the text.
       contentType: application/json
       payload:
         allOf:
@@ -3030,7 +3030,7 @@ components:
     campaign.topic_added.v1:
       name: campaign.topic_added.v1
       title: topic_added
-      summary: The party added a word to its vocabulary.
+      summary: A topic was added to the party's topic list.
       contentType: application/json
       payload:
         allOf:
@@ -3063,7 +3063,7 @@ components:
     campaign.visits_logged.v1:
       name: campaign.visits_logged.v1
       title: visits_logged
-      summary: Visits or a tally were logged for one day in one area. The fields count the outcomes.
+      summary: Visits or a tally were logged for one day in one area.
       contentType: application/json
       payload:
         allOf:
@@ -3102,7 +3102,7 @@ components:
     campaign.visits_voided.v1:
       name: campaign.visits_voided.v1
       title: visits_voided
-      summary: Visits or a tally of one day in one area were voided. The fields count the outcomes.
+      summary: Visits or a tally were voided for one day in one area.
       contentType: application/json
       payload:
         allOf:
@@ -3141,7 +3141,7 @@ components:
     campaign.volunteers_counted.v1:
       name: campaign.volunteers_counted.v1
       title: volunteers_counted
-      summary: The number of people who logged conversations in a unit and all below it in an ISO week.
+      summary: The number of volunteers who logged conversations in an ISO week.
       contentType: application/json
       payload:
         allOf:
@@ -3177,7 +3177,7 @@ components:
     campaign.year_counted.v1:
       name: campaign.year_counted.v1
       title: year_counted
-      summary: The number of people who logged conversations in a unit and all below it in a year.
+      summary: The number of volunteers and workplaces in a year's conversations.
       contentType: application/json
       payload:
         allOf:
@@ -3214,7 +3214,7 @@ components:
     membership.assignment_ended.v1:
       name: membership.assignment_ended.v1
       title: assignment_ended
-      summary: An assignment ended. `first` and `days_since_joined` are those of its start.
+      summary: An assignment ended. `first` and `days_since_joined` repeat the start event.
       contentType: application/json
       payload:
         allOf:
@@ -3296,7 +3296,7 @@ components:
     membership.assignment_voided.v1:
       name: membership.assignment_voided.v1
       title: assignment_voided
-      summary: The earlier events about an assignment were wrong. Subscribers undo its start and its end.
+      summary: The earlier events about an assignment were wrong.
       contentType: application/json
       payload:
         allOf:
@@ -3373,7 +3373,7 @@ components:
     membership.commitment_reopened.v1:
       name: membership.commitment_reopened.v1
       title: commitment_reopened
-      summary: 'A commitment is open again: the fact that fulfilled it was undone, or ended on `reopened_on`.'
+      summary: A fulfilled commitment is open again.
       contentType: application/json
       payload:
         allOf:
@@ -3408,7 +3408,7 @@ components:
     membership.member_erased.v1:
       name: membership.member_erased.v1
       title: member_erased
-      summary: 'A former member was erased: subscribers erase what they store about them, and keep counts.'
+      summary: A former member was erased.
       contentType: application/json
       payload:
         allOf:
@@ -3521,7 +3521,7 @@ components:
     membership.member_merged.v1:
       name: membership.member_merged.v1
       title: member_merged
-      summary: 'A member was a duplicate of `into_id`: subscribers undo one membership of the duplicate.'
+      summary: A duplicate member was merged into `into_id`.
       contentType: application/json
       payload:
         allOf:
@@ -3604,7 +3604,7 @@ components:
     membership.membership_voided.v1:
       name: membership.membership_voided.v1
       title: membership_voided
-      summary: The earlier events about a membership were wrong. Subscribers undo all of them.
+      summary: The earlier events about a membership were wrong.
       contentType: application/json
       payload:
         allOf:
@@ -3720,7 +3720,7 @@ components:
     membership.mentorship_voided.v1:
       name: membership.mentorship_voided.v1
       title: mentorship_voided
-      summary: 'A mentorship did not end on `ended_on`: subscribers undo its start and its end.'
+      summary: A mentorship was ended on `ended_on` by mistake.
       contentType: application/json
       payload:
         allOf:
@@ -3756,7 +3756,7 @@ components:
     membership.merge_voided.v1:
       name: membership.merge_voided.v1
       title: merge_voided
-      summary: 'A member was no duplicate of `into_id`: subscribers undo the merge.'
+      summary: A member was merged into `into_id` by mistake. Subscribers undo the merge.
       contentType: application/json
       payload:
         allOf:
@@ -3865,7 +3865,7 @@ components:
     membership.prospect_registered.v1:
       name: membership.prospect_registered.v1
       title: prospect_registered
-      summary: A person agreed to be contacted about a membership, on the day `registered_on`.
+      summary: A person agreed on `registered_on` to be contacted about membership.
       contentType: application/json
       payload:
         allOf:
@@ -3901,7 +3901,7 @@ components:
     membership.prospect_signed_up.v1:
       name: membership.prospect_signed_up.v1
       title: prospect_signed_up
-      summary: A person said on the public page that they come to an activity. Nobody has checked it.
+      summary: A person signed up for an activity on the public page. The sign-up is unverified.
       contentType: application/json
       payload:
         allOf:
@@ -3971,7 +3971,7 @@ components:
     membership.prospect_withdrawn.v1:
       name: membership.prospect_withdrawn.v1
       title: prospect_withdrawn
-      summary: All requests of a prospect from the public page were withdrawn, or discarded as spam.
+      summary: All of a prospect's public form requests were withdrawn or discarded as spam.
       contentType: application/json
       payload:
         allOf:
@@ -4008,7 +4008,7 @@ components:
     membership.segment_counted.v1:
       name: membership.segment_counted.v1
       title: segment_counted
-      summary: The number of members of a district, or of the party, who are in a segment on a day.
+      summary: The number of members in a segment on a given day, for a district or the party.
       contentType: application/json
       payload:
         allOf:
@@ -4044,7 +4044,7 @@ components:
     membership.unit_changed.v1:
       name: membership.unit_changed.v1
       title: unit_changed
-      summary: A unit was renamed, moved, closed or reopened. The fields hold from `valid_from` on.
+      summary: A unit was renamed, moved, closed or reopened, effective from `valid_from`.
       contentType: application/json
       payload:
         allOf:
@@ -4164,7 +4164,7 @@ components:
     metrics.target_broken_down.v1:
       name: metrics.target_broken_down.v1
       title: target_broken_down
-      summary: A unit's target of a year was divided among the units one level down.
+      summary: A unit's target for a year was divided among its child units.
       contentType: application/json
       payload:
         allOf:
@@ -4237,7 +4237,7 @@ components:
     training.course_completion_voided.v1:
       name: training.course_completion_voided.v1
       title: course_completion_voided
-      summary: A completion was a mistake. This takes back the `course_completed` with the same data.
+      summary: A completion was voided as a mistake.
       contentType: application/json
       payload:
         allOf:
@@ -4317,7 +4317,7 @@ components:
     training.obligation_due_soon.v1:
       name: training.obligation_due_soon.v1
       title: obligation_due_soon
-      summary: The deadline is 30 or 7 days away, or less. Each is published once and changes no state.
+      summary: An obligation's deadline is at most `days` days away (30 or 7).
       contentType: application/json
       payload:
         allOf:
@@ -4360,7 +4360,7 @@ components:
     training.obligation_met.v1:
       name: training.obligation_met.v1
       title: obligation_met
-      summary: The member was offered the training, `on_time` or not.
+      summary: The member was offered the training. `on_time` says whether the deadline was met.
       contentType: application/json
       payload:
         allOf:
@@ -4402,7 +4402,7 @@ components:
     training.obligation_moved.v1:
       name: training.obligation_moved.v1
       title: obligation_moved
-      summary: The obligation moved to the member's new unit, or an earlier elected post became known.
+      summary: An obligation's unit or opening date changed.
       contentType: application/json
       payload:
         allOf:
@@ -4528,7 +4528,7 @@ components:
     training.obligation_reopened.v1:
       name: training.obligation_reopened.v1
       title: obligation_reopened
-      summary: 'The training is owed again: its offer was withdrawn, or the member has a new elected post.'
+      summary: An obligation was reopened.
       contentType: application/json
       payload:
         allOf:
@@ -4727,7 +4727,8 @@ components:
       - version
     campaign.activity_held.v1:
       title: campaign.activity_held.v1
-      description: An activity was held, or its attendance has changed. The highest version is valid.
+      description: An activity was held, or its attendance changed. The event with the highest `version`
+        is the current one.
       x-subject: activity/{activity_id}
       type: object
       properties:
@@ -4787,7 +4788,8 @@ components:
       - version
     campaign.activity_planned.v1:
       title: campaign.activity_planned.v1
-      description: An activity was planned or changed. The event with the highest version is valid.
+      description: An activity was planned or changed. The event with the highest `version` is the current
+        one.
       x-subject: activity/{activity_id}
       type: object
       properties:
@@ -4887,7 +4889,7 @@ components:
       - until
     campaign.area_expiring.v1:
       title: campaign.area_expiring.v1
-      description: An assignment ends in a day or less, at `until`. Published once per assignment.
+      description: An assignment expires within 24 hours, at `until`. Published once per assignment.
       x-subject: area/{area_id}
       type: object
       properties:
@@ -4994,7 +4996,8 @@ components:
       - held_on
     campaign.consultation_answered.v1:
       title: campaign.consultation_answered.v1
-      description: A member of the unit answered a consultation. The event has no member and no answer.
+      description: A member of the unit answered a consultation. The event reveals neither the member
+        nor the answer.
       x-subject: consultation/{consultation_id}
       type: object
       properties:
@@ -5015,8 +5018,8 @@ components:
       - unit
     campaign.consultation_closed.v1:
       title: campaign.consultation_closed.v1
-      description: A consultation has closed. `results` are of the party and its districts. Counts below
-        5 are left out, and so are those that would reveal them by subtraction.
+      description: A consultation has closed. `results` covers the whole party and each district. Counts
+        below 5 are suppressed, as are counts that would reveal them by subtraction.
       x-subject: consultation/{consultation_id}
       type: object
       properties:
@@ -5091,7 +5094,8 @@ components:
       - unit
     campaign.consultation_withdrawn.v1:
       title: campaign.consultation_withdrawn.v1
-      description: A consultation was withdrawn before its end. It takes no more answers and has no results.
+      description: A consultation was withdrawn before it closed. It accepts no more answers and has no
+        results.
       x-subject: consultation/{consultation_id}
       type: object
       properties:
@@ -5112,7 +5116,7 @@ components:
       - unit
     campaign.conversation_logged.v1:
       title: campaign.conversation_logged.v1
-      description: A volunteer reported `count` conversations of one day in one unit.
+      description: A volunteer reported `count` conversations, held on one day in one unit.
       x-subject: conversation/{conversation_id}
       type: object
       properties:
@@ -5159,7 +5163,7 @@ components:
       - count
     campaign.conversation_voided.v1:
       title: campaign.conversation_voided.v1
-      description: A report was voided. The fields are those of the report.
+      description: A conversation report was voided. The fields repeat the report's values.
       x-subject: conversation/{conversation_id}
       type: object
       properties:
@@ -5246,7 +5250,7 @@ components:
       - from
     campaign.policy_input_received.v1:
       title: campaign.policy_input_received.v1
-      description: A unit sent a proposal or an opinion. The event does not have its text.
+      description: A unit submitted a proposal or an opinion. The event does not include the text.
       x-subject: policy_input/{input_id}
       type: object
       properties:
@@ -5283,7 +5287,7 @@ components:
       - from
     campaign.topic_added.v1:
       title: campaign.topic_added.v1
-      description: The party added a word to its vocabulary.
+      description: A topic was added to the party's topic list.
       x-subject: topic/{word}
       type: object
       properties:
@@ -5297,7 +5301,8 @@ components:
       - word
     campaign.visits_logged.v1:
       title: campaign.visits_logged.v1
-      description: Visits or a tally were logged for one day in one area. The fields count the outcomes.
+      description: Visits or a tally were logged for one day in one area. The event has a count for each
+        outcome.
       x-subject: area/{area_id}
       type: object
       properties:
@@ -5342,7 +5347,8 @@ components:
       - conversation
     campaign.visits_voided.v1:
       title: campaign.visits_voided.v1
-      description: Visits or a tally of one day in one area were voided. The fields count the outcomes.
+      description: Visits or a tally were voided for one day in one area. The event has a count for each
+        outcome.
       x-subject: area/{area_id}
       type: object
       properties:
@@ -5387,9 +5393,9 @@ components:
       - conversation
     campaign.volunteers_counted.v1:
       title: campaign.volunteers_counted.v1
-      description: The number of people who logged conversations in a unit and all below it in an ISO
-        week. Published for the party, districts and branches after the week, and again when late reports
-        or voids change the number.
+      description: The number of volunteers who logged conversations in an ISO week. The count covers
+        a unit and the units below it. It is published for the party, districts and branches after the
+        week ends, and again if late reports or voids change it.
       x-subject: unit/{unit}
       type: object
       properties:
@@ -5422,9 +5428,9 @@ components:
       - version
     campaign.year_counted.v1:
       title: campaign.year_counted.v1
-      description: The number of people who logged conversations in a unit and all below it in a year.
-        `workplaces` is the number of workplaces. Published for the party, districts and branches when
-        a number changes.
+      description: The number of volunteers and workplaces in a year's conversations. The counts cover
+        a unit and the units below it. They are published for the party, districts and branches whenever
+        a count changes.
       x-subject: unit/{unit}
       type: object
       properties:
@@ -5461,7 +5467,7 @@ components:
       - version
     membership.assignment_ended.v1:
       title: membership.assignment_ended.v1
-      description: An assignment ended. `first` and `days_since_joined` are those of its start.
+      description: An assignment ended. `first` and `days_since_joined` repeat the start event.
       x-subject: assignment/{assignment_id}
       type: object
       properties:
@@ -5586,8 +5592,8 @@ components:
       - days_since_joined
     membership.assignment_voided.v1:
       title: membership.assignment_voided.v1
-      description: The earlier events about an assignment were wrong. Subscribers undo its start and its
-        end. If there was an assignment after all, it is published again, with this `revision`.
+      description: The earlier events about an assignment were wrong. Subscribers undo the start and the
+        end. If the assignment was only corrected, it is published again with this `revision`.
       x-subject: assignment/{assignment_id}
       type: object
       properties:
@@ -5680,9 +5686,10 @@ components:
       - fulfilled_on
     membership.commitment_reopened.v1:
       title: membership.commitment_reopened.v1
-      description: 'A commitment is open again: the fact that fulfilled it was undone, or ended on `reopened_on`.
-        This event cancels one `commitment_fulfilled`. A commitment is fulfilled on a day if it has more
-        fulfilments than reopenings until then. A yearly commitment counts only that year''s events.'
+      description: A fulfilled commitment is open again. The fact that fulfilled it was undone, or ended
+        on `reopened_on`. This event cancels one `commitment_fulfilled`. A commitment is fulfilled on
+        a day if it has more fulfilments than reopenings up to that day. A yearly commitment counts only
+        that year's events.
       x-subject: unit/{unit}
       type: object
       properties:
@@ -5709,8 +5716,8 @@ components:
       - reopened_on
     membership.member_erased.v1:
       title: membership.member_erased.v1
-      description: 'A former member was erased: subscribers erase what they store about them, and keep
-        counts.'
+      description: A former member was erased. Subscribers erase their data about the member, but keep
+        their counts.
       x-subject: member/{member_id}
       type: object
       properties:
@@ -5776,8 +5783,8 @@ components:
       - rejoined
     membership.member_left.v1:
       title: membership.member_left.v1
-      description: A membership ended. `rejoined` marks one that a correction publishes again, although
-        the person has rejoined since.
+      description: A membership ended. `rejoined` is set when a correction republishes the leave of a
+        person who has since rejoined.
       x-subject: member/{member_id}
       type: object
       properties:
@@ -5816,9 +5823,9 @@ components:
       - reason
     membership.member_merged.v1:
       title: membership.member_merged.v1
-      description: 'A member was a duplicate of `into_id`: subscribers undo one membership of the duplicate.
-        They undo the join in `unit`, each transfer, and the leave from `left_unit` if there is a `left_on`.
-        There is one event for each membership that the duplicate had.'
+      description: A duplicate member was merged into `into_id`. One event is published for each of the
+        duplicate's memberships. Subscribers undo the join in `unit` and each transfer. If `left_on` is
+        set, they also undo the leave from `left_unit`.
       x-subject: member/{member_id}
       type: object
       properties:
@@ -5953,10 +5960,9 @@ components:
       - 'on'
     membership.membership_voided.v1:
       title: membership.membership_voided.v1
-      description: The earlier events about a membership were wrong. Subscribers undo all of them. They
-        undo the join in `unit`, each transfer, and the leave from `left_unit` if there is a `left_on`.
-        There is one event for each membership that the member had. The corrected events follow, with
-        this `revision`.
+      description: The earlier events about a membership were wrong. One event is published for each of
+        the member's memberships. Subscribers undo the join in `unit` and each transfer. If `left_on`
+        is set, they also undo the leave from `left_unit`. The corrected events follow, with this `revision`.
       x-subject: member/{member_id}
       type: object
       properties:
@@ -6101,8 +6107,8 @@ components:
       - started_on
     membership.mentorship_voided.v1:
       title: membership.mentorship_voided.v1
-      description: 'A mentorship did not end on `ended_on`: subscribers undo its start and its end. It
-        is published again as it is.'
+      description: A mentorship was ended on `ended_on` by mistake. Subscribers undo its start and its
+        end. The mentorship is then published again in its current state.
       x-subject: mentorship/{mentorship_id}
       type: object
       properties:
@@ -6131,8 +6137,8 @@ components:
       - ended_on
     membership.merge_voided.v1:
       title: membership.merge_voided.v1
-      description: 'A member was no duplicate of `into_id`: subscribers undo the merge. The memberships
-        are published again, with this `revision`.'
+      description: A member was merged into `into_id` by mistake. Subscribers undo the merge. The member's
+        memberships are published again, with this `revision`.
       x-subject: member/{member_id}
       type: object
       properties:
@@ -6152,11 +6158,11 @@ components:
       - revision
     membership.panel_answered.v1:
       title: membership.panel_answered.v1
-      description: A member answered the panel. The event reveals neither the member nor the day. Published
-        when the wave closes, in groups of at least 10 answers to each question. `unit` is the district.
-        It is the party for districts with fewer answers, and for members whom a caller for a part of
-        the party registered. Grades go from 1, not at all, to 5, very much. `rewarding` is a question
-        to those who took part in something local in the last 30 days.
+      description: A member answered the panel. The event reveals neither the member nor the day. Answers
+        are published when the wave closes, in groups of at least 10 per question. `unit` is the member's
+        district. It is the party instead if the district has fewer answers, or if the member was registered
+        with a unit-scoped token. Grades range from 1 (not at all) to 5 (very much). `rewarding` is only
+        asked of members who took part in a local activity in the last 30 days.
       x-subject: panel_wave/{wave_id}
       type: object
       properties:
@@ -6229,7 +6235,7 @@ components:
       - asked_on
     membership.prospect_registered.v1:
       title: membership.prospect_registered.v1
-      description: A person agreed to be contacted about a membership, on the day `registered_on`.
+      description: A person agreed on `registered_on` to be contacted about membership.
       x-subject: prospect/{prospect_id}
       type: object
       properties:
@@ -6263,8 +6269,8 @@ components:
       - source
     membership.prospect_signed_up.v1:
       title: membership.prospect_signed_up.v1
-      description: A person said on the public page that they come to an activity. Nobody has checked
-        it. Of two sign-ups of one prospect to one activity, the later has the greater `signup_id`.
+      description: A person signed up for an activity on the public page. The sign-up is unverified. If
+        a prospect signs up for the same activity twice, the later sign-up has the greater `signup_id`.
       x-subject: prospect/{prospect_id}
       type: object
       properties:
@@ -6302,8 +6308,9 @@ components:
       - signup_id
     membership.prospect_withdrawn.v1:
       title: membership.prospect_withdrawn.v1
-      description: All requests of a prospect from the public page were withdrawn, or discarded as spam.
-        The prospect counts no more, and has no sign-ups. `asked_on` is the day of the first ask.
+      description: All of a prospect's public form requests were withdrawn or discarded as spam. The prospect
+        is no longer counted and has no sign-ups. `asked_on` is the day the prospect was first asked to
+        join.
       x-subject: prospect/{prospect_id}
       type: object
       properties:
@@ -6341,9 +6348,9 @@ components:
       - registered_on
     membership.segment_counted.v1:
       title: membership.segment_counted.v1
-      description: The number of members of a district, or of the party, who are in a segment on a day.
-        Segments that end with `_recruited` count only those who joined in that year. The events are published
-        once a day. A number stays the same until enough people have joined or left.
+      description: The number of members in a segment on a given day, for a district or the party. Segments
+        ending in `_recruited` count only members who joined that year. The event is published once a
+        day. The count only changes after enough members have joined or left.
       x-subject: unit/{unit}
       type: object
       properties:
@@ -6379,7 +6386,7 @@ components:
       - count
     membership.unit_changed.v1:
       title: membership.unit_changed.v1
-      description: A unit was renamed, moved, closed or reopened. The fields hold from `valid_from` on.
+      description: A unit was renamed, moved, closed or reopened, effective from `valid_from`.
       x-subject: unit/{code}
       type: object
       properties:
@@ -6497,8 +6504,8 @@ components:
       - valid_from
     metrics.goal_status_changed.v1:
       title: metrics.goal_status_changed.v1
-      description: A goal of the party, a district or a branch changed its status. Metrics publishes each
-        change once, within about a minute, also if only the calendar caused it. For the same goal, unit
+      description: A goal of the party, a district or a branch changed its status. Each change is published
+        once, within about a minute, even if it was caused only by time passing. For the same goal, unit
         and year, the event with the higher version is newer.
       x-subject: goal/{goal}/{unit}/{year}
       type: object
@@ -6560,7 +6567,7 @@ components:
       - version
     metrics.target_broken_down.v1:
       title: metrics.target_broken_down.v1
-      description: A unit's target of a year was divided among the units one level down.
+      description: A unit's target for a year was divided among its child units.
       x-subject: goal/{goal}/{unit}/{year}
       type: object
       properties:
@@ -6637,7 +6644,8 @@ components:
       - completed_on
     training.course_completion_voided.v1:
       title: training.course_completion_voided.v1
-      description: A completion was a mistake. This takes back the `course_completed` with the same data.
+      description: A completion was voided as a mistake. This reverses the `course_completed` event with
+        the same data.
       x-subject: session/{session_id}
       type: object
       properties:
@@ -6741,7 +6749,8 @@ components:
       - version
     training.obligation_due_soon.v1:
       title: training.obligation_due_soon.v1
-      description: The deadline is 30 or 7 days away, or less. Each is published once and changes no state.
+      description: An obligation's deadline is at most `days` days away (30 or 7). Each reminder is published
+        once and does not change the obligation's state.
       x-subject: obligation/{obligation_id}
       type: object
       properties:
@@ -6803,7 +6812,7 @@ components:
       - days
     training.obligation_met.v1:
       title: training.obligation_met.v1
-      description: The member was offered the training, `on_time` or not.
+      description: The member was offered the training. `on_time` says whether the deadline was met.
       x-subject: obligation/{obligation_id}
       type: object
       properties:
@@ -6860,7 +6869,8 @@ components:
       - version
     training.obligation_moved.v1:
       title: training.obligation_moved.v1
-      description: The obligation moved to the member's new unit, or an earlier elected post became known.
+      description: An obligation's unit or opening date changed. Either the member moved to another unit,
+        or an earlier elected post was recorded.
       x-subject: obligation/{obligation_id}
       type: object
       properties:
@@ -7031,8 +7041,8 @@ components:
       - version
     training.obligation_reopened.v1:
       title: training.obligation_reopened.v1
-      description: 'The training is owed again: its offer was withdrawn, or the member has a new elected
-        post.'
+      description: An obligation was reopened. Either its offer was withdrawn, or the member has a new
+        elected post.
       x-subject: obligation/{obligation_id}
       type: object
       properties:

@@ -1,1 +1,1 @@
-"""What all services build on. `organisation` has the party's rules that they share."""
+"""Shared infrastructure of all services. The party's shared rules are in `organisation`."""

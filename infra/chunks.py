@@ -9,9 +9,10 @@ Item = TypeVar("Item")
 
 
 def in_chunks(items: Iterable[Item], size: int) -> Iterator[list[Item]]:
-    """The items in order, in lists of at most `size`. Other requests run between two lists.
+    """Yield the items in lists of at most `size`, letting other requests run in between.
 
-    A transaction keeps its locks meanwhile. On SQLite, the service's other writers wait for it.
+    An open transaction keeps its locks meanwhile. On SQLite, it also blocks the service's other
+    writers.
     """
     remaining = iter(items)
     chunk = list(islice(remaining, size))
@@ -23,5 +24,5 @@ def in_chunks(items: Iterable[Item], size: int) -> Iterator[list[Item]]:
 
 
 def one_by_one(items: Iterable[Item], per_yield: int = 1) -> Iterator[Item]:
-    """The items in order. Other requests run after every `per_yield` of them."""
+    """Yield the items in order, letting other requests run after every `per_yield` items."""
     return chain.from_iterable(in_chunks(items, per_yield))

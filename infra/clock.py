@@ -27,7 +27,10 @@ def add_months(day: date, months: int) -> date:
 
 
 def start_of(day: date) -> datetime:
-    """Midnight in UTC, which reveals the day alone. In Stockholm it is the same day."""
+    """Return midnight UTC of `day`, a timestamp that hides the time of day.
+
+    This instant falls on the same date in Stockholm.
+    """
     return datetime(day.year, day.month, day.day, tzinfo=UTC)
 
 

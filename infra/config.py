@@ -18,22 +18,23 @@ DEFAULT_PORTS = {
     "campaign": 8002,
     "training": 8003,
     "metrics": 8004,
-    # People open this one.
+    # Users open this service in a browser.
     "access": 8000,
 }
 SERVICES = tuple(DEFAULT_PORTS)
 LEVELS = ("DEBUG", "INFO", "WARNING", "ERROR")
 DEMO_FILE = "demo.json"
-"""The state of `samtal demo`, in the folder of the embedded mode."""
+"""The file that holds the state of `samtal demo`, in the embedded mode's data folder."""
 
 ADDRESS = Regexp(r"[^:/\s]+:\d+$", error="Write it as host:port, such as 127.0.0.1:9001.")
 
 
 @dataclass(frozen=True)
 class OpenIdClient:
-    """Samtal as a client of the party's OpenID Connect provider, the `issuer` of ID tokens.
+    """The client settings for the party's OpenID Connect provider.
 
-    `member_claim` is the claim that has the id of the member.
+    `issuer` is the provider that issues ID tokens. `member_claim` names the claim that holds the
+    member id.
     """
 
     issuer: str
@@ -44,7 +45,10 @@ class OpenIdClient:
 
 @dataclass(frozen=True)
 class Config:
-    """The settings of this process; embedded mode without a broker and a database."""
+    """The settings of this process.
+
+    If no broker and no database are configured, the process runs in embedded mode.
+    """
 
     home: Path
     amqp_uri: str | None
@@ -71,7 +75,7 @@ class Config:
 
     @property
     def plays_demo(self) -> bool:
-        """Whether the data are those of `samtal demo`."""
+        """Whether this process runs on the demo data of `samtal demo`."""
         return self.embedded and (self.home / DEMO_FILE).exists()
 
     def database(self, service: str) -> str:
@@ -91,9 +95,10 @@ class Config:
 
 
 def load(*, decrypts: bool = False) -> Config:
-    """Read the settings; ConfigError names the variable that is wrong.
+    """Read the settings, or raise ConfigError with the name of the invalid variable.
 
-    A process that `decrypts` personal data or webhook secrets also needs a data key.
+    Set `decrypts` if the process decrypts personal data or webhook secrets. It then also needs a
+    data key.
     """
     env = Env()
     try:
@@ -145,7 +150,7 @@ def _read(env: Env, decrypts: bool) -> Config:
 
 
 def _read_openid_client(env: Env) -> OpenIdClient | None:
-    """The settings of SAMTAL_OIDC_…, or None without an issuer."""
+    """Read the SAMTAL_OIDC_* settings. Returns None if no issuer is set."""
     issuer = env.str("SAMTAL_OIDC_ISSUER", "")
     if not issuer:
         return None
@@ -199,7 +204,7 @@ def _split(text: str | None) -> tuple[str, ...]:
 
 
 def _read_secret(env: Env, name: str) -> str | None:
-    """A secret from the file that NAME_FILE names, or else from NAME."""
+    """Read a secret from the file in the variable `<name>_FILE`, or else from `<name>`."""
     path = env.str(f"{name}_FILE", None)
     if not path:
         return env.str(name, None) or None

@@ -1,4 +1,4 @@
-"""The request, event or job that the current thread works on, for its log lines and events."""
+"""Tracks the current thread's request, event or job, for use in logs and events."""
 
 from collections.abc import Iterator
 from contextlib import contextmanager
@@ -8,7 +8,7 @@ from dataclasses import dataclass, replace
 
 @dataclass(frozen=True, slots=True)
 class Context:
-    """The correlation of a piece of work, where it runs, and whose token it uses."""
+    """The correlation ids, service and caller of the current request, event or job."""
 
     correlation_id: str | None = None
     causation_id: str | None = None
@@ -19,11 +19,14 @@ class Context:
 
     @property
     def sender(self) -> str | None:
-        """The caller who can replay a request: the subject and the unit of the token."""
+        """The token's subject and unit as `subject@unit`.
+
+        Only the same sender can replay a request.
+        """
         return None if self.caller is None else f"{self.caller}@{self.unit}"
 
     def of(self, caller: str, unit: str) -> "Context":
-        """The same work, for this caller and the unit of its token."""
+        """Return a copy of this context with the given caller and token unit."""
         return replace(self, caller=caller, unit=unit)
 
 
@@ -42,7 +45,7 @@ def begin(about: Context) -> None:
 
 @contextmanager
 def working_on(about: Context) -> Iterator[None]:
-    """Set the context of the block."""
+    """Set the context for the duration of the `with` block."""
     token = _current.set(about)
     try:
         yield

@@ -2,11 +2,11 @@
 
 
 class Problem(Exception):
-    """An error that the caller gets as an RFC 9457 problem document.
+    """An error that the caller receives as an RFC 9457 problem document.
 
-    `errors` has the messages by field, dotted for nested ones: `{"unit": ["unknown unit"]}`. No
-    text repeats the caller's input, which may be personal data. `more` has the extension members
-    of the document, and `headers` those of the response.
+    `errors` maps field names (dotted if nested) to messages: `{"unit": ["unknown unit"]}`. Messages
+    never echo the caller's input, which may be personal data. `more` holds the document's extension
+    members, and `headers` holds extra response headers.
     """
 
     status = 500
@@ -57,13 +57,13 @@ class Unsupported(Problem):
 
 
 class Invalid(Problem):
-    """Fields are wrong; `errors` names them."""
+    """The request has invalid fields, which are listed in `errors`."""
 
     status, title = 422, "Invalid"
 
 
 def invalid(field: str, message: str) -> Invalid:
-    """The refusal of a request with one wrong field."""
+    """Build an Invalid error for a single field."""
     return Invalid(message, {field: [message]})
 
 
@@ -78,11 +78,11 @@ class Unavailable(Problem):
 
 
 class ConfigError(Exception):
-    """A setting is missing or wrong; the text names the variable and what to do."""
+    """A setting is missing or invalid. The message names the variable and the fix."""
 
 
 class DeclarationConflict(Exception):
-    """The broker has a queue or an exchange of ours with other properties."""
+    """A queue or exchange already exists on the broker with different properties."""
 
     def __init__(self, kind: str, name: str, reason: str) -> None:
         remedy = REMEDIES[kind]
@@ -100,7 +100,7 @@ REMEDIES = {
 class DecodeError(Exception):
     """A message is not a valid event. It becomes a dead letter that is not retried.
 
-    `event_type` is the type that the message names, if any.
+    `event_type` is the type stated in the message, if any.
     """
 
     def __init__(self, reason: str, event_type: str | None = None) -> None:

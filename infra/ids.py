@@ -6,5 +6,5 @@ from uuid_utils.compat import uuid7
 
 
 def new_id() -> UUID:
-    """A UUID of version 7: rows created together are neighbours in the index."""
+    """Return a UUIDv7, so that rows created together are adjacent in the index."""
     return uuid7()

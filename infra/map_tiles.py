@@ -1,4 +1,4 @@
-"""Where the web pages get the pictures of their maps."""
+"""The map tile server settings for the web pages."""
 
 import re
 from dataclasses import dataclass
@@ -14,7 +14,7 @@ PLACEHOLDERS = REQUIRED_PLACEHOLDERS | {"r"}
 
 @dataclass(frozen=True)
 class MapTiles:
-    """An `address` with placeholders, on the server `origin`, and whom its maps belong to."""
+    """A tile server: its URL template (`address`), its origin and its attribution text."""
 
     address: str
     origin: str
@@ -22,7 +22,10 @@ class MapTiles:
 
 
 def read_map_tiles(address: str | None, attribution: str | None) -> MapTiles | None:
-    """The tiles, or None for pages without maps; ConfigError if the settings are wrong."""
+    """Parse the tile server settings. Returns None if maps are not configured.
+
+    Raises ConfigError if the settings are invalid.
+    """
     if not address and not attribution:
         return None
     if not address or not attribution:

@@ -1,4 +1,7 @@
-"""`python -m samtal`, for a process that starts another with its own interpreter."""
+"""Entry point for `python -m samtal`.
+
+Lets a process start Samtal with its own interpreter.
+"""
 
 from samtal.main import main
 

@@ -31,9 +31,9 @@ def advice_for(error: Exception, advice: Sequence[tuple[str, str]], default: str
 
 @contextmanager
 def connect(settings: Config) -> Iterator[Any]:
-    """A connection to one of the broker's nodes.
+    """Yield a connection to one of the broker's nodes.
 
-    Raises ClickException if none answers, or if the connection is lost during the block.
+    Raises ClickException if no node responds, or if the connection is lost during the block.
     """
     try:
         nodes = [pika.URLParameters(uri) for uri in (settings.amqp_uri or "").split(";") if uri]
@@ -58,7 +58,7 @@ def connect(settings: Config) -> Iterator[Any]:
 
 
 def queue_counts(connection: Any, queue: str) -> tuple[int, int] | None:
-    """The number of ready messages and of consumers. None if there is no such queue."""
+    """Return the numbers of ready messages and consumers, or None for a missing queue."""
     channel = connection.channel()
     try:
         declared = channel.queue_declare(queue, passive=True).method

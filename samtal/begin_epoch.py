@@ -11,7 +11,8 @@ from samtal.migrate import open_database
 def command(service: str) -> None:
     """Begin a new feed epoch for a service whose database was restored.
 
-    Run this before you start the service again. Subscribers then tell new events from lost ones.
+    Run this before you restart the service, so that subscribers can distinguish new events from
+    lost ones.
     """
     with open_database(config.load(), service) as database, database.transaction() as session:
         epoch = begin_epoch(session)

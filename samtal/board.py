@@ -1,4 +1,7 @@
-"""The goal board in the terminal: a bar for each goal, in 80 columns, with or without colours."""
+"""Renders the goal board in an 80-column terminal, with a progress bar per goal.
+
+The board is also readable without colours.
+"""
 
 import json
 import math
@@ -10,7 +13,7 @@ from rich.console import Group, RenderableType
 from rich.table import Table
 from rich.text import Text
 
-# The page has the same names.
+# Use the same goal names as the web page.
 TEXTS = resources.files("services.metrics") / "web" / "locales" / "en.json"
 GOAL_NAMES: dict[str, str] = json.loads(TEXTS.read_text(encoding="utf-8"))["goals"]
 STATUSES = {
@@ -22,7 +25,7 @@ STATUSES = {
     "no_baseline": ("– no baseline", "dim"),
     "nothing": ("· nothing yet", "dim"),
 }
-"""The text and colour of each status. The symbol says the same as the colour."""
+"""The label and colour of each status. The symbols keep it readable without colours."""
 
 SHARES = ("share", "panel")
 BAR_WIDTH = 16
@@ -31,13 +34,13 @@ NARROW_SPACE = "\N{NARROW NO-BREAK SPACE}"
 
 
 def board(response: Mapping[str, Any], width: int, note: str = "") -> RenderableType:
-    """The response of `GET /goals` as a table, with a `note` below it."""
+    """Render the `GET /goals` response as a table, with `note` below it."""
     table = Table.grid(padding=(0, 1))
     for justify in ("left", "right", "left", "left", "left"):
         table.add_column(justify=justify, no_wrap=True)
     is_over = response["as_of"] == f"{response['year']}-12-31"
     for goal in response["goals"]:
-        # A goal that was not measured in a past year will never be.
+        # Hide goals that have no value when the year is over: they will never get one.
         if goal["value"] is not None or not is_over:
             pace = _describe_pace(goal) if width >= MIN_WIDTH_WITH_PACE else ""
             table.add_row(*_row(goal), pace)
@@ -50,7 +53,7 @@ def board(response: Mapping[str, Any], width: int, note: str = "") -> Renderable
 
 
 def format_value(goal: Mapping[str, Any], value: float | None) -> str:
-    """A value in Swedish notation: a count as `9 237`, a share as `93,5 %`, None as `–`."""
+    """Format a value in Swedish notation: `9 237`, `93,5 %`, or `–` for None."""
     if value is None:
         return "–"
     if goal["kind"] in SHARES:
@@ -60,7 +63,10 @@ def format_value(goal: Mapping[str, Any], value: float | None) -> str:
 
 
 def bar(goal: Mapping[str, Any]) -> str:
-    """The value and the forecast as parts of the target, with a mark at what is due by now."""
+    """Draw a progress bar of the value and the forecast, relative to the target.
+
+    A marker shows the value that is expected by now.
+    """
     value, target, expected = goal["value"], goal["target"], goal["expected"]
     if value is None or not target:
         return ""
@@ -89,20 +95,24 @@ def _describe_target(goal: Mapping[str, Any]) -> str:
     target = format_value(goal, goal["target"])
     if goal["kind"] == "ceiling":
         return f" / at most {target}"
-    # Some targets must be exceeded. Without the word, "30 / 30 behind" would look wrong.
+    # Some targets must be exceeded. Without "over", "30 / 30 behind" would look wrong.
     is_unmet_tie = goal["value"] == goal["target"] and goal["status"] != "met"
     return f" / over {target}" if is_unmet_tie else f" / {target}"
 
 
 def _cells(value: float, target: float) -> int:
-    """Rounded down, so that the bar is full only at the target."""
+    """Return the number of filled cells in the bar.
+
+    The result is rounded down, so the bar is full only when the target is reached.
+    """
     return max(0, min(BAR_WIDTH, int(value / target * BAR_WIDTH)))
 
 
 def _describe_pace(goal: Mapping[str, Any]) -> str:
     gap, parts = goal["gap"], []
     if gap is not None and goal["status"] in ("met", "missed"):
-        # These are judged by the target, while `gap` is to what is due by now.
+        # Met and missed goals are compared with the target, but `gap` is the distance to the value
+        # expected by now.
         gap = goal["target"] - goal["value"]
     if gap:
         # Counts are whole numbers.

@@ -43,12 +43,15 @@ def command(
 
 
 def own_users() -> list[User]:
-    """The operator and the services."""
+    """Return the broker users of the operator and the services."""
     return [users.operator(), *map(users.service, SERVICES)]
 
 
 def external_users(subscribers: Sequence[str], callers: Sequence[str]) -> list[User]:
-    """The users of other systems. Raises ValueError for a wrong name."""
+    """Return the broker users of external systems.
+
+    Raises ValueError for an invalid name.
+    """
     if both := sorted({*subscribers} & {*callers}):
         raise ValueError(f"{', '.join(both)}: a subscriber or a caller, not both")
     return [*map(users.subscriber, subscribers), *map(users.caller, callers)]

@@ -31,7 +31,7 @@ def summary(fact: type[Fact]) -> str:
 
 
 def describe(fact: type[Fact]) -> dict[str, Any]:
-    """Where to subscribe to the event, and the types of its fields."""
+    """Return the event's exchange, routing key, summary and field types."""
     hints = typing.get_type_hints(fact)
     names = [field.name for field in fields(fact)]  # type: ignore[arg-type]
     return {
@@ -48,7 +48,7 @@ def _is_event(value: object) -> bool:
 
 
 def _type_name(hint: object) -> str:
-    """The type in words, with a question mark if the field is optional."""
+    """Return a readable name for the type. Optional types end with a question mark."""
     if isinstance(hint, types.UnionType) or typing.get_origin(hint) is typing.Union:
         kinds = [kind for kind in typing.get_args(hint) if kind is not type(None)]
         return " or ".join(_type_name(kind) for kind in kinds) + "?"

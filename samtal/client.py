@@ -14,13 +14,13 @@ from infra.organisation.tree import ROOT
 from infra.security.auth import SCOPES, Tokens
 
 RETRY_DELAYS_SECONDS = (0.1, 0.2, 0.5, 1.0, 2.0, 4.0)
-"""A service that restarts is back within them."""
+"""The delays between retries. Together they outlast a service restart."""
 
 FIRST_CONTACT_RETRIES = 2
-"""A service that never responded is probably not running: report that soon."""
+"""Retries for a service that has never responded. It is probably down, so fail fast."""
 
 RETRIED_STATUSES = (429, 503)
-# Seconds to connect, and to read the response.
+# The connect timeout and the read timeout, in seconds.
 CONNECT_READ_TIMEOUTS = (3.0, 60.0)
 SINGLE_TRY_TIMEOUTS = (2.0, 5.0)
 TOKEN_LIFE_SECONDS = 3600
@@ -56,7 +56,7 @@ class Refused(click.ClickException):
 
 
 class Client:
-    """Calls the services with one token for `scopes`. Threads may share it."""
+    """HTTP client that calls the services with one token for `scopes`. Thread-safe."""
 
     def __init__(self, settings: Config, scopes: Sequence[str]) -> None:
         unknown = set(scopes) - set(SCOPES)
@@ -70,7 +70,7 @@ class Client:
         self._renew_at = 0.0
 
     def get(self, service: str, path: str, **params: Any) -> Json:
-        """Parameters that are None are left out."""
+        """Send a GET request. Query parameters that are None are omitted."""
         return self.call(service, "GET", path, **params)
 
     def post(
@@ -97,9 +97,10 @@ class Client:
         headers: Mapping[str, str] | None = None,
         **params: Any,
     ) -> Json:
-        """The JSON of the response. Raises Unreachable or Refused.
+        """Send a request and return the JSON response. Raises Unreachable or Refused.
 
-        Retries when the service does not answer or is busy, so a create must carry its id.
+        The request is retried if the service is unreachable or busy. A create request must
+        therefore include an id to be idempotent.
         """
         data = None if body is None else orjson.dumps(body)
         for retries, delay in enumerate((*RETRY_DELAYS_SECONDS, None)):
@@ -128,11 +129,11 @@ class Client:
         return _content(service, f"GET {path}", self._send_once(service, path))
 
     def date(self, service: str) -> str | None:
-        """The `Date` header, by the service's clock."""
+        """Return the service's current time, from the `Date` response header."""
         return self._send_once(service, "/health/live").headers.get("Date")
 
     def is_up(self, service: str) -> bool:
-        """Whether anything answers at the service's address."""
+        """Return whether any server responds at the service's address."""
         try:
             self._send_once(service, "/health/live")
         except Unreachable:
@@ -181,12 +182,12 @@ class Client:
 
 
 def sign_token(settings: Config, scopes: str) -> str:
-    """A new token for the whole organisation, valid for an hour."""
+    """Return a new party-wide token that is valid for one hour."""
     return Tokens(settings.secrets).sign("samtal-cli", scopes, ROOT, TOKEN_LIFE_SECONDS)
 
 
 def describe_errors(detail: str, errors: Mapping[str, Sequence[str]]) -> str:
-    """The fields with their messages in one line, or the detail if no field is wrong."""
+    """Join the field errors into one line. Return `detail` if there are none."""
     if not errors:
         return detail
     return "; ".join(f"{field}: {' '.join(messages)}" for field, messages in errors.items())

@@ -12,16 +12,16 @@ SCOPES = (
     *("membership:read", "membership:personal"),
 )
 PURPOSE = {"X-Purpose": "Sending a consultation"}
-"""Each member can read it in their access log."""
+"""The reason for reading personal data. Members see it in their access log."""
 
 
 @click.command("consultation-links")
 @click.argument("consultation", type=click.UUID, metavar="ID")
 @click.option("--address", help="Where people open the pages. [default: access's own address]")
 def command(consultation: UUID, address: str | None) -> None:
-    """Print a CSV file with name, e-mail address and link of each member whom a consultation asks.
+    """Print a CSV with the name, e-mail address and link of each consulted member.
 
-    The links are shown only now. Running the command again creates others beside them.
+    The links cannot be shown again. Running the command again creates additional links.
     """
     settings = config.load()
     client = Client(settings, SCOPES)
@@ -35,7 +35,7 @@ def command(consultation: UUID, address: str | None) -> None:
             "membership", "/members", headers=PURPOSE, unit=unit, status="member"
         )
     }
-    # Those with a protected identity have no personal data here.
+    # The response has no personal data for members with a protected identity.
     contacts = {key: each["personal"] for key, each in members.items() if "personal" in each}
     page = f"{(address or settings.url('access')).rstrip('/')}/svara#r="
     rows = []
@@ -53,7 +53,7 @@ def command(consultation: UUID, address: str | None) -> None:
 
 
 def _create_links(client: Client, consultation_id: str, member_ids: list[str]) -> Iterator[Json]:
-    """A link for each member."""
+    """Create a consultation link for each member, in batches."""
     for start in range(0, len(member_ids), BATCH_SIZE):
         part = member_ids[start : start + BATCH_SIZE]
         body = {"consultation_id": consultation_id, "member_ids": part}

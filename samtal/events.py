@@ -65,7 +65,7 @@ def show_catalogue(as_json: bool) -> None:
 
 
 class Feed:
-    """Reads the feed of one service, from its start or from now on."""
+    """Reads one service's event feed, from the beginning or from the current position."""
 
     def __init__(self, client: Client, source: str, *, from_start: bool) -> None:
         self._client, self._source = client, source
@@ -75,10 +75,10 @@ class Feed:
             self._position, self._epoch = page["head"], page["epoch"]
 
     def read(self) -> list[dict[str, Any]]:
-        """The next events, if there are any."""
+        """Return the next page of events, which may be empty."""
         page = self._page(PAGE_SIZE)
         if self._epoch and page["epoch"] != self._epoch:
-            # The database was restored from a backup, and its positions begin anew.
+            # The database was restored from a backup, so read the feed from the beginning.
             self._position = 0
             page = self._page(PAGE_SIZE)
         self._position, self._epoch = page["next"], page["epoch"]

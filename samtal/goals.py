@@ -52,14 +52,17 @@ def command(unit: str, year: int | None, *, watch: bool, as_csv: bool, link: str
 
 
 def csv_lines(goals: Mapping[str, Any]) -> bytes:
-    """The board as CSV, with one line per goal and unrounded numbers."""
+    """Return the goal board as CSV, with one line per goal and unrounded numbers."""
     about = [goals[name] for name in ("unit", "year", "as_of")]
     rows = [[*about, *(goal[name] for name in COLUMNS)] for goal in goals["goals"]]
     return csv.lines([("unit", "year", "as_of", *COLUMNS), *rows])
 
 
 def _watch(load: Callable[[], dict[str, Any]]) -> None:
-    """Refresh the board. While metrics does not answer, it shows the last numbers."""
+    """Refresh the board until Ctrl-C.
+
+    The last known numbers stay visible while the metrics service is unreachable.
+    """
     console = stdout_console()
     if not console.is_terminal:
         raise click.UsageError("--watch needs a terminal.")

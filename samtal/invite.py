@@ -30,7 +30,7 @@ def command(
     address: str | None,
     revoke: UUID | None,
 ) -> None:
-    """Print a link that gives access to the pages: by default, to report conversations."""
+    """Print an invitation link to the web pages, by default for reporting conversations."""
     settings = config.load()
     client = Client(settings, SCOPES)
     if revoke is not None:

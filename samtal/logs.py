@@ -26,7 +26,7 @@ def command() -> None:
 @click.argument("request_id", metavar="ID")
 @click.argument("files", nargs=-1, type=click.Path(exists=True, dir_okay=False))
 def follow(request_id: str, files: tuple[str, ...]) -> None:
-    """Show the log lines that the request ID caused in all services.
+    """Show the log lines for one request from all services.
 
     ID is the X-Request-Id of the response. The lines of all FILES are sorted by time. Without
     FILES, the command follows standard input. It prints JSON unless the output is a terminal.
@@ -55,7 +55,7 @@ def _sorted_lines(files: Iterable[str], request_id: str) -> list[Line]:
 
 
 def _matching(lines: Iterable[bytes], request_id: str) -> Iterator[Line]:
-    """The request's lines, without any prefix that a log collector added."""
+    """Yield the request's parsed log lines, ignoring any prefix added by a log collector."""
     for text in lines:
         if request_id.encode() not in text:
             continue
@@ -69,7 +69,7 @@ def _matching(lines: Iterable[bytes], request_id: str) -> Iterator[Line]:
 
 
 def format_line(line: Line) -> str:
-    """The line for a terminal, with what to do about a warning or an error."""
+    """Format a log line for a terminal, adding advice to warnings and errors."""
     time, service, event = (str(line.get(name, "")) for name in ("timestamp", "service", "event"))
     details = " ".join(
         f"{name}={value}" for name, value in line.items() if name not in HIDDEN_FIELDS

@@ -41,14 +41,14 @@ MODULES = {
     "training": "open_obligations",
     "webhook": "webhook.cli",
 }
-"""Where the module's name differs from the command's."""
+"""The modules of commands whose module name differs from the command name."""
 
 RENAMED = {"dead": "dead-letters", "restored": "begin-epoch", "topology": "broker-definitions"}
-"""Remove these old names in the release after the next."""
+"""Deprecated command names. Remove them in the release after the next."""
 
 
 class Commands(click.Group):
-    """Imports a command's module only when it is used: most commands need no services."""
+    """Imports command modules lazily, because most commands do not need the service code."""
 
     def list_commands(self, ctx: click.Context) -> list[str]:
         return list(COMMANDS)
@@ -76,8 +76,9 @@ def cli() -> None:
 
 
 def main() -> None:
-    # Reference counting frees nearly all garbage. Looking for cycles after every 700 objects took
-    # a seventh of a service's start, and a third of the time of counting an event.
+    # Run the cycle collector less often, because reference counting frees nearly all garbage. At
+    # the default threshold of 700, it took a seventh of startup time and a third of event counting
+    # time.
     gc.set_threshold(50_000, 20, 20)
     try:
         cli(prog_name="samtal")

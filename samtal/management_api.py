@@ -1,4 +1,4 @@
-"""Client of RabbitMQ's management API, for what AMQP cannot do."""
+"""Client for RabbitMQ's management API, for operations that AMQP does not support."""
 
 from typing import Any
 from urllib.parse import quote, unquote, urlsplit
@@ -12,7 +12,7 @@ TIMEOUT_SECONDS = 60.0
 
 
 class ManagementApi:
-    """The API at SAMTAL_BROKER_API, with the virtual host of SAMTAL_AMQP_URI."""
+    """Calls the API at SAMTAL_BROKER_API, using the virtual host from SAMTAL_AMQP_URI."""
 
     def __init__(self, settings: Config) -> None:
         if settings.broker_api is None:
@@ -24,7 +24,7 @@ class ManagementApi:
         self.vhost = unquote(path[1:]) or "/"
 
     def get(self, *path: str) -> Any:
-        """The object at a path, or None."""
+        """Return the JSON at `path`, or None if it is not found."""
         return self._call("GET", path)
 
     def load(self, definitions: dict[str, Any]) -> None:
@@ -47,7 +47,7 @@ class ManagementApi:
                 ) from error
         if response.status_code == requests.codes.not_found:
             return None
-        # A health check that fails answers 503, with what it found.
+        # A failed health check returns 503 with the details in the body.
         if not response.ok and path[0] != "health":
             raise click.ClickException(f"The management API returned {response.status_code}.")
         return response.json() if method == "GET" else None

@@ -16,7 +16,7 @@ RETRY_SECONDS = 0.5
 @click.option("--service", multiple=True, type=click.Choice(SERVICES), help="Only this service.")
 @click.option("--wait", type=click.IntRange(0), default=0, help="Seconds to wait for a database.")
 def command(service: tuple[str, ...], wait: int) -> None:
-    """Upgrade the databases to the current schema. Several may run at the same time."""
+    """Upgrade the databases to the current schema. Concurrent runs are safe."""
     settings = config.load()
     settings.home.mkdir(parents=True, exist_ok=True)
     deadline = time.monotonic() + wait
@@ -31,7 +31,7 @@ def command(service: tuple[str, ...], wait: int) -> None:
 
 
 def _await_answer(database: Database, service: str, deadline: float) -> None:
-    """Returns when the database answers, or at the deadline."""
+    """Wait until the database accepts a connection or the deadline passes."""
     is_waiting = False
     while time.monotonic() < deadline:
         try:
@@ -47,7 +47,7 @@ def _await_answer(database: Database, service: str, deadline: float) -> None:
 
 @contextmanager
 def open_database(settings: Config, service: str) -> Iterator[Database]:
-    """A service's database. Database errors become ClickException."""
+    """Open a service's database, and convert database errors to ClickException."""
     database = Database(settings.database(service), service)
     try:
         yield database
@@ -58,5 +58,5 @@ def open_database(settings: Config, service: str) -> Iterator[Database]:
 
 
 def first_line(error: Exception) -> str:
-    """The first line of an error's text, or its class."""
+    """Return the first line of the error message, or the class name if it is empty."""
     return (str(error).strip() or type(error).__name__).splitlines()[0]

@@ -21,9 +21,9 @@ def command() -> None:
 @click.option("--joined-before", type=click.DateTime(["%Y-%m-%d"]), required=True)
 @click.option("--unit", default=ROOT, help="This unit and all below it.")
 def open_obligations(kind: str, joined_before: datetime, unit: str) -> None:
-    """Give existing members the training that new members get.
+    """Open the new-member training obligation for existing members.
 
-    It is due a month from today. Members who have the obligation already get no second one.
+    The training is due a month from today. Members who already have the obligation are skipped.
     """
     client = Client(config.load(), ["training:write"])
     body = {"unit": unit, "kind": kind, "joined_before": joined_before.date(), "most": BATCH_SIZE}

@@ -1,4 +1,4 @@
-"""Other systems that read events: a RabbitMQ user with one queue each."""
+"""Manages external event subscribers. Each has a RabbitMQ user and one queue."""
 
 from collections.abc import Sequence
 from dataclasses import dataclass
@@ -27,7 +27,10 @@ class Subscriber:
 
 
 def check_creatable(management: ManagementApi, name: str, max_events: int) -> None:
-    """Raise ClickException if the user is of another kind, or its queue has another limit."""
+    """Raise ClickException if the name is used by a non-subscriber or the limit differs.
+
+    The length limit of an existing queue cannot be changed.
+    """
     _check_kind(management, name)
     existing = management.get("queues", management.vhost, name)
     if existing is not None and existing["arguments"].get("x-max-length") != max_events:
@@ -43,9 +46,9 @@ def create(
     max_events: int,
     password: str | None,
 ) -> None:
-    """Create the user, its queue and the bindings, unless they exist.
+    """Create the subscriber's user, queue and bindings if they do not exist.
 
-    An existing user keeps its password if there is no new one.
+    An existing user keeps its password if `password` is None.
     """
     vhost, queue = management.vhost, topology.subscriber_queue(name, max_events)
     passwords = {} if password is None else {name: password}
@@ -75,7 +78,7 @@ def _binding(vhost: str, queue: str, event: type[Fact]) -> dict[str, object]:
 
 
 def sources(management: ManagementApi, name: str) -> list[str]:
-    """The services whose events the subscriber's queue receives."""
+    """Return the services whose events the subscriber's queue receives."""
     bindings = management.get("queues", management.vhost, name, "bindings") or []
     return sorted({each["source"].removesuffix(".events") for each in bindings if each["source"]})
 
@@ -93,15 +96,16 @@ def check_removable(management: ManagementApi, name: str) -> None:
 
 def remove(management: ManagementApi, name: str) -> None:
     """Delete the user and its queue."""
-    # The user goes last: the queue is found through it.
+    # Delete the user last, because subscribers are listed by user and a leftover queue would be
+    # invisible.
     management.delete("queues", management.vhost, name)
     management.delete("users", name)
 
 
 def load_all(management: ManagementApi, connection: Any) -> list[Subscriber]:
-    """All subscribers, sorted by name.
+    """Return all subscribers, sorted by name.
 
-    Their counts come over the AMQP `connection`: RabbitMQ is removing them from the management API.
+    Queue counts are read over AMQP, because RabbitMQ is removing them from the management API.
     """
     permissions = management.get("vhosts", management.vhost, "permissions") or []
     queues = {queue["name"]: queue for queue in management.get("queues", management.vhost) or []}

@@ -15,7 +15,7 @@ POLL_SECONDS = 0.2
 def command() -> None:
     """Rebuild the counters from the event feeds. The services keep running."""
     client = Client(config.load(), ["ops"])
-    # With an id, the request can be repeated if its response is lost.
+    # The id makes the request idempotent, so it can be retried if the response is lost.
     rebuild_id = str(uuid4())
     state = client.post("metrics", "/rebuild", {"id": rebuild_id})
     with progress() as bars:

@@ -73,7 +73,7 @@ def _backfill_indexes(database: Database, vault: Vault) -> None:
 
 
 def _rotate_webhooks(settings: Config, cipher: Cipher) -> int:
-    """Encrypt the webhooks' secrets in one transaction: they are few."""
+    """Re-encrypt the webhook secrets in one transaction and return how many changed."""
     count, unreadable = 0, []
     try:
         if not store.exists(settings):

@@ -14,16 +14,17 @@ from infra.startup import preflight
 def command(services: tuple[str, ...]) -> None:
     """Start all services, or only those named, in this process.
 
-    Without SAMTAL_AMQP_URI and SAMTAL_DATABASE_URL, the services run embedded: in one process,
-    with SQLite files under var/, and nothing else to install.
+    Without SAMTAL_AMQP_URI and SAMTAL_DATABASE_URL, the services run embedded: in one process, with
+    SQLite files under var/, and nothing else to install.
 
-    A service does not start if its queue or exchange exists with other arguments. The others run,
-    and the exit status is then 1.
+    A service does not start if its queue or exchange exists with different arguments. The other
+    services still run, and the exit status is 1.
     """
     names = services or SERVICES
     settings = config.load(decrypts="membership" in names)
     preflight.check(settings, names)
-    # The runner patches the standard library for eventlet, so it comes before the services.
+    # Import the runner before the services, because it monkey-patches the standard library for
+    # eventlet.
     runner_module: Any = import_module("infra.startup.runner")
     runner = runner_module.Runner([service_class(name) for name in names], settings)
     status = runner.run()
@@ -33,5 +34,5 @@ def command(services: tuple[str, ...]) -> None:
 
 
 def service_class(name: str) -> Any:
-    """The nameko class of a service, such as `CampaignService`."""
+    """Return a service's nameko class, such as `CampaignService`."""
     return getattr(import_module(f"services.{name}.service"), f"{name.capitalize()}Service")

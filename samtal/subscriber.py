@@ -22,7 +22,7 @@ from samtal.terminal import stdout_console
 from samtal.token import parse_duration
 
 MAX_EVENTS = 500_000
-"""Less than half a gigabyte, at some hundred bytes each."""
+"""The default queue limit. At a few hundred bytes per event, it stays under 0.5 GB."""
 
 
 def _check_name(ctx: click.Context, parameter: click.Parameter, value: str) -> str:
@@ -68,7 +68,7 @@ EVENTS = click.option(
 
 @click.group("subscriber")
 def command() -> None:
-    """Manage other systems that read events from a RabbitMQ queue of their own."""
+    """Manage external systems that consume events from their own RabbitMQ queue."""
 
 
 @command.command("add")
@@ -137,7 +137,7 @@ def _print_feeds(
     settings: Config, name: str, sources: list[str], gateway: str | None, ttl: int
 ) -> None:
     for source in sources:
-        # The gateway has each service under its name.
+        # The gateway serves each service under a path with the service's name.
         url = f"{gateway.rstrip('/')}/{source}" if gateway else settings.url(source)
         click.echo(f"{source.upper()}_URL={url}")
     if settings.secrets.can_sign:
@@ -154,7 +154,7 @@ def remove(name: str, yes: bool) -> None:
     if not yes and sys.stdin.isatty():
         click.confirm(f"Delete {name} and its queue?", abort=True)
     rabbitmq_subscribers.check_removable(management, name)
-    # First, so that the command can be repeated if a service does not answer.
+    # Revoke the tokens first, so that the command can be rerun if a service is unreachable.
     _revoke_tokens(settings, name)
     rabbitmq_subscribers.remove(management, name)
     click.echo(f"{name} was removed.")
@@ -178,7 +178,10 @@ def list_subscribers() -> None:
 
 
 def _revoke_tokens(settings: Config, name: str) -> None:
-    """In every service: an earlier token may open more feeds than the queue is bound to now."""
+    """Revoke the subscriber's feed tokens in every service.
+
+    An older token may grant access to more feeds than the queue is now bound to.
+    """
     if not settings.secrets.can_sign:
         click.echo(f"If {name} has a token from another issuer, revoke it there.", err=True)
         return

@@ -12,7 +12,7 @@ PLAIN_WIDTH = 120
 
 @contextmanager
 def progress() -> Iterator[Progress]:
-    """Progress bars on standard error, if that is a terminal."""
+    """Show progress bars on standard error if it is a terminal."""
     console = Console(stderr=True)
     columns = (
         TextColumn("{task.description}"),

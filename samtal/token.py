@@ -11,7 +11,7 @@ MAX_SECONDS = 366 * 86400
 
 
 def parse_duration(ctx: click.Context, parameter: click.Parameter, value: str) -> int:
-    """The seconds in `90s`, `15m`, `1h` or `7d`, up to a year."""
+    """Parse a duration such as `90s`, `15m`, `1h` or `7d` into seconds, up to one year."""
     match = re.fullmatch(r"(\d{1,6})([smhd])", value)
     if match is None:
         raise click.BadParameter("write it as 90s, 15m, 1h or 7d")

@@ -1,4 +1,4 @@
-"""Hooks of mkdocs: decisions are found, and what draws the diagrams is shipped with the site."""
+"""MkDocs hooks that list the decision records and bundle Mermaid with the site."""
 
 from pathlib import Path
 from typing import Any
@@ -9,7 +9,7 @@ MERMAID = Path(__file__).parent / "node/node_modules/@mermaid-js/tiny/dist/merma
 
 
 def on_config(config: Any) -> Any:
-    """Name each decision in the navigation, which takes no folders."""
+    """Add each decision record to the navigation, since MkDocs cannot list a folder."""
     found = sorted(Path(config.docs_dir, "decisions").glob("*.md"))
     decisions = [f"decisions/{each.name}" for each in found]
     config.nav[-1]["Explanation"].append({"Decisions": decisions})
@@ -17,6 +17,6 @@ def on_config(config: Any) -> Any:
 
 
 def on_files(files: Files, config: Any) -> Files:
-    """Add the script where `extra_javascript` names it."""
+    """Add the Mermaid script at the path that `extra_javascript` refers to."""
     files.append(File.generated(config, "mermaid.js", abs_src_path=str(MERMAID)))
     return files

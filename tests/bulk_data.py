@@ -1,7 +1,8 @@
-"""Fills campaign and metrics with years of conversations, by SQL.
+"""Fills the campaign and metrics databases with years of conversations, using SQL.
 
-Reports are numbered from 0 in order of time, and all their values derive from that number. So the
-two databases agree without any event between them. 4,384 a day are 16 million in ten years.
+Reports are numbered from 0 in time order, and all their values derive from that number. The two
+databases therefore agree without exchanging events. At 4,384 reports a day, ten years hold 16
+million.
 """
 
 from collections.abc import Iterable, Mapping
@@ -24,7 +25,10 @@ WORKERS = 2
 
 @dataclass(frozen=True)
 class Years:
-    """`count` reports up to `last`, over `units`: each with the unit above it, below the root."""
+    """A data set of `count` reports that ends on the day `last`.
+
+    `units` maps each reporting unit to its parent, which is directly below the root.
+    """
 
     count: int
     units: Mapping[str, str]
@@ -36,7 +40,10 @@ class Years:
         return self.last - timedelta(days=(self.count - 1) // A_DAY)
 
     def reports(self, first: int | str, last: int | str) -> str:
-        """SQL for the reports `first` to `last`: `n`, `unit`, `arena`, `day` and `amount`."""
+        """Return a subquery that generates the reports numbered `first` to `last`.
+
+        Its columns are `n`, `unit`, `arena`, `day` and `amount`.
+        """
         return f"""(
             SELECT n, unit, arena, date '{self.first}' + (n / {A_DAY}) AS day, 1 + n % 5 AS amount
             FROM generate_series({first}, {last}) n
@@ -46,7 +53,7 @@ class Years:
 
 
 def numbered(column: str, words: Iterable[str]) -> str:
-    """SQL for a table of words, with their numbers from 0."""
+    """Return an SQL VALUES table of the words, numbered from 0."""
     rows = ", ".join(f"({number}, '{word}')" for number, word in enumerate(words))
     return f"(VALUES {rows}) {column}s (of_{column}, {column})"
 
@@ -57,7 +64,7 @@ TIME = f"(day + n % {A_DAY} * interval '19 seconds') AT TIME ZONE 'UTC'"
 
 
 def body() -> str:
-    """SQL for the body of a report's event, out of one that the real code has encoded."""
+    """Return SQL that builds a report's event body, using a real event as the template."""
     instant = datetime(1, 1, 1, tzinfo=UTC)
     fact = ConversationLogged(UUID(int=1), "<unit>", "<arena>", False, date(2, 2, 2), 987_654, None)
     encoded = outbox.encode(fact, UUID(int=2), instant)
@@ -79,7 +86,7 @@ def body() -> str:
 
 
 def fill_campaign(server: PostgresServer, name: str, years: Years) -> None:
-    """Give an empty campaign its reports and its feed, published to the end; indexes at last."""
+    """Fill an empty campaign database with reports and a fully published event feed."""
     tables = make_room(server, name, years.count)
     steps = [conversations(server, name, years)]
     steps += [feed(table, years, *bounds) for table, bounds in tables.items()]
@@ -97,7 +104,10 @@ def fill_campaign(server: PostgresServer, name: str, years: Years) -> None:
 
 
 def make_room(server: PostgresServer, name: str, count: int) -> dict[str, tuple[int, int]]:
-    """Partitions for `count` positions, as the sequencer makes them; the first and last of each."""
+    """Create feed partitions for `count` positions, as the sequencer would.
+
+    Returns the first and last position of each partition.
+    """
     database = Database(server.url(name).replace("postgresql://", "postgresql+psycopg2://"), name)
     with database.transaction() as session:
         head = session.get_one(FeedHead, 1)
@@ -112,9 +122,10 @@ def make_room(server: PostgresServer, name: str, count: int) -> dict[str, tuple[
 
 
 def feed(table: str, years: Years, first: int, last: int) -> str:
-    """SQL that fills one partition; emptied in the same transaction, it needs no log.
+    """Return SQL that fills one feed partition.
 
-    Autovacuum is off: it would run once, at any size of the feed, and disturb the measurement.
+    Truncating in the same transaction avoids writing to the write-ahead log. Autovacuum is off
+    because it would run once, at any feed size, and disturb the measurement.
     """
     return f"""
         TRUNCATE {table};
@@ -125,7 +136,7 @@ def feed(table: str, years: Years, first: int, last: int) -> str:
 
 
 def conversations(server: PostgresServer, name: str, years: Years) -> str:
-    """SQL that fills the table of reports; its indexes are made when it is full."""
+    """Return SQL that fills the `conversation` table and then rebuilds its indexes."""
     indexes = "SELECT {} FROM pg_indexes WHERE tablename = 'conversation' AND indexname !~ 'pkey'"
     drop = server.execute(indexes.format("'DROP INDEX ' || indexname || ';'"), database=name)
     create = server.execute(indexes.format("indexdef || ';'"), database=name)
@@ -143,7 +154,7 @@ def conversations(server: PostgresServer, name: str, years: Years) -> str:
 
 
 def fill_metrics(server: PostgresServer, name: str, years: Years, epoch: str) -> None:
-    """Give metrics, which has counted no report, the marks and the counters of all of them."""
+    """Fill an empty metrics database with the handled marks and counters for all reports."""
     server.execute(
         marks(years.count, epoch),
         counters(years),
@@ -155,7 +166,10 @@ def fill_metrics(server: PostgresServer, name: str, years: Years, epoch: str) ->
 
 
 def marks(count: int, epoch: str) -> str:
-    """SQL that marks the positions 1 to `count`, a multiple of eight."""
+    """Return SQL that marks positions 1 to `count` as handled.
+
+    `count` must be a multiple of eight.
+    """
     full = f"least({BLOCK_POSITIONS}, {count} - block * {BLOCK_POSITIONS}) / 8"
     return f"""
         INSERT INTO handled (subscription, source, epoch, block, bits)
@@ -165,7 +179,7 @@ def marks(count: int, epoch: str) -> str:
 
 
 def counters(years: Years) -> str:
-    """SQL that counts the reports, a day at a time, at their units and at the two levels above."""
+    """Return SQL that fills the report counters of each unit, its parent and the root."""
     day = years.reports(f"number * {A_DAY}", f"least({years.count}, (number + 1) * {A_DAY}) - 1")
     above = ", ".join(f"('{unit}', '{place}')" for unit, place in years.units.items())
     return f"""
@@ -189,7 +203,10 @@ def counters(years: Years) -> str:
 
 
 def fill_members(server: PostgresServer, name: str, years: Years, changes: int) -> None:
-    """Give metrics the counters of so many joins and leaves in these years, the first it has."""
+    """Fill metrics with counters for `changes` joins and leaves, spread over `years`.
+
+    The database must not have any member counters yet.
+    """
     server.execute(
         members(years, changes),
         "VACUUM ANALYZE day_counter",
@@ -199,7 +216,10 @@ def fill_members(server: PostgresServer, name: str, years: Years, changes: int) 
 
 
 def members(years: Years, changes: int) -> str:
-    """SQL that counts joins, three of five, and leaves at their units and the two levels above."""
+    """Return SQL that fills the join and leave counters of each unit and its ancestors.
+
+    Three out of five changes are joins.
+    """
     above = ", ".join(f"('{unit}', '{place}')" for unit, place in years.units.items())
     days = (years.last - years.first).days + 1
     sources, reasons = "ARRAY['digital', 'recruiter', 'union']", "ARRAY['own_request', 'unpaid']"

@@ -22,7 +22,7 @@ from tests.servers import PostgresServer, RabbitServer, free_ports, managed, pos
 settings.register_profile("unhurried", deadline=None, suppress_health_check=[HealthCheck.too_slow])
 settings.load_profile("unhurried")
 
-# As in `samtal` itself: garbage collection took a seventh of the time.
+# Use the same thresholds as `samtal`. By default, garbage collection took a seventh of the time.
 gc.set_threshold(50_000, 20, 20)
 statement_cache.share_between_engines()
 
@@ -45,13 +45,16 @@ SHARED_SYSTEMS = {
         r"|.*[\[-]embedded[\]-]"
     ),
 }
-"""The tests that share each running system. A test that is missing here only costs time."""
+"""Patterns for the tests that share each running system.
+
+A test that is missing here still passes, but makes the run slower.
+"""
 
 
 class Scheduling(LoadFileScheduling):
-    """Gives each file to one worker, and all tests of a shared system to one as well.
+    """Assigns each file, and each group of tests that share a system, to a single worker.
 
-    So each system starts once, and its tests find each other's data in the same order in each run.
+    Each system then starts only once, and its tests run in the same order every time.
     """
 
     def _split_scope(self, nodeid: str) -> str:

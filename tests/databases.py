@@ -1,4 +1,4 @@
-"""Databases of the tests, on their service's current schema."""
+"""Creates test databases that are migrated to their service's current schema."""
 
 import shutil
 import tempfile
@@ -14,7 +14,7 @@ SQLITE = "sqlite:///"
 
 
 def new_database(url: str, service: str) -> Database:
-    """A migrated database, empty unless it was there; a new one on SQLite copies one made once."""
+    """Open a migrated database. A missing SQLite file is copied from an empty template."""
     file = Path(url.removeprefix(SQLITE))
     if not url.startswith(SQLITE) or file.exists():
         return _migrated(url, service)
@@ -28,14 +28,14 @@ def copy_empty_file(service: str, file: Path) -> None:
 
 
 def copied(server: PostgresServer, name: str, service: str) -> str:
-    """The URL of a new migrated database on a server: a copy of one made there once."""
+    """Create a migrated PostgreSQL database from a cached template and return its URL."""
     template = _template(server, service, partitions.PARTITION_POSITIONS)
     server.execute(f'CREATE DATABASE "{name}" TEMPLATE "{template}"')
     return _url(server, name)
 
 
 def copied_for_all(server: PostgresServer, prefix: str) -> dict[str, str]:
-    """Migrated databases for the services, and what makes a process use them."""
+    """Create a migrated database for each service, and return the environment to use them."""
     for service in SERVICES:
         copied(server, f"{prefix}_{service}", service)
     template = server.url_template.replace("{service}", f"{prefix}_{{service}}")
@@ -44,7 +44,11 @@ def copied_for_all(server: PostgresServer, prefix: str) -> dict[str, str]:
 
 @cache
 def _template(server: PostgresServer, service: str, partition_size: int) -> str:
-    """The name of the one that is copied; the migrations make the feed's first partition."""
+    """Create the template database and return its name.
+
+    There is one template per partition size, because the migrations create the feed's first
+    partition.
+    """
     name = f"empty_{service}_{partition_size}"
     server.create_databases([name])
     _migrated(_url(server, name), service).close()
@@ -57,7 +61,7 @@ def _url(server: PostgresServer, name: str) -> str:
 
 @cache
 def _pattern(service: str) -> "tempfile.TemporaryDirectory[str]":
-    """Where the one is that is copied; gone when the tests end."""
+    """Return the temporary folder with the service's SQLite template, deleted on exit."""
     folder = tempfile.TemporaryDirectory(prefix="samtal-empty-")
     _migrated(f"{SQLITE}{folder.name}/empty.db", service).close()
     return folder

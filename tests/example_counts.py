@@ -1,4 +1,4 @@
-"""The number of examples in property tests: `make test-all` runs all, `make test` an eighth."""
+"""Scales the number of property test examples. `make test` runs only an eighth."""
 
 import os
 from collections.abc import Callable, Iterable, Iterator
@@ -13,15 +13,16 @@ Case = TypeVar("Case")
 
 
 def examples(maximum: int) -> int:
-    """How many of `maximum` examples this run uses."""
+    """Return how many of the `maximum` examples this run uses."""
     return max(1, round(maximum * SHARE))
 
 
 def some(cases: Iterable[Case], mode: str = "real") -> Iterator[Case]:
-    """The cases that are tried in this run, evenly spread over all.
+    """Return an evenly spaced sample of the cases.
 
-    `make test` tries every eighth. `make test-all` tries every second, since they take minutes, and
-    every fourth in embedded mode: PostgreSQL refuses more than SQLite does.
+    `make test` uses every eighth case. `make test-all` uses every second in real mode, because
+    running all takes minutes. It uses every fourth in embedded mode, because SQLite rejects fewer
+    values than PostgreSQL.
     """
     step = 2 if mode == "real" else 4
     return islice(cases, 0, None, step if SHARE == 1 else 8)

@@ -1,7 +1,7 @@
-"""Samtal's own processes without the time that importing takes, which is most of their start.
+"""Starts Samtal processes quickly by forking a server that has imported everything.
 
-One process imports everything, once. Each `samtal` is then a fork of it: a real process with an
-environment, files and signals of its own. `start` and `samtal` are those of `tests.process`.
+Imports take most of the startup time. Each fork is a real process with its own environment, files
+and signals. `start` and `samtal` mirror the functions in `tests.process`.
 """
 
 import gc
@@ -29,17 +29,17 @@ from tests.process import PROJECT, TIMEOUT_SECONDS, Running
 from tests.servers import free_ports
 
 LARGEST = 200_000
-"""Bytes of a request: arguments and environment."""
+"""The maximum size of a fork request (arguments and environment), in bytes."""
 
 NUMBER = 20
-"""Bytes in which a process id or an exit code is told."""
+"""The width in bytes of a process id or exit code sent over the pipe."""
 
-# The runner replaces these by green ones, which would need its loop.
+# Keep the original functions. The runner patches in eventlet versions, which need its event loop.
 read, write, waitpid = os.read, os.write, os.waitpid
 
 
 class Forked:
-    """What the tests use of subprocess.Popen."""
+    """A forked process that implements part of the `subprocess.Popen` interface."""
 
     def __init__(self, outcome: int) -> None:
         self._outcome = outcome
@@ -47,18 +47,18 @@ class Forked:
         self.returncode: int | None = None
 
     def poll(self) -> int | None:
-        """Its exit code; None while it runs."""
+        """Return the exit code, or None if the process is still running."""
         return self._ended_within(0)
 
     def wait(self, timeout: float | None = None) -> int:
-        """Its exit code, once it has ended."""
+        """Wait for the process to exit and return its exit code."""
         code = self._ended_within(timeout)
         if code is None:
             raise subprocess.TimeoutExpired(f"process {self.pid}", timeout or 0)
         return code
 
     def send_signal(self, number: int) -> None:
-        """Send a signal, unless it has ended."""
+        """Send a signal, unless the process has already exited."""
         if self.poll() is None:
             os.kill(self.pid, number)
 
@@ -66,7 +66,7 @@ class Forked:
         self.send_signal(signal.SIGTERM)
 
     def kill(self) -> None:
-        """End it at once."""
+        """Send SIGKILL to the process."""
         self.send_signal(signal.SIGKILL)
 
     def _ended_within(self, seconds: float | None) -> int | None:
@@ -106,8 +106,9 @@ def launch(
     log = home / f"{'-'.join(services)}.log"
     full = process.environment(home, ports, env or {})
     if "SAMTAL_DATABASE_URL" not in full and not any(home.glob("*.db")):
-        # Migrating is most of what is left of a start. `tests.process` starts without databases.
-        # Imported here, since the fork server must patch the standard library first.
+        # Copy migrated databases, because migrating takes most of the remaining startup time.
+        # (`tests.process` starts without databases.) The import is deferred, because the fork
+        # server must patch the standard library first.
         for service in services:
             import_module("tests.databases").copy_empty_file(service, home / f"{service}.db")
     with log.open("ab") as output:
@@ -123,9 +124,9 @@ def samtal(
     ok: bool | None = True,
     seconds: float = TIMEOUT_SECONDS,
 ) -> subprocess.CompletedProcess[str]:
-    """Run the command line to its end; fails with its output unless it ends as expected.
+    """Run a `samtal` command, and raise AssertionError if its success differs from `ok`.
 
-    With None for `ok` it may end either way.
+    If `ok` is None, any exit code is accepted.
     """
     with tempfile.TemporaryFile() as stdout, tempfile.TemporaryFile() as stderr:
         full = process.environment(home, {}, env)
@@ -134,18 +135,19 @@ def samtal(
             code = forked.wait(seconds)
         finally:
             forked.kill()
-        said = [_whole(file.fileno()) for file in (stdout, stderr)]
+        outputs = [_whole(file.fileno()) for file in (stdout, stderr)]
     if ok is not None and (code == 0) != ok:
-        raise AssertionError(f"samtal {arguments}: {code}\n{said[0]}{said[1]}")
-    return subprocess.CompletedProcess(arguments, code, *said)
+        raise AssertionError(f"samtal {arguments}: {code}\n{outputs[0]}{outputs[1]}")
+    return subprocess.CompletedProcess(arguments, code, *outputs)
 
 
 def fork(
     arguments: Sequence[str], env: Mapping[str, str], stdout: int = 1, stderr: int = 2
 ) -> Forked:
-    """Start `samtal` with these arguments, this environment and these files.
+    """Fork a `samtal` process with the given arguments, environment and output files.
 
-    In place of a verb the first may be a script, which is run with the library patched as well.
+    The first argument may be a Python script instead of a command. Scripts run with eventlet's
+    monkey patching.
     """
     assert env.get("LD_PRELOAD") == os.getenv("LD_PRELOAD"), "A fork ignores it: use tests.process."
     ours, theirs = os.pipe()
@@ -158,9 +160,9 @@ def fork(
 
 @cache
 def _loaded(kind: str) -> tuple[socket.socket, subprocess.Popen[bytes]]:
-    """The process that has imported everything, and where to ask it; it ends when this one does.
+    """Start the fork server and return its socket and process. It exits with this process.
 
-    Only `samtal run` has the standard library patched for eventlet, so there are two of them.
+    There are two kinds of server, because only `samtal run` uses eventlet's monkey patching.
     """
     ours, theirs = socket.socketpair(socket.AF_UNIX, socket.SOCK_SEQPACKET)
     command = [sys.executable, "-m", "tests.fork_server", str(theirs.fileno()), kind]
@@ -187,13 +189,13 @@ def _import_all(kind: str) -> None:
     migrate = import_module("infra.database.migrate")
     for part, service in product(migrate.PARTS, SERVICES):
         migrate._revisions(part, service)
-    # What is loaded is not looked at again, so its memory stays shared.
+    # Hide loaded objects from the garbage collector, so that forks keep sharing their memory.
     gc.collect()
     gc.freeze()
 
 
 def _serve(asked: socket.socket) -> None:
-    """Fork for each request; returns in the forked process, ready to be `samtal`."""
+    """Fork once for each request. This function returns only in the forked process."""
     signal.signal(signal.SIGINT, signal.SIG_IGN)
     while True:
         request, files, _, _ = socket.recv_fds(asked, LARGEST, 3)
@@ -211,7 +213,10 @@ def _serve(asked: socket.socket) -> None:
 
 
 def _become(arguments: list[str], env: dict[str, str], out: int, err: int, outcome: int) -> None:
-    """Go on as a process of its own; the one in between waits for it and tells its exit code."""
+    """Fork again and give the child the requested arguments, environment and files.
+
+    The parent waits for the child and reports its exit code.
+    """
     if child := os.fork():
         write(outcome, f"{child:<{NUMBER}}".encode())
         _, status = waitpid(child, 0)
@@ -229,12 +234,12 @@ def _become(arguments: list[str], env: dict[str, str], out: int, err: int, outco
 
 
 if __name__ == "__main__":
-    # Before the runner makes sockets green.
+    # Create the socket before the runner applies eventlet's monkey patching.
     connection = socket.socket(fileno=int(sys.argv[1]))
     gc.set_threshold(50_000, 20, 20)
     _import_all(sys.argv[2])
     _serve(connection)
-    # The loop was that of the process from which this one is forked.
+    # Replace the event loop that was inherited from the fork server.
     import_module("eventlet.hubs").use_hub()
     if sys.argv[0] == "samtal":
         runpy.run_module("samtal", run_name="__main__", alter_sys=True)

@@ -1,4 +1,4 @@
-"""The gateway's configuration in an nginx of this machine."""
+"""Runs the gateway's configuration in a local nginx."""
 
 import re
 import shutil
@@ -25,7 +25,10 @@ def gateway(
     tls: str = "off",
     services: Mapping[str, int] | None = None,
 ) -> Iterator[tuple[str, Path]]:
-    """Yields its address and its log. `services` has the ports of the services, if they run."""
+    """Run the gateway and yield its URL and log path.
+
+    `services` maps each running service to its port.
+    """
     port, closed, *others = free_ports(7)
     text = change(CONFIGURATION).replace("/tmp/", f"{folder}/")
     listen = (GATEWAY / f"tls-{tls}.conf").read_text(encoding="utf-8")
@@ -36,7 +39,7 @@ def gateway(
         text = text.replace(f"listen {old}", f"listen 127.0.0.1:{new}")
     path, log = folder / "nginx.conf", folder / "log"
     path.write_text(text, encoding="utf-8")
-    # Started by root, nginx would change to a user who cannot write uploads to the folder.
+    # When started as root, nginx would switch to a user that cannot write uploads to the folder.
     settings = "daemon off; user root;"
     # Debian keeps nginx in /usr/sbin, which is not on an ordinary user's PATH.
     nginx = shutil.which("nginx", path=clean_env()["PATH"]) or "nginx"

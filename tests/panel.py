@@ -1,4 +1,4 @@
-"""A wave of the member panel, in a system that other tests share."""
+"""Creates an answered wave of the member panel in a system that other tests share."""
 
 import time
 from typing import Any
@@ -11,10 +11,11 @@ GRADED = ("voice_matters", "influence_local", "influence_regional", "influence_n
 
 
 def answered_wave(system: System, unit: str, members: int, **answer: object) -> str:
-    """The id of an open wave in which so many new members of `unit` have given `answer`.
+    """Create an open wave in which new members of `unit` give `answer`, and return its id.
 
-    Everybody is invited, and only the new members answer. A smaller draw could pick members whom a
-    branch has registered, and their answers do not count towards the minimum for publishing.
+    `members` is the number of new members. All members are invited, but only the new ones answer. A
+    smaller draw could pick members registered by a branch, whose answers do not count towards the
+    minimum for publishing.
     """
 
     def post(path: str, body: dict[str, object]) -> Any:
@@ -25,7 +26,7 @@ def answered_wave(system: System, unit: str, members: int, **answer: object) -> 
     today = str(clock.today())
     join = {"unit": unit, "joined_on": today, "source": "digital"}
     new = {post("/members", {**join, "name": f"Kim Ask {n}"})["id"] for n in range(members)}
-    # Waves that close on the same day are ordered by id, and this one is to be the last.
+    # Waves that close on the same day are ordered by id, and this wave must sort last.
     wave_id = f"ffffffff-ffff-4fff-bfff-{time.time_ns() // 1_000_000:012x}"
     post("/panel/waves", {"id": wave_id, "name": "Nu", "opens_on": today, "closes_on": today})
     draw = post(f"/panel/waves/{wave_id}/invitations", {"seed": 1, "size": MAX_DRAW_SIZE})

@@ -1,4 +1,4 @@
-"""Distinct people for tests."""
+"""Generates unique personal data for tests."""
 
 from datetime import date, timedelta
 from itertools import count
@@ -10,7 +10,7 @@ NUMBERS = count(1)
 
 
 def somebody() -> dict[str, Any]:
-    """The personal fields of a join. Each call returns a new person."""
+    """Return the personal fields for a join request. Each call returns a new person."""
     number = next(NUMBERS)
     return {
         "name": f"Åsa Öberg {number}",

@@ -17,7 +17,7 @@ CLOSED = "the table is closed"
 
 
 def event(**data: Any) -> dict[str, Any]:
-    """A valid envelope of a campaign event, with any data."""
+    """Return a valid campaign event envelope with arbitrary data."""
     event_id = str(uuid4())
     return {
         "specversion": "1.0",
@@ -47,7 +47,10 @@ def onto_exchange(uri: str, body: bytes) -> None:
 
 @contextmanager
 def closed_table_of_sqlite(home: Path, unit: str) -> Iterator[None]:
-    """Inside, metrics counts only commitments in `unit`: facts of other tests fulfil some."""
+    """Make writes to the counters of `unit` fail during the block.
+
+    Commitment counters still work, because events from other tests may fulfil commitments.
+    """
     path = home / "metrics.db"
     _run(
         path,
@@ -62,7 +65,10 @@ def closed_table_of_sqlite(home: Path, unit: str) -> Iterator[None]:
 
 @contextmanager
 def closed_table_of_postgresql(server: PostgresServer, unit: str) -> Iterator[None]:
-    """Inside, metrics counts only commitments in `unit`: facts of other tests fulfil some."""
+    """Make writes to the counters of `unit` fail during the block.
+
+    Commitment counters still work, because events from other tests may fulfil commitments.
+    """
     server.execute(
         "CREATE FUNCTION closed() RETURNS trigger LANGUAGE plpgsql "
         f"AS $$ BEGIN RAISE EXCEPTION '{CLOSED}'; END $$",

@@ -22,7 +22,7 @@ DATA_KEY = "dGVzdHMgYWxvbmUgdXNlIHRoaXMga2V5LCAzMiBieXQ="
 PROJECT = Path(__file__).resolve().parent.parent
 ORGANISATION = PROJECT / "services/membership/units/data/organisation.csv"
 TIMEOUT_SECONDS = 120.0
-"""The timeout of conditions, requests and stops. Only a busy machine needs that long."""
+"""The timeout for polling, requests and shutdowns. It is long to allow for busy machines."""
 
 
 def environment(home: Path, ports: Mapping[str, int], extra: Mapping[str, str]) -> dict[str, str]:
@@ -46,7 +46,10 @@ def answer_token(member_id: object, consultation_id: object) -> str:
 
 
 def eventually(condition: Callable[[], Any], what: str, seconds: float = TIMEOUT_SECONDS) -> Any:
-    """Poll `condition`, and return its first true result. A timeout fails with the text `what`."""
+    """Poll `condition` and return its first truthy result.
+
+    On timeout, raises AssertionError with the description `what`.
+    """
     deadline, pause = time.monotonic() + seconds, 0.01
     while True:
         result = condition()
@@ -60,7 +63,7 @@ def eventually(condition: Callable[[], Any], what: str, seconds: float = TIMEOUT
 
 
 def session() -> requests.Session:
-    """A fast HTTP session: it looks for no proxies, and guesses no encoding."""
+    """Return an HTTP session that skips proxy lookup and encoding detection, for speed."""
 
     def set_encoding(response: requests.Response, *_: Any, **__: Any) -> None:
         response.encoding = "utf-8"
@@ -149,8 +152,8 @@ def samtal(
     ok: bool = True,
     seconds: float = 120,
 ) -> subprocess.CompletedProcess[str]:
-    """Run a `samtal` command. Fails with its output if its success differs from `ok`."""
-    done = subprocess.run(
+    """Run a `samtal` command, and raise AssertionError if its success differs from `ok`."""
+    result = subprocess.run(
         [sys.executable, "-m", "samtal", *arguments],
         env=environment(home, {}, env),
         cwd=PROJECT,
@@ -159,9 +162,11 @@ def samtal(
         timeout=seconds,
         check=False,
     )
-    if (done.returncode == 0) != ok:
-        raise AssertionError(f"samtal {arguments}: {done.returncode}\n{done.stdout}{done.stderr}")
-    return done
+    if (result.returncode == 0) != ok:
+        raise AssertionError(
+            f"samtal {arguments}: {result.returncode}\n{result.stdout}{result.stderr}"
+        )
+    return result
 
 
 def start(
@@ -173,7 +178,7 @@ def start(
     probe: str = "ready",
     module: Sequence[str] = ("samtal",),
 ) -> Running:
-    """Start services in one process and wait until they are ready (or merely `live`)."""
+    """Start services in one process and wait until they pass the health check `probe`."""
     running = launch(services, home, env, ports=ports, module=module)
     try:
         running.wait_ready(probe)

@@ -1,4 +1,4 @@
-"""Clients that begin a request and take their time over it."""
+"""Slow HTTP clients that start a request and do not finish it."""
 
 import resource
 import socket
@@ -29,7 +29,7 @@ def crowd(url: str, count: int, beginning: bytes = HALF) -> Iterator[list[socket
 
 
 def drip(clients: list[socket.socket], letter: bytes = b"x") -> int:
-    """Send one more letter on each connection; returns how many the server has closed."""
+    """Send one more byte on each connection, and return how many the server has closed."""
     gone = 0
     for client in clients:
         client.setblocking(False)

@@ -13,7 +13,7 @@ Key = tuple[Any, ...]
 
 
 class StatementCache(dict[Key, Any]):
-    """Treats all instances of a dialect as one."""
+    """A compiled SQL cache keyed by dialect class instead of dialect instance."""
 
     def get(self, key: Key, default: Any = None) -> Any:
         return super().get(_with_dialect_class(key), default)

@@ -17,7 +17,7 @@ WAITING = "SELECT count(*) FROM pg_locks WHERE relation = 'conversation'::regcla
 def unanswered(
     report: Mapping[str, Any], campaign: Running, databases: PostgresServer
 ) -> Iterator[None]:
-    """Within the block, campaign waits for a lock on the table of reports."""
+    """Keep a campaign request blocked on a table lock for the duration of the block."""
     with (
         closing(psycopg2.connect(databases.url("campaign"))) as holding,
         # The test ignores the response.

@@ -1,4 +1,4 @@
-"""Counts how often code lets other requests run."""
+"""Counts how often code yields control to other requests."""
 
 from collections.abc import Iterator
 from contextlib import contextmanager
@@ -7,6 +7,6 @@ from unittest.mock import Mock, patch
 
 @contextmanager
 def count_switches() -> Iterator[Mock]:
-    """Its `call_count` is how often `in_chunks` has let other requests run."""
+    """Yield a mock whose `call_count` is the number of times `in_chunks` yielded control."""
     with patch("infra.chunks.time") as time:
         yield time.sleep

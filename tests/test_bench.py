@@ -1,11 +1,11 @@
-"""The bench is run by hand: here it shows that it can be loaded, and shows what it measured."""
+"""A smoke test for the benchmarks, which are otherwise run by hand."""
 
 import json
 
 import bench.__main__ as bench
 
 
-def test_what_was_measured_is_shown() -> None:
+def test_stored_benchmark_results_can_be_rendered() -> None:
     results = json.loads(bench.RESULTS.read_text(encoding="utf-8"))
     assert set(results) == set(bench.PARTS)
     for name, part in bench.PARTS.items():

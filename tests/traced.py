@@ -1,6 +1,6 @@
-"""The command `samtal` whose spans are kept in memory, and written to a file when it ends.
+"""Runs the `samtal` command and writes its trace spans to a file on exit.
 
-`python -m tests.traced FILE run membership`
+Usage: `python -m tests.traced FILE run membership`
 """
 
 import infra.startup.runner  # noqa: F401, I001  it patches the standard library, so it comes first

@@ -1,4 +1,4 @@
-"""Makes typed requests from some of their fields, for tests of use cases."""
+"""Builds typed request objects from partial field values, for tests of use cases."""
 
 from collections.abc import Mapping
 from typing import Any, TypeVar
@@ -11,7 +11,7 @@ Request = TypeVar("Request")
 
 
 def request_of(cls: type[Request], values: Mapping[str, Any]) -> Request:
-    """A `cls` with these values; the other fields have what a request without them gets."""
+    """Return an instance of `cls` with `values`, and schema defaults for the other fields."""
     complete: dict[str, Any] = {}
     for name, field in schema_of(cls).fields.items():
         default = field.load_default

@@ -1,4 +1,4 @@
-"""Writes many rows with one statement: insert, increment, upsert, update. And locks."""
+"""Bulk insert, increment, upsert and update statements, and locking helpers."""
 
 from collections.abc import Iterator, Mapping, Sequence
 from functools import cache
@@ -27,19 +27,22 @@ from infra.database.columns import Base
 Columns = TypeVarTuple("Columns")
 
 Row = Mapping[str, object]
-"""Values by column."""
+"""A mapping from column name to value."""
 
 STATEMENT_ROWS = 4000
-"""Rows in one statement, since a connection never frees the buffer of its longest statement."""
+"""The maximum number of rows per statement.
+
+It limits memory use, because a connection never frees the buffer of its longest statement.
+"""
 
 
 def insert_ignore(
     session: Session, model: type[Base], rows: Sequence[Row | Base], key: str = "id"
 ) -> set[Any]:
-    """Insert the rows whose primary key is new; returns their values of the column `key`.
+    """Insert the rows, ignoring duplicates, and return `key` of each inserted row.
 
-    If two transactions insert the same key, the second waits for the first, and only one gets it
-    as new.
+    If two transactions insert the same primary key, the second waits for the first. Only one of
+    them gets the key back.
     """
     if not rows:
         return set()
@@ -103,9 +106,9 @@ def _upsert_all(
 
 
 def _prepare(session: Session, model: type[Base], rows: Sequence[Row | Base]) -> list[Row]:
-    """The rows by primary key, so that concurrent transactions lock them in the same order."""
+    """Sort the rows by primary key, so concurrent transactions lock in the same order."""
     session.flush()
-    # Instances become rows with all columns that are set on any of them.
+    # Convert model instances to dicts, using every column that is set on any instance.
     names_set = {name for row in rows if isinstance(row, Base) for name in vars(row)}
     names = [column.name for column in _table(model).c if column.name in names_set]
     mappings = [
@@ -116,7 +119,10 @@ def _prepare(session: Session, model: type[Base], rows: Sequence[Row | Base]) ->
 
 
 def _batches(session: Session, rows: Sequence[Row]) -> Iterator[Any]:
-    """The parameters of each statement. PostgreSQL reads JSON twice as fast as arrays."""
+    """Yield the parameters for each statement.
+
+    PostgreSQL gets the rows as JSON, which it reads twice as fast as arrays.
+    """
     if not _is_postgresql(session):
         yield rows
         return
@@ -130,13 +136,13 @@ def _hex(value: Any) -> str:
 
 
 def _from_json(model: type[Base], names: Sequence[str]) -> TableValuedAlias:
-    """The parameter `rows` as a table."""
+    """Return a table expression over the JSON bind parameter `rows`."""
     columns = [column(name, _table(model).c[name].type) for name in names]
     rows = func.json_to_recordset(bindparam("rows", type_=Text))
     return rows.table_valued(*columns).render_derived("new", with_types=True)
 
 
-# Statements are built on tables: for mapped classes, SQLAlchemy doubles the time of a transaction.
+# These statements use Core tables, because mapped classes double the time of a transaction.
 @cache
 def _insert(model: type[Base], names: tuple[str, ...], is_postgresql: bool) -> Any:
     table = _table(model)
@@ -191,19 +197,25 @@ def _table(model: type[Base]) -> Table:
 
 
 def for_update(session: Session, statement: Select[*Columns]) -> Select[*Columns]:
-    """`statement` with its rows locked until the commit. SQLite has only one writer anyway."""
+    """Add FOR UPDATE to `statement`. Does nothing on SQLite, which has a single writer."""
     return statement.with_for_update() if _is_postgresql(session) else statement
 
 
 def advisory_lock(session: Session, lock_id: int, *, shared: bool = False) -> None:
-    """Wait for a lock and hold it until the commit. SQLite has only one writer anyway."""
+    """Take an advisory lock until the commit.
+
+    Does nothing on SQLite, which has a single writer.
+    """
     if _is_postgresql(session):
         lock = func.pg_advisory_xact_lock_shared if shared else func.pg_advisory_xact_lock
         session.execute(select(lock(lock_id)))
 
 
 def repeatable_read(session: Session) -> None:
-    """Read from one snapshot. This must begin the transaction; SQLite always does so."""
+    """Make the transaction read from a single snapshot.
+
+    Call this before any other statement. SQLite always reads from a snapshot.
+    """
     if _is_postgresql(session):
         session.execute(text("SET TRANSACTION ISOLATION LEVEL REPEATABLE READ"))
 

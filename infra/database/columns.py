@@ -9,7 +9,7 @@ BigKey = BigInteger().with_variant(Integer, "sqlite")
 
 
 class Instant(TypeDecorator[datetime]):
-    """An instant in UTC with its time zone, which SQLite does not store."""
+    """A UTC timestamp that is always loaded timezone-aware, even from SQLite."""
 
     impl = DateTime(timezone=True)
     cache_ok = True

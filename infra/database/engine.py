@@ -18,16 +18,22 @@ from sqlalchemy.pool import QueuePool
 from infra.database.fair_semaphore import FairSemaphore
 
 DATABASE_ERRORS = (OperationalError, InterfaceError, PoolTimeout)
-"""The database is away or too busy. Nothing was written, so the same work can be retried."""
+"""Errors that mean the database is unreachable or overloaded.
+
+Nothing was written, so the work can be retried.
+"""
 
 BACKGROUND = "background"
-"""Set in `session.info` of a transaction that no request waits for, such as the relay's."""
+"""The `session.info` key that marks a background transaction, such as the relay's."""
 
 STARTED_AT = "started_at"
-"""`time.monotonic()` in `session.info` of a read-only transaction. It may miss later commits."""
+"""The `session.info` key for the start time of a read-only transaction.
+
+The value is from `time.monotonic()`. The transaction may not see later commits.
+"""
 
 MAX_TRANSACTIONS = 20
-"""Concurrent transactions of one process on PostgreSQL, each with its own connection."""
+"""The maximum number of concurrent PostgreSQL transactions (connections) per process."""
 
 POOL_TIMEOUT_SECONDS = 10.0
 
@@ -52,8 +58,8 @@ class Database:
         self.engine = _sqlite_engine(url) if url.startswith("sqlite") else _engine(url, service)
         self.is_sqlite = self.engine.dialect.name == "sqlite"
         self.commits = 0
-        """Committed transactions of this process, except for `BACKGROUND` ones."""
-        # On SQLite one writer at a time: waiting for its own lock would block all green threads.
+        """The number of transactions this process has committed, except `BACKGROUND` ones."""
+        # SQLite writers queue here, because waiting on SQLite's lock blocks all green threads.
         self._semaphore = (
             FairSemaphore(1)
             if self.is_sqlite
@@ -80,7 +86,7 @@ class Database:
 
     @contextmanager
     def read_only(self) -> Iterator[Session]:
-        """A transaction that is rolled back."""
+        """Open a transaction for reading. It is always rolled back."""
         waiting = nullcontext() if self.is_sqlite else self._semaphore.acquire()
         with waiting, Session(self.engine, expire_on_commit=False) as session:
             session.info[STARTED_AT] = time.monotonic()
@@ -92,13 +98,13 @@ class Database:
 
     @property
     def busy(self) -> int:
-        """Connections in use."""
+        """The number of connections in use."""
         pool = self.engine.pool
         return pool.checkedout() if isinstance(pool, QueuePool) else 0
 
     @property
     def waiting(self) -> int:
-        """Transactions that wait for a connection."""
+        """The number of transactions waiting for a connection."""
         return self._semaphore.waiting
 
     def close(self) -> None:
@@ -124,7 +130,7 @@ def _engine(url: str, service: str) -> Engine:
 
 
 def _disconnect_if_read_only(context: ExceptionContext) -> OperationalError | None:
-    """Treat a read-only server as away, since the next connection may reach its successor."""
+    """Treat a read-only server as a lost connection, so we reconnect after a failover."""
     error = context.original_exception
     if getattr(error, "pgcode", None) != READ_ONLY_SQLSTATE:
         return None
@@ -133,7 +139,10 @@ def _disconnect_if_read_only(context: ExceptionContext) -> OperationalError | No
 
 
 def _options(url: str) -> str:
-    """The URL's options and ours, since `connect_args` would replace the URL's."""
+    """Merge the URL's `options` with SESSION_SETTINGS.
+
+    Otherwise `connect_args` would override the options in the URL.
+    """
     options = make_url(url).query.get("options", ())
     from_url = [options] if isinstance(options, str) else list(options)
     ours = [f"-c {name}={value}" for name, value in SESSION_SETTINGS.items()]
@@ -150,7 +159,10 @@ def _sqlite_engine(url: str) -> Engine:
 
 
 def _restrict_sqlite_file(connection: sqlite3.Connection, _record: object) -> None:
-    """Let only its owner read the file. SQLite creates its write-ahead log with the same mode."""
+    """Make the database file readable only by its owner.
+
+    SQLite creates the write-ahead log with the same mode.
+    """
     [(_, _, file)] = connection.execute("PRAGMA database_list")
     # Only the owner can change the mode, and a database in memory has no file.
     if file and os.access(file, os.W_OK) and Path(file).stat().st_uid == os.getuid():
@@ -191,7 +203,7 @@ def _begin_sqlite(connection: Connection) -> None:
 
 
 def _yield_on_sqlite(connection: Connection, *_statement: object) -> None:
-    """Let other green threads run between statements, as they do while PostgreSQL answers."""
+    """Let other green threads run between SQLite statements, as they do on PostgreSQL."""
     if time.monotonic() > connection.info.get("yield_at", 0):
         time.sleep(0)
         connection.info["yield_at"] = time.monotonic() + SQLITE_SLICE_SECONDS

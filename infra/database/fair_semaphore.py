@@ -13,7 +13,7 @@ from sqlalchemy.exc import TimeoutError as PoolTimeout
 
 
 class FairSemaphore:
-    """Lets `limit` holders in at a time; others wait for at most `timeout` seconds."""
+    """Admits up to `limit` threads at a time. Others wait at most `timeout` seconds."""
 
     def __init__(self, limit: int, timeout: float | None = None) -> None:
         self._free = limit
@@ -53,7 +53,7 @@ class FairSemaphore:
             if admitted in self._waiting:
                 self._waiting.remove(admitted)
                 return
-        # It was admitted in the meantime.
+        # The waiter got a slot in the meantime, so release it.
         self._leave()
 
     def _leave(self) -> None:

@@ -1,4 +1,4 @@
-"""SQL functions that SQLite and PostgreSQL write differently."""
+"""SQL functions whose syntax differs between SQLite and PostgreSQL."""
 
 from typing import Any
 
@@ -9,7 +9,10 @@ from sqlalchemy.sql.functions import FunctionElement
 
 
 class days_between(FunctionElement[int]):  # noqa: N801 - SQL functions are in lower case
-    """`days_between(first, second)`: negative if the second day is earlier."""
+    """`days_between(first, second)` is the number of days from `first` to `second`.
+
+    The result is negative if `second` is earlier.
+    """
 
     type = Integer()
     inherit_cache = True

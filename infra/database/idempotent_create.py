@@ -1,4 +1,4 @@
-"""Creates things under the id that the client chose, so that a repeated request changes nothing."""
+"""Idempotent creation with client-chosen ids: a repeated request changes nothing."""
 
 import time
 from collections.abc import Callable, Mapping, Sequence
@@ -20,10 +20,10 @@ ID_IN_USE = "The id is taken by something else."
 
 
 class Replayable(Base):
-    """A row that a request creates. For every other caller, its id is taken.
+    """Base class of rows whose create request only the original caller can replay.
 
-    `sender` is a digest of the caller. It is None if no request created the row, or an earlier
-    release did.
+    Other callers get a conflict for the same id. `sender` is a hash of the caller. It is None if
+    the row was not created by a request, or was created by an earlier release.
     """
 
     __abstract__ = True
@@ -40,13 +40,13 @@ def _digest_of_sender(sender: str | None) -> bytes | None:
 
 
 def is_of_caller(row: object) -> bool:
-    """Whether the current caller may learn that a request matches the row."""
+    """Whether the current caller created the row, or the row has no recorded sender."""
     sender = getattr(row, "sender", None)
     return sender is None or sender == _digest_of_sender(context.current().sender)
 
 
 class HasId(Protocol):
-    """A request to create something, or the thing itself before it is stored."""
+    """Any object with an id, such as a create request or an unsaved row."""
 
     @property
     def id(self) -> UUID: ...
@@ -59,7 +59,10 @@ Request = TypeVar("Request", bound=HasId)
 
 @dataclass(frozen=True, slots=True)
 class Outcome(Generic[Item]):
-    """The stored thing and whether this request created or changed it, or the problem."""
+    """The result of one create request: the stored object or a problem.
+
+    `created` and `changed` say what this request did to the object.
+    """
 
     id: UUID
     thing: Item | None = None
@@ -69,35 +72,36 @@ class Outcome(Generic[Item]):
 
     @property
     def status(self) -> str:
-        """The word for it in the response to a batch."""
+        """The item's status in a batch response."""
         if self.problem is not None:
             return "rejected"
         return "created" if self.created else "changed" if self.changed else "exists"
 
     def result(self) -> tuple[Item, bool]:
-        """The thing, and whether it is new; raises the problem."""
+        """Return the stored object and whether it is new, or raise the problem."""
         if self.thing is None:
             raise self.problem or Conflict(ID_IN_USE)
         return self.thing, self.created
 
 
 def digest(request: object, names: Sequence[str], later: Sequence[str] = ()) -> bytes:
-    """A digest of these attributes, to recognise a replay after the thing was changed.
+    """Hash the named attributes, to recognise a replay even after the row has changed.
 
-    Fields of `later` releases count only if they have a value: older requests keep their digest.
+    `later` lists fields added in later releases. They are included only when set, so older requests
+    keep their digest.
     """
     names = [*names, *(name for name in later if getattr(request, name))]
     return digest_of({name: getattr(request, name) for name in names}, names)
 
 
 def digest_of(values: Mapping[str, object], names: Sequence[str]) -> bytes:
-    """As `digest`, of a row. A released migration uses it."""
+    """Like `digest`, but for a mapping of values. A released migration depends on it."""
     ordered = [values[name] for name in names]
     return sha256(orjson.dumps(ordered, option=orjson.OPT_SORT_KEYS)).digest()
 
 
 def matches_request(row: object, request: object) -> bool:
-    """Whether the row still has all values of the request."""
+    """Whether every field of the request equals the row's current value."""
     return all(getattr(row, name) == value for name, value in vars(request).items())
 
 
@@ -108,12 +112,13 @@ def create_one(
     check: Callable[[], None] = lambda: None,
     is_replay: Callable[[Row], bool],
 ) -> tuple[Row, bool]:
-    """Insert `item` once; returns the stored row, and whether it is new.
+    """Insert `item` idempotently, and return the stored row and whether it is new.
 
-    A new row does not belong to the session: later changes to it are not stored.
-    `check` raises the problem of a new item; a replay is not checked. `is_replay` says whether
-    this request created the stored row. Another request with the same id raises Conflict. So does
-    the same request of another caller.
+    A new row is not attached to the session, so later changes to it are not saved.
+
+    `check` validates a new item, and is skipped for a replay. `is_replay` says whether the stored
+    row came from this request. Raises Conflict if a different request or a different caller has
+    used the id.
     """
     model, key = type(item), cast("Any", item).id
     stored = session.get(model, key)
@@ -136,11 +141,14 @@ def create_all(
     stored: Callable[[set[UUID]], Mapping[UUID, Item]],
     is_replay: Callable[[Item, Request], bool],
 ) -> list[Outcome[Item]]:
-    """Create what is new; returns an outcome for each request, in order.
+    """Create items idempotently, and return one Outcome per request, in order.
 
-    `check` raises the problem of a bad request. `insert` returns the new things, or their problems;
-    `stored` returns the things that exist. `is_replay` says whether a request created a thing. A
-    replay gets it. Another request with its id, or another caller's replay, gets a Conflict.
+    `check` raises a Problem for an invalid request. `insert` stores requests and returns the new
+    objects or their problems by id. `stored` loads existing objects. `is_replay` says whether an
+    object came from a given request.
+
+    A replay gets the existing object. A different request or caller with the same id gets a
+    Conflict.
     """
     problems = [_find_problem(check, request) for request in requests]
     valid: dict[UUID, Request] = {}
@@ -171,7 +179,7 @@ def create_all(
 
 
 def _yield_after(requests: Sequence[object]) -> None:
-    """Let other requests run after a step that took a while."""
+    """Let other requests run if the list is long."""
     if len(requests) >= LONG_LIST:
         time.sleep(0)
 

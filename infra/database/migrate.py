@@ -23,13 +23,16 @@ PRERELEASE = re.compile(r"\d+|draft_\w+")
 """Revision ids from before 1.0. No migration upgrades such a schema."""
 
 LOCK_TIMEOUT_MS = 500
-"""Shorter than PostgreSQL's deadlock_timeout, so that in a deadlock no request has to give way."""
+"""How long a migration waits for a lock.
+
+This is below PostgreSQL's deadlock_timeout, so a deadlock aborts the migration and not a request.
+"""
 
 MAX_ATTEMPTS = 60
 BUSY_SQLSTATES = ("55P03", "40P01")
-"""lock_not_available and deadlock_detected."""
+"""PostgreSQL's error codes for lock_not_available and deadlock_detected."""
 
-# Alembic keeps the running migration in a global. In embedded mode all services start together.
+# Alembic uses global state, and embedded mode migrates all services concurrently.
 _lock = threading.Lock()
 
 
@@ -70,9 +73,10 @@ def _upgrade(engine: Engine, service: str) -> None:
 
 
 def is_ready(connection: Connection, service: str) -> bool:
-    """Whether this code can use the database. It can also use the schema of a later release.
+    """Whether the database schema is at least as new as this code expects.
 
-    So it runs on while an upgrade migrates the database, and again if the upgrade is undone.
+    A newer schema is accepted, so the old release keeps running during an upgrade and after a
+    rollback.
     """
     return state(connection, service) in ("current", "newer")
 
@@ -96,7 +100,7 @@ def _state(connection: Connection, part: str, service: str) -> str:
 
 @cache
 def _revisions(part: str, service: str) -> tuple[str, ...]:
-    """All revisions of this code, the newest first."""
+    """Return all migration revisions in this release, newest first."""
     script = ScriptDirectory.from_config(_config(part, service))
     return tuple(each.revision for each in script.walk_revisions())
 

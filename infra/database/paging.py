@@ -1,4 +1,4 @@
-"""Lists in pages. A cursor holds the key of the last row, so new rows don't shift the pages."""
+"""Keyset pagination. A cursor holds the last row's key, so inserts don't shift pages."""
 
 from base64 import urlsafe_b64decode, urlsafe_b64encode
 from collections.abc import Sequence
@@ -19,7 +19,7 @@ Columns = TypeVarTuple("Columns")
 
 @dataclass(frozen=True, slots=True)
 class Page(Generic[Item]):
-    """`next` is the cursor of the next page; None on the last one."""
+    """One page of items. `next` is the next page's cursor, or None on the last page."""
 
     items: Sequence[Item]
     next: str | None
@@ -43,7 +43,7 @@ def page_of_rows(
     *,
     ascending: bool = False,
 ) -> Page[Row[*Columns]]:
-    """As `page`, for a selection of several columns, which must include those of `key`."""
+    """Like `page`, but for a multi-column select. It must include the `key` columns."""
     return _cut(session.execute(_after(statement, key, paging, ascending)).all(), key, paging)
 
 

@@ -13,14 +13,14 @@ import psycopg2
 from psycopg2 import extensions
 
 SILENCE_TIMEOUT_SECONDS = 15.0
-"""Limit for an answer of the server. Hardly a statement takes that long."""
+"""How long to wait for the server to respond. Few statements take this long."""
 
 _timeout: ContextVar[float | None] = ContextVar("timeout", default=None)
 
 
 @contextmanager
 def statement_timeout(seconds: float) -> Iterator[None]:
-    """Allow the block's statements `seconds` each."""
+    """Set the timeout for each statement in the `with` block to `seconds`."""
     token = _timeout.set(seconds)
     try:
         yield
@@ -34,7 +34,10 @@ def install() -> None:
 
 
 def wait(connection: "psycopg2.extensions.connection") -> None:
-    """Let other green threads run until the server answers; raises OperationalError if too late."""
+    """Let other green threads run until the server responds.
+
+    Raises OperationalError on timeout.
+    """
     while True:
         state = connection.poll()
         if state == extensions.POLL_OK:

@@ -15,7 +15,10 @@ Row = TypeVar("Row", bound=Base)
 
 
 def get_row(session: Session, model: type[Row], row_id: UUID | str, *, lock: bool = False) -> Row:
-    """The row with this id, or NotFound. A locked row is as it is after waiting for the lock."""
+    """Return the row with this id, or raise NotFound.
+
+    With `lock`, the row is locked for update and reloaded.
+    """
     (id_column,) = inspect(model).primary_key
     query = select(model).where(id_column == row_id).execution_options(populate_existing=lock)
     row = session.scalars(for_update(session, query) if lock else query).one_or_none()
@@ -25,7 +28,7 @@ def get_row(session: Session, model: type[Row], row_id: UUID | str, *, lock: boo
 
 
 def rows_by_id(session: Session, model: type[Row], ids: Collection[UUID]) -> dict[UUID, Row]:
-    """The rows with these ids that exist."""
+    """Return the rows with these ids, keyed by id. Unknown ids are left out."""
     if not ids:
         return {}
     (id_column,) = inspect(model).primary_key
@@ -34,23 +37,23 @@ def rows_by_id(session: Session, model: type[Row], ids: Collection[UUID]) -> dic
 
 
 def matches(model: type[Base], query: object, *names: str) -> list[ColumnElement[bool]]:
-    """The conditions that these columns have the query's values; None allows any value."""
+    """Build an equality filter for each named field of `query` that is not None."""
     values: dict[str, Any] = {name: getattr(query, name) for name in names}
     return [getattr(model, name) == value for name, value in values.items() if value is not None]
 
 
 def agrees(condition: ColumnElement[bool], flag: bool | None) -> ColumnElement[bool]:
-    """The condition, or its opposite for False; None allows both."""
+    """Return `condition` if `flag` is True, its negation if False, and no filter if None."""
     if flag is None:
         return true()
     return condition if flag else ~condition
 
 
 def is_within(column: InstrumentedAttribute[str], tree: Tree, unit: str) -> ColumnElement[bool]:
-    """The condition that a row belongs to a unit, or to one below it."""
+    """Build a filter for rows that belong to `unit` or one of its descendants."""
     return true() if unit == ROOT else column.in_(tree.subtree(unit))
 
 
 def is_related(column: InstrumentedAttribute[str], tree: Tree, unit: str) -> ColumnElement[bool]:
-    """The condition that a row belongs to a unit, or to one above or below it."""
+    """Build a filter for rows that belong to `unit`, its ancestors or its descendants."""
     return true() if unit == ROOT else column.in_({*tree.path(unit), *tree.subtree(unit)})

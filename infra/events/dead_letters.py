@@ -1,11 +1,11 @@
-"""Dead letters: events that a handler failed on. They are retried with a growing delay.
+"""Dead letters: events that a handler failed on. They are retried with backoff.
 
-They are stored in the subscriber's database, so a retry's effect, its handled mark and the deletion
-of the letter are one transaction. After the last retry a letter is exhausted: it stays until
-an operator retries or discards it.
+Dead letters are stored in the subscriber's database. A retry can therefore apply the event, mark it
+handled and delete the letter in one transaction. After the last retry a letter is exhausted, and
+stays until an operator retries or discards it.
 
-This module stores and schedules the letters. `Subscription.retry` in subscription.py retries them.
-The broker's consumer calls it once a second. In embedded mode, local_bus.py calls it at each poll.
+This module stores and schedules the letters, and `Subscription.retry` retries them. The broker's
+consumer calls that method once a second. In embedded mode, local_bus.py calls it at each poll.
 """
 
 import re
@@ -32,7 +32,7 @@ RETRY_DELAYS = tuple(timedelta(seconds=s) for s in (1, 5, 30, 120, 600))
 """The delay before each retry. After the last one the letter is exhausted."""
 
 BATCH_SIZE = 100
-"""Letters whose bodies are read together, since bodies may be large."""
+"""The number of letters loaded at a time. It is limited because bodies may be large."""
 
 TYPE = re.compile(r"^[a-z0-9_]+\.[a-z0-9_]+\.v[0-9]+\Z")
 MAX_TYPE_LENGTH = 120
@@ -41,10 +41,10 @@ _NAMESPACE = UUID("6f1f0f5e-8f0b-4c3e-9d7e-3a51d3a0c0de")
 
 
 class DeadLetter(Base):
-    """A message that failed, as it was received, with its last error.
+    """A failed message, stored as received, with its last error.
 
-    `type` is None if the message has no valid one, or was not sent by the source that it names.
-    `attempts` counts the calls of the handlers. `retry_at` is None once the letter is exhausted.
+    `type` is None if the message has no valid type, or was not sent by its stated source.
+    `attempts` counts the handler calls. `retry_at` is None once all retries are used up.
     """
 
     __tablename__ = "dead_letter"
@@ -61,17 +61,20 @@ class DeadLetter(Base):
 
     @property
     def set_aside(self) -> bool:
-        """Whether the letter is exhausted, under the name that responses and logs have."""
+        """Whether all retries are used up. API responses and logs call this `set_aside`."""
         return self.retry_at is None
 
     def event(self) -> Event | None:
-        """The event with its data as received; None if its source sent no such event."""
+        """Decode the stored event without validating its data.
+
+        Returns None if the message is invalid or did not come from its stated source.
+        """
         return _event_of(self.type, self.body)
 
 
 @dataclass(frozen=True, slots=True)
 class Selection:
-    """Letters of a subscription: those with these ids, those of a type, or all."""
+    """A filter for dead letters, by ids or by event type. An empty filter selects all."""
 
     ids: Sequence[UUID] | None = None
     type: str | None = None
@@ -80,7 +83,7 @@ class Selection:
 def store(
     session: Session, subscription: str, body: bytes, error: Exception, event_type: str | None
 ) -> None:
-    """Store a message that failed for the first time; again changes nothing.
+    """Store a failed message as a dead letter. Storing it twice has no effect.
 
     An undecodable message is not retried.
     """
@@ -102,7 +105,7 @@ def store(
 def stored_among(session: Session, subscription: str, entries: Sequence[Entry]) -> set[int]:
     """The positions of those `entries` that are dead letters."""
     query = select(DeadLetter.id).where(DeadLetter.subscription == subscription)
-    # Mostly there are none, and no body needs to be hashed.
+    # Usually there are no dead letters, so we can skip hashing the bodies.
     if not (letter_ids := set(session.scalars(query))):
         return set()
     return {
@@ -113,7 +116,7 @@ def stored_among(session: Session, subscription: str, entries: Sequence[Entry]) 
 
 
 def due(session: Session, subscription: str, limit: int = 100) -> list[UUID]:
-    """The letters to retry now, the longest overdue first."""
+    """Return the ids of the letters that are due for a retry, most overdue first."""
     query = (
         select(DeadLetter.id)
         .where(DeadLetter.subscription == subscription, DeadLetter.retry_at <= clock.now())
@@ -124,13 +127,13 @@ def due(session: Session, subscription: str, limit: int = 100) -> list[UUID]:
 
 
 def lock_due(session: Session, letter_id: UUID) -> DeadLetter | None:
-    """The letter, locked until the commit; None if another replica has retried it."""
+    """Lock and return the letter, or None if another replica has already retried it."""
     query = select(DeadLetter).where(DeadLetter.id == letter_id, DeadLetter.retry_at <= clock.now())
     return session.scalars(for_update(session, query)).one_or_none()
 
 
 def record_failure(letter: DeadLetter, error: Exception) -> None:
-    """Schedule the next retry, or leave the letter exhausted."""
+    """Record a failed retry and schedule the next one, if any retries remain."""
     now = clock.now()
     can_retry = letter.attempts < len(RETRY_DELAYS) and not isinstance(error, DecodeError)
     letter.retry_at = now + RETRY_DELAYS[letter.attempts] if can_retry else None
@@ -163,19 +166,19 @@ def discard(session: Session, subscription: str, selection: Selection) -> int:
         batch = DeadLetter.id.in_(ids[start : start + BATCH_SIZE])
         columns = (DeadLetter.type, DeadLetter.body)
         rows = session.execute(delete(DeadLetter).where(batch).returning(*columns))
-        # Thousands of events may be in memory here, and marks need no data.
+        # Drop the payloads to save memory. Marking events handled does not need them.
         events += [
             event._replace(data={}, body=b"")
             for row in rows
             if (event := _event_of(row.type, row.body))
         ]
-    # In one call, which locks the marks in the same order as the handlers of events do.
+    # Mark all events in one call, so locks are taken in the same order as in event handling.
     inbox.mark_handled(session, subscription, events)
     return len(ids)
 
 
 def get(session: Session, subscription: str, letter_id: UUID) -> DeadLetter:
-    """One letter with its body; raises NotFound."""
+    """Return a dead letter with its body. Raises NotFound for an unknown id."""
     conditions = _conditions(subscription, Selection(ids=[letter_id]))
     letter = session.scalars(select(DeadLetter).where(*conditions)).one_or_none()
     if letter is None:
@@ -198,7 +201,7 @@ def list_letters(
 
 
 def count(session: Session, subscription: str) -> tuple[int, int]:
-    """How many letters there are, and how many of them are exhausted."""
+    """Return the total number of dead letters and the number with no retries left."""
     exhausted = func.count().filter(DeadLetter.retry_at.is_(None))
     query = select(func.count(), exhausted).where(DeadLetter.subscription == subscription)
     total, exhausted_count = session.execute(query).one()
@@ -206,7 +209,7 @@ def count(session: Session, subscription: str) -> tuple[int, int]:
 
 
 def valid_type(event_type: str | None) -> str | None:
-    """The type, if it is a valid one; a message may have any text in its place."""
+    """Return `event_type` if it is well-formed, else None. The value is untrusted input."""
     if event_type is None or len(event_type) > MAX_TYPE_LENGTH:
         return None
     return event_type if TYPE.match(event_type) else None
@@ -230,7 +233,7 @@ def _event_of(event_type: str | None, body: bytes) -> Event | None:
 
 
 def _id_of(subscription: str, body: bytes, event_type: str | None) -> UUID:
-    # Otherwise a copy that another service sent could take the place of the event's own letter.
+    # Untyped messages get a different id, so a forged copy cannot displace the real event's letter.
     untyped = "" if event_type else "untyped"
     return uuid5(_NAMESPACE, subscription + untyped + body.hex())
 
@@ -240,5 +243,5 @@ def _error_text(error: Exception) -> str:
 
 
 def _storable(text: str) -> str:
-    # An error may quote the NUL that caused it, and PostgreSQL would refuse that again.
+    # An error message may contain a NUL character from the input, which PostgreSQL cannot store.
     return UNSTORABLE.sub("\N{REPLACEMENT CHARACTER}", text)

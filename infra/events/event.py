@@ -16,11 +16,11 @@ from infra.errors import DecodeError
 CAPITAL = re.compile(r"(?<!^)(?=[A-Z])")
 
 MAX_NAME_LENGTH = 36
-"""Characters of a source or an epoch. An epoch is a UUID."""
+"""The maximum length of a source name or an epoch. An epoch is a UUID."""
 
 
 def routing_key(event_type: str) -> str:
-    """The event's name, with its version from version 2 on: `unit_changed.v2`."""
+    """Return the event's name, plus a version suffix from v2 on: `unit_changed.v2`."""
     _, name, version = event_type.split(".")
     return name if version == "v1" else f"{name}.{version}"
 
@@ -38,14 +38,14 @@ def as_published(name: str) -> str:
 
 
 class Fact:
-    """Base of the events that a service publishes: frozen dataclasses named in the past tense.
+    """Base class of published events: frozen dataclasses named in the past tense.
 
-    The class's name becomes the event's: `ConversationLogged` is `conversation_logged`. Its second
-    version is `ConversationLoggedV2(…, version=2)`. Fields that are None are left out. The data
-    holds ids, unit codes, dates, numbers and words from fixed lists only.
+    The event name comes from the class name: `ConversationLogged` becomes `conversation_logged`. A
+    second version is declared as `ConversationLoggedV2(…, version=2)`. Fields that are None are
+    left out. The data holds only ids, unit codes, dates, numbers and enum values.
 
-    An `anonymous` event can't be traced to a request: it has no correlation, causation or trace,
-    its id reveals no time, and its time reveals the day alone.
+    An `anonymous` event cannot be traced to a request. It has no correlation, causation or trace
+    id. Its id contains no timestamp, and its time shows only the date.
     """
 
     # Prefixed, since a fact may have fields called source, name or version.
@@ -84,8 +84,8 @@ class Fact:
 class Event(NamedTuple):
     """An event as a consumer receives it.
 
-    `position` is its place in the producer's feed, and `epoch` the feed's epoch at that position.
-    `body` is the message that it was decoded from.
+    `position` is its sequence number in the producer's feed, and `epoch` is the feed's epoch at
+    that position. `body` is the raw message.
     """
 
     id: UUID
@@ -115,9 +115,9 @@ Load = Callable[[str, Mapping[str, Any]], Mapping[str, Any]]
 
 
 def decode(body: bytes, load: Load = lambda _, data: data) -> Event:
-    """The event in a message; DecodeError if there is none.
+    """Decode a message into an Event. Raises DecodeError if the message is invalid.
 
-    The event's data is what `load` returns for its type and the data that was received.
+    `load` is called with the event type and the raw data, and returns the event's data.
     """
     try:
         envelope = orjson.loads(body)
@@ -139,7 +139,7 @@ def decode(body: bytes, load: Load = lambda _, data: data) -> Event:
         raise DecodeError(f"the envelope is wrong: {type(error).__name__}: {error}") from error
     return Event(
         event_id,
-        # Thousands of events wait in memory with the same few names.
+        # Intern these strings to save memory, since thousands of events share them.
         intern(source),
         intern(event_type),
         time,

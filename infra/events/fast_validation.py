@@ -1,6 +1,6 @@
-"""Loads the data of events at a tenth of marshmallow's cost (see docs/performance.md).
+"""Validates event data ten times faster than marshmallow (see docs/performance.md).
 
-The same few units, days and words occur in event after event, so each field caches its results.
+The same unit codes, dates and enum values occur in many events, so each field caches its results.
 """
 
 from collections.abc import Mapping
@@ -15,14 +15,14 @@ CACHE_SIZE = 4096
 
 
 class Fields(Protocol):
-    """The fields of an event's data that a consumer reads, such as a marshmallow schema."""
+    """A loader for the event fields that a consumer reads, such as a marshmallow schema."""
 
     def load(self, data: Mapping[str, Any]) -> Any:
-        """The converted fields; raises ValidationError."""
+        """Return the converted fields. Raises ValidationError for invalid data."""
 
 
 class FastSchema:
-    """Loads what `schema` loads, with the same errors."""
+    """A faster wrapper around a marshmallow schema, with the same results and errors."""
 
     def __init__(self, schema: Schema) -> None:
         self._schema = schema
@@ -35,7 +35,7 @@ class FastSchema:
         try:
             return self._load(data)
         except (TypeError, ValidationError):
-            # The schema reports all wrong fields at once.
+            # Fall back to the full schema, which reports all invalid fields together.
             return self._schema.load(data)
 
     def _load(self, data: Mapping[str, Any]) -> dict[str, Any]:
@@ -53,7 +53,7 @@ def make_fast(schema: Schema) -> Fields:
 
 
 def _cached(field: fields.Field[Any]) -> Any:
-    # Ids hardly ever repeat, and lists and objects can't be keys.
+    # Caching does not help here: ids rarely repeat, and lists and objects are not hashable.
     if isinstance(field, Id | fields.List | fields.Nested):
         return field.deserialize
     return lru_cache(CACHE_SIZE, typed=True)(field.deserialize)

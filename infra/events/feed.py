@@ -21,7 +21,7 @@ class Feed(Protocol):
     """One producer's events in order of position."""
 
     def read(self, after: int, limit: int, names: Collection[str] | None = None) -> Page:
-        """As `feed_table.read`; raises OSError if the service does not answer."""
+        """Read a page like `feed_table.read`. Raises OSError if the service is unreachable."""
 
 
 @dataclass(frozen=True)
@@ -34,7 +34,7 @@ class LocalFeed:
 
 
 class RemoteFeed:
-    """The feed of another service. `token` returns a token that is valid now."""
+    """Reads another service's feed over HTTP. `token` is called to get a valid token."""
 
     def __init__(self, url: str, token: Callable[[], str]) -> None:
         self._url = f"{url}/events"
@@ -54,7 +54,7 @@ class RemoteFeed:
 
 
 def parse(content: bytes) -> Page:
-    """The page in a response of `GET /events`."""
+    """Parse the response body of `GET /events`."""
     page = orjson.loads(content)
     entries = [
         Entry(
@@ -70,14 +70,17 @@ def parse(content: bytes) -> Page:
 
 
 def render(page: Page) -> bytes:
-    """The response of `GET /events`. The events' JSON is copied as it is stored."""
+    """Build the response body of `GET /events`, reusing the events' stored JSON."""
     items = b",".join(entry.body for entry in page.entries)
     others = {"next": page.next, "head": page.head, "epoch": page.epoch, "pending": page.pending}
     return b'{"items":[' + items + b"]," + orjson.dumps(others)[1:]
 
 
 def lines(database: Database, after: int) -> tuple[bytes, int | None]:
-    """The next events as JSON lines, and the position to continue after; None at the end."""
+    """Return the next batch of events as JSON lines, and the position to resume after.
+
+    The position is None at the end of the feed.
+    """
     with database.read_only() as session:
         entries = feed_table.read(session, after, STREAM_BATCH_SIZE, counting=False).entries
     has_more = len(entries) == STREAM_BATCH_SIZE

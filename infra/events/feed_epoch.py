@@ -11,11 +11,14 @@ from infra.events.feed_table import FeedEpoch, FeedHead
 
 
 def begin_epoch(session: Session) -> str:
-    """Begin a new epoch, and have the subscription read its sources again; returns the epoch.
+    """Begin a new feed epoch after a database restore, and return it.
 
-    Events after the backup are lost, and their positions will be assigned again. Consumers tell the
-    new events from the lost ones by the epoch. Restored events keep their epoch and their marks.
-    The service reads its sources again, since the broker won't redeliver what it has acknowledged.
+    Events published after the backup are lost, and their positions will be reused. The epoch lets
+    consumers distinguish new events from lost ones. Restored events keep their epoch and their
+    handled marks.
+
+    The service also catches up on its sources' feeds, because the broker does not redeliver
+    acknowledged messages.
     """
     head = session.scalars(for_update(session, select(FeedHead.head))).one()
     epoch = str(uuid4())

@@ -1,7 +1,7 @@
-"""Feeds a subscription from its sources' feeds, continuing where it stopped.
+"""Delivers events from producers' feeds to a subscription, resuming at a cursor.
 
-This is how events travel in embedded mode, and how a new subscription gets the events from before
-its queue existed.
+Embedded mode delivers all events this way. A new subscription also uses it to get the events
+published before its queue existed.
 """
 
 import time
@@ -22,10 +22,10 @@ BATCH_SIZE = 1000
 
 
 class Cursor(Base):
-    """How far a subscription has read the feed of one source.
+    """A subscription's read position in the feed of one source.
 
-    `behind` is true until it has been read to its head. `names` are the routing keys that it was
-    read for, separated by spaces.
+    `behind` is true until the feed has been read to its head. `names` holds the routing keys that
+    were requested, separated by spaces.
     """
 
     __tablename__ = "cursor"
@@ -45,9 +45,9 @@ STORED_CURSOR = select(Cursor).where(
 
 
 def cursor_of(session: Session, subscription: Subscription, source: str) -> Cursor:
-    """The cursor of `subscription` in the feed of `source`.
+    """Return the cursor of `subscription` in the feed of `source`.
 
-    It is at the start if the subscription is new, or handles events of more names than before.
+    The cursor is reset to the start if the subscription is new or has added routing keys.
     """
     stored = session.scalar(STORED_CURSOR, {"subscription": subscription.name, "source": source})
     routing_keys = subscription.routing_keys(source)
@@ -64,7 +64,7 @@ def cursor_of(session: Session, subscription: Subscription, source: str) -> Curs
 
 
 class FeedReader:
-    """Moves a subscription along the feeds of its sources."""
+    """Reads the feeds of a subscription's sources and passes it their events."""
 
     def __init__(
         self, subscription: Subscription, feeds: Mapping[str, Feed], batch_size: int = BATCH_SIZE
@@ -79,7 +79,7 @@ class FeedReader:
         return [source for source in self._subscription.sources if self._cursor(source).behind]
 
     def fall_behind(self) -> None:
-        """Mark every feed as behind, so that it is read on from its cursor."""
+        """Mark every feed as behind, so that reading resumes from its cursor."""
         with self._lock:
             for source in self._subscription.sources:
                 cursor = self._cursor(source)
@@ -87,9 +87,9 @@ class FeedReader:
                 self._save(cursor)
 
     def run(self, source: str, should_continue: Callable[[], bool]) -> None:
-        """Read a feed to the head that it has now, or until `should_continue` returns False.
+        """Read a feed up to its current head, or until `should_continue` returns False.
 
-        The feed stays behind if `should_continue` returns False in the end.
+        If `should_continue` ends the run, the feed stays marked as behind.
         """
         cursor, head = self._cursor(source), None
         limit = min(self._batch_size, self._subscription.batch_size)
@@ -97,10 +97,10 @@ class FeedReader:
         while should_continue():
             page = self._feeds[source].read(cursor.position, limit, routing_keys)
             if page.epoch != cursor.epoch:
-                # Positions of another epoch say nothing about this one, so read from the start.
+                # Positions are not comparable across epochs, so read from the start.
                 cursor.position, cursor.epoch, head = 0, page.epoch, None
                 continue
-            # Later events are also delivered live; following them here might never end.
+            # Stop at the first head seen, or the loop might never end. Later events arrive live.
             head = page.head if head is None else head
             if page.entries:
                 self._subscription.process_feed(source, page.entries)
@@ -109,7 +109,7 @@ class FeedReader:
                 self._save(cursor)
             if cursor.position >= head:
                 break
-            # Lets requests run, which short transactions on SQLite do not.
+            # Let requests run. Short SQLite transactions never yield by themselves.
             time.sleep(0)
         with self._lock:
             if cursor.behind and should_continue():

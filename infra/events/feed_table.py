@@ -22,11 +22,11 @@ from sqlalchemy.orm import Mapped, Session, mapped_column
 from infra.database import Base, Instant
 
 SCAN_POSITIONS = 100_000
-"""Positions that one read searches for events of some names."""
+"""The maximum number of positions that one read scans when it filters by event name."""
 
 
 class FeedRow(Base):
-    """An event at its position; never changed, never deleted."""
+    """A published event and its feed position. Rows are never updated or deleted."""
 
     __tablename__ = "feed"
 
@@ -38,9 +38,9 @@ class FeedRow(Base):
 
 
 class FeedHead(Base):
-    """The one row that has the feed's last position and its current epoch.
+    """A single row that holds the feed's last position and its current epoch.
 
-    `room` is the last position that has a partition; None if the feed is one table.
+    `room` is the highest position that a partition covers, or None if the feed is not partitioned.
     """
 
     __tablename__ = "feed_head"
@@ -60,12 +60,12 @@ class FeedEpoch(Base):
     epoch: Mapped[str] = mapped_column(String(36))
 
 
-# SQLAlchemy handles statements on tables in half the time that it needs for mapped classes.
+# Statements on Core tables take half the time of statements on mapped classes.
 FEED = cast("Table", FeedRow.__table__)
 HEAD = cast("Table", FeedHead.__table__)
 EPOCHS = cast("Table", FeedEpoch.__table__)
 
-# Built once, since that takes SQLAlchemy longer than to execute them.
+# These statements are built once, because building them takes longer than running them.
 EPOCHS_AND_HEAD = (
     select(EPOCHS.c.since, EPOCHS.c.epoch, HEAD.c.head)
     .join(HEAD, true())
@@ -75,7 +75,7 @@ PENDING = select(func.count()).select_from(table("outbox")).scalar_subquery()
 EPOCHS_HEAD_AND_PENDING = EPOCHS_AND_HEAD.add_columns(PENDING.label("pending"))
 EVENTS = (
     select(FEED.c.position, FEED.c.event_id, FEED.c.name, FEED.c.body)
-    # With both ends given, PostgreSQL skips all other partitions.
+    # With both bounds set, PostgreSQL skips all other partitions.
     .where(FEED.c.position > bindparam("after"), FEED.c.position <= bindparam("last"))
     .order_by(FEED.c.position)
     .limit(bindparam("limit"))
@@ -95,10 +95,11 @@ class Entry(NamedTuple):
 
 @dataclass(frozen=True, slots=True)
 class Page:
-    """Consecutive events of a feed.
+    """A page of consecutive events from a feed.
 
-    The next page begins after the position `next`. `head` and `epoch` are the feed's own. `pending`
-    counts the committed events that have no position yet, if it was asked for.
+    The next page begins after position `next`. `head` is the feed's last position and `epoch` its
+    current epoch. `pending` counts the committed events that have no position yet, if the count was
+    requested.
     """
 
     entries: list[Entry]
@@ -116,10 +117,11 @@ def read(
     *,
     counting: bool = True,
 ) -> Page:
-    """At most `limit` events after the position `after`; only those with `names`, if given.
+    """Return up to `limit` events after position `after`, optionally filtered by `names`.
 
-    With `names`, a page before the head may be empty, since one read searches SCAN_POSITIONS.
-    `counting` the pending events scans the outbox, with all rows deleted since the last vacuum.
+    A filtered page may be empty before the end of the feed, because one read scans at most
+    SCAN_POSITIONS positions. With `counting`, pending events are counted too. That scans the
+    outbox, including rows deleted since the last vacuum.
     """
     epochs = session.execute(EPOCHS_HEAD_AND_PENDING if counting else EPOCHS_AND_HEAD).all()
     current = epochs[0]
@@ -141,15 +143,15 @@ def read(
 
 
 def with_position(body: str, position: int, epoch: str) -> bytes:
-    """An event's JSON in the outbox with its place in the feed, as it is published."""
+    """Add `position` and `epoch` to an event's stored JSON, giving the message to publish."""
     return f'{body[:-1]},"position":{position},"epoch":"{epoch}"}}'.encode()
 
 
 def in_new_epoch(session: Session, after: int, epoch: str) -> int:
-    """The position to continue from, for a reader that reached `after` in `epoch`.
+    """Return the resume position for a reader that reached `after` in `epoch`.
 
-    Later epochs have assigned some positions anew; these are read again. If the epoch is unknown,
-    the reader starts over.
+    Positions that a later epoch has reused are read again. If the epoch is unknown, the reader
+    starts from the beginning.
     """
     first_positions = {row.epoch: row.since for row in session.scalars(select(FeedEpoch))}
     if epoch not in first_positions:

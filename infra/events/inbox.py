@@ -18,14 +18,14 @@ BLOCK_POSITIONS = 1024
 _BLANK = bytes(BLOCK_POSITIONS // 8)
 
 Feed = tuple[str, str]
-"""A source and an epoch."""
+"""Identifies a feed as (source, epoch)."""
 
 Key = tuple[str, str, int]
-"""A source, an epoch and a block."""
+"""Identifies a block of handled marks as (source, epoch, block number)."""
 
 
 class Handled(Base):
-    """The marks of 1,024 consecutive positions."""
+    """A bitmap of the handled marks for 1,024 consecutive feed positions."""
 
     __tablename__ = "handled"
 
@@ -36,7 +36,7 @@ class Handled(Base):
     bits: Mapped[bytes] = mapped_column(LargeBinary)
 
 
-# Built once, since that takes SQLAlchemy longer than to execute them.
+# These statements are built once, because building them takes longer than running them.
 HANDLED = cast("Table", Handled.__table__)
 FEED_COLUMNS = tuple_(HANDLED.c.source, HANDLED.c.epoch)
 FEED_PARAMETERS = tuple_(bindparam("source", type_=String), bindparam("epoch", type_=String))
@@ -57,9 +57,9 @@ LOCK_BLOCKS = (
 
 
 def mark_handled(session: Session, subscription: str, events: Iterable[Event]) -> list[Event]:
-    """Mark `events` handled; returns those that were not marked, each once and in order.
+    """Mark `events` handled and return the new ones, in order and without duplicates.
 
-    The marks stay locked until the commit, so only one replica gets an event as new.
+    The marks stay locked until the commit, so only one replica sees an event as new.
     """
     places = [(event, *_place(event.source, event.epoch, event.position)) for event in events]
     blocks = _lock_blocks(session, subscription, {key for _, key, _, _ in places})
@@ -90,7 +90,7 @@ def is_marked(
 def blocks_after(
     session: Session, subscription: str, feeds: Iterable[Feed], position: int
 ) -> dict[Key, bytes]:
-    """The marks of these feeds from the block of `position` on."""
+    """Return the mark bitmaps of `feeds`, starting at the block that contains `position`."""
     query = select(Handled).where(
         Handled.subscription == subscription,
         tuple_(Handled.source, Handled.epoch).in_(feeds),
@@ -118,7 +118,10 @@ def last_positions(session: Session, subscription: str) -> dict[Feed, int]:
 
 
 def merge_marks(session: Session, subscription: str, rows: Sequence[Handled]) -> None:
-    """Add the marks of `rows`, which may be another subscription's; `lock_marks` comes first."""
+    """Copy the handled marks in `rows` into this subscription's marks.
+
+    The rows may belong to another subscription. Call `lock_marks` first.
+    """
     added = {(row.source, row.epoch, row.block): row.bits for row in rows}
     blocks = _read_blocks(session, subscription, set(added))
     changed = []
@@ -131,7 +134,7 @@ def merge_marks(session: Session, subscription: str, rows: Sequence[Handled]) ->
 
 
 def _place(source: str, epoch: str, position: int) -> tuple[Key, int, int]:
-    """The block of a position, and the byte and the mask of its bit."""
+    """Return the block key, byte index and bit mask for a feed position."""
     block, bit = divmod(position - 1, BLOCK_POSITIONS)
     return (source, epoch, block), bit // 8, 1 << bit % 8
 

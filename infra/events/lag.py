@@ -1,4 +1,4 @@
-"""Keeps a subscription's lag at hand, so that each response can say how current it is."""
+"""Caches a subscription's lag, so that each response can say how current its data is."""
 
 from collections.abc import Mapping
 from contextlib import suppress
@@ -10,19 +10,22 @@ from infra.events.lag_report import LagReport
 from infra.events.subscription import Subscription
 
 STALE_AFTER_SECONDS = 10.0
-"""Age of an unhandled event from which on the data is no longer current."""
+"""The data counts as stale when an unhandled event is older than this."""
 
 
 @dataclass(frozen=True)
 class LagSummary:
-    """`behind_seconds` is None until every source has answered once."""
+    """A subscription's overall lag.
+
+    `behind_seconds` is None until every source has responded once.
+    """
 
     current: bool = False
     behind_seconds: int | None = None
 
 
 class LagWatch:
-    """`lag` is the result of the last `look`."""
+    """Measures a subscription's lag and caches the latest result in `lag`."""
 
     def __init__(self, subscription: Subscription, feeds: Mapping[str, Feed]) -> None:
         self.lag = LagSummary()
@@ -32,7 +35,7 @@ class LagWatch:
         self._seconds: dict[str, float] = {}
 
     def look(self) -> LagSummary:
-        """Measure the lag. A source that does not answer keeps its last value."""
+        """Measure the lag. An unreachable source keeps its previous value."""
         has_unread_feeds = bool(self._reader.behind())
         for source in self._sources:
             with suppress(OSError, KeyError, ValueError):

@@ -20,18 +20,21 @@ from infra.events.unroutable import UnroutableEvents
 log = structlog.get_logger(__name__)
 
 GAP_WINDOW = 2 * inbox.BLOCK_POSITIONS
-"""Positions before the last handled one that may be unhandled, since replicas work side by side."""
+"""How many positions before the last handled one are checked for gaps.
+
+Gaps occur because replicas handle events in parallel.
+"""
 
 BATCH_SIZE = 1000
 MAX_MISSING = 10_000
-"""Missing events that are counted one by one. All events after them count as missing."""
+"""Exact counting stops at this many missing events. All later events count as missing."""
 
 END_OF_FEED = 2**53 - 1
 
 
 @dataclass(frozen=True)
 class SourceLag:
-    """How far a service is behind one source; None is unknown."""
+    """A service's lag behind one source. Unknown values are null."""
 
     source: str
     head: int | None = None
@@ -42,11 +45,11 @@ class SourceLag:
 
 @dataclass(frozen=True)
 class Lag:
-    """How far a service is behind all of its sources.
+    """A service's lag behind all of its sources.
 
-    `kept` counts its dead letters, and `set_aside` those that are not retried. `returned` are the
-    service's own events that are unroutable. `token_expires_at` is when the service can no longer
-    read the feeds, unless its SAMTAL_SERVICE_TOKEN is renewed.
+    `kept` is the number of dead letters, and `set_aside` the number with no retries left.
+    `returned` lists the service's own unroutable events. After `token_expires_at` the service
+    cannot read the feeds, unless its SAMTAL_SERVICE_TOKEN is renewed.
     """
 
     current: bool
@@ -73,9 +76,9 @@ class LagReport:
         return Lag(current, kept, set_aside, sources, returned)
 
     def seconds_behind(self, source: str) -> float:
-        """The age of the oldest missing event after the last handled one.
+        """Return the age in seconds of the first unhandled event after the last handled one.
 
-        Looking for no gaps before it, this is cheap enough for every few seconds.
+        Earlier gaps are not checked, so this is cheap enough to call every few seconds.
         """
         head = self.feeds[source].read(END_OF_FEED, 1)
         with self.subscription.database.read_only() as session:
@@ -109,7 +112,10 @@ class LagReport:
         return {feed: last for feed, last in positions.items() if feed[0] == source}
 
     def _unread(self, session: Session, source: str, head: Page, until: int) -> range:
-        """Positions that a new subscription has yet to read; some may be handled already."""
+        """Return the feed positions that a new subscription has not read yet.
+
+        Some of them may already have been handled through the broker.
+        """
         cursor = cursor_of(session, self.subscription, source)
         start = cursor.position if cursor.epoch == head.epoch else 0
         return range(start, until if cursor.behind else 0)
@@ -117,7 +123,7 @@ class LagReport:
     def _count_missing(
         self, source: str, head: Page, after: int, marks: Mapping[inbox.Key, bytes]
     ) -> tuple[int, list[Entry]]:
-        """How many events are missing after a position, and the oldest of them."""
+        """Return the number of unhandled events after position `after`, and the oldest one."""
         count, oldest = 0, list[Entry]()
         while after < head.head and count < MAX_MISSING:
             entries, after = self._read_missing(source, after, marks)
@@ -128,9 +134,9 @@ class LagReport:
     def _read_missing(
         self, source: str, after: int, marks: Mapping[inbox.Key, bytes]
     ) -> tuple[list[Entry], int]:
-        """The missing events of the next page, and the position to continue after.
+        """Return the unhandled events on the next feed page, and the position to resume after.
 
-        Dead letters are not missing, since nothing waits for them.
+        Dead letters are left out, because they do not block other events.
         """
         time.sleep(0)  # Lets other requests run between two pages of a local feed.
         page = self.feeds[source].read(after, BATCH_SIZE, self.subscription.routing_keys(source))
@@ -145,7 +151,10 @@ class LagReport:
 
 
 def _last_handled(positions: Mapping[inbox.Feed, int], head: Page) -> int:
-    """The last handled position. Until a new epoch has one, those of the old epochs count."""
+    """Return the last handled position in the feed's current epoch.
+
+    Falls back to earlier epochs if no event of the current epoch has been handled.
+    """
     earlier = 0
     for (_, epoch), last in positions.items():
         if epoch == head.epoch:

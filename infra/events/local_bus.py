@@ -17,14 +17,14 @@ from infra.events.subscription import Subscription
 log = structlog.get_logger(__name__)
 
 POLL_INTERVAL_SECONDS = 2.0
-"""Seconds between two reads of every feed, even without a signal from its producer."""
+"""How often every feed is polled, even if its producer has not signalled new events."""
 
 BATCH_SIZE = 100
-"""Events per transaction. Few, because the requests of all services wait meanwhile."""
+"""Events per transaction. The batch is small because it blocks all services' requests."""
 
 
 class Bus:
-    """The feeds of the producers in this process, and who is woken by new events."""
+    """A registry of this process's feeds and the callbacks to run on new events."""
 
     def __init__(self) -> None:
         self.feeds: dict[str, LocalFeed] = {}
@@ -58,7 +58,7 @@ class Consumer:
         self._next_poll = 0.0
 
     def stop(self) -> None:
-        """Have `run` return after the current batch."""
+        """Make `run` return after the current batch."""
         self._stopping = True
         self._signal.set()
 
@@ -79,12 +79,13 @@ class Consumer:
         self._signal.set()
 
     def _read_feeds(self) -> None:
-        # Reading a feed without new events costs as much as handling an event, so it is avoided.
+        # Between polls, skip feeds with no new events. An empty read costs as much as handling an
+        # event.
         is_poll = time.monotonic() >= self._next_poll
         if is_poll:
             self._next_poll = time.monotonic() + POLL_INTERVAL_SECONDS
             self._published.update(self._subscription.sources)
-        # Events published meanwhile wait for the next round, so that they never hold up retries.
+        # Events published during this round wait for the next, so they cannot starve retries.
         published, self._published = self._published, set()
         for source in published & self._bus.feeds.keys():
             self._reader.run(source, lambda: not self._stopping)

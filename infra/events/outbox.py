@@ -1,7 +1,8 @@
-"""The outbox: publishes events with the transaction that they belong to.
+"""Transactional outbox: an event is published only if its transaction commits.
 
-`append` writes events beside the change that they report. `sequence` moves committed events to the
-feed and assigns their positions. It is the only writer of positions, so they have no gaps.
+`append` writes events in the same transaction as the change they report. `sequence` moves committed
+events to the feed and assigns their positions. Nothing else assigns positions, so they have no
+gaps.
 """
 
 from collections.abc import Iterable
@@ -26,7 +27,7 @@ SEQUENCED = "positions_given"
 
 
 class OutboxRow(Base):
-    """An event that has no position yet."""
+    """An event in the outbox, waiting to be assigned a feed position."""
 
     __tablename__ = "outbox"
 
@@ -41,7 +42,7 @@ OUTBOX = cast("Table", OutboxRow.__table__)
 EVENT_COLUMNS = ("event_id", "name", "time", "body")
 LOCK_HEAD = select(HEAD.c.head, HEAD.c.room).with_for_update()
 
-# One statement, since other green threads delay this one after each answer of the database.
+# This is a single statement because each round trip lets other green threads delay the relay.
 MOVE_TO_FEED = text("""
 WITH moved AS (
     DELETE FROM outbox WHERE id IN (SELECT id FROM outbox ORDER BY id LIMIT :limit)
@@ -58,12 +59,12 @@ COUNT_WAITING = text("SELECT count(*) FROM (SELECT FROM outbox LIMIT :limit) AS 
 
 
 def append(session: Session, *facts: Fact, cause: Event | None = None) -> None:
-    """Publish `facts` if the transaction of `session` commits. `cause` is the event behind them."""
+    """Publish `facts` if the transaction commits. `cause` is the event that triggered them."""
     append_all(session, [(fact, cause) for fact in facts])
 
 
 def append_all(session: Session, facts: Iterable[tuple[Fact, Event | None]]) -> None:
-    """As `append`, with a cause for each fact."""
+    """Like `append`, but each fact has its own cause."""
     now = clock.now()
     if rows := [_row(fact, cause, now) for fact, cause in facts]:
         insert_all(session, OutboxRow, rows)
@@ -77,7 +78,7 @@ def sequence(session: Session, limit: int = 1000) -> int:
         count = _move_on_sqlite(session, head, limit)
     else:
         if room < partitions.required_room(head + limit):
-            # Near a new partition the exact number matters, and no more than it may be moved.
+            # Near a partition boundary, count the waiting events and move no more than that.
             limit = session.execute(COUNT_WAITING, {"limit": limit}).scalar_one()
             room = partitions.extend(session, room, head + limit)
             session.execute(update(HEAD).values(room=room))
@@ -112,9 +113,9 @@ def _row(fact: Fact, cause: Event | None, now: datetime) -> dict[str, object]:
 
 
 def encode(fact: Fact, event_id: UUID, instant: datetime, origin: Context = NOTHING) -> str:
-    """The CloudEvents JSON of `fact`, without the position that it gets later.
+    """Encode `fact` as CloudEvents JSON. The feed position is added later.
 
-    `origin` is the request or event that led to it.
+    `origin` is the context of the request or event that caused it.
     """
     correlation_id: str | None = origin.correlation_id or str(event_id)
     if fact.event_anonymous:

@@ -1,7 +1,7 @@
-"""The feed's partitions on PostgreSQL: a table for each million positions, created in advance.
+"""Partitions the feed on PostgreSQL, with one table per million positions.
 
-A partition is created by itself and then attached, which blocks neither readers nor writers of the
-feed. On SQLite the feed is one table.
+Partitions are created in advance as standalone tables and then attached, which blocks neither
+readers nor writers. On SQLite the feed is a single table.
 """
 
 from sqlalchemy import Connection, text
@@ -16,14 +16,15 @@ def last_of(position: int) -> int:
 
 
 def required_room(position: int) -> int:
-    """How far partitions must reach once `position` is assigned: half a partition further."""
+    """Return the position that partitions must cover: half a partition past `position`."""
     return position + PARTITION_POSITIONS // 2
 
 
 def extend(session: Session | Connection, room: int, position: int) -> int:
-    """Create partitions after the position `room`, as far as `required_room`; returns the new room.
+    """Create partitions until they cover `required_room(position)`.
 
-    The caller has locked the feed's head, so only one transaction creates partitions.
+    `room` is the highest position covered so far, and its new value is returned. The caller must
+    have locked the feed's head, so only one transaction creates partitions.
     """
     while room < required_room(position):
         first, room = room + 1, last_of(room + 1)

@@ -1,7 +1,7 @@
-"""Moves events from the outbox to the feed, and has them published from there.
+"""Moves events from the outbox to the feed, and publishes them from there.
 
-Every replica of a producer runs a relay. Database locks let one replica at a time assign positions,
-and one publish, so the order is kept. Positions are assigned even if the broker is away.
+Every replica of a producer runs a relay. Database locks preserve the order: only one replica at a
+time assigns positions, and only one publishes. Positions are assigned even if the broker is down.
 """
 
 import time
@@ -18,12 +18,13 @@ from infra.observability import telemetry
 log = structlog.get_logger(__name__)
 
 POLL_INTERVAL_SECONDS = 2.0
-"""Longest wait for the next round; a commit wakes the relay earlier."""
+"""The longest wait between rounds. A commit wakes the relay earlier."""
 
 PAUSE_FACTOR = 3
-"""After a round that moved events, the relay pauses so many times as long as the round took.
+"""After a round that moved events, the relay pauses for this multiple of its duration.
 
-A busy service thus publishes larger batches and has time for requests. An idle one publishes soon.
+A busy service therefore publishes larger batches and has time for requests. An idle service
+publishes promptly.
 """
 
 MAX_PAUSE_SECONDS = 0.04
@@ -36,7 +37,10 @@ BACKOFF_SECONDS = (0.1, 0.2, 0.5, 1.0)
 
 
 class Relay:
-    """`deliver` publishes the feed. In embedded mode there is none, since consumers read it."""
+    """Moves committed events to the feed, then calls `deliver` to publish them.
+
+    In embedded mode `deliver` is None, because consumers read the feed directly.
+    """
 
     def __init__(self, database: Database, deliver: Callable[[], None] | None = None) -> None:
         self._database = database
@@ -50,12 +54,12 @@ class Relay:
         self._signal.set()
 
     def stop(self) -> None:
-        """Have `run` return after the current round."""
+        """Make `run` return after the current round."""
         self._stopping = True
         self._signal.set()
 
     def run(self) -> None:
-        """Relay until stopped, retrying after errors; raises DeclarationConflict alone."""
+        """Relay events until stopped. Every error is retried except DeclarationConflict."""
         while not self._stopping:
             self._signal.clear()
             wait, started = POLL_INTERVAL_SECONDS, time.monotonic()
@@ -64,7 +68,7 @@ class Relay:
             except DeclarationConflict:
                 raise
             except Exception as error:
-                # Waiting for a silent broker counts as part of the backoff.
+                # Time spent waiting for an unresponsive broker counts towards the backoff.
                 wait = max(0.0, self._back_off(error) - (time.monotonic() - started))
             else:
                 if self._failures:

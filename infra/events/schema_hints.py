@@ -1,6 +1,6 @@
-"""Annotations of events' fields that go into their JSON Schema.
+"""Annotations that add JSON Schema keywords to event fields.
 
-`arena: Annotated[str, one_of(ARENAS)]` is a text to mypy, and an enumeration to subscribers.
+`arena: Annotated[str, one_of(ARENAS)]` is a string to mypy and an enum to subscribers.
 """
 
 import re
@@ -14,14 +14,14 @@ CODE_PATTERN = CODE.pattern.replace(r"\Z", "$")
 
 @dataclass(frozen=True, eq=False)
 class SchemaHint:
-    """Keywords of JSON Schema for a field."""
+    """Extra JSON Schema keywords for a field."""
 
     keywords: Mapping[str, Any]
 
 
 @dataclass(frozen=True)
 class AddedLater:
-    """The field was added to its event; older events in the feed lack it."""
+    """Marks a field that was added later, so older events in the feed lack it."""
 
 
 ADDED_LATER = AddedLater()
@@ -51,4 +51,4 @@ UnitCode = Annotated[
 ]
 
 Version = Annotated[int, between(1)]
-"""Each change raises it, so the event with the higher version is the newer one."""
+"""A version number that increases with each change, so consumers can order events."""

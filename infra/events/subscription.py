@@ -1,8 +1,8 @@
-"""A service's subscription: handles events in batches, each event with exactly one effect.
+"""A service's subscription: handles events in batches, with exactly-once effects.
 
-A batch is one transaction: the handled marks and what the handlers write. A batch that fails is
-split until the failing event is alone; it becomes a dead letter, and the others are handled. While
-the database is away, the error goes to the consumer, which offers the same messages again.
+Each batch is one transaction, covering the handled marks and the handlers' writes. A failed batch
+is bisected until the failing event is found. That event becomes a dead letter, and the others are
+handled. Database outages propagate to the consumer, which retries the same messages.
 """
 
 import time
@@ -33,7 +33,7 @@ BATCH_SIZE = 12_000
 """Messages in one transaction. A large batch is faster: it writes each counter only once."""
 
 MAX_LOGGED_AGE = timedelta(days=1)
-"""Older events, which a new subscription reads from the feeds, are logged without correlation."""
+"""Correlation ids are not logged for older events, such as those read during catch-up."""
 
 CORRELATIONS_PER_LINE = 100
 
@@ -44,7 +44,10 @@ Handle = Callable[[Session, list[Event]], None]
 
 @dataclass(frozen=True, slots=True)
 class Handler:
-    """Calls `handle` with the events of one type, whose data holds the converted `fields`."""
+    """The handler for one event type.
+
+    `fields` validates and converts each event's data, and `handle` receives the events in batches.
+    """
 
     type: str
     fields: Fields
@@ -84,26 +87,26 @@ class Subscription:
         return {routing_key(h.type) for h in self.handlers.values() if h.source == source}
 
     def process(self, bodies: Sequence[bytes]) -> None:
-        """Handle messages, or store them as dead letters; then they may be acknowledged.
+        """Handle the messages or store them as dead letters, so they can be acknowledged.
 
         Raises one of `DATABASE_ERRORS` if nothing was written.
         """
         self.handle([self.read(body) for body in bodies])
 
     def process_feed(self, source: str, entries: Sequence[Entry]) -> None:
-        """As `process`, with events from the feed of `source`."""
+        """Like `process`, but for entries read from the feed of `source`."""
         self.handle([self.read(each.body, type_of(source, each.name)) for each in entries])
 
     def read(self, body: bytes, sent_as: str | None = None) -> Message:
-        """The event in a message, which must have the type `sent_as`, if given.
+        """Decode a message. If `sent_as` is given, the event must have that type.
 
-        A service can claim any source and position in a body. Its exchange and its feed carry only
-        its own events.
+        This check prevents spoofing. A body can claim any source and position, but a service's
+        exchange and feed carry only its own events.
         """
         try:
             event = decode(body, self._load)
         except DecodeError as error:
-            # Without a type, the letter can neither be handled nor mark an event as handled.
+            # A spoofed message is stored without a type, so it is never handled or marked handled.
             is_foreign = sent_as is not None and error.event_type not in (None, sent_as)
             return UndecodableMessage(body, DecodeError(FOREIGN) if is_foreign else error)
         if event.has_type_of_source and (sent_as is None or event.type == sent_as):
@@ -111,7 +114,7 @@ class Subscription:
         return UndecodableMessage(body, DecodeError(FOREIGN))
 
     def handle(self, messages: Sequence[Message]) -> None:
-        """As `process`, with messages from `read`."""
+        """Like `process`, but for messages already decoded by `read`."""
         events = []
         for message in messages:
             if isinstance(message, UndecodableMessage):
@@ -163,9 +166,9 @@ class Subscription:
             self._log_handled(new, len(events) - len(new), time.perf_counter() - started)
 
     def _handle_new(self, session: Session, events: list[Event]) -> list[Event]:
-        """Handle the events that have not been handled yet; returns them."""
+        """Handle the events that are not duplicates, and return them."""
         new = inbox.mark_handled(session, self.name, events)
-        # By type first, since hashing a handler for each event takes longer.
+        # Group by type first, which is faster than hashing a handler for each event.
         by_type: dict[str, list[Event]] = {}
         for event in new:
             by_type.setdefault(event.type, []).append(event)
@@ -184,7 +187,7 @@ class Subscription:
             return
         since = clock.rfc3339(clock.now() - MAX_LOGGED_AGE)
         ids = [event.correlation_id for event in new if event.time >= since]
-        # Another system may have published anything in place of an id.
+        # Another system may have published a correlation id that is not a string.
         unique_ids = list(dict.fromkeys(each for each in ids if type(each) is str))
         for start in range(0, len(unique_ids) or 1, CORRELATIONS_PER_LINE):
             log.info(

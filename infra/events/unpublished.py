@@ -9,13 +9,13 @@ from infra.events.outbox import OutboxRow
 from infra.rabbitmq.publisher import Published
 
 MAX_COUNTED = 100_000
-"""Outbox rows after which counting stops."""
+"""The maximum number of outbox rows to count."""
 
 
 def unpublished(session: Session, *, publishing: bool) -> tuple[int, float]:
-    """The number of unpublished events, and the age of the oldest in seconds.
+    """Return the number of unpublished events and the age of the oldest in seconds.
 
-    In embedded mode, without `publishing`, an event counts as published once it has a position.
+    If `publishing` is false (embedded mode), an event counts as published once it has a position.
     """
     rows = select(OutboxRow.id).limit(MAX_COUNTED).subquery()
     count = session.scalar(select(func.count()).select_from(rows)) or 0

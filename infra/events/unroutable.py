@@ -1,6 +1,6 @@
-"""Unroutable events: published while no queue was bound to their name.
+"""Tracks unroutable events, which were published while no queue was bound to them.
 
-They stay in the feed, where a later subscriber reads them.
+They stay in the feed, where a future subscriber can read them.
 """
 
 from collections import Counter
@@ -19,7 +19,7 @@ from infra.validation.schema import from_attributes
 
 
 class Returned(Base):
-    """The `count` events of one name that the broker returned since it last routed one."""
+    """Counts the unroutable events of one name since the broker last routed that name."""
 
     __tablename__ = "returned"
 
@@ -40,9 +40,10 @@ class UnroutableEvents:
 
 
 def record(session: Session, entries: Sequence[Entry], names: Sequence[str]) -> list[str]:
-    """Count the returned events among the published `entries`; `names` has one name for each.
+    """Record which of the published `entries` the broker returned as unroutable.
 
-    Returns the names that were routable until now.
+    `names` holds the name of each returned event. Returns the names that have just become
+    unroutable.
     """
     new_names = []
     for name, count in Counter(names).items():
@@ -62,7 +63,7 @@ def exists() -> Exists:
 
 
 def clear(session: Session, names: Collection[str]) -> None:
-    """Delete the records of names that are routable again."""
+    """Delete the records for event names that are routable again."""
     if names:
         session.execute(delete(Returned).where(Returned.name.in_(names)))
 

@@ -11,9 +11,9 @@ from infra import clock
 
 CONTENT_TYPE = "text/csv; charset=utf-8"
 
-# A spreadsheet may use another separator than we do, so a cell can begin after any of them.
+# A spreadsheet may split on a different separator, so a cell can begin after any of these.
 SEPARATOR = re.compile(r"[,;|\t\r\n\"]")
-# A sign after all the separators and spaces before it. Each of them is read once.
+# Matches a formula sign with the separators and spaces before it, without backtracking.
 FORMULA = re.compile(r"(?<![\s,;|\"])([\s,;|\"]*+)([=+\-@＝＋－＠])")
 
 
@@ -36,7 +36,7 @@ def _cell(value: Any) -> Any:
 
 
 def _guard(formula: re.Match[str]) -> str:
-    """The sign with an apostrophe before it, if a cell can begin there."""
+    """Put an apostrophe before the formula sign if a cell could begin at that point."""
     before, sign = formula.groups()
     begins_cell = formula.start() == 0 or SEPARATOR.search(before)
     return f"{before}'{sign}" if begins_cell else formula.group()

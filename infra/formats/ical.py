@@ -12,7 +12,7 @@ CONTENT_TYPE = "text/calendar; charset=utf-8"
 PRODUCT = "-//Samtal//SV"
 REFRESH_INTERVAL = timedelta(hours=4)
 
-# Sweden's rule for summer time since 1996. icalendar would list days up to some year instead.
+# Sweden's daylight saving rule since 1996. icalendar would list dates only up to a fixed year.
 STOCKHOLM = """BEGIN:VTIMEZONE
 TZID:Europe/Stockholm
 BEGIN:STANDARD
@@ -34,10 +34,10 @@ END:VTIMEZONE
 
 
 class Occasion(NamedTuple):
-    """One entry of a calendar.
+    """One calendar entry.
 
-    `starts` and `ends` are instants in Stockholm's time, or days. `ends` is exclusive.
-    Each change of the entry raises `sequence`.
+    `starts` and `ends` are dates, or datetimes in Stockholm time. `ends` is exclusive. `sequence`
+    increases with each change to the entry.
     """
 
     uid: str
@@ -52,9 +52,9 @@ class Occasion(NamedTuple):
 
 @lru_cache(maxsize=64)
 def render(unit: str, name: str, on: date, occasions: tuple[Occasion, ...]) -> bytes:
-    """The calendar `unit`. Equal arguments give equal bytes, so clients can cache them.
+    """Render a unit's calendar. The output is deterministic, so clients can cache it.
 
-    `on` is the day that the entries are stamped with.
+    `on` is the date used for each entry's DTSTAMP.
     """
     calendar = Calendar.new(
         uid=f"{unit}@calendar.samtal",
@@ -70,7 +70,7 @@ def render(unit: str, name: str, on: date, occasions: tuple[Occasion, ...]) -> b
 
 
 def local(instant: datetime) -> datetime:
-    """The instant in Stockholm's time; in UTC during the hour that summer time's end repeats."""
+    """Convert to Stockholm time, but keep UTC in the ambiguous hour when summer time ends."""
     in_stockholm = instant.astimezone(clock.STOCKHOLM)
     first, second = (in_stockholm.replace(fold=fold).utcoffset() for fold in (0, 1))
     return in_stockholm if first == second else instant
@@ -93,6 +93,6 @@ def _event(occasion: Occasion, stamp: datetime) -> Event:
         end=occasion.ends,
         sequence=occasion.sequence,
         status=STATUS.CANCELLED if occasion.cancelled else STATUS.CONFIRMED,
-        # An entry of whole days is a window for an activity; nobody is busy for all of it.
+        # An all-day entry is only a time window for an activity, so it is not marked as busy.
         transparency=TRANSP.TRANSPARENT if whole_days else TRANSP.OPAQUE,
     )

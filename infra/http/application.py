@@ -1,4 +1,4 @@
-"""The WSGI application of a service: finds the route, answers, measures, logs."""
+"""A service's WSGI application: routes requests, and records metrics and logs."""
 
 import time
 from typing import Any
@@ -33,7 +33,10 @@ class UnmatchedRoute:
 
 
 class Application:
-    """Answers requests with the endpoints of `url_map`: their `handle`, `url` and `anonymous`."""
+    """Dispatches requests to the endpoints in `url_map`.
+
+    Each endpoint must have `handle`, `url` and `anonymous`.
+    """
 
     def __init__(self, url_map: Map, service: str) -> None:
         self._url_map = url_map
@@ -45,9 +48,9 @@ class Application:
         started = time.perf_counter()
         self.in_flight += 1
         environ["eventlet.posthooks"].append((self._sent, (), {}))
-        # A client that sends one request after the other does not hold up the rest.
+        # Yield, so that a client sending back-to-back requests cannot starve the others.
         sleep(0)
-        # eventlet ends a chunked body itself.
+        # eventlet detects the end of a chunked body itself.
         environ["wsgi.input_terminated"] = True
         endpoint, path_values = self._match(environ)
         method = environ["REQUEST_METHOD"]
@@ -56,7 +59,8 @@ class Application:
             parent = environ.get("HTTP_TRACEPARENT")
             span = tracing.start(self._service, f"{method} {endpoint.url}", "SERVER", parent)
             environ["HTTP_TRACEPARENT"] = tracing.header(span)
-        # Stored in the environment, the request would live until the next garbage collection.
+        # If `environ` referenced the request, it would stay in memory until the next garbage
+        # collection.
         request = Request(environ, populate_request=False)
         about = Context(service=self._service)
         if not endpoint.anonymous:
@@ -77,8 +81,8 @@ class Application:
         return response(environ, start_response)
 
     def _match(self, environ: WSGIEnvironment) -> tuple[Any, Any]:
-        """The endpoint of a request, and the values in its path."""
-        # No text in a database can have one.
+        """Return the endpoint that matches the request, and the path parameters."""
+        # Stored text never contains NUL, so such a path cannot match anything.
         if "\0" in environ["PATH_INFO"]:
             return UnmatchedRoute(NotFound()), {}
         try:
@@ -105,5 +109,5 @@ class Application:
         if status < 500:
             log.info("request_answered", **fields, ms=round(seconds * 1000, 2))
         else:
-            # Repeated warnings are counted, so an outage does not fill the log.
+            # Repeated warnings are aggregated, so an outage does not flood the log.
             log.warning("request_answered", **fields, ms=round(seconds * 1000, 2))

@@ -1,4 +1,4 @@
-"""Batches: each item has its own result, in order; a bad item does not affect the others."""
+"""Batch requests. Each item gets its own result, and a bad item does not fail the rest."""
 
 from collections import Counter
 from collections.abc import Callable, Iterator, Sequence
@@ -18,24 +18,24 @@ from infra.validation.schema import MAX_ERRORS, first_errors, schema_of
 MAX_ITEMS = 1000
 
 PART_ITEMS = 200
-"""Items that one transaction stores."""
+"""The number of items stored per transaction."""
 
 ITEMS_PER_YIELD = 50
-"""Items that are validated before other requests run."""
+"""The number of items validated before yielding to other requests."""
 
 Item = TypeVar("Item")
 
 
 @dataclass(frozen=True, kw_only=True)
 class Batch:
-    """`{"items": […]}`, up to 1,000. `store_items` validates the items one by one."""
+    """A batch of up to 1,000 items. Each item is validated separately."""
 
     items: Annotated[list[Any], Items(fields.Raw(allow_none=True), MAX_ITEMS, required=True)]
 
 
 @dataclass(frozen=True)
 class LoadedItems(Generic[Item]):
-    """A part of a batch: its valid items by index, and the errors of the others."""
+    """One validated chunk of a batch, with its valid items and its errors by index."""
 
     items: Sequence[Any]
     valid: dict[int, Item]
@@ -47,7 +47,7 @@ class LoadedItems(Generic[Item]):
         return list(self.valid.values())
 
     def check(self, check_item: Callable[[Item], None]) -> None:
-        """Reject the items for which `check_item` raises a problem."""
+        """Reject the items for which `check_item` raises a Problem."""
         for index, item in list(self.valid.items()):
             try:
                 check_item(item)
@@ -56,9 +56,9 @@ class LoadedItems(Generic[Item]):
                 self.errors[index] = _errors(problem)
 
     def results(self, outcomes: Sequence[Outcome[Any]], start: int) -> Iterator[Result]:
-        """The result of each item, the first of which has the index `start` in the batch.
+        """Yield a Result for each item, numbered from `start`.
 
-        `outcomes` are those of `good`, in order.
+        `outcomes` must have one entry for each valid item, in order.
         """
         stored = dict(zip(self.valid, outcomes, strict=True))
         for index, outcome in stored.items():
@@ -82,10 +82,10 @@ def store_items(
     items: Sequence[Any],
     store: Callable[[LoadedItems[Item]], Sequence[Outcome[Any]]],
 ) -> BatchResponse:
-    """Validate the items as `cls`, and store them, one part of the batch after another.
+    """Validate the items as `cls` and store them, one chunk at a time.
 
-    `store` commits the `good` items of a part, and returns their outcomes in order. The response
-    names at most MAX_ERRORS errors, and then one for each further item.
+    `store` commits the valid items of a chunk and returns their outcomes in order. After MAX_ERRORS
+    errors, the response lists only one error per rejected item.
     """
     results: list[Result] = []
     for start in range(0, len(items), PART_ITEMS):
@@ -103,7 +103,7 @@ def store_items(
 
 
 def load_items(cls: type[Item], items: Sequence[Any], max_errors: int) -> LoadedItems[Item]:
-    """Validate each item; after `max_errors` errors, name one for each further item."""
+    """Validate each item. After `max_errors` errors, report only one error per item."""
     loaded: LoadedItems[Item] = LoadedItems(items, {}, {})
     schema = schema_of(cls)
     for index, item in enumerate(items):

@@ -1,4 +1,4 @@
-"""One address for all services of an embedded process, as the gateway is for containers."""
+"""Serves all services at one address in embedded mode, like the container gateway."""
 
 from typing import Any
 from wsgiref.types import StartResponse, WSGIApplication, WSGIEnvironment
@@ -8,7 +8,11 @@ applications: dict[str, WSGIApplication] = {}
 
 
 def answer_for_all(own: WSGIApplication) -> WSGIApplication:
-    """Answer `/campaign/areas` as campaign does `/areas`, and all other paths as `own`."""
+    """Wrap `own` so that `/<service>/…` paths are dispatched to that service.
+
+    For example, `/campaign/areas` goes to `/areas` of the campaign service. All other paths go to
+    `own`.
+    """
 
     def application(environ: WSGIEnvironment, start_response: StartResponse) -> Any:
         service, slash, path = environ["PATH_INFO"].removeprefix("/").partition("/")

@@ -1,9 +1,10 @@
-"""HTTP on one connection: eventlet's, with limits on slow clients and problems for bad requests.
+"""Extends eventlet's HTTP protocol with slow-client limits and JSON error responses.
 
-The documented `eventlet.wsgi.server()` cannot do it alone. It resets connections when it stops,
-runs a request whose header broke off, and answers a malformed one in HTML. So this module, and no
-other, uses `Server`, `HttpProtocol`, `STATE_IDLE` and two exceptions of `eventlet.wsgi`, which are
-not in its `__all__`. It overrides only methods that `http.server` documents, and `get_environ`.
+The documented `eventlet.wsgi.server()` is not enough. It resets connections when it stops, runs
+requests with truncated headers, and answers malformed requests in HTML. This module therefore uses
+`Server`, `HttpProtocol`, `STATE_IDLE` and two exceptions from `eventlet.wsgi`, which are not in its
+`__all__`. No other module does. It overrides only `get_environ` and methods that `http.server`
+documents.
 """
 
 import time
@@ -20,34 +21,34 @@ from eventlet import sleep, wsgi
 from infra.formats import json
 
 MAX_PENDING_REQUESTS = 2000
-"""Connections that may wait for a request, about 10 kB each."""
+"""The maximum number of connections waiting for a request. Each uses about 10 kB."""
 
 REQUEST_TIMEOUT_SECONDS = 120.0
-"""Time in which a request must arrive: enough for a large batch over a poor network."""
+"""The time limit for receiving a request. It allows for a large batch on a slow network."""
 
 SILENCE_TIMEOUT_SECONDS = 60.0
-"""Time without a byte after which a connection is closed."""
+"""A connection is closed after this long without receiving any data."""
 
 MAX_REQUEST_LINE_BYTES = 8192
 READ_LIMIT_BYTES = 2**17
-"""eventlet answers longer request lines itself: 414 without a body."""
+"""eventlet's own limit on request lines. Above it, eventlet sends 414 without a body."""
 
 MAX_CHUNK_LINE_BYTES = 1000
 READS_PER_YIELD = 100
 
 REQUEST_RECEIVED = "samtal.request_received"
-"""The key in the WSGI environment of a function to call when the whole request was read."""
+"""The WSGI environ key of a callback to run once the whole request has been read."""
 
 
 def new_server(listener: Any, application: WSGIApplication) -> wsgi.Server:
-    """A server for `serve_connection`; it accepts no connections itself."""
+    """Create a server for `serve_connection`. It does not accept connections itself."""
     return wsgi.Server(
         listener,
         listener.getsockname(),
         application,
         protocol=partial(Protocol, PendingRequests()),
         log_output=False,
-        # Otherwise an error that reaches the server is answered with its traceback.
+        # In debug mode, eventlet would send tracebacks to the client.
         debug=False,
         url_length_limit=READ_LIMIT_BYTES,
         socket_timeout=SILENCE_TIMEOUT_SECONDS,
@@ -62,16 +63,19 @@ def serve_connection(server: wsgi.Server, connection: Any, address: Any) -> None
 
 
 class PendingRequests:
-    """Connections whose next request has not arrived, the longest wait first.
+    """Tracks the connections that are waiting for a request, oldest first.
 
-    Clients that send a byte a minute, or nothing, cost a limited amount of memory.
+    This bounds the memory that slow or idle clients can use.
     """
 
     def __init__(self) -> None:
         self._since: OrderedDict[Protocol, float] = OrderedDict()
 
     def add(self, connection: "Protocol") -> None:
-        """Wait for a request. Above a limit, disconnect the client that takes longest."""
+        """Track a connection that is waiting for its next request.
+
+        If there are too many, or the oldest has timed out, the oldest is disconnected.
+        """
         now = time.monotonic()
         self._since[connection] = now
         self._since.move_to_end(connection)
@@ -81,7 +85,7 @@ class PendingRequests:
             slowest.disconnect()
 
     def remove(self, connection: "Protocol") -> None:
-        """The request was read, or the connection closed."""
+        """Stop tracking a connection, because its request has arrived or it has closed."""
         self._since.pop(connection, None)
 
 
@@ -98,10 +102,10 @@ class HeaderReader:
 
 
 class BodyReader:
-    """Reads a body piece by piece, and lets other requests run meanwhile.
+    """Reads a request body, yielding to other requests at intervals.
 
-    eventlet switches only when it has to wait for data. A client that always has more, such as a
-    long body in chunks of one byte, would stop the service.
+    eventlet switches threads only when it has to wait for data. Without this class, a client
+    streaming a long body in one-byte chunks would block the service.
     """
 
     def __init__(self, file: Any) -> None:
@@ -115,11 +119,11 @@ class BodyReader:
         return data
 
     def readline(self) -> bytes:
-        """The line before a chunk, or after it."""
+        """Read a chunk's size line, or the line break that ends a chunk."""
         self._prepare_read()
         line: bytes = self._file.readline(MAX_CHUNK_LINE_BYTES)
         if not line.endswith(b"\n"):
-            # Reading on would take the rest of the line for data.
+            # Further reads would mistake the rest of the line for data.
             self._is_broken = True
             raise OSError("A line is too long or incomplete.")
         return line
@@ -133,7 +137,7 @@ class BodyReader:
 
 
 class Protocol(wsgi.HttpProtocol):
-    """Serves one connection, from the moment that it is created."""
+    """Serves one HTTP connection. The constructor runs until the connection closes."""
 
     rfile: Any
 
@@ -156,11 +160,14 @@ class Protocol(wsgi.HttpProtocol):
         return environ
 
     def parse_request(self) -> bool:
-        """Whether a complete, valid header arrived; an invalid one is answered here."""
+        """Parse the request line and headers, and return whether they are complete and valid.
+
+        An invalid request gets its error response here.
+        """
         if len(self.raw_requestline) > MAX_REQUEST_LINE_BYTES:
             self.send_error(HTTPStatus.REQUEST_URI_TOO_LONG)
             return False
-        # `handle_one_request` restores the file.
+        # `handle_one_request` restores the original `rfile`.
         self.rfile = header = HeaderReader(self.rfile)
         try:
             is_valid = super().parse_request()
@@ -179,7 +186,8 @@ class Protocol(wsgi.HttpProtocol):
         """Answer a malformed request with a problem document, and close the connection."""
         status = HTTPStatus(code)
         body = json.dumps({"type": "about:blank", "title": status.phrase, "status": status})
-        # Without a version, which a malformed request may lack, no header would be sent.
+        # The base class sends no headers unless a version is set, and a malformed request may lack
+        # one.
         self.request_version = self.protocol_version
         with suppress(OSError):
             self.send_response(status)
@@ -190,15 +198,16 @@ class Protocol(wsgi.HttpProtocol):
             self.wfile.write(body)
             self.wfile.flush()
             self.connection.shutdown(SHUT_WR)
-            # Closing a socket with unread data resets it before the client has the answer.
+            # Drain the socket. Closing it with unread data would reset it before the client has the
+            # response.
             while self.connection.recv(65536):
                 sleep(0)
 
     def log_request(self, *_: Any) -> None:
-        """Nothing: the base class writes plain text to standard error."""
+        """Do nothing, because the base class would write plain text to standard error."""
 
     def disconnect(self) -> None:
-        """Close the connection under the thread that reads from it."""
+        """Shut down the socket, which unblocks the thread that is reading from it."""
         with suppress(OSError):
             self.connection.shutdown(SHUT_RDWR)
 

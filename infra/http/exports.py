@@ -1,4 +1,4 @@
-"""Tables of any length, as CSV for spreadsheets and as JSON Lines for programs."""
+"""Streams exports of any size as CSV or JSON Lines."""
 
 from collections.abc import Callable, Sequence
 from typing import Any
@@ -8,14 +8,14 @@ from infra.formats import csv, json
 from infra.http.responses import Raw
 
 PAGE_ROWS = 500
-"""Rows that one transaction reads. None is open while the response waits for a slow client."""
+"""Rows read per transaction. No transaction stays open while a slow client downloads."""
 
 Read = Callable[[str | None], Page[Any]]
 """Reads the page of rows after a cursor, or the first page for None."""
 
 
 def as_csv(columns: Sequence[str], read: Read) -> Raw:
-    """All rows, under a header of column names."""
+    """Stream all rows as CSV, with a header row."""
 
     def lines(cursor: str | None) -> tuple[bytes, str | None]:
         page = read(cursor)
@@ -26,7 +26,7 @@ def as_csv(columns: Sequence[str], read: Read) -> Raw:
 
 
 def as_json_lines(columns: Sequence[str], read: Read) -> Raw:
-    """All rows, each as a JSON object on its own line."""
+    """Stream all rows as JSON Lines, one object per row."""
 
     def lines(cursor: str | None) -> tuple[bytes, str | None]:
         page = read(cursor)

@@ -1,4 +1,4 @@
-"""Web pages: their files are read once, and sent with a policy for the browser."""
+"""Static files of web pages, read once and served with a Content-Security-Policy."""
 
 import mimetypes
 from collections.abc import Mapping
@@ -10,13 +10,16 @@ from infra.http.responses import Raw
 HEADERS = {
     "Referrer-Policy": "no-referrer",
     "X-Content-Type-Options": "nosniff",
-    # A page of one version must not run with the files of another.
+    # Always revalidate, so that a page never mixes files from two releases.
     "Cache-Control": "no-cache",
 }
 
 
 def read(folder: Path, policy: str) -> dict[str, Raw]:
-    """The files of a folder by their path in it, with this Content-Security-Policy."""
+    """Load all files under `folder` as responses, keyed by relative path.
+
+    `policy` becomes their Content-Security-Policy header.
+    """
     headers = {**HEADERS, "Content-Security-Policy": policy}
     return {
         path.relative_to(folder).as_posix(): _read(path, headers)
@@ -26,7 +29,7 @@ def read(folder: Path, policy: str) -> dict[str, Raw]:
 
 
 def find(files: Mapping[str, Raw], name: str) -> Raw:
-    """The file, or NotFound."""
+    """Return the named file. Raises NotFound if it does not exist."""
     if name not in files:
         raise NotFound("The page has no such file.")
     return files[name]

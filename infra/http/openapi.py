@@ -38,7 +38,7 @@ PAGE = """<!doctype html>
 SCRIPT = 'SwaggerUIBundle({url: "openapi.json", dom_id: "#page", validatorUrl: null})'
 SCRIPT_HASH = base64.b64encode(hashlib.sha256(SCRIPT.encode()).digest()).decode()
 PAGE_HEADERS = {
-    # Swagger UI sets styles in its elements, and has its icons in the style sheet.
+    # Swagger UI needs inline styles, and its icons are data URLs in the style sheet.
     "Content-Security-Policy": (
         f"default-src 'self'; script-src 'self' 'sha256-{SCRIPT_HASH}'; "
         "style-src 'self' 'unsafe-inline'; img-src 'self' data:; "
@@ -52,7 +52,7 @@ _building = Semaphore()
 
 
 def document(service_cls: type) -> dict[str, Any]:
-    """The OpenAPI 3.1 document of a service class. It is built once, while other callers wait."""
+    """Return a service's OpenAPI 3.1 document. It is built once and then cached."""
     with _building:
         return _build_document(service_cls)
 
@@ -65,7 +65,7 @@ def _build_document(service_cls: type) -> dict[str, Any]:
         version="1",
         openapi_version="3.1.0",
         plugins=[plugin],
-        # Relative, so that it is also right behind a gateway.
+        # A relative URL also works behind a gateway.
         servers=[{"url": "."}],
     )
     plugin.map_to_openapi_type(Id, "string", "uuid")  # type: ignore[no-untyped-call]
@@ -81,12 +81,12 @@ def _build_document(service_cls: type) -> dict[str, Any]:
 
 
 def page(service: str) -> bytes:
-    """An HTML page that shows the document."""
+    """Return the HTML of the service's Swagger UI page."""
     return PAGE.format(service=service, script=SCRIPT).encode()
 
 
 def asset(name: str) -> tuple[bytes, str]:
-    """A file of the page, and its content type; NotFound for other names."""
+    """Return a Swagger UI file and its content type. Raises NotFound for other names."""
     if name not in ("swagger-ui.css", "swagger-ui-bundle.js"):
         raise NotFound("The page has no file of this name.")
     vendor = resources.files("swagger_ui_bundle") / "vendor"
@@ -95,7 +95,7 @@ def asset(name: str) -> tuple[bytes, str]:
 
 
 def list_routes(service_cls: type) -> list[tuple[Any, Route]]:
-    """The methods that answer requests, each with its route."""
+    """Return a (function, route) pair for each route of the service, sorted by URL."""
     routes = []
     for name in dir(service_cls):
         method = getattr(service_cls, name)
@@ -178,5 +178,5 @@ def _problem_schema() -> dict[str, Any]:
 
 def _schema_name(schema: Any) -> str:
     cls = schema if isinstance(schema, type) else type(schema)
-    # Generated clients use these names, so they stay those of the first release.
+    # Keep the first release's schema names, because generated clients depend on them.
     return cls.__name__.replace("Response", "Answer")

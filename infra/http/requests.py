@@ -14,13 +14,16 @@ from infra.validation.fields import safe_field_name
 from infra.validation.schema import load, schema_of
 
 SMALL_BODY = 64_000
-"""Bytes of a request about one object."""
+"""The size limit in bytes for a request body about a single object."""
 
 MAX_BODY = 5_000_000
-"""Bytes of a batch or a long list. A batch of a thousand items is much smaller."""
+"""The size limit in bytes for a batch or a long list. A 1,000-item batch is far smaller."""
 
 MAX_VALUES = 100_000
-"""Values in a body, which limits the time that it takes to read. The largest batches have less."""
+"""The maximum number of JSON values in a body, which bounds the parsing time.
+
+Even the largest batches have fewer.
+"""
 
 # https://www.w3.org/TR/trace-context/#traceparent-header
 TRACEPARENT = re.compile(r"[0-9a-f]{2}-(?P<trace>[0-9a-f]{32})-[0-9a-f]{16}-[0-9a-f]{2}\Z")
@@ -30,7 +33,7 @@ Loaded = TypeVar("Loaded")
 
 
 def load_headers(cls: type[Loaded], request: Request) -> Loaded:
-    """A `cls` of the headers that its fields name; Invalid if one is wrong."""
+    """Load the request headers declared by `cls`. Raises Invalid if one is invalid."""
     schema = schema_of(cls)
     names = [field.data_key or name for name, field in schema.load_fields.items()]
     values = {name: _decode(request.headers[name]) for name in names if name in request.headers}
@@ -42,7 +45,10 @@ def load_headers(cls: type[Loaded], request: Request) -> Loaded:
 
 
 def expected_size(request: Request, limit: int) -> int:
-    """Bytes of memory to reserve for the body; TooLarge or Unsupported if it must not be read."""
+    """Return the number of bytes to reserve for the request body.
+
+    Raises TooLarge above `limit`, and Unsupported unless the body is uncompressed JSON.
+    """
     is_chunked = "Transfer-Encoding" in request.headers
     size = limit if is_chunked else request.content_length or 0
     if size > limit:
@@ -53,7 +59,7 @@ def expected_size(request: Request, limit: int) -> int:
 
 
 def load_body(cls: type[Loaded], request: Request, limit: int) -> Loaded:
-    """A `cls` from the JSON in the body. An absent body is an empty object."""
+    """Parse the JSON body into a `cls`. A missing body counts as an empty object."""
     try:
         # A chunked body has no length, so reading stops one byte above the limit.
         body = request.stream.read(limit + 1)
@@ -72,7 +78,7 @@ def _too_large(limit: int) -> TooLarge:
 
 
 def single_values(request: Request) -> dict[str, str]:
-    """The parameters of the query string; Invalid if one is repeated."""
+    """Return the query parameters as a dict. Raises Invalid if one is repeated."""
     for name, values in request.args.lists():
         if len(values) > 1:
             raise invalid(safe_field_name(name), "Send it once.")
@@ -80,7 +86,10 @@ def single_values(request: Request) -> dict[str, str]:
 
 
 def context_of(request: Request, service: str) -> Context:
-    """The caller's correlation id and trace, or a new correlation id."""
+    """Build the context from the request's `X-Request-Id` and `traceparent` headers.
+
+    If both are missing, a new correlation id is generated.
+    """
     trace = TRACEPARENT.match(request.headers.get("traceparent", ""))
     request_id = REQUEST_ID.match(request.headers.get("X-Request-Id", ""))
     correlation = request_id[0] if request_id else trace["trace"] if trace else str(new_id())
@@ -88,7 +97,7 @@ def context_of(request: Request, service: str) -> Context:
 
 
 def _decode(header: str) -> str:
-    """A header in UTF-8 where possible: WSGI decodes all headers as Latin-1."""
+    """Re-decode a header value as UTF-8 if possible. WSGI decodes all headers as Latin-1."""
     try:
         return header.encode("latin-1").decode()
     except UnicodeError:

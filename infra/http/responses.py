@@ -1,4 +1,4 @@
-"""Responses, and errors as RFC 9457 problem documents."""
+"""Builds HTTP responses, including RFC 9457 problem documents for errors."""
 
 import gzip
 import hashlib
@@ -37,11 +37,11 @@ class Created(Generic[Body]):
 
 @dataclass(frozen=True, slots=True)
 class Raw:
-    """A response without JSON fields: a page, a feed, an export.
+    """A response with a ready-made body, such as a web page, a feed or an export.
 
-    With a `tag`, which is sent as ETag, a caller that has the body gets 304. An iterator's pieces
-    are sent as they are produced; an error closes the connection. `compressed` is the body for
-    callers that accept gzip.
+    `tag` is sent as the ETag, and a matching conditional request gets 304. An iterator body is
+    streamed, and an error while streaming closes the connection. `compressed` is the body for
+    clients that accept gzip.
     """
 
     body: bytes | Iterator[bytes]
@@ -60,13 +60,13 @@ class Raw:
         *,
         compress: bool = False,
     ) -> "Raw":
-        """A response whose tag is the hash of its body."""
+        """Build a response whose ETag is the hash of its body."""
         tag = hashlib.sha256(body).hexdigest()[:32]
         compressed = gzip.compress(body, mtime=0) if compress else None
         return cls(body, content_type, tag=tag, headers=headers or {}, compressed=compressed)
 
     def encoded_for(self, request: Request) -> "Raw":
-        """The response with its compressed body, if there is one and the caller accepts it."""
+        """Return the gzipped response if there is one and the client accepts it."""
         if self.compressed is None:
             return self
         headers = {**self.headers, "Vary": "Accept-Encoding"}
@@ -77,10 +77,10 @@ class Raw:
 
     @classmethod
     def streamed(cls, read: Callable[[Any], tuple[bytes, Any]], content_type: str) -> "Raw":
-        """A response of any length. `read(cursor)` returns a piece and the next cursor.
+        """Build a streaming response. `read(cursor)` returns a chunk and the next cursor.
 
-        The first cursor is None, and so is the one after the last piece. The first piece is read
-        at once, so its errors are still answered with a problem document.
+        The first call gets None, and the last call returns None as its cursor. The first chunk is
+        read immediately, so an early error still produces a problem document.
         """
         pieces = _pieces(read)
         return cls(chain([next(pieces)], pieces), content_type)
@@ -98,7 +98,7 @@ def _pieces(read: Callable[[Any], tuple[bytes, Any]]) -> Iterator[bytes]:
 
 
 def problem_response(problem: Problem) -> Response:
-    """The problem document of an error."""
+    """Build the RFC 9457 response for an error."""
     body: dict[str, Any] = {
         "type": "about:blank",
         "title": problem.title,
@@ -119,7 +119,7 @@ def problem_response(problem: Problem) -> Response:
 
 
 def response_to(result: Any, response_cls: type[Any] | None = None) -> Response:
-    """The response to what a service method returned, with the fields of `response_cls`."""
+    """Convert a service method's result to a response, serialised with `response_cls`."""
     if isinstance(result, Raw):
         response = Response(result.body, result.status, content_type=result.content_type)
         response.headers.update(result.headers)
@@ -143,7 +143,10 @@ def _dumped(item: Any, response_cls: type[Any] | None) -> Any:
 
 
 def as_problem(error: Exception) -> Problem:
-    """The problem that the caller sees; an unexpected error is logged, and its text hidden."""
+    """Convert an exception to the Problem that the caller receives.
+
+    An unexpected error is logged, and its message is not shown to the caller.
+    """
     if isinstance(error, Problem):
         return error
     if isinstance(error, DATABASE_ERRORS):

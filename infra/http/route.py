@@ -1,4 +1,4 @@
-"""`@route`: a method of a service that answers HTTP requests."""
+"""The `@route` decorator, which exposes a service method over HTTP."""
 
 from collections.abc import Callable, Mapping
 from dataclasses import KW_ONLY, dataclass
@@ -30,34 +30,38 @@ Method = TypeVar("Method", bound=Callable[..., Any])
 
 @dataclass(frozen=True)
 class Route:
-    """Answers `method url` with what the decorated service method returns.
+    """The declaration of one HTTP endpoint.
 
-    The method gets the values in the path, `body`, `query` and `headers` by name, each as an
-    instance of its class, and the caller in `self.caller`.
+    The service method receives the path parameters, `body`, `query` and `headers` as keyword
+    arguments. The last three are instances of the classes declared here. The caller is in
+    `self.caller`.
     """
 
     method: str
     url: str
     _: KW_ONLY
     scope: str | None
-    """The scope that the token needs; None makes the route public."""
+    """The scope that the token needs, or None for a public route."""
     body: type[Any] | None = None
     query: type[Any] | None = None
     headers: type[Any] | None = None
     response: type[Any] | None = None
-    """The fields of the response, unless the method returns a Raw."""
+    """The response class, unless the method returns a Raw."""
     many: bool = False
-    """The method returns a page, and `response` describes its items."""
+    """Whether the method returns a Page. If so, `response` describes one item."""
     creates: bool = False
-    """The response may be 201."""
+    """Whether the route can respond with 201 Created."""
     anonymous: bool = False
-    """Requests are not logged, and their correlation headers are ignored."""
+    """If true, requests are not logged and their correlation headers are ignored."""
     keyed: bool = False
-    """A `key` in the query, which the method checks, replaces the token and its caller."""
+    """If true, a `key` query parameter may replace the token. The method must check it."""
     redirected: bool = False
-    """Another site sends the browser here. The method gets its `parameters`, whatever they are."""
+    """Whether another site redirects the browser to this route.
+
+    If so, the method receives the unvalidated query string as `parameters`.
+    """
     max_body: int = SMALL_BODY
-    """Bytes that the body may have."""
+    """The maximum size of the request body in bytes."""
 
 
 def route(
@@ -70,10 +74,10 @@ def route(
     keyed: bool = False,
     max_body: int | None = None,
 ) -> Callable[[Method], Method]:
-    """Answer HTTP requests with the decorated method, as `Route` says.
+    """Expose the decorated method as an HTTP endpoint. See `Route` for the options.
 
-    Its type hints give the rest. `response` names another class for the response. Without
-    `max_body`, a batch may have MAX_BODY bytes, and any other body SMALL_BODY.
+    The request and response classes come from the method's type hints, and `response` overrides the
+    latter. `max_body` defaults to MAX_BODY for a batch and SMALL_BODY otherwise.
     """
 
     def register(function: Method) -> Method:
@@ -103,7 +107,7 @@ def route(
 
 
 def _split_result(result: Any) -> tuple[Any, Any]:
-    """Page or Created, with the class in its brackets; otherwise None and the class itself."""
+    """Split `Page[T]` or `Created[T]` into (wrapper, T). Any other type T gives (None, T)."""
     container = get_origin(result)
     return (container, get_args(result)[0]) if container in (Page, Created) else (None, result)
 
@@ -130,11 +134,11 @@ class HttpEntrypoint(Entrypoint):
         self.server.stop()
 
     def handle(self, request: Request, path_values: Mapping[str, Any]) -> Response:
-        """Authorise and run a request; raises what the application answers with a problem."""
+        """Authorise and run a request. The application turns any exception into a problem."""
         route = self.route
         caller = None
         if route.scope is not None:
-            # Refused before its body is read, a request costs next to nothing.
+            # Check capacity before reading the body, so that rejecting a request is cheap.
             self.server.check_capacity()
             if not (route.keyed and "key" in request.args):
                 caller = self._authorise(request, route.scope, path_values)
@@ -152,12 +156,12 @@ class HttpEntrypoint(Entrypoint):
         if isinstance(result, Raw):
             result = result.encoded_for(request)
         response = response_to(result, self.route.response)
-        # The caller may have the body with this tag already.
+        # Respond with 304 if the client already has this ETag.
         return response.make_conditional(request) if "ETag" in response.headers else response
 
     def _authorise(self, request: Request, scope: str, path_values: Mapping[str, Any]) -> Caller:
         caller: Caller = self.container.tokens.caller(request.headers.get("Authorization"))
-        # The log names what such a token is for, not the person who has it.
+        # For a token tied to one resource, log the resource instead of the person.
         context.begin(context.current().of(caller.resource or caller.subject, caller.unit))
         caller.require(scope)
         caller.check_resource(path_values.values())
@@ -182,7 +186,7 @@ class HttpEntrypoint(Entrypoint):
     def _run(self, arguments: dict[str, Any], caller: Caller | None) -> Any:
         method = getattr(self.container.new_service(self, caller), self.method_name)
         if self.route.scope is None and self.route.body is None and self.route.query is None:
-            # Health checks, metrics and pages are answered at capacity, too.
+            # Health checks, metrics and pages are served even when the service is at capacity.
             return method(**arguments)
         self.server.check_capacity()
         with self.server.request_slots:

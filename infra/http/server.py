@@ -18,28 +18,31 @@ from infra.http.application import Application
 from infra.http.eventlet_protocol import new_server, serve_connection
 
 LISTEN_BACKLOG = 1024
-"""Connections that the system holds until they are accepted."""
+"""The number of connections that the kernel queues until they are accepted."""
 
 MAX_REQUESTS = 500
-"""Requests in progress. At 1,000 a second the last one waits for half a second."""
+"""The maximum number of requests in progress.
+
+At 1,000 requests per second, the last one waits half a second.
+"""
 
 MAX_BODY_MEMORY = 100_000_000
-"""Bytes of all bodies together that are being received or worked on."""
+"""The limit in bytes for all request bodies in memory at the same time."""
 
 AT_CAPACITY = "The service is at capacity. Try again in a few seconds."
 
 KEEP_ALIVE_GRACE_SECONDS = 0.1
-"""Time in which a request that is on its way still reaches a stopping service."""
+"""The grace period at shutdown for requests that are already on their way."""
 
 DRAIN_TIMEOUT_SECONDS = 8.0
-"""Time that a stopping service gives its requests: supervisors kill it after ten seconds."""
+"""How long shutdown waits for running requests. Supervisors kill after ten seconds."""
 
 
 class MatchingRule(Rule):
-    """A rule that matches addresses, and builds none."""
+    """A werkzeug rule that only matches URLs and cannot build them."""
 
     def _compile_builder(self, append_unknown: bool = True) -> Any:
-        # werkzeug would compile two functions per rule, which took a tenth of a service's start.
+        # werkzeug compiles two URL builders per rule, which took a tenth of the startup time.
         return MatchingRule._refuse_to_build
 
     def _refuse_to_build(self, **_: Any) -> None:
@@ -56,18 +59,19 @@ class HttpServer(SharedExtension):
         self._stopping = False
 
     def add_route(self, method: str, url: str, endpoint: Any) -> None:
-        """Answer these requests with `endpoint`; as in `Application`."""
+        """Route requests for `method` and `url` to `endpoint`. See `Application`."""
         self._rules.append(MatchingRule(url, methods=[method], endpoint=endpoint))
 
     def start(self) -> None:
         container = self.container
         self._application = Application(Map(self._rules), container.service_name)
         host, _, port = container.settings.listen_address(container.service_name).rpartition(":")
-        # Two processes on one port would share the requests without notice.
+        # With `reuse_port`, two processes on one port would silently share the requests.
         self._listener = eventlet.listen(
             (host, int(port)), backlog=LISTEN_BACKLOG, reuse_port=False
         )
-        # Connections inherit it. Without it, the end of a long response is delayed by 40 ms.
+        # Connections inherit TCP_NODELAY. Without it, the end of a long response is delayed by 40
+        # ms.
         self._listener.setsockopt(IPPROTO_TCP, TCP_NODELAY, 1)
         application: Any = self._application
         if container.settings.embedded:
@@ -93,7 +97,8 @@ class HttpServer(SharedExtension):
         deadline = time.monotonic() + DRAIN_TIMEOUT_SECONDS
         while self._application.in_flight and time.monotonic() < deadline:
             eventlet.sleep(0.01)
-        # A response may be lost on a slow client, but a method that still runs needs the database.
+        # A slow client may lose its response, but running methods must finish before the database
+        # closes.
         while self.request_slots.balance < MAX_REQUESTS:
             eventlet.sleep(0.01)
 
@@ -102,13 +107,13 @@ class HttpServer(SharedExtension):
         self._listener.close()
 
     def check_capacity(self) -> None:
-        """Raise Unavailable when every slot is taken."""
+        """Raise Unavailable if the limit on concurrent requests is reached."""
         if self.request_slots.locked():
             raise Unavailable(AT_CAPACITY)
 
     @contextmanager
     def reserve_memory(self, size: int) -> Iterator[None]:
-        """Receive and work on a body of `size` bytes; Unavailable if the others need the memory."""
+        """Reserve `size` bytes for a request body. Raises Unavailable if over the total limit."""
         if self._body_memory + size > MAX_BODY_MEMORY:
             raise Unavailable(AT_CAPACITY)
         self._body_memory += size
@@ -122,7 +127,7 @@ class HttpServer(SharedExtension):
             try:
                 self._serve(*self._listener.accept())
             except OSError:
-                # No file descriptor is left for it. Open connections are still served.
+                # We are out of file descriptors. Open connections are still served.
                 eventlet.sleep(0.05)
 
     def _serve(self, connection: Any, address: Any) -> None:

@@ -1,4 +1,4 @@
-"""Keeps the log short during an outage: the first line of a warning, then one count a minute."""
+"""Deduplicates repeated warnings: the first is logged, then one count per minute."""
 
 import sys
 from collections.abc import MutableMapping
@@ -20,18 +20,18 @@ KEY_FIELDS = (
     "webhook",
     "set_aside",
 )
-"""Lines that differ in one of these fields are counted apart."""
+"""Log lines that differ in any of these fields are counted separately."""
 
 MAX_CORRELATIONS = 100
-"""Correlation ids listed beside a count, so that those requests are found in the log."""
+"""The maximum number of correlation ids listed with a repeat count."""
 
 OUTAGE_EVENTS = frozenset({"relay_paused", "subscription_paused", "rpc_disconnected"})
-"""Warnings that are logged once per outage anyway."""
+"""These warnings are logged only once per outage, so they need no deduplication."""
 
 
 @dataclass
 class Repeats:
-    """How often a line was repeated, and the first requests that did."""
+    """The repeat count of a log line, and the correlation ids of the first repeats."""
 
     times: int = 0
     correlation_ids: list[str] = field(default_factory=list)
@@ -47,7 +47,7 @@ class LogDeduplicator:
         self._repeats: dict[tuple[str, str, Key], Repeats] = {}
 
     def __call__(self, _logger: Any, method: str, line: MutableMapping[str, Any]) -> Any:
-        """The line; raises DropEvent for a repeated one."""
+        """Pass the line through, or raise DropEvent if it is a repeat."""
         if method in ("info", "debug") or (line["event"] in OUTAGE_EVENTS and method == "warning"):
             return line
         if "times" in line:
@@ -64,7 +64,7 @@ class LogDeduplicator:
         raise structlog.DropEvent
 
     def log_repeats(self) -> None:
-        """Log the count of each repeated line. A line that was not repeated is new again."""
+        """Log the count of each repeated line, and forget the lines that were not repeated."""
         all_repeats, self._repeats = self._repeats, {}
         for key, repeats in all_repeats.items():
             if repeats.times:
@@ -77,7 +77,7 @@ class LogDeduplicator:
 
 
 def _raised_at(error: object) -> str | None:
-    """The file and line that raised an exception, which tell one fault from another."""
+    """Return the `file:line` where an exception was raised, to distinguish errors."""
     raised = sys.exc_info()[1] if error is True else error
     trace: TracebackType | None = getattr(raised, "__traceback__", None)
     if trace is None:

@@ -18,7 +18,7 @@ from infra import context
 from infra.observability import telemetry
 from infra.observability.log_dedup import LogDeduplicator
 
-# Without local variables, which may hold personal data.
+# Tracebacks omit local variables, which may hold personal data.
 TRACEBACKS = structlog.processors.ExceptionRenderer(
     structlog.tracebacks.ExceptionDictTransformer(show_locals=False)
 )
@@ -48,7 +48,7 @@ FORMER_NAMES = {
     "subscription_recovered": "subscription_flowing",
     "webhook_paused": "webhook_waiting",
 }
-"""Events that were renamed in this release. Their lines also have the old name, as `formerly`."""
+"""Old names of the log events renamed in this release. They are logged as `formerly`."""
 
 log = structlog.get_logger(__name__)
 
@@ -56,8 +56,8 @@ log = structlog.get_logger(__name__)
 def setup(level: str, form: str, replica: str, service: str | None = None) -> None:
     """Send every log line of this process to standard error.
 
-    `form` is json, text, or auto: text on a terminal. `service` names the service of lines that
-    belong to no request, event or job.
+    `form` is json, text or auto, which picks text on a terminal. `service` is the service name for
+    lines logged outside any request, event or job.
     """
     as_text = form == "text" or (form == "auto" and sys.stderr.isatty())
     structlog.configure(
@@ -74,7 +74,7 @@ def setup(level: str, form: str, replica: str, service: str | None = None) -> No
 
 
 class StderrLogger:
-    """Writes lines to standard error. It drops a line that cannot be written, and counts it."""
+    """Writes lines to standard error. Lines that cannot be written are counted and dropped."""
 
     def msg(self, line: str) -> None:
         try:
@@ -87,7 +87,7 @@ class StderrLogger:
 
 
 class AddContext:
-    """Adds to each line the former name of its event, the process, and the current request."""
+    """Adds the timestamp, replica, request context and former event name to each log line."""
 
     def __init__(self, replica: str, service: str | None) -> None:
         self._replica = replica
@@ -125,7 +125,7 @@ def _text_renderers() -> list[Any]:
 
 
 class StdlibLogHandler(logging.Handler):
-    """Logs the warnings of libraries in the same form, as `library_warned`."""
+    """Forwards library warnings and errors to structlog as `library_warned`."""
 
     def emit(self, record: logging.LogRecord) -> None:
         error = record.exc_info[1] if record.exc_info else None
@@ -143,8 +143,8 @@ def _redirect_library_logs() -> None:
     root.setLevel(logging.WARNING)
     for name in ERRORS_ONLY:
         logging.getLogger(name).setLevel(logging.ERROR)
-    # It logs the arguments of a failed worker, which may hold personal data. Our entrypoints log
-    # the failure themselves.
+    # nameko logs a failed worker's arguments, which may hold personal data. Our entrypoints log the
+    # failure themselves.
     logging.getLogger("nameko.containers").setLevel(logging.CRITICAL)
 
 

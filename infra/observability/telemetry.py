@@ -12,7 +12,7 @@ from prometheus_client import (
     generate_latest,
 )
 
-# They are a third of the text, and no query uses them.
+# The `_created` series make up a third of the output, and no query uses them.
 disable_created_metrics()  # type: ignore[no-untyped-call]
 
 REQUESTS = Histogram(

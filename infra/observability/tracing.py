@@ -16,7 +16,7 @@ from infra.events.event import Event
 from infra.events.feed_table import Entry
 
 Span = Any
-"""A span of OpenTelemetry, which is an optional dependency; None without traces."""
+"""An OpenTelemetry span, or None if tracing is off. The dependency is optional."""
 
 _tracers: dict[str, Any] = {}
 _processors: list[Any] = []
@@ -49,7 +49,7 @@ def begin(services: Sequence[str], processor: Any) -> None:
 
 
 def end() -> None:
-    """Send the remaining spans, and record no more."""
+    """Flush the remaining spans and stop tracing."""
     _tracers.clear()
     while _processors:
         _processors.pop().shutdown()
@@ -67,7 +67,7 @@ def start(service: str, name: str, kind: str, parent: object) -> Span:
 
 
 def header(span: Span) -> str | None:
-    """The `traceparent` for the children of a span."""
+    """Return the `traceparent` header value for children of `span`."""
     if span is None:
         return None
     ids = span.get_span_context()
@@ -90,7 +90,10 @@ def publishing(service: str, entries: Sequence[Entry]) -> Iterator[None]:
 
 @contextmanager
 def handling(subscription: str, events: list[Event]) -> Iterator[list[Event]]:
-    """Record a span for each event that the block handles; yields the events as its children."""
+    """Record a span for each event that the block handles.
+
+    Yields copies of the events whose `traceparent` points to the new spans.
+    """
     if subscription not in _tracers:
         yield events
         return

@@ -4,9 +4,10 @@ from collections.abc import Mapping
 
 
 def apportion(whole: int, weights: Mapping[str, int]) -> dict[str, int]:
-    """Integer parts of `whole`, in proportion to non-negative `weights`, that add up to it.
+    """Split `whole` into integers in proportion to the non-negative `weights`.
 
-    Equal remainders are rounded up in order of name. Without a positive weight, all parts are 0.
+    The parts add up to `whole`. Ties are rounded up in order of name. If no weight is positive, all
+    parts are 0.
     """
     total = sum(weights.values())
     if total == 0:

@@ -1,4 +1,4 @@
-"""Other services' copies of membership's assignments, from events in any order."""
+"""Keeps local copies of membership's assignments. Events may arrive in any order."""
 
 from datetime import date
 
@@ -10,10 +10,10 @@ VOIDED_EVENT = "membership.assignment_voided.v1"
 
 
 class AssignmentTerm:
-    """Mixin for an assignment. Its end may become known before its start.
+    """Mixin for an assignment's start and end dates. The end event may arrive first.
 
-    `revision` says how often what was published before was voided. `started_on` is None until the
-    start is known, and for a void assignment.
+    `revision` counts how many times earlier events were voided. `started_on` is None until the
+    start is known, and for a voided assignment.
     """
 
     started_on: Mapped[date | None]
@@ -21,9 +21,9 @@ class AssignmentTerm:
     revision: Mapped[int] = mapped_column(server_default="0")
 
     def apply(self, event: Event) -> bool:
-        """Store a start or an end, unless a higher revision has voided it.
+        """Apply a start, end or void event, unless a higher revision is already stored.
 
-        Returns whether the event is the start that counts.
+        Returns True if the event set the start date.
         """
         revision = event.data["revision"]
         if revision > self.revision:

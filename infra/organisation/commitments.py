@@ -14,15 +14,15 @@ LEVEL_OF_KIND = {
     "branch": "branch",
     "association": "branch",
 }
-"""The level whose commitments a unit of each kind has."""
+"""Maps each unit kind to the level whose commitments apply to it."""
 
 
 @dataclass(frozen=True, slots=True)
 class CommitmentKind:
-    """A commitment that all units of some levels must fulfil, once or `yearly`.
+    """A commitment that every unit at the given `levels` must fulfil, once or `yearly`.
 
-    Each text is in English and in Swedish. The `fact` that `fulfilled_by` describes fulfils the
-    commitment by itself. Without one, somebody must record the fulfilment.
+    The `_sv` fields hold the Swedish texts. If `fact` is set, the commitment is fulfilled
+    automatically, as `fulfilled_by` describes. Otherwise a user must record the fulfilment.
     """
 
     key: str
@@ -64,7 +64,7 @@ COMMITMENTS_OF_KIND = {
 
 
 def level_of(key: str, unit_kind: str) -> str | None:
-    """The level at which units of a kind have the commitment; None if they don't."""
+    """Return the commitment's level for this unit kind, or None if it does not apply."""
     level = LEVEL_OF_KIND.get(unit_kind)
     return level if key in CATALOGUE and level in CATALOGUE[key].levels else None
 

@@ -1,4 +1,4 @@
-"""Which members have left, from `member_joined` and `member_left` in any order."""
+"""Tracks which members have left, from join and leave events in any order."""
 
 from collections.abc import Collection, Sequence
 from datetime import date
@@ -13,10 +13,11 @@ from infra.events.event import Event
 
 
 class Departure:
-    """Mixin for the table of leaves. A member who never left and was never corrected has no row.
+    """Mixin for the departures table. Only members who left or were corrected have a row.
 
-    `left_on` is the latest leave, and `rejoined_after` the latest leave that a rejoin followed.
-    Both come from the events with the highest `revision`, and are `date.min` without such a leave.
+    `left_on` is the latest leave date. `rejoined_after` is the latest leave date that was followed
+    by a rejoin. Both come from the events with the highest `revision`, and are `date.min` if there
+    is no such leave.
     """
 
     member_id: Mapped[UUID] = mapped_column(primary_key=True)
@@ -42,7 +43,7 @@ class _State(NamedTuple):
 
 
 class Changes(NamedTuple):
-    """Members who left, former members who rejoined, and those whose leave was voided."""
+    """The ids of members who left, rejoined, or were reinstated by a voided leave."""
 
     left: set[UUID]
     rejoined: set[UUID]
@@ -50,12 +51,12 @@ class Changes(NamedTuple):
 
 
 def affects_departures(event: Event) -> bool:
-    """False for a first join, which most are."""
+    """Whether the event can change the departures table. An ordinary first join cannot."""
     return _state_of(event) != _State()
 
 
 def store_departures(session: Session, model: Any, events: Sequence[Event]) -> Changes:
-    """Store joins and leaves. The caller holds a lock that covers their members."""
+    """Store join and leave events. The caller must hold a lock that covers their members."""
     events = [event for event in events if affects_departures(event)]
     changes = Changes(set(), set(), set())
     if not events:
@@ -82,7 +83,7 @@ def store_departures(session: Session, model: Any, events: Sequence[Event]) -> C
 
 
 def departed(session: Session, model: Any, member_ids: Collection[UUID]) -> set[UUID]:
-    """Those of the members who have left, and have not rejoined."""
+    """Return the ids in `member_ids` of members who have left and not rejoined."""
     has_left = model.left_on > model.rejoined_after
     query = select(model.member_id).where(model.member_id.in_(member_ids), has_left)
     return set(session.scalars(query))

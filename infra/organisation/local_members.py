@@ -1,8 +1,8 @@
-"""Members whom somebody registered who has access to only a part of the party.
+"""Tracks members who were registered with a unit-scoped token.
 
-They may be invented. So the rule for few people does not count their answers as those of people
-whom nobody knows. The same goes for members who were merged: one of the two may be invented, and
-after a merge that was void, a person could answer twice.
+Such members could be fake, so small-cell suppression does not count their answers as independent.
+Merged members are treated the same way: one of the two could be fake, and after a voided merge one
+person could answer twice.
 """
 
 from collections.abc import Sequence
@@ -18,19 +18,19 @@ from infra.organisation.tree import ROOT
 
 
 class LocalMember:
-    """Mixin for the table of these members. There is no row for the others."""
+    """Mixin for the table of members who were merged or registered by a unit-scoped token."""
 
     member_id: Mapped[UUID] = mapped_column(primary_key=True)
 
 
 def caller_unit() -> str | None:
-    """The unit of the caller's token, or None if it is for the whole party. Jobs have no token."""
+    """Return the unit of the caller's token, or None for a party-wide token or a job."""
     unit = context.current().unit
     return None if unit == ROOT else unit
 
 
 def is_caller_local() -> bool:
-    """Whether the caller's token is for only a part of the party."""
+    """Whether the caller has a unit-scoped token."""
     return caller_unit() is not None
 
 
@@ -42,14 +42,15 @@ def store_local_members(session: Session, model: Any, joins: Sequence[Event]) ->
 
 
 def store_merged_members(session: Session, model: Any, merges: Sequence[Event]) -> None:
-    """Store both members of each merge, also of one that was void."""
+    """Record both members of each merge, even if the merge was voided."""
     ids = {merge.data[name] for merge in merges for name in ("member_id", "into_id")}
     insert_ignore(session, model, [{"member_id": each} for each in ids], "member_id")
 
 
 def is_independent(session: Session, model: Any, member_id: UUID) -> bool:
-    """Whether an answer is the member's own, as far as callers for a part of the party go.
+    """Whether no unit-scoped token could have forged this member's answer.
 
-    None of them has registered or merged the member, and none sends the answer.
+    The current token must not be unit-scoped. The member must not have been merged, or registered
+    with such a token.
     """
     return not is_caller_local() and session.get(model, member_id) is None

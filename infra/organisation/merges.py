@@ -1,4 +1,4 @@
-"""Other services' records of merged members, from events in any order."""
+"""Keeps local records of merged members. Events may arrive in any order."""
 
 from collections.abc import Collection, Mapping, Sequence
 from typing import Any, NamedTuple
@@ -14,7 +14,7 @@ VOIDED_EVENT = "membership.merge_voided.v1"
 
 
 class Merge:
-    """Mixin for a member who was merged into another; into themselves if that was a mistake."""
+    """Mixin for a merge record. If the merge was voided, `into_id` equals `member_id`."""
 
     member_id: Mapped[UUID] = mapped_column(primary_key=True)
     into_id: Mapped[UUID | None]
@@ -22,7 +22,7 @@ class Merge:
 
 
 def store_merges(session: Session, model: Any, merges: Sequence[Event]) -> None:
-    """Store merges, and those that were voided. A void has a higher revision than its merge."""
+    """Store merge and void events. A void event has a higher revision than its merge."""
     stored = rows_by_id(session, model, {merge.data["member_id"] for merge in merges})
     for merge in merges:
         member_id, revision = merge.data["member_id"], merge.data["revision"]
@@ -41,18 +41,18 @@ class ChainEnd(NamedTuple):
     """Where a member's chain of merges ends."""
 
     last_id: UUID
-    """The last id before the chain ends or repeats."""
+    """The last member id before the chain ends or loops."""
     cycle: Sequence[UUID] = ()
-    """The ids that repeat, in the order of the chain. A voided merge is a cycle of one."""
+    """The ids that form a loop, in chain order. A voided merge is a loop of one id."""
     has_null_target: bool = False
-    """`last_id` has a row without an `into_id`."""
+    """Whether the row of `last_id` has a null `into_id`."""
 
 
 def follow_merges(session: Session, model: Any, members: Collection[UUID]) -> dict[UUID, ChainEnd]:
-    """The end of each member's chain, in a table with the columns of `Merge`.
+    """Follow each member's chain of merges to its end. `model` has the columns of `Merge`.
 
-    Several members form a cycle while a void is late, and the opposite merge has arrived. Decision
-    0063 says which of them each service takes.
+    A chain can loop if a reverse merge arrives before the void of the original merge. Decision 0063
+    says which member each service then picks.
     """
     query = select(model.member_id, model.into_id)
     into_ids: dict[UUID, UUID | None] = {}

@@ -1,4 +1,4 @@
-"""The party's vocabulary: its words are topics in campaign, and interests in membership."""
+"""The party's shared vocabulary, used for campaign topics and membership interests."""
 
 ALIASES = {"jobb": "arbete", "rasism": "antirasism", "skatt": "skatter"}
-"""Old topics, and the words that replace them. They are accepted, and counted as the new ones."""
+"""Maps old topics to their replacements. An old topic is accepted and counted as the new."""

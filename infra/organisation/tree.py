@@ -13,7 +13,7 @@ ROOT = "SE"
 
 @dataclass(frozen=True, slots=True)
 class Node:
-    """A unit, as of `valid_from`."""
+    """A unit in the tree, with the values it has had since `valid_from`."""
 
     code: str
     name: str
@@ -25,7 +25,7 @@ class Node:
 
 
 class Tree:
-    """An immutable tree of units. Side organisations are in no subtree but their own."""
+    """An immutable tree of units. A parent's subtree excludes side organisations."""
 
     def __init__(self, nodes: Iterable[Node]) -> None:
         self._nodes = {node.code: node for node in nodes}
@@ -50,7 +50,7 @@ class Tree:
         if code not in self._paths:
             path: list[str] = []
             current: str | None = code
-            # Events of two moves may arrive in the wrong order, and form a cycle for a moment.
+            # Out-of-order move events can briefly create a cycle.
             while current is not None and current not in path:
                 path.append(current)
                 node = self._nodes.get(current)
@@ -63,7 +63,7 @@ class Tree:
         return root in self.path(code)
 
     def children(self, code: str) -> list[str]:
-        """The codes one level below, sorted."""
+        """Return the sorted codes of the unit's direct children."""
         return list(self._children.get(code, ()))
 
     def subtree(self, code: str) -> list[str]:
@@ -80,14 +80,14 @@ class Tree:
         return self._open_kinds[code]
 
     def check_known(self, code: str, field: str = "unit") -> Node:
-        """The unit; raises Invalid, naming `field`, if it is unknown."""
+        """Return the unit, or raise Invalid for `field` if the code is unknown."""
         node = self._nodes.get(code)
         if node is None:
             raise invalid(field, "There is no such unit.")
         return node
 
     def check_active_on(self, code: str, day: date, field: str = "unit") -> None:
-        """Raise Invalid, naming `field`, unless the unit can have activity on that day."""
+        """Raise Invalid for `field` unless the unit can have activity on `day`."""
         node = self.check_known(code, field)
         if node.kind == "side_organisation":
             reason = "A side organisation has no activity of its own. Name one of its units."

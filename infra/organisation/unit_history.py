@@ -1,4 +1,4 @@
-"""Turns the versions of a unit into its parents over time."""
+"""Derives the history of a unit's parents from the unit's versions."""
 
 from collections.abc import Iterable
 from datetime import date
@@ -6,17 +6,17 @@ from typing import NamedTuple
 
 
 class Place(NamedTuple):
-    """The unit is below `parent` from `valid_from` until its next place."""
+    """A unit's parent from `valid_from` until the unit's next move."""
 
     valid_from: date
     parent: str | None
 
 
 def resolve_places(versions: Iterable[Place]) -> list[Place]:
-    """A unit's places in order of day, from its versions in order of version.
+    """Return a unit's parents in date order, given its versions in version order.
 
-    A later move replaces all places from its day on. A version with the same parent as the one
-    before (a new name, say) is no move.
+    A later move overrides all entries from its date on. A version that keeps the same parent, such
+    as a rename, is not a move.
     """
     places: list[Place] = []
     for version in versions:

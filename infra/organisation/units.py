@@ -18,7 +18,7 @@ from infra.events.event import Event
 from infra.organisation.tree import Node, Tree
 
 TREE_CHANGED = "tree_changed"
-"""Set in `session.info` of a transaction that changes the tree."""
+"""The `session.info` key that marks a transaction that changes the unit tree."""
 
 CACHE_SECONDS = 1.0
 T = TypeVar("T")
@@ -40,7 +40,7 @@ class Unit(Base):
 
 
 class TreeVersion(Base):
-    """The one row that counts the changes of the tree, to invalidate caches."""
+    """A single-row counter of changes to the unit tree, used to invalidate caches."""
 
     __tablename__ = "tree_version"
 
@@ -48,13 +48,13 @@ class TreeVersion(Base):
     version: Mapped[int] = mapped_column(BigInteger)
 
 
-# SQLAlchemy handles a query on a table in half the time that it needs for a mapped class.
+# A query on a Core table takes half the time of one on a mapped class.
 VERSION = select(cast("Table", TreeVersion.__table__).c.version)
 LOCK_VERSION = VERSION.with_for_update(read=True)
 
 
 class Units:
-    """The tree for requests: mostly without a query, and so up to a second old."""
+    """Caches the unit tree for requests. The cached tree may be up to a second old."""
 
     def __init__(self) -> None:
         self._tree = Tree(())
@@ -63,7 +63,7 @@ class Units:
         self._invalidated_at = 0.0
 
     def invalidate(self) -> None:
-        """Make the next call read the version, since this process has changed the tree."""
+        """Make the next call recheck the version, after this process has changed the tree."""
         self._checked_at = 0.0
         self._invalidated_at = time.monotonic()
 
@@ -75,7 +75,7 @@ class Units:
         if now - self._checked_at <= CACHE_SECONDS:
             return self._tree
         if self._checked_at:
-            # While this thread asks for the version, the others use the cached tree.
+            # Other threads keep using the cached tree while this one checks the version.
             self._checked_at = now
         version = session.scalar(VERSION) or 0
         tree = self._tree if version == self._version else load_tree(session)
@@ -85,9 +85,9 @@ class Units:
 
 
 class VersionCache(Generic[T]):
-    """Caches what `load` computes from the unit tree, for each database, until the tree changes.
+    """Caches a value computed from the unit tree, per database, until the tree changes.
 
-    Unlike `Units`, it reads the version on every call, so it is never out of date (decision 0063).
+    Unlike `Units`, it checks the tree version on every call, so it is never stale (decision 0063).
     """
 
     def __init__(self, load: Callable[[Session], T]) -> None:
@@ -95,9 +95,9 @@ class VersionCache(Generic[T]):
         self._cached: WeakKeyDictionary[object, tuple[int, T]] = WeakKeyDictionary()
 
     def get(self, session: Session, *, lock: bool = False) -> T:
-        """The value for the tree that this transaction sees.
+        """Return the value computed from the tree that this transaction sees.
 
-        With `lock`, no other transaction can change the tree before this one commits.
+        With `lock`, no other transaction can change the tree until this one commits.
         """
         if session.info.get(TREE_CHANGED):
             return self._load(session)
@@ -115,15 +115,15 @@ def load_tree(session: Session) -> Tree:
 
 
 def changed(session: Session) -> None:
-    """Note that this transaction changes the tree; others that do wait for its commit."""
+    """Increment the tree version. Other writers of the tree then wait for this commit."""
     session.execute(update(TreeVersion).values(version=TreeVersion.version + 1))
     session.info[TREE_CHANGED] = True
 
 
 def copy(session: Session, events: Iterable[Event]) -> list[tuple[Unit | None, Unit]]:
-    """Apply `unit_registered` and `unit_changed`, except for versions older than the stored ones.
+    """Apply `unit_registered` and `unit_changed` events, ignoring outdated versions.
 
-    Returns each changed unit before (None if it is new) and after.
+    Returns a (before, after) pair for each change. `before` is None for a new unit.
     """
     changed(session)
     received = [Unit(**event.data) for event in events]

@@ -1,8 +1,8 @@
-"""Makes py-amqp read many frames at once, and pass on the bodies of deliveries alone.
+"""Speeds up py-amqp by buffering reads and skipping message properties.
 
-py-amqp needs nine system calls for a message, and decodes properties that no subscription uses.
-Without this module, a queue is read half as fast (docs/performance.md). It relies on nothing
-private: it overrides `read_frame`, and `frame_handler` is an argument of the connection.
+py-amqp makes nine system calls per message, and decodes properties that no subscription uses. This
+module doubles the read rate (docs/performance.md). It uses no private API: it overrides
+`read_frame` and passes a `frame_handler` to the connection.
 """
 
 from collections.abc import Callable
@@ -21,13 +21,13 @@ METHOD, HEADER, BODY = 1, 2, 3
 DELIVER = pack(">HH", *spec.Basic.Deliver)
 
 Frame = tuple[int, int, bytes]
-"""Its type, channel and payload."""
+"""An AMQP frame as (type, channel, payload)."""
 
 Address = tuple[str, str]
 """The exchange and the routing key that a message was published with."""
 
 OnBody = Callable[[bytes, Address, bool], None]
-"""Takes the body of a message, its address, and whether it was redelivered."""
+"""A callback that receives a message's body, address and redelivered flag."""
 
 
 class BufferedTransport(TCPTransport):
@@ -35,7 +35,7 @@ class BufferedTransport(TCPTransport):
     _next = 0
 
     def read_frame(self, unpack: Any = unpack_from) -> Frame:
-        """The next frame. After a timeout, the next call continues with the same frame."""
+        """Read the next frame. After a timeout, the next call resumes the same frame."""
         while True:
             start = self._next + HEADER_BYTES
             if len(self._unread) >= start:
@@ -59,7 +59,7 @@ class BufferedTransport(TCPTransport):
 
 
 class BufferedConnection(pyamqp.Connection):
-    """A connection over a buffered transport; TLS has a buffer of its own."""
+    """A connection that uses BufferedTransport, except over TLS, which buffers itself."""
 
     def Transport(  # noqa: N802
         self, host: str, connect_timeout: float, ssl: Any = False, *limits: Any, **more: Any
@@ -85,9 +85,10 @@ def read_frames(connection: amqp.Connection) -> None:
 def body_handler(
     on_body: OnBody, connection: amqp.Connection, callback: Callable[..., None]
 ) -> Callable[[Frame], bool]:
-    """A `frame_handler` for a connection that only consumes, on one channel.
+    """Build a py-amqp `frame_handler` that passes each delivered body to `on_body`.
 
-    So every content is a delivery, and contents are never mixed. py-amqp handles all other frames.
+    The connection must only consume, on a single channel, so that content frames are never
+    interleaved. py-amqp handles all other frames.
     """
     handle_other = method_framing.frame_handler(connection, callback)
     parts: list[bytes] = []
@@ -99,7 +100,8 @@ def body_handler(
         nonlocal missing_bytes, address, is_redelivered
         kind, _, payload = frame
         if kind == METHOD and payload.startswith(DELIVER):
-            # The flag follows the consumer's tag, whose length is in payload[4], and 8 more bytes.
+            # The redelivered flag follows the consumer tag (length in payload[4]) and the 8-byte
+            # delivery tag.
             flag = 5 + payload[4] + 8
             is_redelivered = bool(payload[flag])
             address = _parse_address(payload[flag + 1 :])
@@ -122,6 +124,6 @@ def body_handler(
 
 @lru_cache(1024)
 def _parse_address(names: bytes) -> Address:
-    """Both names, each after a byte with its length."""
+    """Parse the exchange and the routing key, each prefixed with a length byte."""
     key = names[0] + 2
     return names[1 : key - 1].decode(errors="replace"), names[key:].decode(errors="replace")

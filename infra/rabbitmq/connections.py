@@ -10,14 +10,14 @@ from kombu.transport import pyamqp
 
 AMQP_ERRORS = (OSError, amqp.AMQPError, OperationalError)
 SILENCE_TIMEOUT_SECONDS = 3.0
-"""Limit for an answer of the broker."""
+"""How long to wait for the broker to respond."""
 
 FIRST_CONNECT_TIMEOUT_SECONDS = 1.0
-"""Limit for a node's first answer while other nodes are left to try."""
+"""The short timeout used on the first pass over a cluster's nodes."""
 
 
 def time_limit(seconds: float = SILENCE_TIMEOUT_SECONDS) -> eventlet.Timeout:
-    """Raises OSError if the block takes longer."""
+    """Return a context manager that raises OSError after `seconds`."""
     return eventlet.Timeout(seconds, OSError("the broker does not answer"))
 
 
@@ -29,13 +29,14 @@ class Nodes:
         self._unreachable: set[str] = set()
         self._tries = 0
         self.at = self._uris[0]
-        """The URI of the last node that was connected to."""
+        """The URI of the most recently connected node."""
 
     def connect(self) -> amqp.Connection:
-        """Connect to the first node that answers; raises the last node's error.
+        """Connect to the first node that responds, or raise the last node's error.
 
-        The node of the last connection comes after the others, since that connection has ended.
-        Unreachable nodes come last. Each gets a short time limit first, then the full one.
+        The previously used node is tried after the others, because its connection has ended. Nodes
+        known to be unreachable are tried last. A first pass uses a short timeout, and a second pass
+        the full one.
         """
         self._tries += 1
         last_error: Exception = OSError("no broker is named")
@@ -59,14 +60,15 @@ class Nodes:
 
     @property
     def answer_timeout(self) -> float:
-        """Seconds that the connected node may take to answer.
+        """The timeout in seconds for a response from the connected node.
 
-        A node may accept connections while a queue's leader is frozen. So until a node of several
-        has `answered`, it gets one second, and a tenth more with each connection.
+        A node may accept connections while a queue's leader is frozen. In a cluster, the timeout
+        therefore starts at one second. It grows by 10 % per connection attempt until `answered` is
+        called.
         """
         if len(self._uris) == 1 or self.have_answered:
             return SILENCE_TIMEOUT_SECONDS
-        # Bounded, since the power would overflow after days of tries.
+        # Cap the exponent, or it would overflow after days of retries.
         seconds = FIRST_CONNECT_TIMEOUT_SECONDS * 1.1 ** min(self._tries, 100)
         return min(SILENCE_TIMEOUT_SECONDS, seconds)
 
@@ -75,7 +77,7 @@ class Nodes:
         return self._tries == 0
 
     def answered(self) -> None:
-        """Note that the connected node works, and forget which others did not."""
+        """Record that the connected node works, and clear the list of unreachable nodes."""
         self._tries = 0
         self._unreachable.clear()
 
@@ -87,10 +89,10 @@ def connect(
     seconds: float = SILENCE_TIMEOUT_SECONDS,
     **options: Any,
 ) -> amqp.Connection:
-    """A connection to one node, made within so many `seconds`.
+    """Connect to one node, with a timeout of `seconds`.
 
-    With a `heartbeat` in seconds, its `heartbeat_tick` must be called more often than that.
-    `options` are py-amqp's.
+    If `heartbeat` (in seconds) is set, call the connection's `heartbeat_tick` more often than that.
+    `options` are passed to py-amqp.
     """
     client = Connection(
         uri,
@@ -100,5 +102,5 @@ def connect(
         transport_options=options,
     )
     with time_limit(seconds):
-        # kombu's own `connection` would sleep two seconds after an error, and try again.
+        # kombu's `connection` property would sleep for two seconds after an error and retry.
         return client.transport.establish_connection()

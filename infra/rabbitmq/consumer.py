@@ -1,4 +1,4 @@
-"""Feeds a subscription from its queue: a batch, its commit, then one acknowledgement."""
+"""Consumes a subscription's queue in batches, acknowledging each after its commit."""
 
 import time
 from collections.abc import Callable
@@ -21,10 +21,10 @@ from infra.rabbitmq.topology import event_type_of, events_of, exchange_of, queue
 log = structlog.get_logger(__name__)
 
 SUSPECT_DELIVERIES = 5
-"""Deliveries after which a message is suspected of killing this process."""
+"""A message redelivered this many times is suspected of crashing the process."""
 
 IDLE_SECONDS = 0.2
-"""Seconds without a message after which the consumer looks for retries and for a stop."""
+"""How long the consumer waits for messages before checking for retries and shutdown."""
 
 BACKOFF_SECONDS = (0.2, 0.4, 0.8, 1.0)
 DATABASE_RETRY_SECONDS = 0.5
@@ -34,7 +34,7 @@ DECLARE_TIMEOUT_SECONDS = 15.0
 
 
 class Consumer:
-    """Consumes one subscription's queue, and reads the feeds that its queue missed."""
+    """Consumes one subscription's queue, and reads missed events from the feeds."""
 
     def __init__(self, uri: str, subscription: Subscription, reader: FeedReader) -> None:
         self._nodes = Nodes(uri)
@@ -49,14 +49,14 @@ class Consumer:
         self._count_redelivered = telemetry.REDELIVERED.labels(subscription.name).inc
 
     def stop(self) -> None:
-        """Have `run` return after the current batch is acknowledged."""
+        """Make `run` return after the current batch is acknowledged."""
         self._stopping = True
         self._fell_behind.set()
 
     def run(self) -> None:
-        """Consume until stopped, waiting while the broker or the database is away.
+        """Consume until stopped, retrying while the broker or the database is down.
 
-        Raises DeclarationConflict.
+        Raises DeclarationConflict if a queue or exchange exists with different properties.
         """
         while not self._stopping:
             try:
@@ -66,7 +66,7 @@ class Consumer:
                 eventlet.sleep(BACKOFF_SECONDS[min(self._failures, len(BACKOFF_SECONDS)) - 1])
 
     def catch_up(self) -> None:
-        """Read the feeds that are behind, whenever there are any, until stopped."""
+        """Read missed events from any feed that falls behind. Runs until stopped."""
         is_paused = False
         self._fell_behind.wait()
         while not self._stopping:
@@ -110,14 +110,16 @@ class Consumer:
             deliveries.close()
 
     def _declare_queue(self, connection: amqp.Connection) -> None:
-        """Declare and bind the queue. If it is new, the feeds hold what it has missed."""
+        """Declare and bind the queue. If it is new, schedule a catch-up from the feeds."""
         with time_limit(self._nodes.answer_timeout):
             is_new = not queue_exists(connection, self._queue)
         if is_new:
-            # Before the declaration too, since after a crash the queue would no longer be new.
+            # Also mark the feeds before declaring, because after a crash the queue would no longer
+            # look new.
             self._reader.fall_behind()
         with time_limit(DECLARE_TIMEOUT_SECONDS):
-            # Exchanges first: if one is missing, an unbound queue would no longer be new either.
+            # Check the exchanges first. Otherwise a failure could leave an unbound queue that no
+            # longer looks new.
             for source in self._subscription.sources:
                 expect_exchange(connection, events_of(source))
             channel = connection.channel()
@@ -125,17 +127,18 @@ class Consumer:
             for source in self._subscription.sources:
                 for routing_key in sorted(self._subscription.routing_keys(source)):
                     channel.queue_bind(self._queue, exchange_of(source), routing_key)
-        # A reader that began before the queue was bound may have missed events, so it starts again.
+        # Restart any feed reader that began before the queue was bound, since it may have missed
+        # events.
         self._declarations += 1
         if is_new:
             self._reader.fall_behind()
         self._fell_behind.set()
 
     def _handle_suspects(self, connection: amqp.Connection) -> None:
-        """Handle messages one by one as long as they were delivered suspiciously often.
+        """Handle suspected poison messages one at a time before batching starts.
 
-        If one kills this process, the broker counts a delivery of that message alone. With a whole
-        batch in hand, it would in the end dead-letter all of them.
+        If one crashes the process, the broker counts a redelivery for that message only. In a
+        batch, it would eventually dead-letter all of them.
         """
         with time_limit():
             channel = connection.channel()
@@ -156,14 +159,14 @@ class Consumer:
                 self._count_redelivered()
             is_suspect = deliveries >= SUSPECT_DELIVERIES
         with time_limit():
-            # Waits until the broker has the acknowledgements.
+            # Closing waits until the broker has received the acknowledgements.
             channel.close()
 
     def _handle(self, messages: list[Message], check: Callable[[], None] = lambda: None) -> None:
-        """Handle the messages, waiting while the database is away.
+        """Handle the messages, retrying while the database is down.
 
-        Returning them to the queue would count towards its delivery limit. `check` raises if the
-        connection that delivered them has ended.
+        They are not requeued, because that would count towards the delivery limit. `check` raises
+        if the connection that delivered them has closed.
         """
         while True:
             try:

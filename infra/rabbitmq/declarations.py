@@ -1,4 +1,4 @@
-"""Declares exchanges and queues; raises DeclarationConflict if the broker has others."""
+"""Declares exchanges and queues. Mismatched properties raise DeclarationConflict."""
 
 from collections.abc import Iterator
 from contextlib import contextmanager
@@ -11,7 +11,7 @@ from infra.rabbitmq.topology import Exchange, Queue
 
 
 def declare_exchange(channel: amqp.Channel, exchange: Exchange) -> None:
-    """Declare it with the same properties as a plain nameko subscriber does."""
+    """Declare the exchange with the same properties as a plain nameko subscriber uses."""
     with _conflicts("exchange", exchange.name):
         channel.exchange_declare(exchange.name, exchange.type, durable=True, auto_delete=False)
 
@@ -24,7 +24,10 @@ def declare_queue(channel: amqp.Channel, queue: Queue) -> None:
 
 
 def expect_exchange(connection: amqp.Connection, exchange: Exchange) -> None:
-    """Declare another service's exchange, or raise NotFound if that needs its permission."""
+    """Declare another service's exchange, or only check it if we lack the permission.
+
+    In that case, raises amqp.NotFound if the exchange does not exist.
+    """
     channel = connection.channel()
     try:
         declare_exchange(channel, exchange)

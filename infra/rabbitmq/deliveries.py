@@ -1,4 +1,4 @@
-"""Receives messages from a queue while the batch before is being handled."""
+"""Receives messages from a queue while the previous batch is being handled."""
 
 from collections.abc import Callable
 from functools import partial
@@ -12,13 +12,13 @@ from infra.rabbitmq.connections import connect, time_limit
 from infra.rabbitmq.topology import event_type_of
 
 PREFETCH = 24_000
-"""Unacknowledged messages, each of up to two kilobytes in memory."""
+"""The maximum number of unacknowledged messages. Each uses up to 2 kB of memory."""
 
 MESSAGES_PER_YIELD = 100
-"""Messages after which other green threads run, since reading from a buffer never yields."""
+"""Yield to other threads after this many messages, since buffered reads never yield."""
 
 BATCH_INTERVAL_SECONDS = 0.002
-"""Time for more messages to join a batch."""
+"""How long to wait for more messages to join a batch."""
 
 HEARTBEAT_SECONDS = 3
 
@@ -51,15 +51,15 @@ class Deliveries:
         self._threads = [eventlet.spawn(self._run, work) for work in (self._read, self._beat)]
 
     def take(self, limit: int, timeout: float) -> list[Message]:
-        """The next messages, or none after `timeout` seconds.
+        """Return up to `limit` messages, or an empty list after `timeout` seconds.
 
-        Raises the error that ended the connection.
+        If the connection has failed, raises its error.
         """
         if self._arrived.wait(timeout):
             eventlet.sleep(BATCH_INTERVAL_SECONDS)
         self.check()
         batch, self._messages = self._messages[:limit], self._messages[limit:]
-        # A channel numbers its deliveries, and all of them are this consumer's.
+        # Delivery tags are sequential per channel, and this channel has only one consumer.
         self._last_tag += len(batch)
         if not self._messages:
             self._arrived.clear()
@@ -69,12 +69,12 @@ class Deliveries:
         self._channel.basic_ack(self._last_tag, multiple=True)
 
     def check(self) -> None:
-        """Raise the error that ended the connection, if one did."""
+        """Raise the connection's error if it has failed."""
         if self._error is not None:
             raise self._error
 
     def close(self) -> None:
-        """Close the connection. The broker redelivers what was not acknowledged."""
+        """Close the connection. The broker redelivers any unacknowledged messages."""
         for thread in self._threads:
             thread.kill()
         try:
@@ -88,7 +88,7 @@ class Deliveries:
         try:
             work()
         except Exception as error:
-            # `take` raises it in the thread that handles the messages.
+            # `take` re-raises the error in the thread that handles the messages.
             self._error = error
             self._arrived.set()
 

@@ -20,10 +20,10 @@ from infra.rabbitmq.topology import Exchange, events_of
 log = structlog.get_logger(__name__)
 
 BATCH_SIZE = 2000
-"""Events that are published and confirmed in one transaction."""
+"""The number of events published and confirmed per transaction."""
 
 MESSAGES_PER_YIELD = 50
-"""Messages or confirms after which other green threads run."""
+"""Yield to other green threads after this many messages or confirms."""
 
 
 class Published(Base):
@@ -35,9 +35,9 @@ class Published(Base):
     position: Mapped[int] = mapped_column(BigInteger)
 
 
-# SQLAlchemy handles statements on tables in half the time that it needs for mapped classes.
+# Statements on Core tables take half the time of statements on mapped classes.
 PUBLISHED = cast("Table", Published.__table__)
-# The row lock makes other replicas wait, which keeps the order.
+# The row lock makes other replicas wait, which preserves the order of events.
 LOCK_POSITION = select(PUBLISHED.c.position, unroutable.exists()).with_for_update()
 
 
@@ -49,11 +49,12 @@ class Publisher:
         self._channel: ConfirmChannel | None = None
 
     def deliver(self) -> None:
-        """Publish every event of the feed; raises an error if the broker is too slow or away."""
+        """Publish all unpublished events. Raises if the broker is too slow or unreachable."""
         if self._channel is None:
-            # Even without events, since a subscriber may wait for the exchange.
+            # Connect even if there are no events, because a subscriber may be waiting for the
+            # exchange.
             self._channel = ConfirmChannel(self._nodes.connect(), events_of(self._service))
-        # On a new connection, one event shows sooner than 2,000 whether the node works.
+        # On a new connection, send one event first to find out quickly whether the node works.
         limit = BATCH_SIZE if self._nodes.have_answered else 1
         while self._publish_batch(self._channel, limit) == limit:
             limit = BATCH_SIZE
@@ -138,7 +139,7 @@ class ConfirmChannel:
         return self._returned
 
     def drop(self) -> None:
-        """Close the connection without waiting for the broker, which may be silent."""
+        """Close the connection without waiting for the broker, which may be unresponsive."""
         self._connection.collect()
 
     def _publish(self, entry: Entry) -> None:

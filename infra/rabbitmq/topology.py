@@ -1,7 +1,8 @@
-"""The exchanges and queues on the broker.
+"""The names and arguments of our exchanges and queues.
 
 Exchanges have no arguments, so plain nameko subscribers can declare them too. Only a subscription
-declares its queue: if anyone else recreated a lost queue, the subscription would not notice.
+may declare its own queue. If anything else recreated a lost queue, the subscription would not
+notice the loss.
 """
 
 from collections.abc import Mapping
@@ -12,10 +13,10 @@ from infra.events.event import type_of
 RPC_EXCHANGE = "nameko-rpc"
 
 DELIVERY_LIMIT = 200
-"""Deliveries of a message before the broker dead-letters it."""
+"""How many times a message is delivered before the broker dead-letters it."""
 
 NO_DELIVERY_LIMIT = 1_000_000_000
-"""Unreachable. Without a limit in its arguments, RabbitMQ 4 drops a message after 20 deliveries."""
+"""An effectively unlimited delivery limit. RabbitMQ 4 otherwise defaults to 20."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -47,9 +48,9 @@ def events_of(service: str) -> Exchange:
 
 
 def event_type_of(exchange: str, key: str) -> str | None:
-    """The type of the events that come by this exchange with this routing key.
+    """Return the event type implied by a message's exchange and routing key.
 
-    None if the message came by the default exchange, which only the operator may write to.
+    Returns None for the default exchange, which only the operator may publish to.
     """
     return type_of(exchange.removesuffix(".events"), key) if exchange else None
 
@@ -59,9 +60,10 @@ def queue_of(subscription: str) -> str:
 
 
 def dead_letter_queue_of(subscription: str) -> str:
-    """The name of the queue, and of the exchange that leads to it, for dead-lettered messages.
+    """Return the name shared by a subscription's dead-letter queue and exchange.
 
-    The default exchange leads to every queue, so no service may write to it.
+    A dedicated exchange is needed because services may not publish to the default exchange, which
+    reaches every queue.
     """
     return f"{queue_of(subscription)}.dead"
 
@@ -82,9 +84,9 @@ def queues(subscription: str) -> tuple[Queue, Queue]:
 
 
 def subscriber_queue(name: str, max_length: int) -> Queue:
-    """The queue of another system. It holds `max_length` events and then drops the oldest.
+    """Define an external subscriber's queue. Above `max_length`, the oldest events are dropped.
 
-    Refusing new events instead would stop the producer's relay. Dropped events stay in the feed.
+    Rejecting new events instead would block the producer's relay. Dropped events stay in the feed.
     """
     arguments = {
         "x-delivery-limit": DELIVERY_LIMIT,

@@ -1,8 +1,8 @@
-"""The users of the broker and their permissions, as RabbitMQ's definitions.
+"""RabbitMQ users and their permissions, in the broker's definitions format.
 
-RabbitMQ has a pattern of names each to configure (declare, delete), write (publish; bind a queue)
-and read (consume; bind to an exchange). They hold for exchanges and queues alike. Passive
-declarations need no permission. Topic permissions also limit the routing keys of an exchange.
+Each user has three name patterns: configure (declare, delete), write (publish, bind a queue) and
+read (consume, bind to an exchange). The patterns apply to both exchanges and queues. Passive
+declarations need no permission. Topic permissions further restrict the routing keys on an exchange.
 """
 
 import os
@@ -24,7 +24,7 @@ from infra.rabbitmq.topology import (
 )
 
 REPLY_KEY = "[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}"
-"""The routing key of replies to nameko's RPC callers: a UUID."""
+"""The pattern of the routing keys of nameko's RPC replies, which are UUIDs."""
 
 NAME = re.compile(r"[a-z][a-z0-9_]{0,62}")
 RESERVED_NAMES = {*SERVICES, "rpc", "amq", "samtal", "guest"}
@@ -32,7 +32,7 @@ RESERVED_NAMES = {*SERVICES, "rpc", "amq", "samtal", "guest"}
 
 @dataclass(frozen=True, slots=True)
 class Topics:
-    """Patterns of the routing keys that a user may publish with, and bind with."""
+    """The routing key patterns that a user may publish and bind with on one exchange."""
 
     exchange: str
     write: str
@@ -56,9 +56,10 @@ def operator() -> User:
 
 
 def service(name: str) -> User:
-    """A service: owns its exchange and queues, and binds to the exchanges of the others.
+    """Define a service's broker user, which owns its exchange and its queues.
 
-    On the RPC exchange it gets the calls of its own methods, and may only send replies.
+    It may also bind to the other services' exchanges. On the RPC exchange, it may only receive
+    calls to its own methods and send replies.
     """
     queues = (queue_of(name), dead_letter_queue_of(name), f"rpc-{name}", RPC_EXCHANGE)
     others = [exchange_of(other) for other in SERVICES if other != name]
@@ -68,7 +69,10 @@ def service(name: str) -> User:
 
 
 def subscriber(name: str) -> User:
-    """Another system that declares its own queues: `NAME`, `NAME.…`, and those of plain nameko."""
+    """Define the broker user of an external system that declares its own queues.
+
+    The queues may be named `NAME` or `NAME.*`, or follow nameko's naming for event handlers.
+    """
     _check(name)
     own = rf"{name}|{name}\..*|evt-[a-z]+-[a-z0-9_.]+--{name}\..*"
     exchanges = _any_of(map(exchange_of, SERVICES))
@@ -76,13 +80,16 @@ def subscriber(name: str) -> User:
 
 
 def reader(name: str) -> User:
-    """Another system that only reads the queue `NAME`, so that it can't change its limit."""
+    """Define the broker user of an external system that may only read the queue `name`.
+
+    It cannot change the queue's length limit.
+    """
     _check(name)
     return User(name, "^$", "^$", f"^{name}$")
 
 
 def caller(name: str) -> User:
-    """Another system that calls any RPC method: has the queues of its replies."""
+    """Define the broker user of an external RPC client, with access to reply queues."""
     _check(name)
     own = rf"^(rpc\.reply-.*|{RPC_EXCHANGE})$"
     methods = rf"^({_any_of(SERVICES)})\."
@@ -90,10 +97,10 @@ def caller(name: str) -> User:
 
 
 def definitions(vhost: str, users: Sequence[User], passwords: Mapping[str, str]) -> dict[str, Any]:
-    """The document that `rabbitmqctl import_definitions` and `load_definitions` read.
+    """Build the document for `rabbitmqctl import_definitions` and `load_definitions`.
 
-    It creates the users that have a password in `passwords`; the others must exist. It creates the
-    exchanges, so that a subscriber can start before its producers, but no queues.
+    It creates the users listed in `passwords`. All other users must already exist. It creates no
+    queues, but it does create the exchanges, so a subscriber can start before its producers.
     """
     created = [
         {
@@ -135,7 +142,7 @@ def permissions(user: User, vhost: str) -> dict[str, Any]:
 
 
 def hashed(password: str) -> str:
-    """RabbitMQ's form of a password: base64 of a 4-byte salt and the SHA-256 of both."""
+    """Hash a password as RabbitMQ does: base64(salt + SHA-256(salt + password))."""
     salt = os.urandom(4)
     return b64encode(salt + sha256(salt + password.encode()).digest()).decode()
 

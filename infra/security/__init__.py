@@ -1,1 +1,1 @@
-"""Tokens, keys, encryption, and cell suppression."""
+"""Tokens, keys and encryption."""

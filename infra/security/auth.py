@@ -1,4 +1,4 @@
-"""Tokens: they name the caller, its scopes, and its part of the organisation."""
+"""Signs and verifies tokens, which carry the caller's identity, scopes and unit."""
 
 import time
 from collections.abc import Iterable
@@ -55,12 +55,12 @@ INCLUDED_SCOPES = {
     ),
     "training:write": ("training:offer",),
 }
-"""Narrow scopes for one role, which the scope of a whole service includes."""
+"""Maps each broad scope to the narrower scopes that it includes."""
 
 
 @dataclass(frozen=True, slots=True)
 class LinkSession:
-    """The session of a device: when it opened its link, and when that link ends."""
+    """A device's session: when it opened its access link, and when that link expires."""
 
     id: UUID
     opened_at: datetime
@@ -77,11 +77,10 @@ class LinkSession:
 
 @dataclass(frozen=True, slots=True)
 class Caller:
-    """The holder of a token, who may act in `unit` and below.
+    """The holder of a token, who may act in `unit` and the units below it.
 
-    `sources` are the services that the token is valid for; None for all. `session` is set if
-    access issued the token to a device. `resource` is the id of the one thing that the token is
-    for; None for all.
+    `sources` limits the token to certain services, and `resource` limits it to one record. None
+    means no limit. `session` is set if the access service issued the token to a device.
     """
 
     subject: str
@@ -99,7 +98,7 @@ class Caller:
             raise Forbidden(f"The token lacks the scope {scope}. Use a token that has it.")
 
     def check_resource(self, path_values: Iterable[object]) -> None:
-        """Raise Forbidden if the token is for one thing, and the address names another or none."""
+        """Raise Forbidden if the token is limited to a resource that is not in the URL path."""
         if self.resource is not None and self.resource not in map(str, path_values):
             raise Forbidden("The token is for something else. Use another token.")
 
@@ -116,7 +115,7 @@ class Caller:
 
 
 class Tokens:
-    """Checks tokens for a `service`, and signs them if there is a key for it."""
+    """Verifies tokens for a service, and signs them if a signing key is configured."""
 
     def __init__(self, secrets: Secrets, service: str | None = None) -> None:
         self._secrets = secrets
@@ -125,11 +124,14 @@ class Tokens:
         self._decode = lru_cache(maxsize=4096)(self._decode_once)
 
     def caller(self, header: str | None) -> Caller:
-        """The holder of the token in an Authorization header; Unauthorized if it is not valid."""
+        """Return the caller for an Authorization header.
+
+        Raises Unauthorized for an invalid token, and Forbidden if it is for other services only.
+        """
         scheme, _, token = (header or "").partition(" ")
         if scheme.lower() != "bearer" or not token:
             raise Unauthorized("Send Authorization: Bearer <token>.")
-        # The period makes the cache drop tokens whose key was withdrawn.
+        # The time period is part of the cache key, so tokens of a withdrawn key stop working.
         caller = self._decode(token.strip(), time.monotonic() // MAX_AGE_SECONDS)
         if caller.expires <= time.time():
             raise Unauthorized("The token has expired. Use a new one.")
@@ -150,9 +152,10 @@ class Tokens:
         session: LinkSession | None = None,
         resource: str | None = None,
     ) -> str:
-        """A token for `scopes` (space-separated), valid for `seconds`, and for some services.
+        """Sign a token with the space-separated `scopes` that expires after `seconds`.
 
-        Raises ConfigError if this process has no key to sign with.
+        `sources` limits it to certain services. Raises ConfigError if this process has no signing
+        key.
         """
         key, algorithm = self._secrets.token_key, "HS256"
         if key is None:
@@ -167,7 +170,7 @@ class Tokens:
             "sub": subject,
             "scope": scopes,
             "unit": unit,
-            # Not rounded: a subscriber's token may be replaced within a second.
+            # `iat` is not rounded, because a subscriber's token may be replaced within a second.
             "iat": now,
             "exp": int(now) + seconds,
             **({} if sources is None else {"sources": " ".join(sorted(sources))}),
@@ -177,13 +180,13 @@ class Tokens:
         return jwt.encode(claims, key, algorithm)
 
     def for_service(self, service: str) -> str:
-        """A token with which a service reads the feeds of the others now."""
+        """Return a token that lets `service` read the other services' feeds."""
         if self._secrets.service_token is not None:
             return self._secrets.service_token
         return self.sign(f"service:{service}", "events:read", ROOT, SERVICE_TOKEN_SECONDS)
 
     def service_token_expires_at(self) -> datetime | None:
-        """When the token of `for_service` expires; None if each call gets a new one."""
+        """Return the expiry time of the configured service token, or None if there is none."""
         if self._secrets.service_token is None:
             return None
         # The other services check the signature.

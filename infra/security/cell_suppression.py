@@ -1,23 +1,27 @@
-"""Cell suppression: no published number reveals anything about few people.
+"""Small-cell suppression: published numbers must not reveal facts about individuals.
 
-A caller may compare any two numbers, know everybody in one branch, and have made up members. So a
-group must be large enough without any two branches.
+We assume that a caller can compare any two numbers, knows every member of one branch, and may have
+registered fake members. A group must therefore stay large enough when any two branches are left
+out.
 """
 
 from collections.abc import Callable, Hashable, Iterable, Mapping
 from typing import TypeVar
 
 MIN_PEOPLE = 5
-"""Nothing is published about a smaller group."""
+"""The minimum size of a group whose numbers may be published."""
 
 MIN_PANEL_ANSWERS = 10
-"""The same for the member panel."""
+"""The minimum number of member panel answers whose results may be published."""
 
 KNOWN_BRANCHES = 2
-"""A caller may know their own branch, and the members whom callers for the district registered."""
+"""The number of branches whose members a caller is assumed to know.
+
+One is the caller's own branch. Members registered with a district token count as the other.
+"""
 
 Numbers = tuple[int, ...]
-"""The counts of one unit: how many people are in each part, such as the young and the others."""
+"""One unit's head count in each category, such as young members and other members."""
 
 Branch = TypeVar("Branch", bound=Hashable)
 
@@ -25,24 +29,24 @@ Branch = TypeVar("Branch", bound=Hashable)
 def is_large(
     counts: Iterable[int], min_people: int = MIN_PEOPLE, known_branches: int = KNOWN_BRANCHES
 ) -> bool:
-    """Whether `min_people` remain without the branches that count most.
+    """Whether at least `min_people` remain after dropping the largest branch counts.
 
-    In a change, some counts are negative. They always count, because members may only have moved
-    from one branch to another.
+    Counts may be negative when they describe a change. Negative counts are included in the sum,
+    because members may only have moved between branches.
     """
     return sum(sorted(counts)[:-known_branches]) >= min_people
 
 
 def are_large(numbers: Mapping[Branch, Numbers]) -> bool:
-    """Whether each part is a large group."""
+    """Whether every category has enough people to be published."""
     return bool(numbers) and all(map(is_large, zip(*numbers.values(), strict=True)))
 
 
 def can_replace(published: Mapping[Branch, Numbers], current: Mapping[Branch, Numbers]) -> bool:
-    """Whether current numbers can be published, although callers know the old ones.
+    """Whether the current numbers can be published to callers who saw the old ones.
 
-    Each part must have grown by a large group, or each part must have shrunk by one. Otherwise the
-    difference could reveal in which part somebody is who joined or left.
+    Either every category has grown by a large group, or every category has shrunk by one. Otherwise
+    the difference could reveal the category of a member who joined or left.
     """
     change = add(current, published, times=-1)
     opposite = add(published, current, times=-1)
@@ -52,7 +56,7 @@ def can_replace(published: Mapping[Branch, Numbers], current: Mapping[Branch, Nu
 def add(
     numbers: Mapping[Branch, Numbers], others: Mapping[Branch, Numbers], times: int = 1
 ) -> dict[Branch, Numbers]:
-    """`numbers` plus `times` the others, by branch. A missing branch counts nobody."""
+    """Return `numbers + times * others` for each branch. A missing branch counts as zero."""
     sums = dict(numbers)
     for branch, other in others.items():
         own = numbers.get(branch, (0,) * len(other))
@@ -69,10 +73,10 @@ def parts_to_show(
     parts: Mapping[str, Mapping[Branch, Numbers]],
     is_publishable: Callable[[Mapping[Branch, Numbers]], bool],
 ) -> list[str]:
-    """The parts of a whole that can be published, the largest first. The numbers must be final.
+    """Return the names of the parts that can be published, largest first.
 
-    Subtracting them from the whole reveals the remainder. So further parts are suppressed, the
-    smallest first, until the remainder may be shown or is empty.
+    A caller can subtract the published parts from the whole. More parts are therefore suppressed,
+    smallest first, until the remainder is publishable or empty. The numbers must be final.
     """
     published = sorted(part for part, numbers in parts.items() if is_publishable(numbers))
     published.sort(key=lambda part: sum(total(parts[part])), reverse=True)

@@ -1,4 +1,4 @@
-"""Encrypts personal data in the database, and makes blind indexes of it."""
+"""Encrypts personal data for storage, and computes blind indexes for lookups."""
 
 import hmac
 from collections.abc import Iterable
@@ -9,7 +9,7 @@ from cryptography.fernet import Fernet, InvalidToken, MultiFernet
 
 
 class Cipher:
-    """Encrypts with the first Fernet key, decrypts with any. A new key goes before the old ones."""
+    """Encrypts with the first Fernet key and decrypts with any. List the newest key first."""
 
     def __init__(self, keys: Iterable[str]) -> None:
         fernets = [Fernet(key) for key in keys]
@@ -21,14 +21,14 @@ class Cipher:
         return self._fernet.encrypt(orjson.dumps(data))
 
     def decrypt(self, encrypted: bytes) -> dict[str, Any]:
-        """The object that was encrypted; raises InvalidToken when no key fits."""
+        """Decrypt a JSON object. Raises InvalidToken if no key can decrypt it."""
         data: dict[str, Any] = orjson.loads(self._fernet.decrypt(encrypted))
         return data
 
     def rotate(self, encrypted: bytes) -> bytes:
-        """The same data, encrypted with the first key; unchanged if it already is.
+        """Re-encrypt the data with the first key, unless it already uses that key.
 
-        Raises InvalidToken when no key fits.
+        Raises InvalidToken if no key can decrypt it.
         """
         return encrypted if self.is_current(encrypted) else self._fernet.rotate(encrypted)
 
@@ -42,11 +42,11 @@ class Cipher:
 
 
 class BlindIndex:
-    """Keyed hashes of personal data: equal for equal values, and useless without the key."""
+    """Computes keyed hashes, so encrypted personal data can be looked up by exact value."""
 
     def __init__(self, key: bytes) -> None:
         self._key = key
 
     def index(self, kind: str, value: str) -> bytes:
-        """32 bytes. The same value of another kind has another index."""
+        """Return the 32-byte HMAC of `value`. Each `kind` gives a different hash."""
         return hmac.digest(self._key, f"{kind}:{value}".encode(), "sha256")

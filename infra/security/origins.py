@@ -1,4 +1,4 @@
-"""Addresses where nobody on the way can read what is sent: with TLS, or on this computer."""
+"""Patterns for URLs that are safe from eavesdropping: HTTPS or localhost."""
 
 import re
 

@@ -1,4 +1,4 @@
-"""The keys that check tokens: the public keys of the issuer, from a file or over HTTP."""
+"""Loads the issuer's public keys for verifying tokens, from a file or over HTTP."""
 
 import time
 from pathlib import Path
@@ -10,13 +10,16 @@ log = structlog.get_logger(__name__)
 
 ALGORITHMS: tuple[str, ...] = ("RS256", "ES256", "EdDSA")
 FILE_ALGORITHMS = (*ALGORITHMS, "HS256")
-"""A file can also have the secret key of older tokens. Over HTTP, everybody could read it."""
+"""A key file may also hold the HS256 secret of older tokens.
+
+This is not allowed over HTTP, where anyone could read the secret.
+"""
 
 MAX_AGE_SECONDS = 300.0
-"""Age at which the keys are read again, so that a withdrawn key becomes invalid."""
+"""How often the keys are reloaded, so that a withdrawn key stops working."""
 
 RETRY_SECONDS = 30.0
-"""Seconds between two reads for the sake of an unknown key."""
+"""The minimum interval between reloads triggered by an unknown key."""
 
 TIMEOUT_SECONDS = 5
 
@@ -28,7 +31,7 @@ class PublicKeys:
         self._read_at = float("-inf")
 
     def find(self, key_id: str | None, algorithm: str) -> jwt.PyJWK:
-        """The key of this algorithm with this id, or the first one if a token names none.
+        """Return the key with this algorithm and id. Without an id, return the first match.
 
         Raises jwt.PyJWTError or OSError if there is no such key.
         """
@@ -47,14 +50,14 @@ class PublicKeys:
         return None
 
     def _refresh(self) -> None:
-        """Read the keys. If the issuer does not answer, the last ones stay valid."""
+        """Reload the keys. If the issuer is unreachable, the cached keys stay valid."""
         if self._keys:
-            # Other requests use the last keys meanwhile.
+            # Other requests keep using the cached keys during the reload.
             self._read_at = time.monotonic()
         try:
             self._keys = self._read()
         except jwt.PyJWKSetError:
-            # The issuer has withdrawn all of them.
+            # The issuer has withdrawn all its keys.
             self._keys = []
         except (OSError, ValueError, jwt.PyJWTError) as error:
             log.warning("public_keys_unavailable", error=type(error).__name__)

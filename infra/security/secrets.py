@@ -1,4 +1,4 @@
-"""The keys of an installation: from the environment, or created at the first embedded start."""
+"""An installation's keys, read from the environment or generated in embedded mode."""
 
 import json
 import os
@@ -18,11 +18,11 @@ FILE = "secrets.json"
 
 @dataclass(frozen=True)
 class Secrets:
-    """The keys that sign and check tokens, and that encrypt personal data.
+    """The keys for signing and verifying tokens, and for encrypting personal data.
 
-    A process has the keys that it needs. Only the operator has the `signing_key`, and only a
-    process that reads personal data or webhook secrets has `data_keys`. Tokens of the
-    `revoked_subjects` are refused, although they are signed.
+    Each process gets only the keys it needs. Only the operator has the `signing_key`. Only
+    processes that read personal data or webhook secrets have `data_keys`. Tokens for
+    `revoked_subjects` are rejected even if their signature is valid.
     """
 
     token_key: str | None = None
@@ -38,9 +38,9 @@ class Secrets:
         return bool(self.token_key or self.signing_key)
 
     def checked(self, *, decrypts: bool) -> "Secrets":
-        """These keys; ConfigError if one is missing or unusable.
+        """Validate the keys and return self. Raises ConfigError if one is missing or invalid.
 
-        Only a process that `decrypts` needs a data key.
+        A data key is required only if `decrypts` is set.
         """
         if self.token_key is None and self.token_jwks is None:
             raise ConfigError(
@@ -66,9 +66,9 @@ class Secrets:
 
 
 def embedded_secrets(home: Path, configured: Secrets) -> Secrets:
-    """The configured keys, completed with those stored in `home`.
+    """Return the configured keys, filling in missing ones from the file in `home`.
 
-    Raises ConfigError when the folder cannot be used, or has a register without its data key.
+    Raises ConfigError if the folder is unusable, or holds a member register whose data key is lost.
     """
     try:
         if not configured.data_keys:
@@ -119,7 +119,7 @@ def _create(path: Path) -> None:
             json.dump(asdict(secrets), file)
             file.flush()
             os.fsync(file.fileno())
-        # Fails if the file exists: when two processes start first, one of them creates the keys.
+        # `link` fails if the file exists, so only one of two concurrent processes creates the keys.
         os.link(draft, path)
     except FileExistsError:
         pass

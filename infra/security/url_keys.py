@@ -1,4 +1,7 @@
-"""Keys in URLs, for programs that cannot send a token. They are shown once and stored as a hash."""
+"""Secret keys in URLs, for clients that cannot send a token.
+
+A key is shown once, and only its hash is stored.
+"""
 
 import hashlib
 import secrets
@@ -11,5 +14,5 @@ def new_key() -> str:
 
 
 def digest(key: str) -> bytes:
-    """The hash that is stored."""
+    """Return the hash under which `key` is stored."""
     return hashlib.sha256(key.encode()).digest()

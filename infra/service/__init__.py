@@ -1,7 +1,7 @@
-"""The parts of every service: its dependencies, its common routes, and its nameko container.
+"""The building blocks of a service: dependencies, common routes and nameko container.
 
-A service class derives from `Service`, names itself, and adds routes, RPC methods, subscriptions
-and jobs. Its transactions are `self.database.transaction()` and `.read_only()`.
+A service subclasses `Service`, sets `name`, and adds routes, RPC methods, subscriptions and jobs.
+It opens transactions with `self.database.transaction()` and `self.database.read_only()`.
 """
 
 from infra.service.base import Service

@@ -37,12 +37,12 @@ OVERRIDABLE = (
     "read_gauges",
     "unit_tree",
 )
-"""The attributes of `Service` that one feature of a service may override."""
+"""The attributes of `Service` that a service's feature classes may override."""
 
 
 @dataclass(frozen=True, kw_only=True)
 class FeedQuery:
-    """Where to start in the feed: after a position, in the epoch that it belongs to."""
+    """Where to start reading the feed: a position, and the epoch it was read in."""
 
     after: Annotated[int, QueryCount(0, load_default=0)]
     epoch: Annotated[UUID | None, Id(load_default=None)]
@@ -59,10 +59,10 @@ class Service(DeadLetters, FeedRevocationRoutes, UnitAccess):
 
     name: ClassVar[str]
     batch_size: ClassVar[int] = BATCH_SIZE
-    """Events handled in one transaction. Requests wait while handlers run."""
+    """The number of events handled per transaction. Requests wait while handlers run."""
 
     hosts_others: ClassVar[bool] = False
-    """In embedded mode, the other services also answer at this one's address, below their names."""
+    """Whether this service also serves the others under `/<service>/` in embedded mode."""
 
     database = DatabaseProvider()
     caller = CallerProvider()
@@ -84,16 +84,19 @@ class Service(DeadLetters, FeedRevocationRoutes, UnitAccess):
 
     @classmethod
     def check_settings(cls, settings: Config, session: Session) -> None:
-        """Raise Unavailable if the settings do not fit the stored data."""
+        """Raise Unavailable if the settings are incompatible with the stored data."""
 
     @route("GET", "/health/live", None)
     def live(self) -> dict[str, str]:
-        """Whether the process responds."""
+        """Check that the process responds."""
         return {"status": "live"}
 
     @route("GET", "/health/ready", None)
     def ready(self) -> dict[str, Any]:
-        """Whether the database is migrated and, in embedded mode, the organisation loaded."""
+        """Check that the service is ready to take requests.
+
+        The database must be migrated. In embedded mode, the organisation must also be loaded.
+        """
         with self.database.read_only() as session:
             if not migrate.is_ready(session.connection(), self.name):
                 raise Unavailable("The database is not migrated: run samtal migrate.")
@@ -107,45 +110,45 @@ class Service(DeadLetters, FeedRevocationRoutes, UnitAccess):
 
     @route("GET", "/prometheus", None)
     def prometheus(self) -> Raw:
-        """The metrics of this process, for Prometheus."""
+        """Get this process's metrics in the Prometheus format."""
         return Raw(self.gauges.render(self.read_gauges), "text/plain; version=0.0.4; charset=utf-8")
 
     def read_gauges(self) -> None:
-        """Set the gauges that are read for each scrape; services add their own."""
+        """Update the gauges for a Prometheus scrape. Services can extend this with their own."""
         lag_report = self.subscription.lag_report()
         gauges.read(self.database, lag_report, publishing=not self.settings.embedded)
 
     @route("GET", "/openapi.json", None)
     def openapi(self) -> dict[str, Any]:
-        """The OpenAPI 3.1 document of this service."""
+        """Get this service's OpenAPI 3.1 document."""
         service_cls: type = type(self)
         return openapi.document(service_cls)
 
     @route("GET", "/docs", None)
     def docs(self) -> Raw:
-        """The documentation of this service, as a page."""
+        """Show this service's API documentation as a web page."""
         page = openapi.page(self.name)
         return Raw(page, "text/html; charset=utf-8", headers=openapi.PAGE_HEADERS)
 
     @route("GET", "/docs/<path:name>", None)
     def docs_asset(self, name: str) -> Raw:
-        """A file of that page."""
+        """Get a static file of the API documentation page."""
         return Raw.tagged(*openapi.asset(name))
 
     @route("GET", "/freshness", "events:read")
     def freshness(self) -> Lag:
-        """How far this service is behind each service whose events it handles."""
+        """Get this service's lag behind each service whose events it handles."""
         lag: Lag = self.subscription.lag_report().report()
-        # A caller who reads here that an event is handled must find it in the next response.
+        # If this response says that an event is handled, later responses must reflect that event.
         self.invalidate_caches()
         return replace(lag, token_expires_at=self.tokens.service_token_expires_at())
 
     def invalidate_caches(self) -> None:
-        """Drop cached responses, in a service that has any."""
+        """Drop cached responses. Services that cache responses override this."""
 
     @route("GET", "/events", "events:read")
     def events(self, query: EventsQuery) -> Raw:
-        """The feed: every event that the service published, in order of position."""
+        """List the events that this service has published, in order of position."""
         after = self._start_position(query)
         with self.database.read_only() as session:
             page = feed_table.read(session, after, query.limit, query.names)
@@ -153,7 +156,7 @@ class Service(DeadLetters, FeedRevocationRoutes, UnitAccess):
 
     @route("GET", "/events.jsonl", "events:read")
     def all_events(self, query: FeedQuery) -> Raw:
-        """The whole feed from a position on, as JSON Lines."""
+        """Stream all events after a position as JSON Lines."""
         start = self._start_position(query)
         return Raw.streamed(
             lambda last: feed.lines(self.database, last or start), "application/x-ndjson"

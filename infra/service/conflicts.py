@@ -1,4 +1,4 @@
-"""Refuses a service class in which one feature would silently replace a part of another."""
+"""Detects name and route collisions between the feature classes of a service."""
 
 from collections.abc import Collection
 
@@ -6,7 +6,10 @@ from infra.http.openapi import PATH_VARIABLE, list_routes
 
 
 def check_overrides(service_cls: type, overridable: Collection[str]) -> None:
-    """Raise TypeError if two classes define one name, unless a subclass may override it."""
+    """Raise TypeError if two feature classes define the same attribute.
+
+    A subclass may still override the names in `overridable`.
+    """
     owners: dict[str, type] = {}
     for feature in service_cls.__mro__:
         for name in vars(feature):
@@ -18,7 +21,7 @@ def check_overrides(service_cls: type, overridable: Collection[str]) -> None:
 
 
 def check_routes(service_cls: type) -> None:
-    """Raise TypeError if two routes have one method and URL, whatever their variables are named."""
+    """Raise TypeError if two routes have the same method and URL, ignoring variable names."""
     names: dict[tuple[str, str], str] = {}
     for method, route in list_routes(service_cls):
         key = route.method, PATH_VARIABLE.sub(r"<\g<kind>>", route.url)

@@ -18,7 +18,7 @@ from infra.security.auth import Caller, Tokens
 from infra.service.gauges import Gauges
 
 MAX_JOBS = 50
-"""Jobs that run at a time: more than a service has."""
+"""The limit on concurrent jobs. It is higher than the number of jobs in any service."""
 
 
 class Container(ServiceContainer):
@@ -37,13 +37,16 @@ class Container(ServiceContainer):
         self._all_started = eventlet.Event()
 
     def start(self) -> None:
-        """Start all parts. They start in any order, so threads and calls wait for the last one."""
+        """Start all extensions. Threads and calls wait until every one of them has started."""
         self._check_settings()
         super().start()
         self._all_started.send()
 
     def _check_settings(self) -> None:
-        """Raises ConfigError. If the database is not ready yet, the readiness check does this."""
+        """Raise ConfigError if the settings are incompatible with the stored data.
+
+        If the database is not ready yet, the check is left to the readiness probe.
+        """
         try:
             with suppress(*DATABASE_ERRORS), self.store.read_only() as session:
                 if migrate.is_ready(session.connection(), self.service_name):
@@ -52,8 +55,8 @@ class Container(ServiceContainer):
             raise ConfigError(error.detail) from error
 
     def new_service(self, entrypoint: Any, caller: Caller | None = None) -> Any:
-        """An instance of the service with its dependencies, for one request, call or batch."""
-        # In embedded mode, a call can come from a thread that is not this container's.
+        """Create a service instance with its dependencies, for one request, call or batch."""
+        # In embedded mode, another container's thread may call before this one has started.
         self._all_started.wait()
         service = self.service_cls()
         worker_ctx = WorkerContext(self, service, entrypoint, data={"caller": caller})
@@ -62,7 +65,7 @@ class Container(ServiceContainer):
         return service
 
     def spawn_managed_thread(self, fn: Callable[[], Any], identifier: str | None = None) -> Any:
-        """As nameko's. Log lines of the thread name the service."""
+        """Spawn a thread like nameko does, but add the service name to its log lines."""
 
         def run() -> Any:
             self._all_started.wait()
@@ -70,7 +73,7 @@ class Container(ServiceContainer):
             try:
                 return fn()
             except DeclarationConflict:
-                # `wait` raises it. If it was raised here, nameko would also log a traceback.
+                # Let `wait` raise the error. Raising it here would make nameko log a traceback too.
                 eventlet.spawn(self.kill, sys.exc_info())
 
         return super().spawn_managed_thread(run, identifier)

@@ -1,4 +1,4 @@
-"""The dead letters of a service's subscription over HTTP: list, show, retry, discard."""
+"""HTTP routes to list, show, retry and discard a service's dead letters."""
 
 from base64 import b64encode
 from dataclasses import dataclass
@@ -24,10 +24,10 @@ from infra.validation.schema import UNSET, from_attributes, provided_fields
 log = structlog.get_logger(__name__)
 
 IMMEDIATE_RETRIES = 100
-"""Letters that a request retries itself. The subscription retries the others soon after."""
+"""How many letters a request retries itself. The rest are retried in the background."""
 
 MAX_IDS = 1000
-"""Ids in a request."""
+"""The maximum number of ids in one request."""
 
 
 def event_type(**kwargs: Any) -> fields.String:
@@ -50,7 +50,7 @@ class LettersQuery(Paging):
 
 @dataclass(frozen=True, kw_only=True)
 class SelectionRequest:
-    """Selects letters by exactly one of the fields."""
+    """Selects dead letters. Send exactly one of `ids`, `type` and `all`."""
 
     ids: Annotated[list[UUID], Items(Id(), MAX_IDS, 1)] = UNSET
     type: Annotated[str, event_type()] = UNSET
@@ -77,7 +77,7 @@ class LetterSummary:
 
 @dataclass(frozen=True, kw_only=True)
 class LetterResponse(LetterSummary):
-    """A dead letter with the message as it arrived: as text if it is UTF-8, else in base64."""
+    """A dead letter with its original message, as text if it is UTF-8 and else as base64."""
 
     body: Annotated[str, Text(required=True)]
     body_is_base64: Annotated[bool, Flag(required=True)]
@@ -119,7 +119,7 @@ class DeadLetters:
 
     @route("POST", "/dead-letters/retry", "ops", response=Retried)
     def retry_dead_letters(self, body: SelectionRequest) -> dict[str, int]:
-        """Retry letters now. Safe to repeat: a handled event is no longer a letter."""
+        """Retry dead letters now. Safe to repeat, because handled letters are deleted."""
         self._check_unit()
         with self.database.transaction() as session:
             due = dead_letters.make_due(session, self.name, _selection(body))
@@ -130,7 +130,7 @@ class DeadLetters:
 
     @route("POST", "/dead-letters/discard", "ops", response=Discarded)
     def discard_dead_letters(self, body: SelectionRequest) -> dict[str, int]:
-        """Discard letters for good. This service will never handle their events."""
+        """Discard dead letters permanently. This service will never handle their events."""
         self._check_unit()
         with self.database.transaction() as session:
             count = dead_letters.discard(session, self.name, _selection(body))

@@ -1,4 +1,4 @@
-"""The dependencies of a service, as nameko injects them."""
+"""The nameko dependency providers that every service uses."""
 
 from collections.abc import Sequence
 from typing import Any
@@ -17,7 +17,7 @@ from infra.service.subscribe import SubscriptionRunner
 
 
 class DatabaseProvider(DependencyProvider):
-    """`self.database`: the service's own database."""
+    """Provides the service's own database as `self.database`."""
 
     def setup(self) -> None:
         """In embedded mode, migrate the database and prepare it for its first use."""
@@ -34,10 +34,13 @@ class DatabaseProvider(DependencyProvider):
 
 
 class CallerProvider(DependencyProvider):
-    """`self.caller`: the holder of the token; None in jobs, handlers and public routes."""
+    """Provides the token's holder as `self.caller`.
+
+    It is None in jobs, event handlers and public routes.
+    """
 
     def worker_setup(self, worker_ctx: Any) -> None:
-        """Name the service in the log lines of a job."""
+        """Add the service name to a job's log lines."""
         context.begin(self.container.about)
 
     def get_dependency(self, worker_ctx: Any) -> Caller | None:
@@ -45,7 +48,7 @@ class CallerProvider(DependencyProvider):
 
 
 class ContainerProvider(DependencyProvider):
-    """An attribute of the container, such as `self.units` or `self.settings`."""
+    """Provides an attribute of the container, such as `self.units` or `self.settings`."""
 
     def __init__(self, attribute: str) -> None:
         self._attribute = attribute
@@ -55,7 +58,7 @@ class ContainerProvider(DependencyProvider):
 
 
 class RelayProvider(DependencyProvider):
-    """`self.relay`: publishes the events in the service's outbox."""
+    """Runs the relay that publishes the outbox, and provides it as `self.relay`."""
 
     def start(self) -> None:
         settings, database = self.container.settings, self.container.store
@@ -72,13 +75,13 @@ class RelayProvider(DependencyProvider):
         return self._relay
 
     def stop(self) -> None:
-        """Publish what is committed, then stop."""
+        """Let the relay finish its current round, then stop it."""
         self._relay.stop()
         self._thread.wait()
 
 
 class SubscriptionProvider(DependencyProvider):
-    """`self.subscription`: reports the subscription's lag and retries its dead letters."""
+    """Provides `self.subscription`, which reports lag and retries dead letters."""
 
     runner = SubscriptionRunner()
 
@@ -87,10 +90,10 @@ class SubscriptionProvider(DependencyProvider):
 
 
 class RebuildProvider(DependencyProvider):
-    """`self.rebuilds`: rebuilds the tables of `models`, which handlers write, from the feeds.
+    """Provides `self.rebuilds`, which rebuilds the tables of `models` from the feeds.
 
-    The feed of the service `first` is read before the others. Handlers may only use their session,
-    since a rebuild runs them on another database.
+    The feed of the service `first` is read before the others. Handlers must use only the session
+    they are given, because a rebuild runs them on another database.
     """
 
     runner = SubscriptionRunner()

@@ -31,7 +31,7 @@ class FeedRevocation(Base):
 
 @dataclass(frozen=True, kw_only=True)
 class RevokedTokens:
-    """The tokens of a subscriber from before an instant, by the clock of their signer."""
+    """Identifies a subscriber's tokens issued before a given time, by the signer's clock."""
 
     subscriber: Annotated[str, Text(1, 64, required=True)]
     issued_before: Annotated[datetime, Moment(required=True)]
@@ -43,7 +43,7 @@ class FeedRevocationRoutes:
 
     @route("POST", "/events/revoke", "ops")
     def revoke_feed_tokens(self, body: RevokedTokens) -> RevokedTokens:
-        """Close the feed to a subscriber's earlier tokens. Replaces its previous revocation."""
+        """Revoke a subscriber's older feed tokens. Replaces any previous revocation."""
         if self.caller.unit != ROOT:
             raise Forbidden("Revoking needs a token whose unit is the whole organisation.")
         if body.issued_before > clock.now() + MAX_CLOCK_SKEW:

@@ -18,16 +18,16 @@ from infra.observability import telemetry
 log = structlog.get_logger(__name__)
 
 READ_TIMEOUT_SECONDS = 3.0
-"""Time that a scrape waits for fresh values: Prometheus gives up after ten seconds."""
+"""How long a scrape waits for fresh values. Prometheus times out after ten seconds."""
 
 MIN_AGE_SECONDS = 1.0
-"""Age at which values are read again, since a scrape needs no token."""
+"""How long values are cached. This limits the load, because scrapes need no token."""
 
 UNKNOWN = float("nan")
 
 
 class Gauges:
-    """Reads values for scrapes. In an outage, a scrape gets those read so far."""
+    """Refreshes the gauges for scrapes. In an outage, a scrape gets the values read so far."""
 
     def __init__(self, about: context.Context) -> None:
         self._about = about
@@ -35,7 +35,7 @@ class Gauges:
         self._read_at = float("-inf")
 
     def render(self, read_gauges: Callable[[], None]) -> bytes:
-        """All metrics of this process, after `read_gauges` has set the gauges."""
+        """Refresh the gauges with `read_gauges`, and return all metrics of this process."""
         if self._reading is None and time.monotonic() - self._read_at >= MIN_AGE_SECONDS:
             self._reading = eventlet.spawn(self._read, read_gauges)
         if self._reading is not None:

@@ -1,4 +1,4 @@
-"""`@job`: a method that a timer runs."""
+"""The `@job` decorator, which runs a service method on a timer."""
 
 from collections.abc import Callable
 from functools import wraps
@@ -16,10 +16,10 @@ log = structlog.get_logger(__name__)
 def job(
     interval_seconds: int, *, at_start: bool = True
 ) -> Callable[[Callable[[Any], bool]], Callable[[Any], None]]:
-    """Run the method every `interval_seconds`, and at start.
+    """Run the method every `interval_seconds`, and also at startup if `at_start` is set.
 
-    The method does one short piece of work and returns whether more is left. Requests are served
-    between the pieces. A job that loses its database continues at its next run.
+    The method does one small batch of work and returns whether more is left. Requests are served
+    between batches. After a database error, the job continues at its next run.
     """
 
     def register(do_piece: Callable[[Any], bool]) -> Callable[[Any], None]:

@@ -1,8 +1,8 @@
-"""`@rpc`: service methods that nameko clients call over RabbitMQ, with the rights of a token.
+"""The `@rpc` decorator, for methods that nameko clients call with a token.
 
-nameko's own RPC entrypoint needs the broker to start, waits for a silent one for ever, and lets a
-malformed call kill the service. This one speaks the same protocol. In embedded mode, which has no
-broker, `call` runs the methods.
+nameko's own RPC entrypoint cannot start without the broker, hangs if the broker is unresponsive,
+and crashes on a malformed call. This replacement uses the same protocol. In embedded mode there is
+no broker, and `call` runs the methods directly.
 """
 
 import sys
@@ -30,10 +30,10 @@ from infra.rabbitmq.topology import RPC_EXCHANGE
 log = structlog.get_logger("infra.service.rpc")
 
 embedded_servers: dict[str, "RpcServer"] = {}
-"""The servers of an embedded process, by service."""
+"""The RPC servers of this process in embedded mode, by service name."""
 
 MAX_CALLS = 100
-"""Calls that a service works on at a time."""
+"""The maximum number of concurrent RPC calls per service."""
 
 CONTENT_TYPE = "application/json"
 HEARTBEAT_SECONDS = 10
@@ -41,7 +41,7 @@ RETRY_SECONDS = 1.0
 
 
 class RpcServer(SharedExtension):
-    """Answers the calls that the broker delivers, whenever there is a broker."""
+    """Serves RPC calls from the broker, and reconnects after an outage."""
 
     def __init__(self) -> None:
         self.methods: dict[str, RpcEntrypoint] = {}
@@ -65,7 +65,7 @@ class RpcServer(SharedExtension):
         is_connected = True
         while not self._stopping:
             try:
-                # Finds a node that answers. Its connections have no heartbeat.
+                # Find a responsive node, then reconnect to it with heartbeats enabled.
                 self._nodes.connect().collect()
                 connection = connect(self._nodes.at, HEARTBEAT_SECONDS)
                 try:
@@ -96,18 +96,18 @@ class RpcServer(SharedExtension):
             connection.heartbeat_tick()
         self._calls.waitall()
         with time_limit():
-            # Waits until the broker has every acknowledgement.
+            # Closing waits until the broker has received every acknowledgement.
             connection.close()
 
     def _answer(self, message: amqp.Message) -> None:
         """Run a call and send its result; drop a message that cannot be answered."""
         if self._stopping:
-            # Not acknowledged, it goes to another replica.
+            # The message stays unacknowledged, so the broker redelivers it to another replica.
             return
         reply_to = message.properties.get("reply_to")
-        # The broker refuses a service that calls another's method.
+        # A reply to a method's routing key would be a call, which the broker forbids for services.
         is_method = str(reply_to).partition(".")[0] in SERVICES
-        # Without a connection the message is not acknowledged, and delivered again.
+        # If the connection is lost, the message stays unacknowledged and is redelivered.
         with suppress(*AMQP_ERRORS):
             if not reply_to or is_method or message.properties.get("content_type") != CONTENT_TYPE:
                 log.warning("call_dropped")
@@ -139,7 +139,7 @@ class RpcServer(SharedExtension):
 class RpcEntrypoint(Entrypoint):
     """Runs a service method for callers whose token has `scope`.
 
-    The token is the item `token` of nameko's context data.
+    The token is read from the `token` key of nameko's context data.
     """
 
     server = RpcServer()
@@ -155,7 +155,7 @@ class RpcEntrypoint(Entrypoint):
         self.server.stop()
 
     def run(self, args: Any, kwargs: Any, context_data: Mapping[str, Any]) -> Any:
-        """The method's result as JSON has it; raises what the method raises."""
+        """Authorise and run the method, and return its result as plain JSON types."""
         self.check_signature(args, kwargs)
         service = self.container.service_name
         token = context_data.get("token")
@@ -188,8 +188,8 @@ rpc = RpcEntrypoint.decorator
 
 
 def call(service: str, method: str, *args: Any, token: str, **kwargs: Any) -> Any:
-    """Call a method of a service in this process; embedded mode only.
+    """Call an RPC method of a service in this process. Works only in embedded mode.
 
-    Raises what the method raises; LookupError when there is no such service or method.
+    The method's exceptions propagate. Raises LookupError for an unknown service or method.
     """
     return embedded_servers[service].methods[method].run(args, kwargs, {"token": token})

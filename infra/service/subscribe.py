@@ -1,4 +1,4 @@
-"""`@subscribe`: a method of a service that handles events."""
+"""The `@subscribe` decorator, which makes a service method an event handler."""
 
 from collections.abc import Mapping, Sequence
 from functools import partial
@@ -18,7 +18,7 @@ from infra.rabbitmq.consumer import Consumer
 
 
 class SubscriptionRunner(SharedExtension):
-    """Runs the one subscription of a service: from RabbitMQ, or embedded from the local bus."""
+    """Runs a service's subscription, on RabbitMQ or on the local bus in embedded mode."""
 
     def __init__(self) -> None:
         self.handlers: list[Handler] = []
@@ -46,7 +46,7 @@ class SubscriptionRunner(SharedExtension):
         self._thread.wait()
 
     def lag_report(self) -> LagReport:
-        """Measures how far the subscription is behind."""
+        """Return a LagReport for this subscription."""
         return LagReport(self.subscription, self.feeds())
 
     def is_catching_up(self, source: str) -> bool:
@@ -72,8 +72,9 @@ class SubscriptionRunner(SharedExtension):
 class Subscribe(Entrypoint):
     """Handles `event_type` (`campaign.conversation_logged.v1`) with the decorated method.
 
-    The method gets a session and a list of events, whose data has the loaded `fields`. Each event
-    comes once: what the method writes is committed together with the mark that it was handled.
+    The method receives a session and a list of events, whose data has been validated with `fields`.
+    Each event takes effect exactly once, because the method's writes are committed together with
+    the handled mark.
     """
 
     runner = SubscriptionRunner()

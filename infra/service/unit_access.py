@@ -1,4 +1,4 @@
-"""Transactions in a unit that the caller reaches, and what most routes do in one."""
+"""Route helpers that open a transaction and check the caller's access to a unit."""
 
 from collections.abc import Callable, Iterator
 from contextlib import contextmanager
@@ -27,7 +27,10 @@ Row = TypeVar("Row", bound=Any)
 
 
 class UnitAccess:
-    """A caller who does not reach a unit gets Forbidden, and one who names no unit Invalid."""
+    """Mixin with helpers that check the caller's access to a unit.
+
+    They raise Forbidden if the token does not cover the unit, and Invalid if the unit is unknown.
+    """
 
     database: Database
     caller: Caller
@@ -43,7 +46,7 @@ class UnitAccess:
     def list_page(
         self, list_items: Callable[[Session, Tree, Request], Page[Item]], query: Request
     ) -> Page[Item]:
-        """Run a query that lists what belongs to `query.unit`."""
+        """Authorise `query.unit` and return one page from `list_items`."""
         with self.read_only_in(query.unit) as (session, tree):
             return list_items(session, tree, query)
 
@@ -53,9 +56,9 @@ class UnitAccess:
         query_cls: Callable[..., Request],
         query: Any,
     ) -> exports.Read:
-        """As `list_page`, page by page for an export.
+        """Like `list_page`, but return a function that reads successive pages for an export.
 
-        `query_cls` has the fields of `query`, and `limit` and `cursor`.
+        `query_cls` must have the fields of `query`, plus `limit` and `cursor`.
         """
         with self.database.read_only() as session:
             tree = self.authorise_unit(session, query.unit)
@@ -69,31 +72,35 @@ class UnitAccess:
 
     @contextmanager
     def transaction_in(self, unit: str) -> Iterator[tuple[Session, Tree]]:
-        """A transaction that changes something in a unit, and the organisation."""
+        """Open a transaction and authorise `unit`. Yields the session and the unit tree."""
         with self.database.transaction() as session:
             yield session, self.authorise_unit(session, unit, lock=True)
 
     @contextmanager
     def read_only_in(self, unit: str) -> Iterator[tuple[Session, Tree]]:
-        """A transaction that reads about a unit and all below it, and the organisation."""
+        """Open a read-only transaction and authorise `unit`. Yields the session and unit tree."""
         with self.database.read_only() as session:
             yield session, self.authorise_unit(session, unit)
 
     def get_reachable(
         self, session: Session, model: type[Row], row_id: UUID, *, lock: bool = False
     ) -> Row:
-        """As `get_row`, for a row of a unit that the caller reaches."""
+        """Like `get_row`, but raise Forbidden unless the caller may access the row's unit."""
         row = get_row(session, model, row_id, lock=lock)
         self.authorise_unit(session, row.unit)
         return row
 
     def authorise_unit(self, session: Session, unit: str, *, lock: bool = False) -> Tree:
-        """Check that the caller reaches the unit; returns the organisation."""
+        """Check that the unit exists and the caller may access it. Returns the unit tree."""
         tree = self.unit_tree(session, lock=lock)
         self.caller.must_reach(tree, unit)
         tree.check_known(unit)
         return tree
 
     def unit_tree(self, session: Session, *, lock: bool = False) -> Tree:
-        """The organisation. With `lock`, the service that owns it keeps it until the commit."""
+        """Return the unit tree.
+
+        Membership, which owns the tree, overrides this so that `lock` prevents changes until the
+        commit.
+        """
         return self.units.tree(session)

@@ -17,7 +17,7 @@ MIN_FREE_MB = 100
 
 
 def check(config: Config, services: Sequence[str]) -> None:
-    """Raise ConfigError with a remedy, unless the services can start."""
+    """Raise ConfigError, with a suggested fix, if the services cannot start."""
     if config.embedded:
         check_home(config)
         _check_schemas(config, services)
@@ -25,7 +25,7 @@ def check(config: Config, services: Sequence[str]) -> None:
 
 
 def check_home(config: Config) -> None:
-    """Raise ConfigError with a remedy, unless the databases can be written."""
+    """Raise ConfigError if the data folder is not writable or its disk is almost full."""
     for path in (config.home, *config.home.glob("*.db")):
         if not os.access(path, os.W_OK):
             raise ConfigError(f"can't write to {path}. Set SAMTAL_HOME to a folder that you own.")

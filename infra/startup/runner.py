@@ -1,12 +1,12 @@
 """Runs services in this process until it receives SIGTERM or SIGINT.
 
-Importing this module patches the standard library for eventlet. So only a process that hosts
-services imports it, before anything else.
+Importing this module monkey-patches the standard library for eventlet. Import it only in a process
+that hosts services, and before anything else.
 """
 
 import warnings
 
-# eventlet only gets bug fixes. docs/decisions/0001 says why it stays.
+# eventlet is in maintenance mode. docs/decisions/0001 explains why we keep it.
 warnings.filterwarnings("ignore", message="(?s).*Eventlet is deprecated")
 
 import eventlet  # noqa: E402
@@ -31,19 +31,22 @@ psycopg_eventlet.install()
 log = structlog.get_logger("infra.startup.runner")
 
 REPEATS_INTERVAL_SECONDS = 60.0
-"""Time between two log lines that count a repeated warning."""
+"""How often the counts of repeated warnings are logged."""
 
 LOOP_CHECK_SECONDS = 0.5
-"""Time between two measurements of the event loop's delay."""
+"""How often the event loop's delay is measured."""
 
 SHUTDOWN_TIMEOUT_SECONDS = 8.5
-"""Time for the work in progress: supervisors kill a stopping process after ten seconds."""
+"""How long shutdown waits for work in progress. Supervisors kill after ten seconds."""
 
 GARBAGE_THRESHOLDS = (5000, 1, 200)
-"""All requests wait while Python looks for garbage: for up to 120 ms among 50,000 new objects."""
+"""Garbage collection thresholds, chosen to keep pauses short.
+
+A collection blocks all requests, for up to 120 ms with 50,000 new objects.
+"""
 
 TRACES_TIMEOUT_SECONDS = 1.0
-"""Time to send the last traces."""
+"""How long shutdown waits for the last traces to be sent."""
 
 
 class Runner:
@@ -59,7 +62,7 @@ class Runner:
         self._stop = eventlet.Event()
         self._failed = False
         self.refusals: list[str] = []
-        """Why the broker refused services of this process. The other services go on."""
+        """The reason for each service that the broker refused. The other services keep running."""
 
     def run(self) -> int:
         """Run until SIGTERM or SIGINT, finish the work in progress, and return the exit status."""
@@ -68,7 +71,7 @@ class Runner:
         _raise_file_limit()
         for container in self._containers:
             self._start(container)
-        # The garbage collector skips what was loaded so far, since it stays.
+        # Objects loaded at startup live forever, so exclude them from garbage collection.
         gc.collect()
         gc.freeze()
         gc.set_threshold(*GARBAGE_THRESHOLDS)
@@ -95,13 +98,14 @@ class Runner:
         except DeclarationConflict as error:
             self._remove(container, str(error))
         except Exception:
-            # The supervisor restarts the process. Without this service it would look healthy.
+            # Exit so that the supervisor restarts the process. Otherwise it would still look
+            # healthy.
             log.exception("service_died", service=container.service_name)
             self._failed = True
             self._request_stop()
 
     def _remove(self, container: Container, reason: str) -> None:
-        """Go on without a service that the broker refuses: a restart would not help."""
+        """Drop a service that the broker refuses and keep running. A restart would not help."""
         log.error("service_refused", service=container.service_name, reason=reason)
         self.refusals.append(reason)
         self._failed = True
@@ -145,6 +149,6 @@ def _measure_loop_delay() -> None:
 
 
 def _raise_file_limit() -> None:
-    """Each connection is an open file, and the default limit is low."""
+    """Raise the limit on open files, because each connection needs a file descriptor."""
     _, hard_limit = resource.getrlimit(resource.RLIMIT_NOFILE)
     resource.setrlimit(resource.RLIMIT_NOFILE, (hard_limit, hard_limit))

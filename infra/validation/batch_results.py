@@ -11,12 +11,15 @@ from infra.validation.fields import Count, Id, Text, Word
 from infra.validation.schema import UNSET, ListOf
 
 DIFFERS = "Differs from what is stored."
-"""The error of each field that differs, in a batch that compares."""
+"""The error message for a field whose value differs from the stored one."""
 
 
 @dataclass(frozen=True, kw_only=True)
 class Result:
-    """The result of one item: with `errors` if it was rejected, with `id` if it has a valid one."""
+    """The result of one batch item.
+
+    A rejected item has `errors`. `id` is null if the item has no valid id.
+    """
 
     index: Annotated[int, Count(required=True)]
     id: Annotated[UUID | None, Id(required=True, allow_none=True)]
@@ -28,9 +31,9 @@ class Result:
 
 @dataclass(frozen=True, kw_only=True)
 class BatchResponse:
-    """The result of each item, in order, and how many have each status.
+    """The result of each item, in order, and the number of items with each status.
 
-    Only some batches change what exists.
+    Only some batch endpoints update existing records.
     """
 
     results: Annotated[Sequence[Result], ListOf(Result, required=True)]

@@ -1,4 +1,4 @@
-"""Checks of days that requests name. Each raises Invalid and names the field."""
+"""Validates dates in requests. Each check raises Invalid with the field's name."""
 
 from datetime import date
 
@@ -12,6 +12,9 @@ def check_not_future(field: str, day: date | None) -> None:
 
 
 def check_not_before(field: str, day: date | None, first: date, event: str) -> None:
-    """`event` says what happened on the day `first`: "the member joined"."""
+    """Raise Invalid if `day` is before `first`.
+
+    `event` describes `first` in the error message, for example "the member joined".
+    """
     if day is not None and day < first:
         raise invalid(field, f"The day is before {event}. Use a later day.")

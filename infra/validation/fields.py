@@ -16,34 +16,34 @@ DAY = re.compile(r"^\d{4}-\d{2}-\d{2}\Z")
 INSTANT = re.compile(
     r"^[0-9-]{10}T[0-9]{2}:[0-9]{2}:[0-9]{2}(?:\.[0-9]{1,9})?(?:Z|[+-][0-9]{2}:[0-9]{2})\Z"
 )
-# A field's name or a list index. A longer number may identify a person.
+# Matches a field name or a list index. Longer numbers could identify a person.
 NAME = re.compile(r"^(?:[A-Za-z_][A-Za-z0-9_]{0,39}|[0-9]{1,5})\Z")
 NAMES = re.compile(r"^[a-z_]+(?:\.v[0-9]+)?(?:,[a-z_]+(?:\.v[0-9]+)?)*\Z")
 MAX_NAMES_LENGTH = 2000
 HEX_ID = re.compile(
     r"^[0-9a-f]{8}-[0-9a-f]{4}-[0-9a-f]{4}-[0-9a-f]{4}-[0-9a-f]{12}\Z", re.IGNORECASE
 )
-# PostgreSQL refuses NUL, and every encoder refuses half a surrogate pair.
+# PostgreSQL rejects NUL, and unpaired surrogates cannot be encoded.
 UNSTORABLE = re.compile("[\x00\ud800-\udfff]")
 
 MAX_LINE_LENGTH = 200
-# Control characters, and all that some program takes for the end of a line.
+# Matches control characters and anything that a program might treat as a line break.
 NOT_IN_A_LINE = re.compile("[\x00-\x1f\x7f-\x9f\u2028\u2029\ud800-\udfff]")
-# The same without tabs, and without \n and \r\n.
+# Like NOT_IN_A_LINE, but allows tabs, LF and CRLF.
 NOT_IN_A_TEXT = re.compile(
     "\r(?!\n)|[\x00-\x08\x0b\x0c\x0e-\x1f\x7f-\x9f\u2028\u2029\ud800-\udfff]"
 )
 
 
 class Data(Schema):
-    """The fields of an event that a consumer reads; it ignores the others."""
+    """Base schema for the event fields that a consumer reads. Other fields are ignored."""
 
     class Meta:
         unknown = EXCLUDE
 
 
 class Text(fields.String):
-    """A text of `low` to `high` characters. If `high` is over 200, it may have several lines."""
+    """A string of `low` to `high` characters. Line breaks are allowed if `high` is over 200."""
 
     def __init__(self, low: int = 1, high: int = MAX_LINE_LENGTH, **kwargs: Any) -> None:
         self._is_line = high <= MAX_LINE_LENGTH
@@ -80,7 +80,7 @@ class Code(fields.String):
 
 
 class Within(Code):
-    """Limits a query to a unit and its subtree; by default to the caller's unit."""
+    """A filter for a unit and its subtree. The default is the token's unit."""
 
     def __init__(self) -> None:
         description = "Includes all units below it. The default is the token's unit."
@@ -97,7 +97,7 @@ class Id(fields.Field[UUID]):
 
 
 class NewId(Id):
-    """The id that the client chose for what it creates; a new one if it chose none."""
+    """A client-chosen id for a new record. An id is generated if the client sends none."""
 
     def __init__(self) -> None:
         super().__init__(load_default=None)
@@ -134,7 +134,7 @@ class Moment(fields.AwareDateTime):
         super().__init__(format="iso", **kwargs)
 
     def _deserialize(self, value: Any, attr: str | None, data: Any, **kwargs: Any) -> datetime:
-        # Python also reads other forms of ISO 8601, and a NUL after the zone.
+        # Python's parser would also accept other ISO 8601 forms, and a NUL after the time zone.
         if not isinstance(value, str) or not INSTANT.match(value):
             raise ValidationError("Not an instant in the form YYYY-MM-DDThh:mm:ssZ.")
         instant: datetime = super()._deserialize(value, attr, data, **kwargs)
@@ -145,12 +145,12 @@ class Moment(fields.AwareDateTime):
         return instant
 
     def _serialize(self, value: datetime | None, attr: str | None, obj: Any, **kwargs: Any) -> Any:
-        # orjson formats it.
+        # orjson formats the datetime later.
         return value
 
 
 class Count(fields.Integer):
-    """A whole number from `low` to `high`. Texts and fractions are refused."""
+    """An integer from `low` to `high`. Strings and fractions are rejected."""
 
     def __init__(self, low: int = 0, high: int = 2**53 - 1, **kwargs: Any) -> None:
         super().__init__(
@@ -162,7 +162,7 @@ class Count(fields.Integer):
 
 
 class Flag(fields.Boolean):
-    """JSON's true or false. Texts and numbers are refused."""
+    """A JSON boolean. Strings and numbers are rejected."""
 
     def _deserialize(self, value: Any, attr: str | None, data: Any, **kwargs: Any) -> bool:
         if not isinstance(value, bool):
@@ -171,7 +171,7 @@ class Flag(fields.Boolean):
 
 
 class Items(fields.List[Any]):
-    """A list of `low` to `high` items; with `distinct`, none of them occurs twice."""
+    """A list of `low` to `high` items. With `distinct`, duplicates are rejected."""
 
     def __init__(
         self,
@@ -217,10 +217,10 @@ class QueryNames(fields.String):
 
 
 class UnitData(Data):
-    """`unit_registered` and `unit_changed`, as each service's copy of the tree reads them."""
+    """The fields of `unit_registered` and `unit_changed` that services copy locally."""
 
     code = Code(required=True)
-    # Not a Text: names from earlier releases may contain line breaks.
+    # This is not a `Text` field, because names from earlier releases may contain line breaks.
     name = fields.String(required=True, validate=validate.Length(1, 200))
     kind = Word(*KINDS, required=True)
     parent = Code(load_default=None)
@@ -236,5 +236,8 @@ def check_distinct(values: Collection[object]) -> None:
 
 
 def safe_field_name(key: Any) -> str:
-    """A field's name, unless it may be personal data that the caller sent in its place."""
+    """Return `key` if it looks like a field name, else "(unknown)".
+
+    This keeps personal data that a caller sent as a key out of error messages.
+    """
     return str(key) if NAME.match(str(key)) else "(unknown)"

@@ -22,12 +22,12 @@ class UnitQuery:
 
 @dataclass(frozen=True, kw_only=True)
 class UnitPageQuery(UnitQuery, Paging):
-    """A page of a list that belongs to a unit."""
+    """Query parameters for a paginated list filtered by unit."""
 
 
 @dataclass(frozen=True, kw_only=True)
 class DaysQuery:
-    """A range of days, both included; None leaves that side open."""
+    """An inclusive date range. Either end may be left out."""
 
     first_day: Annotated[date | None, Day(data_key="from", load_default=None)]
     last_day: Annotated[date | None, Day(data_key="to", load_default=None)]

@@ -1,6 +1,7 @@
-"""Requests and responses: frozen dataclasses whose annotations are their marshmallow schema.
+"""Builds marshmallow schemas from annotated request and response dataclasses.
 
-`held_on: Annotated[date, Day(required=True)]` gives a type, its validation and its OpenAPI schema.
+For example, `held_on: Annotated[date, Day(required=True)]` defines a field's type, its validation
+and its OpenAPI schema.
 """
 
 import sys
@@ -21,16 +22,16 @@ Loaded = TypeVar("Loaded")
 _SCHEMAS: dict[type[Any], Schema] = {}
 
 UNSET: Any = missing
-"""The value of a field that a PATCH leaves out. It is false, as None is."""
+"""The value of a field that a PATCH request leaves out. It is falsy, like None."""
 
 MAX_ERRORS = 100
-"""Wrong fields that a response names."""
+"""The maximum number of invalid fields listed in an error response."""
 
 MAX_UNKNOWN_FIELDS = 10
-"""Unknown fields of one object that a response names."""
+"""An object with more surplus fields than this is rejected without listing them."""
 
 LOADS_PER_YIELD = 5
-"""Objects and list items that are validated before other requests run: a millisecond of work."""
+"""Yield to other requests after validating this many objects or items (about 1 ms)."""
 
 _loads = count(1)
 
@@ -42,7 +43,7 @@ class TypedSchema(Schema):
         unknown = RAISE
 
     def load(self, data: Any, **kwargs: Any) -> Any:
-        """Refuse an object with far too many fields at once: each unknown one takes time."""
+        """Load `data`, rejecting oversized objects early because unknown fields are slow."""
         _let_others_run()
         if isinstance(data, dict) and len(data) > len(self.fields) + MAX_UNKNOWN_FIELDS:
             raise ValidationError(
@@ -78,7 +79,7 @@ def _let_others_run() -> None:
 
 
 def _check_length_first(field: fields.Field[Any], *, is_item: bool = False) -> None:
-    """Check the length of a text or list before all else, which may take long for a long one."""
+    """Make a field check its maximum length first, as other checks are slow on long input."""
     if isinstance(field, fields.List):
         _check_length_first(field.inner, is_item=True)
     kind = list if isinstance(field, fields.List) else str
@@ -95,7 +96,7 @@ def _length_check(
     def check(value: Any) -> Any:
         if is_item:
             _let_others_run()
-        # `length` raises the error.
+        # Calling the `length` validator raises its ValidationError.
         return length(value) if isinstance(value, kind) and len(value) > high else value
 
     return check
@@ -114,9 +115,9 @@ def nested(cls: type[Any], **kwargs: Any) -> fields.Nested:
 
 
 class ListOf(fields.List[Any]):
-    """A list of `cls` for responses, dumped ten times as fast as a list of `nested(cls)`.
+    """A response field for a list of `cls`, ten times faster than a list of `nested(cls)`.
 
-    It leaves the conversion of the fields' values to orjson.
+    It leaves the conversion of the values to orjson.
     """
 
     def __init__(self, cls: type[Any], **kwargs: Any) -> None:
@@ -134,9 +135,9 @@ class ListOf(fields.List[Any]):
 
 
 def load(cls: type[Loaded], values: Any) -> Loaded:
-    """A `cls` from JSON values; Invalid names the wrong fields.
+    """Validate JSON values and build a `cls`. Raises Invalid with the invalid fields.
 
-    Other requests may run meanwhile, so it must not be called inside a transaction.
+    This may yield to other requests, so do not call it inside a transaction.
     """
     try:
         loaded: Loaded = schema_of(cls).load(values)
@@ -150,7 +151,10 @@ def load(cls: type[Loaded], values: Any) -> Loaded:
 
 
 def first_errors(messages: Any, limit: int = MAX_ERRORS) -> dict[str, list[str]]:
-    """marshmallow's nested messages with dotted names: `{"union.consent_at": ["…"]}`."""
+    """Flatten marshmallow's nested errors to dotted names: `{"union.consent_at": ["…"]}`.
+
+    At most `limit` fields are returned.
+    """
     return dict(islice(_flatten(messages, ""), limit))
 
 
@@ -165,17 +169,17 @@ def _flatten(messages: Any, prefix: str) -> Iterator[tuple[str, list[str]]]:
 
 
 def dump(cls: type[Any], source: object) -> dict[str, Any]:
-    """The attributes of `source` that a `cls` has, by their names in JSON."""
+    """Serialise `source` to a dict with the schema of `cls`."""
     values: dict[str, Any] = schema_of(cls).dump(source)
     return values
 
 
 def from_attributes(cls: type[Loaded], source: object, **others: Any) -> Loaded:
-    """A `cls` made of `others`, and of the attributes of `source` for its remaining fields."""
+    """Build a `cls` from the attributes of `source`. Keyword arguments take precedence."""
     names = [field.name for field in dataclass_fields(cls) if field.name not in others]  # type: ignore[arg-type]
     return cls(**{name: getattr(source, name) for name in names}, **others)
 
 
 def provided_fields(request: object) -> Mapping[str, Any]:
-    """The fields that a request did not leave out."""
+    """Return the fields that are present in the request."""
     return {name: value for name, value in vars(request).items() if value is not UNSET}

@@ -10,7 +10,7 @@ LABEL = r"(?:[^\d@]*\d){0,4}[^\d@]*\Z"
 
 
 class PatternText(Text):
-    """A text that matches `pattern`; `error` says in words what that means."""
+    """A string that must match `pattern`. `error` is the message for a mismatch."""
 
     def __init__(self, pattern: str, error: str, high: int, **kwargs: Any) -> None:
         super().__init__(high=high, **kwargs)
@@ -18,7 +18,7 @@ class PatternText(Text):
 
 
 class Label(PatternText):
-    """A text without an address or a telephone number in it."""
+    """A short text that may not contain an email address or a phone number."""
 
     def __init__(self, high: int = 80, **kwargs: Any) -> None:
         super().__init__(LABEL, "Leave out @, and use four digits at most.", high, **kwargs)

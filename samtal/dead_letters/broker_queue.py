@@ -58,8 +58,8 @@ def show(service: str, limit: int) -> None:
 def retry(service: str) -> None:
     """Move the messages back to the service's queue.
 
-    Connect as the operator: services may not do this. A message that still kills the service
-    returns here after 200 more deliveries.
+    Connect as the operator, because the services lack the permission. A message that still crashes
+    the service is dead-lettered again after 200 more deliveries.
     """
     with connect(_load_settings()) as connection:
         channel = connection.channel()
@@ -76,7 +76,7 @@ def retry(service: str) -> None:
 @SERVICE
 @click.option("--yes", is_flag=True, help="Do not ask for confirmation.")
 def discard(service: str, yes: bool) -> None:
-    """Discard the messages for good. Their events stay in the feeds."""
+    """Discard the messages permanently. Their events stay in the feeds."""
     with connect(_load_settings()) as connection:
         if not yes and sys.stdin.isatty():
             ready, _ = queue_counts(connection, dead_letter_queue_of(service)) or (0, 0)
@@ -89,7 +89,7 @@ def discard(service: str, yes: bool) -> None:
 
 
 def count_messages(settings: Config, services: Sequence[str]) -> dict[str, int]:
-    """The number of messages by service, without services that have none."""
+    """Return the number of dead-lettered messages for each service that has any."""
     counts = {}
     with connect(settings) as connection:
         for service in services:
@@ -107,7 +107,10 @@ def _load_settings() -> Config:
 
 
 def _consume(channel: Any, service: str, limit: int | None = None) -> Iterator[Message]:
-    """The messages that are in the queue now. The caller acknowledges them, or they return."""
+    """Yield the messages currently in the dead-letter queue.
+
+    Messages that the caller does not acknowledge are requeued.
+    """
     queue = dead_letter_queue_of(service)
     remaining = channel.queue_declare(queue, passive=True).method.message_count
     remaining = remaining if limit is None else min(remaining, limit)
@@ -125,7 +128,8 @@ def _consume(channel: Any, service: str, limit: int | None = None) -> Iterator[M
 
 def _republish(channel: Any, queue: str, message: Message) -> None:
     old = message.properties
-    # Without RabbitMQ's own headers: if it is dead-lettered again, they describe that time.
+    # Drop RabbitMQ's own headers, so that they describe only the latest failure if the message is
+    # dead-lettered again.
     headers = {k: v for k, v in (old.headers or {}).items() if not k.startswith("x-")}
     properties = pika.BasicProperties(
         content_type=old.content_type,

@@ -100,7 +100,7 @@ def show(letter_id: UUID, subscription: str | None, body_only: bool) -> None:
 
 
 def select_letters(function: Command) -> Command:
-    """Add the options that say which dead letters a command applies to."""
+    """Add the command options that select dead letters."""
     for option in (
         click.option("--all", "every", is_flag=True, help="All dead letters."),
         click.option("--type", "event_type", help="All events of this type."),
@@ -132,7 +132,7 @@ def retry(
 def discard(
     ids: Sequence[UUID], subscription: str | None, event_type: str | None, every: bool, yes: bool
 ) -> None:
-    """Discard dead letters for good. Their events will have no effect."""
+    """Discard dead letters permanently. Their events will have no effect."""
     selections = _selections(ids, subscription, event_type, every)
     client, services = Client(config.load(), ["ops"]), _services(subscription)
     if not yes and sys.stdin.isatty():
@@ -153,7 +153,7 @@ def _services(subscription: str | None) -> Sequence[str]:
 def _selections(
     ids: Sequence[UUID], subscription: str | None, event_type: str | None, every: bool
 ) -> list[dict[str, Any]]:
-    """The request bodies that select the dead letters."""
+    """Return the request bodies that select the dead letters."""
     if bool(ids) + (event_type is not None) + every > 1:
         raise click.UsageError("Use only one of IDs, --type and --all.")
     if ids:
@@ -170,7 +170,7 @@ def _selections(
 def _send(
     client: Client, services: Sequence[str], action: str, selections: Sequence[dict[str, Any]]
 ) -> int:
-    """Returns the number of dead letters that the services found."""
+    """Send the action to each service and return how many dead letters matched."""
     count = 0
     for service in services:
         for selection in selections:
@@ -200,7 +200,7 @@ def _find(client: Client, services: Sequence[str], letter_id: UUID) -> Letter:
 
 
 def _print_broker_counts(settings: Config, services: Sequence[str]) -> int:
-    """Print how many messages RabbitMQ dead-lettered itself. Returns their total."""
+    """Print how many messages RabbitMQ dead-lettered per service, and return the total."""
     if settings.embedded:
         return 0
     counts = broker_queue.count_messages(settings, services)

@@ -1,4 +1,4 @@
-"""Makes published text safe to print on a terminal."""
+"""Makes untrusted message text safe to print on a terminal."""
 
 import re
 

@@ -35,7 +35,7 @@ MEETINGS_TO_TRY = {
     15: ("Samtal om skolan", "Folkets hus"),
     29: ("Språkkafé", "Medborgarhuset"),
 }
-"""By days after the first run: the title and the place."""
+"""The title and place of each sample meeting, keyed by days after the first demo run."""
 
 
 def generate(plan: Plan, members: Iterable[Member]) -> Iterator[Fact]:
@@ -68,7 +68,7 @@ def generate(plan: Plan, members: Iterable[Member]) -> Iterator[Fact]:
 
 
 def conferences(plan: Plan) -> Iterator[Fact]:
-    """The party's conferences up to today, with the branches and districts that attended."""
+    """Yield the party's conferences up to today, with the units that attended."""
     districts = [(district, ROOT) for district in plan.districts]
     paths = [*(branch.path for branch in plan.branches), *districts]
     for year in plan.years:
@@ -92,7 +92,7 @@ def conferences(plan: Plan) -> Iterator[Fact]:
 
 
 def meetings_to_try(plan: Plan, unit: str) -> Iterator[Fact]:
-    """Meetings that nobody has reported: they count in nothing yet."""
+    """Yield sample meetings that have no attendance report, so no goal counts them yet."""
     for days, (title, place) in MEETINGS_TO_TRY.items():
         day = plan.imported_on + timedelta(days=days)
         body = _body(plan.id("meeting", days), unit, "theme_meeting", title, day)
@@ -108,8 +108,8 @@ def _daily_counts(plan: Plan) -> Iterator[tuple[date, int]]:
 
 
 def _draw_present(rng: Random, members: list[Member], day: date) -> list[str]:
-    """The ids of some members who belonged to the branch on that day."""
-    # Later joins and leaves must not change the draw.
+    """Return the ids of a few random members who belonged to the branch on `day`."""
+    # Members who join or leave later must not change the random selection.
     joined = [member for member in members if member.joined_on <= day]
     drawn = rng.choices(joined, k=rng.randint(0, MAX_MEMBERS)) if joined else []
     return sorted({each.id for each in drawn if (each.moved_on or each.left_on or date.max) > day})

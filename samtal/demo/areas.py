@@ -1,4 +1,7 @@
-"""Areas of the largest branches: two are assigned and visited, one is free."""
+"""Door-knocking areas for the largest branches.
+
+Each branch gets two assigned and visited areas and one unassigned area.
+"""
 
 from collections.abc import Iterator
 from datetime import timedelta
@@ -18,7 +21,10 @@ SIDE_DEGREES = 0.01
 
 
 def generate(plan: Plan) -> Iterator[Fact]:
-    """All areas on the day of the first run: campaign accepts visits for the present only."""
+    """Yield all areas, dated the day of the first demo run.
+
+    The campaign service does not accept backdated visits.
+    """
     day = plan.imported_on
     for row, branch in enumerate(plan.largest(BRANCHES)):
         for column, (name, doors) in enumerate(VISITED_DOORS.items()):
@@ -61,7 +67,7 @@ def _play(client: Client, plan: Plan, area: dict[str, object], outcomes: list[st
             "id": plan.id("visit", area["id"], number),
             "area_id": area["id"],
             "household": _door(number),
-            # A repeated request must send the same time.
+            # A replayed request must send the same timestamp to be idempotent.
             "visited_at": assigned["assigned_at"],
             "outcome": outcome,
         }
@@ -71,7 +77,7 @@ def _play(client: Client, plan: Plan, area: dict[str, object], outcomes: list[st
 
 
 def _door(number: int) -> str:
-    """The entrance, floor and door of the visit with that number, from 0."""
+    """Return the "entrance.floor.door" key for a zero-based visit number."""
     floor, door = divmod(number, DOORS_PER_FLOOR)
     entrance, floor = divmod(floor, FLOORS)
     return f"{entrance + 1}.{floor + 1}.{door + 1}"

@@ -12,10 +12,10 @@ from samtal.demo.plan import Plan
 from services.metrics.goals.programme import is_election_year
 
 OFFICER_SHARES = {"welcome_officer": 0.26, "programme_officer": 0.15, "union_leader": 0.1}
-"""Share of the branches where a member from before the demo has the role."""
+"""For each role, the share of branches where an imported member holds it."""
 
 NEW_OFFICER_SHARE = 0.15
-"""Share of the other branches where a new member gets the role."""
+"""The share of the remaining branches where a new member gets the role."""
 
 DISTRICT_OFFICER_SHARE = 0.85
 POST_SPHERES = {"Ordförande": "party", "Kassör": "party", "Ledamot i fullmäktige": "public"}
@@ -30,7 +30,7 @@ Pool = dict[str, list[Member]]
 
 @dataclass(frozen=True, slots=True)
 class Assignment:
-    """A member's role in their branch, or in the district above it."""
+    """A member's role in their branch or district."""
 
     id: str
     member: Member
@@ -41,7 +41,7 @@ class Assignment:
 
     @property
     def path(self) -> tuple[str, ...]:
-        """The unit and the units above it."""
+        """The codes of the unit and its ancestors."""
         path = self.member.branch.path
         return path[path.index(self.unit) :]
 
@@ -64,7 +64,7 @@ class Assignment:
 
 
 def generate(plan: Plan, members: Iterable[Member]) -> list[Assignment]:
-    """All assignments up to today. No member has two."""
+    """Return all assignments up to today, at most one per member."""
     old: Pool = defaultdict(list)
     new: Pool = defaultdict(list)
     for member in members:
@@ -105,7 +105,7 @@ def mentorships(
             "unit": mentee.branch.code,
             "started_on": started_on,
         }
-        # A mentorship ends when one of the two leaves the party, not when they move.
+        # A mentorship ends when the mentor or mentee leaves the party. A transfer does not end it.
         leaves = [each.left_on for each in (mentor.member, mentee) if each.left_on is not None]
         ended_on = min(leaves, default=None)
         counts = count_between("mentorships", started_on, ended_on, mentee.branch.path)
@@ -113,7 +113,7 @@ def mentorships(
 
 
 def _in_districts(plan: Plan, old: Pool) -> Iterator[Assignment]:
-    """A welcome officer and a mentor from the district's largest branch."""
+    """Yield each district's mentor and welcome officer, chosen from its largest branch."""
     for district, branches in plan.districts.items():
         largest = max(branches, key=lambda branch: branch.population)
         rng = plan.random(district, "assignments")
@@ -155,6 +155,9 @@ def _first_tasks(plan: Plan, new: Pool) -> Iterator[Assignment]:
 
 
 def _new(plan: Plan, rng: Random, member: Member, role: str, unit: str, **post: str) -> Assignment:
-    """An assignment that starts some weeks after joining: the board shows the median time."""
+    """Return an assignment that starts 14 to 120 days after the member joined.
+
+    The goal board shows the median of this delay.
+    """
     started_on = member.joined_on + timedelta(days=rng.randint(14, 120))
     return Assignment(plan.id(role, unit, member.id), member, unit, role, started_on, post)

@@ -9,11 +9,11 @@ from services.metrics.goals.programme import is_election_year
 WEEKDAY_WEIGHTS = (1.0, 1.0, 1.0, 1.0, 0.6, 1.8, 1.4)
 CAMPAIGN_WEEKS = (9, 17, 21, 38, 46)
 ELECTION_SPAN_DAYS = 14.0
-"""Before an election, the daily conversations grow e-fold in this time."""
+"""Before an election, daily conversations grow by a factor of e in this many days."""
 
 
 def election_day(year: int) -> date:
-    """The second Sunday of September."""
+    """Return the second Sunday of September."""
     first = date(year, 9, 1)
     return first + timedelta(days=(6 - first.weekday()) % 7 + 7)
 
@@ -24,7 +24,7 @@ def days_of(year: int) -> list[date]:
 
 
 def conversation_weight(day: date) -> float:
-    """How many conversations volunteers have on a day, relative to an ordinary Monday."""
+    """Return the day's conversation volume relative to an ordinary Monday."""
     weight = WEEKDAY_WEIGHTS[day.weekday()]
     if day.month == 7 or (day.month, day.day) > (12, 19) or (day.month, day.day) < (1, 7):
         weight *= 0.25
@@ -37,7 +37,7 @@ def conversation_weight(day: date) -> float:
 
 
 def joining_weight(day: date) -> float:
-    """How many people join on a day, relative to an ordinary one: twice as many near elections."""
+    """Return the day's relative number of new members: 2 near an election, otherwise 1."""
     days_left = (election_day(day.year) - day).days if is_election_year(day.year) else 999
     return 2.0 if -14 <= days_left <= 60 else 1.0
 

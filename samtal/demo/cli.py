@@ -37,11 +37,11 @@ NOT_FOUND = 404
 )
 @click.option("--exit", "exits", is_flag=True, help="Stop after showing the goal board.")
 def command(scale: float | None, seed: int | None, exits: bool) -> None:
-    """Play last year and this year up to today, through the HTTP APIs.
+    """Play demo data for last year and this year up to today, through the HTTP APIs.
 
-    If no services are running, the demo starts them, embedded, and keeps serving. A later run adds
-    only what is new. After playing, it compares the party's goal board with the facts. With --exit
-    it always compares, in every unit. On a difference, the exit status is 1.
+    If no services are running, the demo starts them in embedded mode and keeps serving. A later run
+    adds only new data. The demo then checks the party's goal board against the data it played. With
+    --exit it always checks, and checks every unit. The exit status is 1 if a number differs.
 
     The demo plays in embedded mode only, and refuses a folder with real data.
     """
@@ -50,7 +50,8 @@ def command(scale: float | None, seed: int | None, exits: bool) -> None:
     client = Client(settings, SCOPES)
     try:
         with _services(settings, client) as process:
-            # Imported while the services start, since it takes half as long as they do.
+            # Import this module while the services start, because the import takes half as long as
+            # their startup.
             run = import_module("samtal.demo.run")
             if process is not None:
                 _wait_for_services(process, client, settings)
@@ -68,7 +69,7 @@ def command(scale: float | None, seed: int | None, exits: bool) -> None:
 
 @contextmanager
 def _services(settings: Config, client: Client) -> Iterator[Process | None]:
-    """Start the services unless they are running. None if they were not started here."""
+    """Start the services and yield their process, or yield None if they already run."""
     if client.is_up("membership"):
         _check_installation(client)
         yield None
@@ -78,7 +79,7 @@ def _services(settings: Config, client: Client) -> Iterator[Process | None]:
         try:
             yield process
         except click.ClickException:
-            # If the disk has filled up, the services only say that their database is unavailable.
+            # Check for a full disk, which the services report only as an unavailable database.
             preflight.check_home(settings)
             raise
 
@@ -107,12 +108,13 @@ def _check_installation(client: Client) -> None:
 
 
 def _print_address(settings: Config, *, is_new: bool) -> None:
-    # Embedded, all services answer at the address of the pages.
+    # In embedded mode, all services share the address of the web pages.
     pages = settings.url("access")
     metrics = f"{pages}/metrics"
     status = "Serving until Ctrl-C." if is_new else "Samtal was running already, and still is."
     click.echo(f"{status} The API is described at {metrics}/docs.")
-    # A token opens the board for an hour: it belongs on a screen, not in a log.
+    # The token gives access to the board for an hour, so print it only to a terminal and never to a
+    # log.
     fragment = ""
     if sys.stdout.isatty() and settings.secrets.can_sign:
         fragment = f"#token={sign_token(settings, 'metrics:read')}"

@@ -15,14 +15,14 @@ FULFILLED_SHARES = {"party": 0.9, "district": 0.35, "branch": 0.6}
 BRANCHES_REPORTING_ALL = 12
 
 LEVEL_OF_PATH = {1: "party", 2: "district", 3: "branch"}
-"""By the number of units in a path."""
+"""Maps the length of a unit's path to the unit's level."""
 
 KEYS_OF_COUNTS = {
     "conversations": ("campaign.run", "digital.use"),
     "local_activities": ("planning.open_activity", "planning.conference"),
     "conference_attendance": ("planning.attend_conference",),
 }
-"""Commitments that the facts behind these numbers fulfil."""
+"""For each counter, the commitments that its events fulfil automatically."""
 
 KEY_OF_ROLE = {
     "programme_officer": "planning.programme_officer",
@@ -32,7 +32,7 @@ KEY_OF_ROLE = {
 
 
 def generate(plan: Plan) -> Iterator[Fact]:
-    """The commitments that no fact fulfils, so units record them."""
+    """Yield the commitments that units record manually, because no event fulfils them."""
     paths: dict[str, list[tuple[str, ...]]] = {
         "party": [(ROOT,)],
         "district": [(district, ROOT) for district in plan.districts],
@@ -49,7 +49,10 @@ def generate(plan: Plan) -> Iterator[Fact]:
 def fulfilled_by_facts(
     plan: Plan, assignments: Iterable[Assignment], counts: Iterable[Count]
 ) -> Iterator[Count]:
-    """The commitments fulfilled by assignments, target breakdowns and the facts in `counts`."""
+    """Yield counts for the commitments that are fulfilled automatically.
+
+    Assignments, target breakdowns and the events in `counts` fulfil them.
+    """
     intervals: dict[tuple[tuple[str, ...], str], list[Interval]] = defaultdict(list)
     for count in counts:
         for key in KEYS_OF_COUNTS.get(count.name, ()):
@@ -85,5 +88,5 @@ def _fulfil(path: tuple[str, ...], key: str, day: date) -> Fact:
 
 
 def _expiry(key: str, day: date) -> date | None:
-    """A yearly commitment counts until the end of its year."""
+    """Return the next 1 January for a yearly commitment, or None if it never expires."""
     return date(day.year + 1, 1, 1) if CATALOGUE[key].yearly else None

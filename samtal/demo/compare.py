@@ -15,13 +15,16 @@ from samtal.demo.expected import GOALS, Expected
 from samtal.demo.plan import Plan
 
 STALLED_SECONDS = 20.0
-"""Without any change, until the demo stops waiting for services that lag."""
+"""The demo stops waiting for lagging services after this long without progress."""
 
 SETTLED_SECONDS = 4.0
-"""The same while no service lags: longer than an unnoticed event waits."""
+"""The demo stops waiting after this long without progress if no service lags.
+
+This is longer than an event can wait before a service notices it.
+"""
 
 PANEL_TOLERANCE = 0.1
-"""An interrupted run loses the panel answers that are on their way."""
+"""The allowed error in panel shares. An interrupted run loses in-flight answers."""
 
 SUBSCRIBERS = ("training", "membership", "metrics")
 POLL_SECONDS = 0.2
@@ -40,9 +43,9 @@ class Difference(NamedTuple):
 
 
 def wait_until_counted(client: Client, expected: Expected, bars: Progress) -> list[Difference]:
-    """Wait until every event is handled and the party's numbers are right.
+    """Wait until every event is handled and the party's numbers are correct.
 
-    If nothing has changed for a while, it returns the numbers that stay wrong.
+    If progress stalls, return the numbers that are still wrong.
     """
     task = bars.add_task("Waiting for the board", total=None)
     last_state: object = None
@@ -66,7 +69,10 @@ def wait_until_counted(client: Client, expected: Expected, bars: Progress) -> li
 def find_differences(
     client: Client, expected: Expected, plan: Plan, bars: Progress
 ) -> list[Difference]:
-    """Every number of every unit and year that differs, the party's first."""
+    """Return the differences between the board and the expected numbers.
+
+    All units and years are compared, starting with the party.
+    """
     units = product((ROOT, *plan.districts), expected.years)
     comparisons = [
         *(partial(_board, client, expected, unit, year) for unit, year in units),

@@ -19,11 +19,11 @@ class Question(NamedTuple):
     text: str
     options: tuple[str, ...]
     answers: int
-    """At full scale."""
+    """The number of answers at full scale."""
 
 
 def questions(plan: Plan) -> tuple[Question, ...]:
-    """One question of the party, and one of the largest branch's district."""
+    """Return one party-wide question and one for the largest branch's district."""
     focus = ("Samtal vid dörren", "Öppna möten", "Studiecirklar")
     district = plan.largest(1)[0].district
     return (
@@ -48,7 +48,10 @@ def generate(plan: Plan) -> Iterator[Fact]:
 
 
 def answers(plan: Plan, members: Iterable[Member]) -> Iterator[Fact]:
-    """Members answer on the day of the first run, most often with the first option."""
+    """Yield the members' answers, dated the day of the first demo run.
+
+    The first option is the most popular.
+    """
     day = plan.imported_on
     # Transfers are played after the answers, so members who moved are still in their old unit.
     present = [
@@ -70,8 +73,8 @@ def _answer(
     consultation_id: str, member_id: str, body: Mapping[str, object], client: Client
 ) -> None:
     """Create the member's link, open it, and answer with its token."""
-    asked = {"consultation_id": consultation_id, "member_ids": [member_id]}
-    [link] = client.post("access", "/consultation-links", asked)["links"]
+    link_request = {"consultation_id": consultation_id, "member_ids": [member_id]}
+    [link] = client.post("access", "/consultation-links", link_request)["links"]
     token = client.post("access", "/consultation-links/token", {"key": link["key"]})["token"]
     headers = {"Authorization": f"Bearer {token}"}
     client.post("campaign", f"/consultations/{consultation_id}/answers", body, headers)

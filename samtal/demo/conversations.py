@@ -1,4 +1,4 @@
-"""Conversations with voters, as the reports of volunteers, and the workplaces of some."""
+"""Demo data for volunteers' reports of voter conversations, and for workplaces."""
 
 import random
 from collections.abc import Iterator
@@ -26,7 +26,7 @@ BRANCHES_WITH_WORKPLACES = 12
 
 @dataclass(frozen=True, slots=True)
 class Report:
-    """One volunteer's report of a day. `void_reason` is empty unless the report is voided."""
+    """One volunteer's report for one day. `void_reason` is empty unless it is voided."""
 
     branch: Branch
     held_on: date
@@ -77,9 +77,9 @@ def generate(plan: Plan) -> Iterator[Report]:
 
 
 def _report_sizes(plan: Plan) -> Iterator[tuple[date, list[int]]]:
-    """The sizes of each day's reports, which add up exactly to the year's conversations.
+    """Yield each day's report sizes, which add up to the year's conversation total.
 
-    A report may be larger than the rest of its day. The next days then have fewer conversations.
+    A day's conversations that do not fill a report carry over to the next day.
     """
     for year in plan.years:
         rng = plan.random(year, "sizes")

@@ -1,4 +1,4 @@
-"""The numbers that the board must show, added up from the facts that the demo plays."""
+"""Computes the numbers that the goal board should show for the demo data."""
 
 from collections import defaultdict
 from collections.abc import Iterable
@@ -14,7 +14,7 @@ STOCKS = (
     *("members_total", "welcome_officers", "programme_officers", "union_leaders"),
     *("commitments_fulfilled", "mentorships", f"{LEADERS}.due", f"{LEADERS}.on_time"),
 )
-"""Numbers that carry over to the next year. The others begin at 0 every year."""
+"""Counters that carry over to the next year. All other counters restart at 0."""
 
 SHARES = {f"{kind}_offered": kind for kind in (*DEADLINE_MONTHS, LEADERS)}
 SHARE_DECIMALS = 6
@@ -38,13 +38,13 @@ class Expected:
         self._last_wave = last_wave
         self._totals: dict[tuple[str, int, str], int] = defaultdict(int)
         for name, day, path, change in counts:
-            # All years before the demo count as one.
+            # Group all years before the demo period into one year.
             year = max(day.year, self.years[0] - 1)
             for unit in path:
                 self._totals[name, year, unit] += change
 
     def value(self, name: str, unit: str, year: int) -> float | None:
-        """The value of a goal or counter. None for a share of nothing."""
+        """Return the value of a goal or counter, or None for a share with a zero denominator."""
         if name not in SHARES:
             return self._total(name, unit, year)
         due = self._total(f"{SHARES[name]}.due", unit, year)
@@ -52,14 +52,14 @@ class Expected:
         return round(on_time / due, SHARE_DECIMALS) if due else None
 
     def board(self, unit: str, year: int) -> dict[str, float | None]:
-        """The goals, the conversations by arena, and the counters."""
+        """Return the expected goal values, conversations by arena, and counters."""
         values = {name: self.value(name, unit, year) for name in (*GOALS, *COUNTERS)}
         for arena in ARENAS:
             values[f"conversations, {arena}"] = self._total(arena, unit, year)
         return values
 
     def panel(self, unit: str, year: int) -> dict[str, float]:
-        """The approximate panel goals. They are known for the party only."""
+        """Return the approximate values of the panel goals, known only for the whole party."""
         if unit != ROOT or year < self._first_run_year:
             return {}
         shares = {goal: self._last_wave.share(question) for goal, question in panel.GOALS.items()}

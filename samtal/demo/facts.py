@@ -1,4 +1,4 @@
-"""Facts that the demo plays: their requests, and how they change the numbers on the board."""
+"""Types for demo events: the requests to send and the expected changes on the board."""
 
 from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass
@@ -23,7 +23,7 @@ class Request:
 
 
 class Count(NamedTuple):
-    """A change of one number on the board, for a unit and the units above it."""
+    """A change to one number on the board, applied to a unit and its ancestors."""
 
     name: str
     on: date
@@ -32,7 +32,7 @@ class Count(NamedTuple):
 
 
 class Fact(NamedTuple):
-    """Something that happened on a day. Its steps run in order."""
+    """A demo event on a given day. Its steps run in order."""
 
     on: date
     steps: Sequence[Step]
@@ -40,7 +40,7 @@ class Fact(NamedTuple):
 
 
 def count_between(name: str, start: date, end: date | None, path: tuple[str, ...]) -> list[Count]:
-    """Count one from the day `start` until the day `end`, if it ends."""
+    """Return a +1 count on `start` and, if `end` is set, a -1 count on `end`."""
     counts = [Count(name, start, path)]
     if end is not None:
         counts.append(Count(name, end, path, -1))

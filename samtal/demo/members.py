@@ -23,7 +23,7 @@ MAX_DRAWS = 20
 
 @dataclass(slots=True)
 class Member:
-    """A member, with everything that happened up to today."""
+    """A demo member, including any transfer or departure up to today."""
 
     id: str
     person: Person
@@ -39,7 +39,7 @@ class Member:
 
     @property
     def imported(self) -> bool:
-        """Whether the member joined before the demo begins."""
+        """Whether the member joined before the demo period."""
         return self.source == "import"
 
     @property
@@ -53,7 +53,10 @@ class Member:
         return self.branch if day < (self.moved_on or date.max) else self.last_branch
 
     def leaves_unit_on(self, unit: str) -> date | None:
-        """The first day on which the member no longer belongs to a unit of the first branch."""
+        """Return the day the member leaves `unit`, or None if they stay.
+
+        `unit` is the member's original branch or one of its ancestors.
+        """
         return self.left_on if unit in self.last_branch.path else self.moved_on
 
     def body(self) -> dict[str, object]:
@@ -91,7 +94,7 @@ class Member:
 
 
 def generate(plan: Plan) -> list[Member]:
-    """All members, former ones included, in the order in which they are registered."""
+    """Return all current and former members in registration order."""
     members = list(_imported(plan))
     active = list(members)
     for year in plan.years:
@@ -102,7 +105,7 @@ def generate(plan: Plan) -> list[Member]:
             rng = plan.random(day, "members")
             _move(plan, rng, active, day, transfers[day])
             _leave(rng, active, day, leaves[day])
-            # New members come last, so that nobody leaves on the day of joining.
+            # Add new members last, so that no member leaves on the day they join.
             joined = list(_join(plan, rng, day, joins[day]))
             active.extend(joined)
             members.extend(joined)
@@ -132,14 +135,20 @@ def _join(plan: Plan, rng: random.Random, day: date, count: int) -> Iterator[Mem
 
 
 def _paid_until(plan: Plan, joined_on: date) -> date:
-    """The first anniversary of the join after the first run: some fees always expire soon."""
+    """Return the member's first joining anniversary after the first demo run.
+
+    This ensures that some membership fees are always about to expire.
+    """
     years = max(1, plan.imported_on.year - joined_on.year)
     paid_until = add_months(joined_on, 12 * years)
     return paid_until if paid_until > plan.imported_on else add_months(paid_until, 12)
 
 
 def _move(plan: Plan, rng: random.Random, active: list[Member], day: date, count: int) -> None:
-    """Move `count` members who never moved. The few who draw their own branch stay."""
+    """Transfer up to `count` members who have never moved to random branches.
+
+    A member stays if the random branch is their own.
+    """
     for _ in range(count):
         index = _pick(rng, active, lambda member: member.moved_on is None)
         (branch,) = plan.draw_branches(rng, 1)
@@ -148,7 +157,10 @@ def _move(plan: Plan, rng: random.Random, active: list[Member], day: date, count
 
 
 def _leave(rng: random.Random, active: list[Member], day: date, count: int) -> None:
-    """Let `count` members leave who did not move today, so that each has one fact a day."""
+    """End `count` random memberships.
+
+    Members who moved on `day` are skipped, so that each member has at most one change per day.
+    """
     for _ in range(count):
         (reason,) = rng.choices(list(REASON_WEIGHTS), list(REASON_WEIGHTS.values()))
         index = _pick(rng, active, lambda member: member.moved_on != day)

@@ -1,4 +1,4 @@
-"""Training that members are owed, its offers, and the courses of member education."""
+"""Demo data for training obligations, offers and member education courses."""
 
 from collections import defaultdict
 from collections.abc import Iterable, Iterator
@@ -28,7 +28,8 @@ SESSION_DAY = 15
 class Obligation:
     """One kind of training owed to one member.
 
-    `offered_on` is None until it is offered. Leaders have no deadline: their `post` counts.
+    `offered_on` is None until the training is offered. Leader education has no deadline and is owed
+    while the member holds `post`.
     """
 
     id: str
@@ -48,7 +49,7 @@ class Obligation:
         return self.offered_on is not None and self.offered_on <= (self.due_on or date.max)
 
     def body(self) -> dict[str, object]:
-        """The offer, as an item of `POST /offers/batch`."""
+        """Return the offer as an item for `POST /offers/batch`."""
         return {
             "id": self.id,
             "member_id": self.member.id,
@@ -72,7 +73,7 @@ class Obligation:
 def generate(
     plan: Plan, members: Iterable[Member], assignments: Iterable[Assignment]
 ) -> Iterator[Obligation]:
-    """Every obligation that a join, an import or an elected post opens."""
+    """Yield the training obligations of new members, imported members and elected posts."""
     for member in members:
         if member.imported:
             yield from _of_imported(plan, member)
@@ -89,7 +90,10 @@ def generate(
 
 
 def _of_imported(plan: Plan, member: Member) -> Iterator[Obligation]:
-    """Only those who joined shortly before the first run are owed the introduction."""
+    """Yield an imported member's training obligations.
+
+    The introduction is owed only to members who joined shortly before the first demo run.
+    """
     is_new = add_months(member.joined_on, DEADLINE_MONTHS[EDUCATION]) >= plan.imported_on
     for kind in DEADLINE_MONTHS if is_new else (EDUCATION,):
         due_on = add_months(member.joined_on, DEADLINE_MONTHS[kind])
@@ -99,7 +103,7 @@ def _of_imported(plan: Plan, member: Member) -> Iterator[Obligation]:
 
 
 def sessions(plan: Plan, obligations: Iterable[Obligation]) -> Iterator[Fact]:
-    """The sessions up to today. Members complete the course in the month after the offer."""
+    """Yield the sessions up to today. Members attend in the month after their offer."""
     participants: dict[date, list[str]] = defaultdict(list)
     for obligation in obligations:
         if obligation.kind != EDUCATION or obligation.offered_on is None:
@@ -128,7 +132,7 @@ def _session_requests(plan: Plan, day: date, member_ids: list[str]) -> Iterator[
 
 
 def _draw_offer(plan: Plan, member: Member, kind: str, due_on: date) -> date | None:
-    """The planned day of the offer. None if it is forgotten."""
+    """Return a random day for the offer, or None if the offer is never made."""
     rng = plan.random(member.id, kind)
     chance = rng.random()
     if chance < ON_TIME_SHARES[kind]:
@@ -148,7 +152,7 @@ def _draw_leader_offer(plan: Plan, post: Assignment) -> date | None:
 
 
 def _happened(plan: Plan, member: Member, offered_on: date | None) -> date | None:
-    """The planned day, unless it is in the future or the member left before it."""
+    """Return `offered_on`, or None if it is in the future or the member has left by then."""
     if offered_on is None or offered_on > plan.today:
         return None
     return offered_on if offered_on < (member.left_on or date.max) else None

@@ -1,4 +1,4 @@
-"""The organisation in which the demo is played."""
+"""Loads the districts and branches that the demo uses."""
 
 import time
 from typing import Any
@@ -17,7 +17,10 @@ POLL_SECONDS = 0.1
 
 
 def prepare(client: Client, bars: Progress) -> tuple[Branch, ...]:
-    """Load the reference organisation if there is none, and wait until all services have it."""
+    """Return the branches once all services have received the unit tree.
+
+    The reference organisation is loaded first if no units exist.
+    """
     task = bars.add_task("Organisation", total=len(SERVICES))
     units = list(client.pages("membership", "/units"))
     if not units:

@@ -1,4 +1,4 @@
-"""The member panel: two waves, so that the board can show a change."""
+"""Demo data for the member panel. Two survey waves let the board show a trend."""
 
 from collections.abc import Iterator
 from dataclasses import dataclass
@@ -15,7 +15,7 @@ GOOD_SHARES = {
     "influence_regional": (0.33, 0.36),
     "influence_national": (0.27, 0.25),
 }
-"""Shares of good answers in the first wave and the second."""
+"""For each question, the share of positive answers in the first and second wave."""
 
 MIN_GOOD_GRADE = 4
 GRADES = {True: (4, 4, 5), False: (1, 2, 3, 3)}
@@ -28,7 +28,7 @@ GOALS = {
     "rewarding_conversation": "rewarding",
     **{question: question for question in GOOD_SHARES if question != "rewarding"},
 }
-"""The question behind each goal of the board."""
+"""Maps each panel goal to the survey question that measures it."""
 
 
 @dataclass(frozen=True)
@@ -38,7 +38,7 @@ class Wave:
     answers: list[dict[str, int | None]]
 
     def share(self, question: str) -> float | None:
-        """The share of good answers. None if the board suppresses it."""
+        """Return the share of positive answers, or None if small-cell suppression applies."""
         answers = [answer[question] for answer in self.answers]
         grades = [grade for grade in answers if grade is not None]
         good = sum(grade is True or grade >= MIN_GOOD_GRADE for grade in grades)
@@ -46,10 +46,10 @@ class Wave:
 
 
 def generate(plan: Plan) -> list[Wave]:
-    """The first wave and the second.
+    """Return the two survey waves.
 
-    Both close on the day of the first run, since no route accepts past answers. For metrics, the
-    wave with the higher id is then the later one.
+    Both close on the day of the first demo run, because the API rejects backdated answers. The
+    metrics service then treats the wave with the higher id as the later one.
     """
     ids = sorted(plan.id("panel wave", number) for number in (1, 2))
     names = ("Medlemspanel, omgång 1", "Medlemspanel, omgång 2")
@@ -57,7 +57,7 @@ def generate(plan: Plan) -> list[Wave]:
 
 
 def invite(client: Client, plan: Plan, wave: Wave) -> list[dict[str, object]]:
-    """Create a wave and invite members. Returns the bodies of `POST /panel/answers` to send."""
+    """Create a wave, invite members, and return the `POST /panel/answers` bodies to send."""
     body = {
         "id": wave.id,
         "name": wave.name,
@@ -68,14 +68,14 @@ def invite(client: Client, plan: Plan, wave: Wave) -> list[dict[str, object]]:
     unsent = wave.answers[created["answered"] :]
     if created["closed_on"] is not None or not unsent:
         return []
-    # The tokens of an interrupted run are lost. Another seed draws other members.
+    # An interrupted run loses its invitation tokens, so use a new seed to invite different members.
     draw = {"seed": created["invited"], "size": round(len(unsent) / REPLY_SHARE)}
     drawn = client.post("membership", f"/panel/waves/{wave.id}/invitations", draw)["invitations"]
     return [{"token": each["token"], **answer} for each, answer in zip(drawn, unsent, strict=False)]
 
 
 def _answers(plan: Plan, wave: int) -> Iterator[dict[str, int | None]]:
-    """The exact shares of good answers, in random order."""
+    """Yield shuffled answers that match the configured shares of positive answers."""
     count = plan.scaled(ANSWERS)
     rng = plan.random("panel", wave)
     participated = [number < count * PARTICIPATED_SHARES[wave] for number in range(count)]

@@ -1,4 +1,4 @@
-"""Invented people: a name, a birth date, a union, interests and competences."""
+"""Generates fictional personal data for the demo's members and prospects."""
 
 from collections.abc import Iterable
 from datetime import date, timedelta
@@ -26,14 +26,14 @@ FIXED_NUMBERS = (
     *(f"+46846500{number}" for number in range(400, 500)),
     *(f"+46980319{number}" for number in range(200, 300)),
 )
-"""Telephone numbers that PTS, the Swedish authority, reserves for books and films."""
+"""Phone numbers that PTS, the Swedish telecom authority, reserves for fiction."""
 
 Person = dict[str, Any]
 """The personal fields of `POST /members/batch`."""
 
 
 def give_numbers(people: Iterable[Person], numbers: Iterable[str]) -> None:
-    """Give each a number of their own, as long as there are any."""
+    """Assign each person a unique phone number until the numbers run out."""
     for person, number in zip(people, numbers, strict=False):
         person["phone"] = number
 

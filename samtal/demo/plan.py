@@ -1,4 +1,4 @@
-"""The programme's figures at the demo's scale, and the days that the demo plays."""
+"""The demo's parameters: its date range and the programme's figures, scaled down."""
 
 from dataclasses import dataclass
 from datetime import date
@@ -14,7 +14,7 @@ NAMESPACE = UUID("3d0c5e9a-2d0f-5c4b-9a6e-6a1f0a7c8e55")
 DEFAULT_SEED = 1
 DEFAULT_SCALE = 0.02
 ALL_UNITS_SCALE = 0.05
-"""Below this scale, things happen in fewer units."""
+"""Below this scale, the demo generates data for only some of the units."""
 
 MEMBERS = 95_000
 JOINS = 9_237
@@ -24,12 +24,12 @@ CONVERSATIONS = 212_000
 ELECTION_YEAR_CONVERSATIONS = 1_600_000
 TARGETS = {"members_recruited": 10_000, "members_total": 100_000, "conversations": 200_000}
 BASELINES = {"members_recruited": 9_237, "members_total": 95_000, "members_left": 3_300}
-"""The programme does not say how many left: that figure is the demo's own."""
+"""The `members_left` baseline is invented, because the programme gives no figure."""
 
 
 @dataclass(frozen=True)
 class Branch:
-    """`path` has the codes of the branch and the units above it."""
+    """A branch in the demo. `path` holds the codes of the branch and its ancestors."""
 
     code: str
     name: str
@@ -43,10 +43,12 @@ class Branch:
 
 @dataclass(frozen=True)
 class Plan:
-    """One demo. The same plan gives the same facts with the same ids; a later `today` adds some.
+    """The parameters of one demo.
 
-    `imported_on` is the day of the first run. Facts that routes accept only for the present day
-    (panel answers, door visits, policy inputs) happened on it.
+    The same plan always generates the same data and ids. A later `today` only adds data.
+
+    `imported_on` is the day of the first run. Data that the API does not allow to be backdated
+    (panel answers, door visits, policy inputs) gets that date.
     """
 
     scale: float
@@ -70,7 +72,7 @@ class Plan:
         return self.scaled(ELECTION_YEAR_CONVERSATIONS if is_election_year(year) else CONVERSATIONS)
 
     def targets(self, year: int) -> dict[str, int]:
-        """The programme's targets at scale. Election years have none for conversations."""
+        """Return the programme's targets, scaled. Election years have no conversation target."""
         return {
             key: self.scaled(figure)
             for key, figure in TARGETS.items()
@@ -78,11 +80,14 @@ class Plan:
         }
 
     def id(self, kind: str, *parts: object) -> str:
-        """The id of one fact, the same in every run."""
+        """Return a deterministic id that is the same in every run."""
         return str(uuid5(NAMESPACE, ":".join(map(str, (self.scale, self.seed, kind, *parts)))))
 
     def random(self, *about: object) -> Random:
-        """A random generator for one day or thing, so that others do not change its draws."""
+        """Return a random generator seeded with `about`, such as a day or a member id.
+
+        Separate generators keep one part of the demo from changing the random values of another.
+        """
         return Random(":".join(map(str, (self.seed, *about))))
 
     @cached_property
@@ -95,11 +100,11 @@ class Plan:
 
     @property
     def unit_share(self) -> float:
-        """The share of the units in which something happens."""
+        """The share of units that get demo data at this scale."""
         return min(1.0, self.scale / ALL_UNITS_SCALE)
 
     def largest(self, count: int) -> list[Branch]:
-        """The `count` branches with the most inhabitants, or fewer at a small scale."""
+        """Return the `count` most populous branches, or fewer at a small scale."""
         return self._by_population[: max(1, round(count * self.unit_share))]
 
     def draw_branches(self, rng: Random, count: int) -> list[Branch]:

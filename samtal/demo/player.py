@@ -1,4 +1,4 @@
-"""Plays a story through the HTTP APIs. A repeated request changes nothing."""
+"""Sends the demo data to the HTTP APIs with idempotent requests."""
 
 import time
 from collections.abc import Callable, Iterable, Sequence
@@ -17,7 +17,7 @@ from samtal.demo.plan import Plan
 from samtal.demo.story import Story
 
 PARALLEL_REQUESTS = 128
-"""The services commit requests that arrive together in one transaction."""
+"""High concurrency lets the services commit many requests in one transaction."""
 
 STALLED_SECONDS = 30.0
 POLL_SECONDS = 0.05
@@ -27,7 +27,7 @@ T = TypeVar("T")
 
 
 class Player:
-    """Plays what happened after `played_until`, the last day of an earlier run."""
+    """Sends the demo events after `played_until`, the last day covered by an earlier run."""
 
     def __init__(self, client: Client, bars: Progress, played_until: date | None) -> None:
         self._client = client
@@ -37,14 +37,14 @@ class Player:
 
     def play(self, plan: Plan) -> Story:
         try:
-            # The story is generated beside the first requests.
+            # Generate the story in the background while the first requests are sent.
             story = self._pool.submit(Story, plan)
             if self._is_new(plan.today):
                 self._prepare(plan)
                 self._play(story.result())
             return story.result()
         finally:
-            # After a signal or an error, waiting requests are not sent.
+            # Cancel the queued requests after a signal or an error.
             self._pool.shutdown(cancel_futures=True)
 
     def _prepare(self, plan: Plan) -> None:
@@ -59,7 +59,7 @@ class Player:
         self._play_facts("Plans", chain.from_iterable(generate(plan) for generate in sources))
 
     def _play(self, story: Story) -> None:
-        """Play the parts in an order in which each request finds what it refers to."""
+        """Send the parts of the story in dependency order."""
         self._play_facts("Prospects", story.registrations)
         members = [each.body() for each in story.members if self._is_new(each.joined_on)]
         self._send_batches("Members", "membership", "/members/batch", members)
@@ -112,7 +112,10 @@ class Player:
             self._client.post("membership", f"/panel/waves/{wave.id}/close", {})
 
     def _wait_for_obligations(self, expected: int) -> None:
-        """Wait until training has opened them: it accepts offers only then."""
+        """Wait until the training service has created `expected` obligations.
+
+        The service rejects an offer if its obligation does not exist yet.
+        """
         task = self._bars.add_task("Obligations", total=expected)
         opened, changed_at = -1, time.monotonic()
         while opened < expected:

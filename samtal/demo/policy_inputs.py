@@ -1,4 +1,4 @@
-"""Policy inputs: what branches have heard, on its way into policy."""
+"""Demo data for policy inputs: suggestions that branches pass on to policymakers."""
 
 from collections.abc import Iterator
 from functools import partial
@@ -21,7 +21,7 @@ ANSWERED_SHARE, TAKEN_UP_SHARE = 0.45, 0.3
 
 
 def generate(plan: Plan) -> Iterator[Fact]:
-    """One input of each of the largest branches, received on the day of the first run."""
+    """Yield one policy input for each of the largest branches, dated the first demo run."""
     for number, branch in enumerate(plan.largest(BRANCHES)):
         topic, origin, text = INPUTS[number % len(INPUTS)]
         body = {
@@ -36,7 +36,7 @@ def generate(plan: Plan) -> Iterator[Fact]:
 
 
 def _play(client: Client, plan: Plan, body: dict[str, str], chance: float) -> None:
-    """Send the input. Then answer it, take it up, or leave it as received."""
+    """Create the policy input, then answer it, take it up or leave it, based on `chance`."""
     path = f"/policy-inputs/{body['id']}"
     received = client.post("campaign", "/policy-inputs", body)
     if ANSWERED_SHARE <= chance < ANSWERED_SHARE + TAKEN_UP_SHARE:

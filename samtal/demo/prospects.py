@@ -1,4 +1,7 @@
-"""Prospects: people who agreed to be contacted. Some are asked, and some join."""
+"""Demo data for prospects: non-members who agreed to be contacted.
+
+Some prospects are asked to join, and some become members.
+"""
 
 from collections.abc import Iterable, Iterator
 from dataclasses import dataclass
@@ -13,7 +16,7 @@ from samtal.demo.plan import Branch, Plan
 SOURCES = ("conversation", "activity")
 FORMER_PROSPECT_SHARE = 0.2
 WAITING_SINCE_DAYS = 90
-"""Before the first run: prospects from then on have not all joined."""
+"""Prospects who have not joined date back this many days before the first demo run."""
 
 WAITING_PER_DAY = 6.0
 ASKED_SHARE = 0.6
@@ -32,7 +35,10 @@ class Prospect:
     joined_on: date | None = None
 
     def fact(self, plan: Plan) -> Fact:
-        """The registration and the ask. The member's join refers to the prospect."""
+        """Return the demo event that registers the prospect and records any ask to join.
+
+        The join itself is sent with the member, which refers to the prospect.
+        """
         consent_at = f"{self.registered_on}T08:00:00Z"
         union = self.person["union"]
         body = {
@@ -63,7 +69,10 @@ class Prospect:
 
 
 def generate(plan: Plan, members: Iterable[Member]) -> list[Prospect]:
-    """Prospects who joined, whose ids are set on their members, and prospects who have not."""
+    """Return all prospects, both those who joined and those who have not.
+
+    Also sets `prospect_id` on the members who were prospects.
+    """
     return [*_joined(plan, members), *_waiting(plan)]
 
 

@@ -1,4 +1,4 @@
-"""One run of the demo: play what is new, show the board, and compare the two."""
+"""Runs the demo once: sends the new data, then prints and verifies the goal board."""
 
 from pathlib import Path
 
@@ -20,9 +20,10 @@ MAX_PRINTED_DIFFERENCES = 20
 def play(
     home: Path, client: Client, scale: float | None, seed: int | None, *, every_unit: bool
 ) -> bool:
-    """Returns False if a number on the board differs from what was played.
+    """Run the demo and return whether the goal board matches the demo data.
 
-    Without `every_unit`, only the party's numbers are compared, and only if something is new.
+    Without `every_unit`, only the party's numbers are checked, and only if there was new data to
+    send.
     """
     today = clock.today()
     differences = None

@@ -1,4 +1,4 @@
-"""Keeps the demo apart from real data: anybody at the computer can sign in to the demo."""
+"""Keeps demo data and real data apart, because any local user can sign in to the demo."""
 
 import sys
 from pathlib import Path
@@ -20,7 +20,7 @@ def check_embedded(settings: Config) -> None:
 
 
 def check_no_real_data(settings: Config, client: Client) -> None:
-    """Raises ClickException if people or conversations are stored, and not by a demo."""
+    """Raise ClickException if real members, prospects or conversations are stored."""
     if settings.plays_demo:
         return
     # The list of prospects has only those to contact. The funnel counts all.
@@ -40,7 +40,10 @@ def check_no_real_data(settings: Config, client: Client) -> None:
 
 
 def check_not_demo(settings: Config, client: Client) -> None:
-    """Raises ClickException, with the commands for an empty installation, if this is the demo."""
+    """Raise ClickException if this installation holds the demo.
+
+    The message explains how to start an empty installation.
+    """
     if settings.plays_demo or _is_demo_running(client):
         home = quote(f"{settings.home}-real" if settings.plays_demo else str(settings.home))
         samtal = quote(str(Path(sys.executable).with_name("samtal")))

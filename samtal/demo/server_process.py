@@ -1,4 +1,4 @@
-"""Runs the services for the demo, in a process of their own."""
+"""Runs the demo's services in a separate process."""
 
 import signal
 import subprocess
@@ -30,10 +30,10 @@ class Stopped(BaseException):
 
 @contextmanager
 def serving(settings: Config) -> Iterator[Process]:
-    """Run the services during the block. A signal ends the block with Stopped."""
+    """Run the services for the duration of the block. A stop signal raises Stopped."""
     settings.home.mkdir(parents=True, exist_ok=True)
     with _open_log(settings.home / LOG_FILE) as log:
-        # In its own session, the process gets no Ctrl-C from the terminal, only our SIGTERM.
+        # A new session shields the process from the terminal's Ctrl-C, so it only gets our SIGTERM.
         process = subprocess.Popen(
             [sys.executable, "-m", "samtal", "run"],
             stdin=subprocess.DEVNULL,
@@ -57,7 +57,7 @@ def serving(settings: Config) -> Iterator[Process]:
 
 
 def wait_until_ready(process: Process, client: Client, log: Path) -> None:
-    """Raises ClickException if the services stop or take too long."""
+    """Wait until all services are ready. Raises ClickException on exit or timeout."""
     deadline = time.monotonic() + START_TIMEOUT_SECONDS
     while not _all_ready(client):
         if process.poll() is not None:
@@ -91,7 +91,7 @@ def _all_ready(client: Client) -> bool:
 
 
 def _stop(_number: int, _frame: FrameType | None) -> None:
-    # `make` forwards its own signal. A second one would interrupt the stop of the services.
+    # `make` forwards the signal too, and a second signal would interrupt the shutdown.
     _ignore_signals()
     raise Stopped
 

@@ -1,4 +1,4 @@
-"""The file `demo.json`, with which a later run adds only what is new."""
+"""Stores the demo's progress in `demo.json`, so that a later run adds only new data."""
 
 from dataclasses import asdict, dataclass, replace
 from datetime import date
@@ -11,12 +11,12 @@ from infra.config import DEMO_FILE
 from samtal.demo.plan import DEFAULT_SCALE, DEFAULT_SEED
 
 VERSION = 2
-"""Increase it when the same seed gives other facts."""
+"""Increment this when a code change makes the same seed generate different data."""
 
 
 @dataclass(frozen=True)
 class State:
-    """The demo of this installation.
+    """The saved settings and progress of this installation's demo.
 
     `imported_on` is the day of the first run. `played_until` is the last day that was played
     completely, or None.
@@ -40,10 +40,10 @@ class State:
 
 
 def load(home: Path, scale: float | None, seed: int | None, today: date, *, empty: bool) -> State:
-    """The state of the first run, or a new one if the installation is `empty` of members.
+    """Return the saved demo state, or a new one if the installation has no members.
 
-    Without a scale or seed, those of the first run apply. Raises ClickException for another
-    version, scale or seed: the two demos would add up.
+    The scale and seed default to those of the first run. Raises ClickException if the version,
+    scale or seed differs, because the data of two demos would be mixed.
     """
     state = None if empty else _read(home / DEMO_FILE)
     if state is None:

@@ -1,4 +1,4 @@
-"""All facts of one demo, and the numbers that the board must then show."""
+"""Generates all data for one demo, and the numbers expected on the goal board."""
 
 from collections.abc import Iterable, Iterator
 from functools import cached_property
@@ -27,7 +27,7 @@ from samtal.demo.plan import Plan
 from samtal.demo.prospects import Prospect
 
 TRIED_BRANCH = "1280"
-"""Malmö, where the start page lets people try the roles of a branch."""
+"""The code of Malmö, the branch whose roles visitors can try from the start page."""
 
 
 def _persons(people_of_party: Iterable[Member | Prospect]) -> Iterator[Person]:
@@ -35,7 +35,7 @@ def _persons(people_of_party: Iterable[Member | Prospect]) -> Iterator[Person]:
 
 
 class Story:
-    """Everything that happens up to today. The same plan always gives the same story."""
+    """All demo data up to today. The same plan always generates the same story."""
 
     def __init__(self, plan: Plan) -> None:
         self.plan = plan
@@ -51,7 +51,7 @@ class Story:
         self.activities = [
             *(assignment.fact() for assignment in self.assignments),
             *commitments.generate(plan),
-            # Long facts come first, so that they run beside the others.
+            # Start the slowest facts first, so that they run in parallel with the rest.
             *areas.generate(plan),
             *activities.conferences(plan),
             *activities.generate(plan, self.members),
@@ -68,9 +68,10 @@ class Story:
         ]
 
     def _give_numbers(self) -> None:
-        """Give telephone numbers to the people whom a welcome officer of TRIED_BRANCH calls.
+        """Assign phone numbers to the members and waiting prospects of TRIED_BRANCH.
 
-        Both lists only grow at their ends, so everybody keeps their number on later days.
+        The branch's welcome officer calls these people. Both lists are append-only, so each person
+        keeps the same number in later runs.
         """
         waiting = [each for each in self.prospects if each.joined_on is None]
         people.give_numbers(_persons(waiting), people.MOBILE_NUMBERS)

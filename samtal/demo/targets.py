@@ -7,13 +7,16 @@ from samtal.demo.facts import Request
 from samtal.demo.plan import BASELINES, Plan
 
 ACTIVITIES_BEFORE = 1_600
-"""Local activities in the year before the demo, which the next year's target builds on."""
+"""The number of local activities in the year before the demo.
+
+The first year's target is based on it.
+"""
 
 
 def set_for_party(client: Client, plan: Plan) -> list[Request]:
-    """Set the party's targets and break them down to districts. Returns the requests for the rest.
+    """Set the party's targets and break them down to the districts.
 
-    Targets that are broken down already stay as they are.
+    Returns the requests that set the remaining targets. Existing breakdowns are left unchanged.
     """
     for key, figure in BASELINES.items():
         baseline = {"value": plan.scaled(figure), "source": f"demo: at scale {plan.scale}"}
@@ -34,7 +37,10 @@ def _break_down(key: str, year: int, unit: str) -> Request:
 
 
 def _activity_targets(plan: Plan) -> list[Request]:
-    """Activities in the first year: their target depends on a year that is not played."""
+    """Return the requests that set the first year's activity targets.
+
+    These targets normally derive from the previous year, which the demo has no data for.
+    """
     population = {
         district: sum(branch.population for branch in branches)
         for district, branches in plan.districts.items()

@@ -1,4 +1,4 @@
-"""Open tasks of branches, and members who agree to be asked."""
+"""Demo data for open tasks in branches and for members willing to take on tasks."""
 
 from collections.abc import Iterable, Iterator
 from datetime import date

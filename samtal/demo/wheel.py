@@ -1,4 +1,4 @@
-"""The national wheel: activity templates, their seasons, and how branches use them."""
+"""Demo data for the national activity wheel: templates, entries and branch feedback."""
 
 from collections.abc import Iterator
 from datetime import date
@@ -41,7 +41,11 @@ def entries(plan: Plan) -> Iterator[Entry]:
 
 
 def generate(plan: Plan) -> Iterator[Fact]:
-    """The templates and the wheel on the day of the first run, and later entries year by year."""
+    """Yield the events that create the templates, the wheel and its entries.
+
+    Entries for later years are added on 1 January. Everything else is created on the day of the
+    first demo run.
+    """
     steps = [step for kind in TEMPLATES for step in _create_template(plan, kind)]
     steps.append(_create_wheel(plan))
     later: dict[int, list[Request]] = {}
@@ -57,7 +61,7 @@ def generate(plan: Plan) -> Iterator[Fact]:
 
 
 def responses(plan: Plan) -> Iterator[Fact]:
-    """Branches adapt entries and review templates."""
+    """Yield the branches' adaptations of wheel entries and their template reviews."""
     adapted = [entry for entry in entries(plan) if entry.first.year == plan.first_year]
     for number, branch in enumerate(plan.largest(BRANCHES_ADAPTING)):
         entry = adapted[number % len(adapted)]

@@ -1,4 +1,4 @@
-"""Checks of the broker over AMQP: that exchanges and queues exist, as the services declare them."""
+"""Checks over AMQP that the exchanges and queues match the services' declarations."""
 
 from collections.abc import Callable, Iterator
 from functools import partial
@@ -16,7 +16,7 @@ from samtal.doctor import management, permissions
 from samtal.doctor.finding import Finding, check
 
 Check = Callable[[Any, str], str]
-"""Checks something of a service; returns how it is."""
+"""A function that checks one broker resource of a service and returns a status text."""
 
 
 def findings(settings: Config) -> Iterator[Finding]:
@@ -34,7 +34,10 @@ def findings(settings: Config) -> Iterator[Finding]:
 
 
 def _if_allowed(function: Check, connection: Any, service: str) -> str:
-    """From RabbitMQ 4.2.6 on, a user needs a permission to see whether something exists."""
+    """Run the check, or report it as skipped if the broker denies access.
+
+    Since RabbitMQ 4.2.6, even a passive declare needs a permission.
+    """
     try:
         return function(connection, service)
     except ChannelClosedByBroker as error:
@@ -63,7 +66,7 @@ def _check_queue(connection: Any, service: str) -> str:
         raise _missing("queue", queue.name, service)
     waiting, consumers = counts
     if consumers:
-        # The service compared the queue when it started.
+        # The running service already verified the queue's arguments at startup.
         return f"{waiting} waiting, {consumers} consumers"
     _compare_queue(connection, queue)
     raise click.ClickException(
@@ -99,16 +102,20 @@ def _compare_exchange(connection: Any, exchange: Exchange) -> str:
 
 
 def _compare_queue(connection: Any, queue: Queue) -> str:
-    """Compare only a queue that exists: this would create it, and hide that events are missing."""
+    """Verify the arguments of an existing queue by redeclaring it.
+
+    Do not call this for a missing queue: it would create the queue and hide that events were
+    missed.
+    """
     channel = connection.channel()
     declare = partial(channel.queue_declare, queue.name, durable=True, arguments=queue.declared())
     return _compare(channel, "queue", queue.name, declare)
 
 
 def _compare(channel: Any, kind: str, name: str, declare: Callable[[], object]) -> str:
-    """Raise ClickException if it is declared with other arguments.
+    """Raise ClickException if the exchange or queue exists with different arguments.
 
-    Returns a note if this user may not compare it, otherwise nothing.
+    Returns a note if the user lacks permission to check, otherwise an empty string.
     """
     try:
         declare()

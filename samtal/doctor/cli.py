@@ -15,7 +15,7 @@ from samtal.doctor.machine import check_clock, check_disk
 
 RECENT = timedelta(hours=1)
 TOKEN_WARNING = timedelta(days=30)
-"""Time before a service's token expires in which the doctor demands a new one."""
+"""The token check fails when a service token expires within this time."""
 
 MAX_LETTERS = 500
 MAX_LAG_SECONDS = 10.0

@@ -27,7 +27,7 @@ CONNECTION_ADVICE = (
     ("too many clients|connection slots", "All connections are in use. Raise max_connections"),
     ("permission denied", "The user has no permission. Make it the owner of the tables"),
 )
-"""Patterns of the client's errors: before a connection, PostgreSQL gives no error code."""
+"""Advice by error text pattern. PostgreSQL gives no error codes for failed connections."""
 
 WRITTEN_TABLES = ("outbox", "feed", "handled", "dead_letter")
 MAX_PUBLISHING_SECONDS = 30.0
@@ -45,7 +45,7 @@ def findings(settings: Config, service: str) -> Iterator[Finding]:
             yield check(f"{service} database clock", check_clock, lambda: session.scalar(now))
     except SQLAlchemyError as error:
         advice = advice_for(error, CONNECTION_ADVICE, "Check that PostgreSQL is running")
-        # The driver's error, without SQLAlchemy's prefix.
+        # Use the driver's own message, without SQLAlchemy's prefix.
         message = first_line(getattr(error, "orig", None) or error)
         yield Finding(False, f"{service} database", f"{message}. {advice} (SAMTAL_DATABASE_URL)")
     finally:
@@ -66,7 +66,7 @@ def _check_schema(session: Session, service: str) -> str:
 def _check_access(session: Session) -> str:
     query = text("SELECT has_table_privilege(to_regclass(:name), 'INSERT')")
     for name in WRITTEN_TABLES:
-        # None if the table does not exist, which _check_schema reports.
+        # The result is None for a missing table, which _check_schema reports.
         if session.scalar(query, {"name": name}) is False:
             raise click.ClickException(
                 f"the user may not write to {name}. Make it the owner: ALTER TABLE … OWNER TO …"

@@ -9,7 +9,7 @@ NAME_WIDTH = 28
 
 
 class Finding(NamedTuple):
-    """`text` says what to do if the check is not ok."""
+    """The result of a check. If the check failed, `text` says how to fix the problem."""
 
     ok: bool
     name: str
@@ -21,7 +21,10 @@ class Finding(NamedTuple):
 
 
 def check(name: str, function: Callable[..., str], *arguments: object) -> Finding:
-    """Call the function. It returns a text, or raises ClickException if something is wrong."""
+    """Run a check function and return its result as a Finding.
+
+    The function returns a status text, or raises ClickException if the check fails.
+    """
     try:
         return Finding(True, name, function(*arguments))
     except click.ClickException as error:

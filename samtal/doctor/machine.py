@@ -15,7 +15,7 @@ GB = 10**9
 
 
 def check_clock(read: Callable[[], datetime | None]) -> str:
-    """Compare the clock that `read` returns with this machine's."""
+    """Compare the time that `read` returns with this machine's clock."""
     before = clock.now()
     other = read()
     after = clock.now()

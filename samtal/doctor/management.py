@@ -78,7 +78,7 @@ def _format(bindings: set[Binding]) -> str:
 
 
 def _check_cluster(management: ManagementApi, hosts: Sequence[str]) -> str:
-    """Check that the nodes of these hosts run, all in one cluster."""
+    """Check that the nodes on `hosts` are running and form one cluster."""
     nodes = {node["name"]: node["running"] for node in management.get("nodes") or []}
     if len(nodes) < len(hosts):
         first = next(iter(nodes))
@@ -98,7 +98,7 @@ def _check_disks(management: ManagementApi) -> str:
     texts = []
     for node in management.get("nodes") or []:
         if not node.get("disk_free"):
-            # A node that has just started does not know yet.
+            # A node that has just started reports no free disk space yet.
             continue
         free, limit = node["disk_free"] / GB, node["disk_free_limit"] / GB
         if node["disk_free_alarm"] or free < 2 * limit:

@@ -14,7 +14,10 @@ KINDS = ("configure", "write", "read")
 
 
 def findings(settings: Config) -> Iterator[Finding]:
-    """None without the management API, or if all services share one user."""
+    """Yield one permission finding per service.
+
+    Yields nothing if the management API is not configured or all services share one user.
+    """
     if settings.broker_api is None:
         return
     management = ManagementApi(settings)
@@ -37,7 +40,7 @@ def _compare(service: str, vhost: str, permissions: Iterable[Mapping[str, Any]])
     wrong = [kind for kind in {**expected, **actual} if actual.get(kind) != expected.get(kind)]
     if not wrong:
         return Finding(True, f"{service} permissions", "correct")
-    # An import removes nothing, so unknown topic permissions must go first.
+    # Importing definitions never removes permissions, so clear unexpected topic permissions first.
     clear = ""
     if actual.keys() - expected.keys():
         clear = f"rabbitmqctl clear_topic_permissions -p {vhost} {service}; "
@@ -50,7 +53,10 @@ def _compare(service: str, vhost: str, permissions: Iterable[Mapping[str, Any]])
 
 
 def _patterns(permissions: Iterable[Mapping[str, Any]]) -> dict[str, str]:
-    """Each pattern by its kind. Those of topic permissions name their exchange too."""
+    """Return the permission patterns by kind: configure, write or read.
+
+    The key of a topic permission also includes its exchange.
+    """
     return {
         f"{kind} by key on {row['exchange']}" if "exchange" in row else kind: row[kind]
         for row in permissions

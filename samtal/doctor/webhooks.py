@@ -21,7 +21,7 @@ def findings(settings: Config) -> Iterator[Finding]:
         with store.open_database(settings).read_only() as session:
             positions = list(session.scalars(query))
     except SQLAlchemyError as error:
-        # Installations without webhooks need no database for them.
+        # This is not a failure: an installation without webhooks needs no webhook database.
         yield Finding(True, "webhooks", f"none, or not readable: {first_line(error)}")
         return
     for name, feeds in groupby(positions, lambda position: position.webhook):

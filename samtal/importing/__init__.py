@@ -1,1 +1,1 @@
-"""Imports files of the organisation, the wheel, members and conversations."""
+"""Imports units, the activity wheel, members and conversations from files."""

@@ -1,4 +1,4 @@
-"""Repairs what spreadsheet programs do to cells, and refuses what cannot be repaired."""
+"""Repairs cell values mangled by spreadsheet programs, and rejects unrepairable ones."""
 
 import re
 import unicodedata
@@ -12,12 +12,12 @@ DateOrder = Literal["dmy", "mdy"]
 
 INVISIBLE = re.compile("[\u00ad\u200b\u200e\u200f\u202a-\u202e\u2060\u2066-\u2069\ufeff]")
 TEXT_MARK = re.compile(r"""^'(?=[=+\-@0-9])|^="(.*)"$""")
-"""How exports keep a spreadsheet from taking a text for a number or a formula."""
+"""Matches the escapes that force a spreadsheet to treat a value as text."""
 
 MOJIBAKE = re.compile(
     "(?:Ã|[ÄÅ](?!\xa0))[\x80-\xbf\u0152-\u0192\u02c6\u02dc\u2013-\u2122]|Â\xa0|â€|ï»¿|√[•§∂ÖÑñ©º∏]"
 )
-"""UTF-8 that a program has read as Windows-1252, Latin-1 or Mac Roman."""
+"""Matches UTF-8 text that was wrongly decoded as Windows-1252, Latin-1 or Mac Roman."""
 
 LOST_LETTER = re.compile(r"\ufffd|Ã[\x80-\xbf…–„]")
 QUESTION_MARK_IN_WORD = re.compile(r"\w\?|\?\w")
@@ -35,11 +35,11 @@ SERIAL_DAY = re.compile(r"[0-9]{5}(?:[.,][0-9]+)?")
 ISO_DAY = re.compile(r"[0-9]{4}-[0-9]{2}-[0-9]{2}")
 
 MAX_NATIONAL_DIGITS = 9
-"""Of a Swedish telephone number, without its leading zero."""
+"""The maximum length of a Swedish phone number, excluding the leading zero."""
 
 
 def clean(text: str) -> str:
-    """The cell without line breaks, extra spaces, invisible characters and mojibake."""
+    """Normalise whitespace, remove invisible characters and repair mojibake in a cell."""
     if not text.isascii():
         text = unicodedata.normalize("NFC", INVISIBLE.sub("", _repair_mojibake(text)))
     text = " ".join(text.split())
@@ -47,7 +47,10 @@ def clean(text: str) -> str:
 
 
 def restore(field: str, text: str) -> str:
-    """The value as it was before a spreadsheet took it for a number. Raises ValueError."""
+    """Undo a spreadsheet's conversion of text to a number.
+
+    Raises ValueError if the original value cannot be recovered.
+    """
     if ERROR_VALUE.fullmatch(text):
         raise ValueError("The cell has an error or a formula without a result. Write the value.")
     if SCIENTIFIC.fullmatch(text):
@@ -62,29 +65,30 @@ def restore(field: str, text: str) -> str:
     if field == "phone":
         return _restore_phone(text)
     if field == "personal_number" and re.fullmatch("[0-9]{7,9}", text):
-        # People born from 2000 to 2009 lose up to three zeros.
+        # The numbers of people born from 2000 to 2009 lose up to three leading zeros.
         return text.zfill(10)
     return restore_unit_code(text) if field == "unit" else text
 
 
 def plain_number(text: str) -> str:
-    """`1 280,00` as `1280`. Other texts stay as they are."""
+    """Strip number formatting, so `1 280,00` becomes `1280`. Other text is unchanged."""
     match = FORMATTED_NUMBER.fullmatch(text)
     return match[1].replace(" ", "") if match else text
 
 
 def restore_unit_code(text: str) -> str:
-    """`114` as `0114`."""
+    """Restore the leading zero of a three-digit code, so `114` becomes `0114`."""
     return text.zfill(4) if re.fullmatch("[0-9]{3}", text) else text
 
 
 def iso_day(text: str, order: DateOrder | None = None) -> str:
-    """The day as YYYY-MM-DD. Raises ValueError unless the text can mean only one day."""
+    """Return the date as YYYY-MM-DD. Raises ValueError if it is ambiguous or not a date."""
     if match := YEAR_FIRST.fullmatch(text) or COMPACT_DAY.fullmatch(text):
         year, month, day = match.groups()
     elif match := YEAR_LAST.fullmatch(text):
         day, separator, month, year = match.groups()
-        # Also 25/3/2024 needs the order: a spreadsheet may have swapped its neighbours.
+        # Even 25/3/2024 needs an explicit order, because a spreadsheet may have swapped day and
+        # month in other rows.
         if order is None and separator != ".":
             raise ValueError("Day and month can be in either order. Pass --date-order dmy or mdy.")
         if order == "mdy":
@@ -98,7 +102,7 @@ def _day_of_instant(text: str) -> str:
     if SHORT_YEAR.fullmatch(text):
         raise ValueError("The year has two digits. Write the day as YYYY-MM-DD.")
     if SERIAL_DAY.fullmatch(text):
-        # It counts from 1900 or from 1904, four years apart.
+        # A serial date is ambiguous: it counts days from either 1900 or 1904.
         raise ValueError("The cell has a number. Format the column as dates, and save again.")
     with suppress(ValueError, OverflowError):
         instant = datetime.fromisoformat(text)

@@ -66,7 +66,10 @@ def units(file: Path, first: bool, **layout: Any) -> None:
 @click.argument("file", type=EXISTING_FILE, default=wheel.STARTER)
 @click.option("--first", is_flag=True, help="Do nothing if there is a wheel already.")
 def national_wheel(file: Path, first: bool) -> None:
-    """Create the national wheel from a TOML file of templates, by default the one of Samtal."""
+    """Create the national wheel from a TOML file of templates.
+
+    The default is the starter file that ships with Samtal.
+    """
     client = _client(["campaign:read", "campaign:write"])
     templates = wheel.read_templates(file)
     wheel.wait_for_organisation(client)
@@ -82,10 +85,10 @@ def national_wheel(file: Path, first: bool) -> None:
 @unit_option
 @click.option("--update", is_flag=True, help="Apply the rows that differ, after a summary.")
 def members(unit: str | None, update: bool, **values: Any) -> None:
-    """Import members, also former ones with `left_on` and `reason`.
+    """Import members, including former members with `left_on` and `reason`.
 
     Each row needs an id, a personal_number, a member_number, an email or a phone. A row that
-    differs from the register is rejected, unless --update applies it.
+    differs from the register is rejected, unless you pass --update.
     """
     scopes = ["membership:read", "membership:write", "membership:personal"]
     options = TableOptions(**values)
@@ -119,9 +122,9 @@ def conversations(unit: str | None, **values: Any) -> None:
 @click.option("--session", type=click.UUID, help="The session of rows without a session_id.")
 @click.option("--on", help="The day of rows without a completed_on.")
 def completions(session: UUID | None, on: str | None, **values: Any) -> None:
-    """Import who completed a course. Each row needs a member_number or a member_id.
+    """Import course completions. Each row needs a member_number or a member_id.
 
-    A course that is always open has a session with the id of the course.
+    For a course that is always open, use the course id as the session id.
     """
     options = TableOptions(**values)
     defaults = {"session_id": str(session or ""), "completed_on": on or ""}
@@ -144,7 +147,7 @@ def _client(scopes: list[str]) -> Client:
 
 
 def _open(importer: Importer, name: str, options: TableOptions) -> tuple[Table, Columns]:
-    """The table of a file, and the field of each column. Prints what is left out."""
+    """Read the file and return its table and column mapping. Prints what is not imported."""
     remembered = config.load().home / f"columns-{name}.toml"
     is_header = header_test(importer.fields, chosen_columns(options.columns, remembered))
     table = read(options.file, is_header, options)

@@ -1,4 +1,4 @@
-"""Matches the columns of a file with the fields of a request."""
+"""Maps the columns of an imported file to API request fields."""
 
 import re
 import tomllib
@@ -16,7 +16,7 @@ from samtal.importing.tables import Row, Table
 from samtal.terminal import stdout_console
 
 NAME_PARTS = ("first_name", "last_name")
-"""Columns that become one `name`."""
+"""Columns that are joined into the `name` field."""
 
 HEADERS = {
     "id": ("medlemsid",),
@@ -47,19 +47,19 @@ HEADERS = {
     "count": ("antal", "antal samtal", "number"),
     "topics": ("ämnen",),
 }
-"""Headers by field, besides the field's own name."""
+"""Alternative column headers for each field. The field's own name always matches."""
 
 PROBLEM_COLUMN = "problem"
-"""The last column of a file of rejected rows. It is left out when the file is imported."""
+"""The extra column in a file of rejected rows. It is ignored on re-import."""
 
 PREVIEW_ROWS = 10
 
 Columns = Mapping[str, str]
-"""The field of each column; an empty text leaves the column out."""
+"""Maps column headers to field names. An empty field name skips the column."""
 
 
 def header_test(fields: Collection[str], chosen: Columns) -> IsHeader:
-    """Recognises the headers of `fields`, and those that the user has given a field."""
+    """Return a predicate that tests whether a cell is a known or user-mapped header."""
     known = _fields_by_header(fields)
     return lambda text: text in chosen or _normalise(text) in known
 
@@ -67,10 +67,11 @@ def header_test(fields: Collection[str], chosen: Columns) -> IsHeader:
 def choose_columns(
     table: Table, fields: Collection[str], file: Path | None, remembered: Path, is_terminal: bool
 ) -> Columns:
-    """The columns from `file`, or else those chosen before, added to the proposed ones.
+    """Return the column mapping for the table.
 
-    On a terminal the user completes and confirms the proposal, and it is remembered. Elsewhere,
-    unknown columns raise ClickException.
+    The mapping comes from `file`, or else from the saved choices, and is completed by matching
+    known headers. On a terminal, the user maps the remaining columns and confirms, and the result
+    is saved. Otherwise, unknown columns raise ClickException.
     """
     if file is None and all(name in fields for name in table.columns if name):
         return {name: name for name in table.columns if name}
@@ -99,11 +100,15 @@ def chosen_columns(file: Path | None, remembered: Path) -> Columns:
 
 
 def propose_columns(headers: Sequence[str], fields: Collection[str], chosen: Columns) -> Columns:
-    """The chosen field of each header, or else the field that it names, unless that is taken."""
+    """Propose a field for each header, preferring the user's choices in `chosen`.
+
+    Other headers are matched by name, unless another column already has that field.
+    """
     known = _fields_by_header(fields)
     columns = {name: chosen[name] for name in headers if name in chosen}
     guesses = {name: known[_normalise(name)] for name in headers if _normalise(name) in known}
-    # First the name's parts: beside them, a column "Medlem" is hardly a name.
+    # Match first and last name first. If the file has them, a "Medlem" column is unlikely to hold
+    # the name.
     for name, field in sorted(guesses.items(), key=lambda guess: guess[1] not in NAME_PARTS):
         if not any(_collide(field, other) for other in columns.values()):
             columns.setdefault(name, field)
@@ -111,7 +116,7 @@ def propose_columns(headers: Sequence[str], fields: Collection[str], chosen: Col
 
 
 def column_notes(columns: Columns) -> list[str]:
-    """Says which field each column became, and which columns are left out."""
+    """Return messages that list the renamed columns and the skipped columns."""
     renamed = [f"“{name}” as {field}" for name, field in columns.items() if field not in ("", name)]
     left_out = [f"“{name}”" for name, field in columns.items() if not field]
     notes = [f"Columns are read: {', '.join(renamed)}."] if renamed else []
@@ -121,7 +126,7 @@ def column_notes(columns: Columns) -> list[str]:
 
 
 def read_columns(file: Path) -> dict[str, str]:
-    """A TOML file with the field of each column."""
+    """Read a column mapping from a TOML file."""
     try:
         columns = tomllib.loads(file.read_text(encoding="utf-8-sig"))
     except (tomllib.TOMLDecodeError, UnicodeDecodeError) as error:
@@ -138,7 +143,7 @@ def write_columns(file: Path, columns: Columns) -> None:
 
 
 def fields_of_row(row: Row, columns: Columns) -> dict[str, str]:
-    """The cells by field. A first and a last name become one."""
+    """Return the row's cells by field, with first and last name joined into `name`."""
     cells = {columns[name]: text for name, text in row.cells.items() if columns.get(name)}
     parts = [cells.pop(part, "") for part in NAME_PARTS]
     if any(parts):
@@ -172,7 +177,7 @@ def _collide(field: str, other: str) -> bool:
 
 
 def _check(columns: Columns, fields: Collection[str]) -> Columns:
-    """Each column must have a field that exists, and no field two columns."""
+    """Raise ClickException if a field is unknown or two columns map to the same field."""
     targets = _with_name_parts(fields)
     for field in filter(None, columns.values()):
         if field not in targets:
@@ -202,7 +207,7 @@ def _ask(unknown: list[str], fields: Collection[str]) -> dict[str, str]:
 
 
 def _confirm(table: Table, columns: Columns) -> None:
-    """Show the first rows as they would be stored, and end the command unless that is right."""
+    """Preview the first rows and abort unless the user confirms the import."""
     rows = [fields_of_row(row, columns) for row in islice(table.rows(), PREVIEW_ROWS)]
     preview = RichTable(*dict.fromkeys(field for row in rows for field in row))
     names = [str(column.header) for column in preview.columns]
@@ -217,7 +222,7 @@ def _normalise(header: str) -> str:
 
 
 def _as_toml(columns: Columns) -> str:
-    # A JSON text is a TOML text as well.
+    # A JSON string is also a valid TOML string.
     return "".join(f"{_quote(name)} = {_quote(field)}\n" for name, field in columns.items())
 
 

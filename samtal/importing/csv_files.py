@@ -1,4 +1,4 @@
-"""Reads CSV with any delimiter and encoding of Excel."""
+"""Reads CSV files in any delimiter and encoding that Excel produces."""
 
 import csv
 import re
@@ -18,13 +18,16 @@ MAX_CELL_CHARACTERS = 1 << 20
 
 
 def read_csv(path: Path, encoding: str | None, is_header: IsHeader) -> Sheet:
-    """Raises ClickException for an error anywhere in the file, so before a row is imported."""
+    """Validate a CSV file and return it as a sheet.
+
+    A syntax or encoding error raises ClickException before any row is imported.
+    """
     csv.field_size_limit(MAX_CELL_CHARACTERS)
     encoding = encoding or detect_encoding(path)
 
     def read_rows() -> Iterator[list[str]]:
         with path.open(encoding=encoding, newline="") as file:
-            # Excel does not show the line that names the delimiter, so it is no row.
+            # Excel hides the `sep=` line, so skip it to keep the row numbers the same as in Excel.
             lines = islice(file, 1 if declared else 0, None)
             yield from csv.reader(lines, delimiter=delimiter, strict=True)
 
@@ -45,7 +48,7 @@ def read_csv(path: Path, encoding: str | None, is_header: IsHeader) -> Sheet:
 
 
 def _choose_delimiter(lines: list[str], is_header: IsHeader) -> str:
-    """The one that gives most known columns, or else most cells."""
+    """Return the delimiter that yields the most known headers, or else the most cells."""
 
     def rank(delimiter: str) -> tuple[int, int]:
         rows = [line.split(delimiter) for line in lines]
@@ -56,7 +59,7 @@ def _choose_delimiter(lines: list[str], is_header: IsHeader) -> str:
 
 
 def _check_quotes(path: Path, rows: Iterator[list[str]], delimiter: str) -> dict[int, str]:
-    """The rows in which two stray quotation marks have made one cell of several lines."""
+    """Return errors by row number for rows where stray quotes have merged several lines."""
     problems = {}
     number = 0
     try:

@@ -1,4 +1,4 @@
-"""Finds the rows of a file that are about the same person or report as an earlier row."""
+"""Detects rows that duplicate an earlier person or report in the same file."""
 
 import re
 from collections.abc import Callable, Iterator, Mapping
@@ -11,10 +11,10 @@ NOT_NATIONAL_DIGIT = re.compile(r"^(?:\+|00)46|[^0-9]")
 
 CONTACT_FIELDS: dict[str, Callable[[str], str]] = {
     "email": str.casefold,
-    # Parsing each number with the library would double the time that reading a register takes.
+    # Parsing each number with the phone number library would double the time to read a member file.
     "phone": lambda text: NOT_NATIONAL_DIGIT.sub("", text).lstrip("0"),
 }
-"""With the name, each identifies a person."""
+"""Normalisers for the contact fields that identify a person together with the name."""
 
 
 class FirstRow(NamedTuple):
@@ -23,18 +23,21 @@ class FirstRow(NamedTuple):
 
 
 class Duplicates:
-    """Otherwise a second row would count as unchanged, or overwrite the first one."""
+    """Detects duplicate rows within one file.
+
+    Without this check, a duplicate would count as unchanged or overwrite the first row.
+    """
 
     def __init__(self) -> None:
         self._first_rows: dict[tuple[str, str], FirstRow] = {}
 
     def check(self, number: int, body: Mapping[str, Any]) -> None:
-        """Raises Invalid if an earlier row has the same identity."""
+        """Raise Invalid if an earlier row describes the same person or record."""
         identities = dict(_identities(body))
         row = FirstRow(number, identities.get("personal_number"))
         for field, value in identities.items():
             first = self._first_rows.get((field, value), row)
-            # A father and his son may have one name and one telephone.
+            # A father and son may share a name and a phone number.
             are_namesakes = len({first.personal_number, row.personal_number} - {None}) > 1
             if first.number < number and not (field in CONTACT_FIELDS and are_namesakes):
                 what = "name and value" if field in CONTACT_FIELDS else "value"
@@ -59,7 +62,10 @@ def _identities(body: Mapping[str, Any]) -> Iterator[tuple[str, str]]:
 
 
 def _normalised(normalise: Callable[[str], str], text: str | None) -> str | None:
-    """None for a wrong value, which the service rejects with a better reason."""
+    """Return the normalised value, or None if it is empty or invalid.
+
+    The service rejects invalid values later, with a better error message.
+    """
     try:
         return normalise(text) if text else None
     except ValueError:

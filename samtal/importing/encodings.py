@@ -1,4 +1,4 @@
-"""Detects the encoding of text files, by the characters of Swedish names."""
+"""Detects a text file's encoding by looking for Swedish letters."""
 
 import codecs
 from pathlib import Path
@@ -11,10 +11,13 @@ OLD_ENCODINGS = {
     "mac_roman": "Macintosh",
     "cp850": "MS-DOS",
 }
-"""The ones in which Excel saves CSV, besides UTF-8 and UTF-16, by the name in its menu."""
+"""Legacy encodings in which Excel saves CSV, mapped to their names in Excel's menu."""
 
 SWEDISH_LETTERS = frozenset("åäöÅÄÖéÉèÈüÜøØæÆ\xa0–")
-"""With the non-breaking space and the dash, which come with pasted text."""
+"""Non-ASCII characters expected in Swedish text.
+
+The non-breaking space and the en dash are included because pasted text often contains them.
+"""
 
 MIN_SHARE = 0.9
 CHUNK_BYTES = 1 << 20
@@ -23,7 +26,7 @@ MAX_PRINTED_NAMES = 3
 
 
 def detect_encoding(path: Path) -> str:
-    """Raises ClickException if the file is no text, or if several encodings are possible."""
+    """Return the file's encoding. Raises ClickException if it is binary or ambiguous."""
     with path.open("rb") as file:
         start = file.read(SAMPLE_BYTES)
     if start.startswith((codecs.BOM_UTF16_LE, codecs.BOM_UTF16_BE)):
@@ -48,7 +51,10 @@ def _is_utf8(path: Path) -> bool:
 
 
 def _choose_old_encoding(path: Path) -> str:
-    """The encoding that the detector finds, if it alone gives Swedish letters."""
+    """Return the detected legacy encoding, if no other one also yields Swedish letters.
+
+    Otherwise raise ClickException with a sample in each encoding.
+    """
     words = _words_with_old_letters(path)
     sample = b"\n".join(words)
     best = from_bytes(sample, cp_isolation=list(OLD_ENCODINGS)).best()
@@ -67,7 +73,7 @@ def _choose_old_encoding(path: Path) -> str:
 
 
 def _words_with_old_letters(path: Path) -> list[bytes]:
-    """The first cells with a character that is not ASCII."""
+    """Return a sample of the cells that contain non-ASCII bytes."""
     words: dict[bytes, None] = {}
     size = 0
     with path.open("rb") as file:

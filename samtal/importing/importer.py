@@ -1,4 +1,4 @@
-"""Sends the rows of a table to a service in batches, and reports those that it rejects."""
+"""Sends a table's rows to a service in batches and reports the rejected rows."""
 
 from collections.abc import Callable, Iterable, Iterator
 from typing import Any
@@ -15,21 +15,21 @@ from samtal.importing.summary import Summary
 from samtal.importing.tables import Row, Table
 
 MAX_BATCH_BYTES = 4_000_000
-"""The services accept five million."""
+"""Stays below the services' request size limit of five million bytes."""
 
 Result = dict[str, Any]
 """What the service says about one row."""
 
 Reject = Callable[[Row, str], object]
-"""Reports a rejected row, and why it was rejected."""
+"""A callback that receives a rejected row and the reason."""
 
 
 Progress = Callable[[int], object]
-"""Gets the number of the last row that is done."""
+"""A callback that receives the number of the last processed row."""
 
 
 class Importer:
-    """Creates the rows of one file through one route. It prints nothing."""
+    """Imports the rows of one file through one API route, without printing anything."""
 
     def __init__(
         self,
@@ -40,13 +40,17 @@ class Importer:
         fields_path: str | None = None,
         more_fields: tuple[str, ...] = (),
     ) -> None:
-        """The fields of a row are those of the route `fields_path`, by default `path`, and more."""
+        """Read the accepted fields from the service's OpenAPI document.
+
+        They are the request fields of the route `fields_path` (default: `path`), plus
+        `more_fields`.
+        """
         self._client, self._service, self._path, self._rules = client, service, path, rules
         self._body_fields = BodyFields(client.get(service, "/openapi.json"), fields_path or path)
         self._body_fields.types |= dict.fromkeys(more_fields, "string")
         self._items = Items(client, self._body_fields, rules)
         self._unchanged: set[int] = set()
-        """The rows that need not be sent again."""
+        """The numbers of rows that are already stored and need not be sent again."""
         self._first_rows: dict[str, int] = {}
         """By id, the first row that a dry run found to be about it."""
         self._repeated: dict[int, str] = {}
@@ -64,7 +68,10 @@ class Importer:
         reject: Reject = lambda row, problem: None,
         progress: Progress = lambda row: None,
     ) -> Summary:
-        """Send the table. `options` go with each batch: `compare`, `update` and `dry_run`."""
+        """Import the table's rows in batches and return a summary.
+
+        `options` (`compare`, `update`, `dry_run`) are sent with each batch.
+        """
         self._check_columns(table, columns)
         summary = Summary()
         summary.counts["exists"] = len(self._unchanged)
@@ -75,9 +82,9 @@ class Importer:
                 last_row = batch[-1].row.number
                 progress(last_row)
         except Unreachable as error:
-            done = "No rows" if "dry_run" in options else f"Rows up to {last_row}"
+            imported_rows = "No rows" if "dry_run" in options else f"Rows up to {last_row}"
             raise click.ClickException(
-                f"{error.message}. {done} are imported. Import the file again to continue."
+                f"{error.message}. {imported_rows} are imported. Import the file again to continue."
             ) from error
         return summary
 

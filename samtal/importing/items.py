@@ -1,4 +1,4 @@
-"""Turns the rows of a table into request bodies, or says why a row cannot be one."""
+"""Converts table rows to request bodies, with an error message for each invalid row."""
 
 from collections.abc import Collection, Iterator
 from contextlib import suppress
@@ -21,11 +21,11 @@ from samtal.importing.tables import Row, Table
 from samtal.importing.unit_names import UnitNames
 
 PURPOSE = "Import of a register"
-"""In the access log of members whom a row is compared with."""
+"""The reason shown in the access log of each member whose data the import reads."""
 
 
 class Item(NamedTuple):
-    """A row as a request body, or with the error that keeps it from being sent."""
+    """A row with its request body, or with the error that prevents sending it."""
 
     row: Row
     body: dict[str, Any]
@@ -34,9 +34,10 @@ class Item(NamedTuple):
 
 @dataclass(frozen=True)
 class RowRules:
-    """Each row needs a value in one of `keys`. `defaults` and `unit` fill empty cells.
+    """Validation rules and defaults for imported rows.
 
-    With `unit`, a row can only name that unit or one below it.
+    Each row needs a value in one of `keys`. `defaults` and `unit` fill empty cells. If `unit` is
+    set, a row may only name that unit or one of its descendants.
     """
 
     keys: tuple[str, ...]
@@ -47,7 +48,7 @@ class RowRules:
 
 
 class Items:
-    """The items of one table. A second pass over it gives the same items."""
+    """Converts one table's rows to items. A second pass yields the same items."""
 
     def __init__(self, client: Client, body_fields: BodyFields, rules: RowRules) -> None:
         self._client, self._body_fields, self._rules = client, body_fields, rules
@@ -88,7 +89,8 @@ class Items:
         return body
 
     def _code_of_unit(self, text: str) -> str:
-        # The service checks a plain municipality code, also while membership is down.
+        # The target service validates plain municipality codes itself, so they work even if
+        # membership is down.
         if self._unit is None and len(text) == 4 and text.isdecimal():
             return text
         with suppress(KeyError):

@@ -1,4 +1,4 @@
-"""The reasons for leaving, as registers write them."""
+"""Maps the wording used in member registers to leave reasons."""
 
 import re
 
@@ -21,7 +21,7 @@ REASONS = {text: reason for reason, texts in SPELLINGS.items() for text in texts
 
 
 def leave_reason(text: str) -> str:
-    """Raises Invalid for a text that is no known reason."""
+    """Return the leave reason for a free-text value. Raises Invalid if it is unknown."""
     words = " ".join(re.findall(r"[^\W_]+", text.casefold()))
     if words not in REASONS:
         choices = ", ".join(f"{name} ({texts.split(',')[0]})" for name, texts in SPELLINGS.items())

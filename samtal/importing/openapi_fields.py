@@ -1,4 +1,4 @@
-"""Converts CSV rows to request bodies, by the types in a service's OpenAPI document."""
+"""Converts CSV rows to request bodies, using a service's OpenAPI field types."""
 
 import re
 from collections.abc import Iterator, Mapping
@@ -15,7 +15,7 @@ BOOLEANS = {
 
 
 class BodyFields:
-    """The types of a request's fields. Nested fields are dotted: `union.official` → boolean."""
+    """The field types of a request body. Nested fields have dotted names: `union.official`."""
 
     def __init__(self, document: Mapping[str, Any], path: str) -> None:
         self._schemas = document["components"]["schemas"]
@@ -23,7 +23,7 @@ class BodyFields:
         self.types = dict(self._collect(content["application/json"]["schema"], ""))
 
     def body(self, cells: Mapping[str, str], date_order: DateOrder | None = None) -> dict[str, Any]:
-        """The request body of a row, without its empty cells. Raises Invalid."""
+        """Build a request body from a row's non-empty cells. Raises Invalid for bad values."""
         body: dict[str, Any] = {}
         errors: dict[str, list[str]] = {}
         for name, text in cells.items():
@@ -53,7 +53,7 @@ class BodyFields:
             yield prefix + name, "date" if resolved.get("format") == "date" else str(types)
 
     def _resolve(self, schema: Mapping[str, Any]) -> Mapping[str, Any]:
-        """The schema behind a reference, which may stand beside null."""
+        """Resolve a `$ref` to its schema, unwrapping a nullable union first."""
         for key in ("allOf", "anyOf", "oneOf"):
             for part in schema.get(key, ()):
                 if part.get("type") != "null":
@@ -64,7 +64,7 @@ class BodyFields:
 
 
 def convert(text: str, field_type: str, date_order: DateOrder | None) -> Any:
-    """The cell as JSON. Raises ValueError if it does not fit the type."""
+    """Convert cell text to a JSON value of `field_type`. Raises ValueError if it cannot."""
     if field_type == "integer":
         text = plain_number(text)
         if not INTEGER.fullmatch(text):

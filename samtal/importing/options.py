@@ -1,4 +1,4 @@
-"""The options that the commands of `samtal import` share."""
+"""Options shared by the `samtal import` commands."""
 
 from collections.abc import Callable
 from dataclasses import dataclass
@@ -20,7 +20,7 @@ unit_option = click.option(
 
 @dataclass(frozen=True, kw_only=True)
 class TableOptions(Layout):
-    """The values of `table_options`."""
+    """The parsed values of the options that `table_options` adds."""
 
     file: Path
     columns: Path | None
@@ -29,7 +29,7 @@ class TableOptions(Layout):
 
 
 def file_options(function: Command) -> Command:
-    """The file, and where its table is."""
+    """Add the file argument and the sheet, header row and encoding options."""
     options = (
         click.argument("file", type=EXISTING_FILE),
         click.option("--sheet", help="The sheet, if several have a table."),
@@ -46,7 +46,7 @@ def file_options(function: Command) -> Command:
 
 
 def table_options(function: Command) -> Command:
-    """The argument and the options of commands that import rows."""
+    """Add the file argument and the options shared by commands that import rows."""
     options = (
         file_options,
         click.option(

@@ -1,4 +1,4 @@
-"""Reads the organisation from a CSV file and loads it into membership."""
+"""Reads the unit tree from a CSV file and loads it into the membership service."""
 
 from pathlib import Path
 from typing import Any
@@ -25,13 +25,13 @@ def columns_of(table: Table) -> Columns:
 
 
 def load(client: Client, table: Table) -> dict[str, Any]:
-    """Send the table as the national edition. Returns how many units changed."""
+    """Upload the table as a new edition of the unit tree and return the change counts."""
     edition = {"national": True, "units": units_of(table)}
     return client.post("membership", "/units/editions", edition)
 
 
 def units_of(table: Table) -> list[dict[str, Any]]:
-    """The units of the edition. Raises ClickException, naming the wrong columns and rows."""
+    """Parse the table into units. Raises ClickException naming invalid rows and columns."""
     try:
         return read_units((row.number, _cells(row)) for row in table.rows())
     except Invalid as error:
@@ -47,5 +47,5 @@ def _cells(row: Row) -> dict[str, str]:
             cells[column] = plain_number(restore(column, row.cells[column]))
         except ValueError as error:
             raise click.ClickException(f"{column}: Row {row.number}: {error}") from error
-    # Without its zero, the code would close the branch and register another one.
+    # Restore the leading zero. Otherwise the import would close the branch and create a new one.
     return cells | {"municipality_code": restore_unit_code(cells["municipality_code"])}

@@ -16,7 +16,10 @@ from samtal.importing.tables import Table
 
 @contextmanager
 def rejects_file(path: Path | None, table: Table) -> Iterator[Reject]:
-    """Without a path, nothing is written. Only its owner can read a new file."""
+    """Yield a callback that writes rejected rows to `path`, or does nothing if it is None.
+
+    A new file is readable only by its owner.
+    """
     if path is None:
         yield lambda row, problem: None
         return
@@ -27,13 +30,16 @@ def rejects_file(path: Path | None, table: Table) -> Iterator[Reject]:
     except OSError as error:
         raise click.FileError(str(path), error.strerror) from error
     with os.fdopen(descriptor, "wb") as output:
-        # Without the mark, Excel reads the file as Windows-1252.
+        # Without a byte order mark, Excel reads the file as Windows-1252.
         output.write(codecs.BOM_UTF8 + _line(table.columns, table.columns, PROBLEM_COLUMN))
         yield lambda row, problem: output.write(_line(table.columns, row.texts, problem))
 
 
 def _line(columns: list[str], texts: list[str], problem: str) -> bytes:
-    """The problem is in its column whatever the row's length, and replaces an earlier one."""
+    """Return the row as a CSV line, with `problem` in the problem column.
+
+    Short rows are padded, and a problem from an earlier import is replaced.
+    """
     padded = texts + [""] * (len(columns) - len(texts))
     if PROBLEM_COLUMN in columns:
         padded[columns.index(PROBLEM_COLUMN)] = problem

@@ -1,4 +1,4 @@
-"""What became of each row of a file."""
+"""Summarises the outcome of an import."""
 
 from collections import Counter, defaultdict
 from collections.abc import Sequence
@@ -10,12 +10,12 @@ MAX_LISTED = 20
 @dataclass
 class Summary:
     counts: Counter[str] = field(default_factory=Counter)
-    """The number of rows by the status that they got."""
+    """The number of rows for each result status."""
     rejected: dict[str, list[int]] = field(default_factory=lambda: defaultdict(list))
-    """The numbers of the rejected rows, by reason."""
+    """The row numbers of rejected rows, grouped by reason."""
 
     def rejections(self) -> list[str]:
-        """A line for each of the first reasons, and one for the other rows."""
+        """Return one line per rejection reason. Reasons beyond MAX_LISTED share one line."""
         reasons = list(self.rejected.items())
         lines = [f"{name_rows(rows)}: {reason}" for reason, rows in reasons[:MAX_LISTED]]
         if others := sorted(row for _, rows in reasons[MAX_LISTED:] for row in rows):
@@ -24,7 +24,7 @@ class Summary:
 
 
 def name_rows(numbers: Sequence[int]) -> str:
-    """Ascending numbers as "row 2" or "rows 2-4, 7"."""
+    """Format ascending row numbers as "row 2" or "rows 2-4, 7"."""
     runs: list[list[int]] = []
     for number in numbers:
         if runs and runs[-1][-1] == number - 1:
@@ -38,6 +38,6 @@ def name_rows(numbers: Sequence[int]) -> str:
 
 
 def list_some(names: Sequence[str]) -> str:
-    """The first names, and how many more there are."""
+    """Join up to MAX_LISTED names with commas, followed by "and N more" if needed."""
     more = f" and {len(names) - MAX_LISTED} more" if len(names) > MAX_LISTED else ""
     return ", ".join(names[:MAX_LISTED]) + more

@@ -1,4 +1,4 @@
-"""Finds the table in a file, and names everything in the file that is not part of it."""
+"""Locates the table in a file and reports any content outside it."""
 
 import re
 from collections import Counter
@@ -17,7 +17,10 @@ from samtal.importing.summary import name_rows
 from samtal.importing.workbooks import is_workbook, read_workbook
 
 MIN_KNOWN_COLUMNS = 2
-"""One is too few for a header: a cell of a title or a member can be a word such as "medlem"."""
+"""The number of known column names that make a row the header.
+
+One is not enough, because a title or data cell can contain a word such as "medlem".
+"""
 
 TOTAL = re.compile(
     r"(?:(?:del|total)?summa|totalt?|grand total)(?: antal.*)?[: 0-9]*", re.IGNORECASE
@@ -27,7 +30,7 @@ PERSONAL_VALUE = re.compile(r"@|[0-9]{6}")
 
 @dataclass(frozen=True)
 class Layout:
-    """What the user says about a file. None is detected."""
+    """The file layout given by the user. Values that are None are auto-detected."""
 
     encoding: str | None = None
     sheet: str | None = None
@@ -35,7 +38,7 @@ class Layout:
 
 
 class Row(NamedTuple):
-    """`number` is the one that a spreadsheet shows. A row with a `problem` has no `cells`."""
+    """A data row, numbered as in the spreadsheet. `cells` is empty if `problem` is set."""
 
     number: int
     texts: list[str]
@@ -45,7 +48,10 @@ class Row(NamedTuple):
 
 @dataclass(frozen=True)
 class Table:
-    """A column without a header has an empty name. `notes` say how the file was read."""
+    """The table found in an imported file.
+
+    A column without a header has an empty name. `notes` tell the user how the file was read.
+    """
 
     path: Path
     sheet: Sheet
@@ -91,7 +97,7 @@ class Header(NamedTuple):
 
 
 def read(path: Path, is_header: IsHeader, layout: Layout | None = None) -> Table:
-    """Raises ClickException if the file has no table, or several."""
+    """Read the table in a file. Raises ClickException unless there is exactly one."""
     layout = layout or Layout()
     sheets = (
         read_workbook(path) if is_workbook(path) else [read_csv(path, layout.encoding, is_header)]
@@ -111,7 +117,7 @@ def read(path: Path, is_header: IsHeader, layout: Layout | None = None) -> Table
 
 
 def _choose_sheet(path: Path, sheets: list[Sheet], is_header: IsHeader, layout: Layout) -> Sheet:
-    """The sheet that the user names, or the only visible one with a table."""
+    """Return the sheet chosen with --sheet, or the only visible sheet with a table."""
     if not sheets:
         raise click.ClickException(f"{path.name} is empty.")
     if layout.sheet is not None:
@@ -131,7 +137,11 @@ def _choose_sheet(path: Path, sheets: list[Sheet], is_header: IsHeader, layout: 
 
 
 def _find_header(sheet: Sheet, is_header: IsHeader, number: int | None) -> Header:
-    """Row `number`, or the one with most known columns, or else the first with several cells."""
+    """Return the header row, which is row `number` if given.
+
+    Otherwise use the row with the most known column names, or else the first row with several
+    cells.
+    """
     headers = []
     for row, cells in enumerate(islice(sheet.read_rows(), number or MAX_HEADER_ROW), start=1):
         texts = list(map(clean, cells))
@@ -146,7 +156,10 @@ def _find_header(sheet: Sheet, is_header: IsHeader, number: int | None) -> Heade
 
 
 def _check_no_records_above(path: Path, sheet: Sheet, header: Header) -> None:
-    """Sorting a list with its header moves the header in among the records."""
+    """Raise ClickException if there are data rows above the header.
+
+    This happens when a user sorts a sheet together with its header row.
+    """
     min_cells = max(sum(map(bool, header.texts)) // 2, 3)
     for number, cells in enumerate(islice(sheet.read_rows(), header.row - 1), start=1):
         if sum(map(bool, cells)) >= min_cells and any(map(PERSONAL_VALUE.search, cells)):
@@ -157,7 +170,7 @@ def _check_no_records_above(path: Path, sheet: Sheet, header: Header) -> None:
 
 
 def _number_duplicates(names: list[str]) -> list[str]:
-    """The second column "Telefon" becomes "Telefon (2)"."""
+    """Make repeated headers unique: a second "Telefon" becomes "Telefon (2)"."""
     counts: Counter[str] = Counter()
     columns = []
     for name in names:
@@ -176,7 +189,7 @@ def _sheet_notes(chosen: Sheet, sheets: list[Sheet]) -> list[str]:
 
 
 def _cell_notes(sheet: Sheet, header_row: int, columns: list[str]) -> list[str]:
-    """The rows above the header, the values below no header, and the hidden columns."""
+    """Return notes about rows above the header, unnamed columns and hidden columns."""
     above = []
     unnamed: dict[int, list[int]] = {index: [] for index, name in enumerate(columns) if not name}
     for number, cells in enumerate(sheet.read_rows(), start=1):

@@ -1,4 +1,4 @@
-"""Finds a unit by its code or name, as people write them."""
+"""Looks up a unit by its code or by common spellings of its name."""
 
 import re
 import unicodedata
@@ -19,14 +19,18 @@ AFFIXES = {
     "district": re.compile(r"^socialdemokraterna(?: i)? | (?:parti)?distrikt$"),
     "association": re.compile(r"^s föreningen | (?:s |socialdemokratiska )?förening$"),
 }
-"""Words that people add to the name of a unit, or leave out, by its kind."""
+"""Optional prefixes and suffixes of unit names, for each kind of unit."""
 
 SHORT_FORMS = {"falu": "falun"}
 CODE_WITH_NAME = re.compile(r"([0-9]{3,4}) (\D+)|(\D+) ([0-9]{3,4})")
 
 
 class UnitNames:
-    """Where a text fits several units, those of `kinds` win, and a branch wins over a district."""
+    """Resolves unit names and codes to unit codes.
+
+    If several units match, units whose kind is in `kinds` are preferred, and branches are preferred
+    to districts.
+    """
 
     def __init__(self, units: Iterable[Unit], kinds: Collection[str]) -> None:
         self._kinds = kinds
@@ -39,7 +43,10 @@ class UnitNames:
         self._suggestions: dict[str, str] = {}
 
     def code_of(self, text: str, within: str | None = None) -> str:
-        """The code of a unit in the subtree of `within`. Raises ValueError with suggestions."""
+        """Return the code of the unit that matches `text`, in the subtree of `within`.
+
+        Raises ValueError with suggestions unless exactly one unit matches.
+        """
         units = self._find(text)
         if not units:
             raise ValueError(f"No unit has this code or name. {self._suggest(_fold(text))}")
@@ -73,13 +80,14 @@ class UnitNames:
         units = [unit for unit in units if unit["kind"] in self._kinds] or units
         if any(unit["kind"] == "branch" for unit in units):
             units = [unit for unit in units if unit["kind"] != "district"]
-        # Håbo and Habo are two branches.
+        # Prefer a match with the same accents: Håbo and Habo are different branches.
         units = [
             unit
             for unit in units
             if _stem(_fold(unit["name"]), unit["kind"]) == _stem(folded, unit["kind"])
         ] or units
-        # "Lund" is the branch, not "Lunds S-förening". Two associations stay ambiguous.
+        # Prefer an exact name if a branch matches: "Lund" means the branch, not "Lunds S-förening".
+        # Two matching associations remain ambiguous.
         branches = [unit for unit in units if unit["kind"] == "branch"]
         exact = [unit for unit in units if _fold(unit["name"]) == folded]
         return exact if branches and exact else units
@@ -109,7 +117,7 @@ def _fold(text: str) -> str:
 
 
 def _stem(folded: str, kind: str) -> str:
-    """The name without the words for its kind, and without a genitive s."""
+    """Strip affixes such as "kommun" and the genitive s from a unit name."""
     name = AFFIXES[kind].sub("", folded) if kind in AFFIXES else folded
     return SHORT_FORMS.get(name, name).removesuffix("s")
 

@@ -1,4 +1,4 @@
-"""Creates the national wheel of this year and the next, with the templates of its activities."""
+"""Creates the national activity wheel and its templates for this year and the next."""
 
 import time
 import tomllib
@@ -25,7 +25,7 @@ Template = dict[str, Any]
 
 
 def read_templates(file: Path = STARTER) -> list[Template]:
-    """The templates of a TOML file. Raises ClickException if it isn't valid."""
+    """Read the templates from a TOML file. Raises ClickException if the file is invalid."""
     try:
         document = tomllib.loads(file.read_text(encoding="utf-8-sig"))
     except (tomllib.TOMLDecodeError, UnicodeDecodeError) as error:
@@ -71,7 +71,7 @@ def _is_period(months: object) -> bool:
 
 
 def material_of(template: Template) -> str:
-    """The Swedish text, followed by the English one if there is one."""
+    """Return the template's Swedish material, followed by the English version if any."""
     texts = [template["material"].strip()]
     if "material_en" in template:
         texts.append(f"## {template.get('title_en', 'In English')}")
@@ -80,7 +80,7 @@ def material_of(template: Template) -> str:
 
 
 def wait_for_organisation(client: Client) -> None:
-    """Wait until campaign has the units, which it gets from membership."""
+    """Wait until the campaign service has received the units from the membership service."""
     deadline = time.monotonic() + ORGANISATION_TIMEOUT_SECONDS
     while client.get("campaign", "/health/ready")["units"] == 0:
         if time.monotonic() > deadline:
@@ -91,8 +91,9 @@ def wait_for_organisation(client: Client) -> None:
 
 
 def create(client: Client, templates: list[Template], today: date) -> int:
-    """Create and publish the wheel, once; returns the number of its entries."""
-    # The templates first: if one is refused, there is no half wheel that `--first` would keep.
+    """Create and publish the wheel idempotently, and return the number of entries."""
+    # Create the templates first, so that a rejected template leaves no partial wheel for `--first`
+    # to keep.
     template_ids = [_create_template(client, template) for template in templates]
     first, last = date(today.year, 1, 1), date(today.year + 1, 12, 31)
     wheel_id = uuid5(NAMESPACE, f"wheel {today.year}")
@@ -132,7 +133,7 @@ def _create_template(client: Client, template: Template) -> UUID:
 
 
 def _periods(template: Template, today: date) -> Iterator[tuple[date, date]]:
-    """The first and last days of the template's months, of those that are not over."""
+    """Yield the start and end date of each template period that has not yet ended."""
     for year in (today.year, today.year + 1):
         for first_month, last_month in template["months"]:
             end = clock.add_months(date(year, last_month, 1), 1) - timedelta(days=1)

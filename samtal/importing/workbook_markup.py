@@ -1,6 +1,9 @@
-"""Reads from the XML of .xlsx and .ods what calamine leaves out: hidden rows, errors, comments."""
+"""Reads hidden rows, error cells and comments from the XML of .xlsx and .ods files.
 
-# Expat limits the expansion of entities, and ElementTree fetches no external ones.
+The calamine library does not expose them.
+"""
+
+# Safe: Expat limits entity expansion, and ElementTree does not fetch external entities.
 # ruff: noqa: S314
 
 import re
@@ -16,7 +19,7 @@ CALC_TYPE = "{urn:org:documentfoundation:names:experimental:calc:xmlns:calcext:1
 TRUE = ("1", "true")
 
 Position = tuple[int, int]
-"""Row and column, both from 0."""
+"""A zero-based (row, column) pair."""
 
 
 @dataclass
@@ -24,13 +27,13 @@ class Markup:
     hidden_rows: list[range] = field(default_factory=list)
     hidden_columns: list[range] = field(default_factory=list)
     error_cells: list[Position] = field(default_factory=list)
-    """Also formulas that no program has calculated."""
+    """Cells that contain an error or a formula without a calculated result."""
     merged_ranges: list[tuple[Position, Position]] = field(default_factory=list)
     has_comments: bool = False
 
 
 def read_markup(path: Path) -> dict[str, Markup]:
-    """By the name of the sheet. Empty for the binary formats .xls and .xlsb."""
+    """Return each sheet's markup by sheet name. Empty for binary .xls and .xlsb files."""
     if not is_zipfile(path):
         return {}
     markup: dict[str, Markup] = {}
@@ -46,7 +49,7 @@ def read_markup(path: Path) -> dict[str, Markup]:
 
 
 def _xlsx_parts(archive: ZipFile) -> Iterator[tuple[str, str]]:
-    """The name of each sheet, and of its file in the archive."""
+    """Yield each sheet's name and the path of its XML file in the archive."""
     relations = fromstring(archive.read("xl/_rels/workbook.xml.rels"))
     targets = {relation.attrib["Id"]: relation.attrib["Target"] for relation in relations}
     for sheet in fromstring(archive.read("xl/workbook.xml")).iterfind("{*}sheets/{*}sheet"):
@@ -82,7 +85,7 @@ def _xlsx_errors(row: Element) -> Iterator[int]:
 
 
 def _column_index(reference: str) -> int:
-    """AA7 is 26."""
+    """Return the zero-based column index of a cell reference: AA7 gives 26."""
     number = 0
     for letter in re.findall("[A-Z]", reference):
         number = number * 26 + ord(letter) - ord("A") + 1
@@ -121,7 +124,10 @@ def _read_ods_cells(element: Element, row: int, markup: Markup) -> None:
 
 
 def _following(previous: range, element: Element, axis: str) -> range:
-    """The rows or columns of an element, which may stand for several equal ones."""
+    """Return the range of row or column indexes that the element covers after `previous`.
+
+    ODS stores a run of identical rows or columns as one element.
+    """
     repeated = int(element.get(f"{TABLE}number-{axis}-repeated", 1))
     return range(previous.stop, previous.stop + repeated)
 

@@ -15,14 +15,14 @@ from samtal.importing.summary import list_some
 from samtal.importing.workbook_markup import Markup, read_markup
 
 SIGNATURES = (b"PK\x03\x04", b"\xd0\xcf\x11\xe0")
-"""The first bytes of ZIP and of the old Excel format. Exports often have the wrong suffix."""
+"""Magic bytes of ZIP and legacy Excel files. Exports often have the wrong extension."""
 
 READ_ERRORS = (
     CalamineError,
     ParseError,
     KeyError,
     ValueError,
-    # Of a damaged archive.
+    # A damaged archive can raise any of the following.
     BadZipFile,
     EOFError,
     OSError,
@@ -31,7 +31,7 @@ READ_ERRORS = (
 )
 
 MAX_EXACT_NUMBER = 10**15
-"""Spreadsheets keep fifteen digits."""
+"""Spreadsheets store only 15 significant digits."""
 
 HIDDEN_ROW = "The row is hidden or filtered out. Show it to import it."
 NO_MARKUP = (
@@ -46,7 +46,7 @@ def is_workbook(path: Path) -> bool:
 
 
 def read_workbook(path: Path) -> list[Sheet]:
-    """The sheets that have cells. Raises ClickException."""
+    """Return the non-empty sheets. Raises ClickException if the file cannot be read."""
     try:
         with path.open("rb") as file:
             workbook = CalamineWorkbook.from_filelike(file)
@@ -93,7 +93,7 @@ def _sheet(source: CalamineSheet, markup: Markup | None, *, is_hidden: bool) -> 
 
 
 def _fill_down(rows: list[list[str]], merged: list[tuple[int, int, int]]) -> list[str]:
-    """Give each row of a merged cell its value. Returns the names of the ranges."""
+    """Copy each merged cell's value to every row it spans, and return the range names."""
     names = []
     for top, bottom, column in merged:
         if top < len(rows) and any(rows[top][column : column + 1]):

@@ -1,6 +1,7 @@
-"""Finds changes that break a published version of an event.
+"""Detects breaking changes to published event schemas.
 
-A version may only get optional fields. The feed keeps every event, so older events lack new fields.
+A published version may only gain optional fields, because the feed keeps older events that lack
+them.
 """
 
 import json
@@ -9,13 +10,13 @@ from collections.abc import Iterator, Mapping
 from samtal.published.schema import Schema
 
 ANNOTATIONS = ("$schema", "title", "description", "examples")
-"""Keywords that may change."""
+"""JSON Schema keywords that can change without breaking compatibility."""
 
 REMEDY = "Put it back, and publish the change as a new version beside this one."
 
 
 def breaking_changes(published: Mapping[str, Schema], current: Mapping[str, Schema]) -> list[str]:
-    """A message for each breaking change. Both arguments have the schemas by event type."""
+    """Return a message for each breaking change. Both arguments map event types to schemas."""
     messages = []
     for event_type, schema in published.items():
         if event_type in current:
@@ -62,7 +63,7 @@ def _describe(schema: Schema, required: bool) -> str:
 
 
 def _constraints(schema: Schema) -> Schema:
-    """The schema without annotations, and with lists in a fixed order."""
+    """Return the schema without annotations and with sorted lists, for comparison."""
     constraints: Schema = {}
     for key, value in schema.items():
         if key == "properties":

@@ -29,7 +29,7 @@ def committed_schemas(root: Path) -> dict[str, Schema]:
 
 
 def generate(root: Path, dump_yaml: Callable[[Any], str]) -> dict[Path, str]:
-    """The text of every generated file, by its path from the root."""
+    """Return the content of every generated file, keyed by its path relative to `root`."""
     events, subscribed, by_type = facts(), subscriptions(), schemas()
     document = asyncapi.document(events, by_type, subscribed, metadata.version("samtal"))
     operating = (root / OPERATING).read_text(encoding="utf-8")
@@ -45,7 +45,7 @@ def generate(root: Path, dump_yaml: Callable[[Any], str]) -> dict[Path, str]:
 
 
 def stale(root: Path, files: dict[Path, str]) -> list[Path]:
-    """The files that are missing or differ."""
+    """Return the generated files that are missing or out of date on disk."""
     return [
         path
         for path, text in files.items()

@@ -1,4 +1,4 @@
-"""Describes the log events: `log_events.csv` says what each means, and what to do about it."""
+"""Documents the log events from `log_events.csv`: each one's meaning and remedy."""
 
 import ast
 import csv
@@ -28,7 +28,7 @@ LOG_EVENTS = read_log_events()
 
 
 def logged_levels() -> dict[str, set[str]]:
-    """The events that the code logs, with their levels."""
+    """Scan the source code and return each logged event name with its log levels."""
     levels: dict[str, set[str]] = {}
     for folder in FOLDERS:
         for path in (ROOT / folder).rglob("*.py"):
@@ -40,7 +40,7 @@ def logged_levels() -> dict[str, set[str]]:
 
 
 def mismatches() -> list[str]:
-    """A message for each event that is logged but not described, or described but not logged."""
+    """Return a message for each undocumented log event and each unused table entry."""
     logged, file = logged_levels(), TABLE.relative_to(ROOT)
     return [
         *(f"{file}: {name} is missing" for name in sorted(logged.keys() - LOG_EVENTS.keys())),

@@ -29,7 +29,8 @@ def metrics() -> Iterator[Metric]:
         for value in vars(module).values():
             if isinstance(value, MetricWrapperBase):
                 (about,) = value.describe()
-                # The public `collect` names labels only in samples, and an unused metric has none.
+                # The public `collect` method exposes labels only through samples, and an unused
+                # metric has no samples.
                 labels = tuple(value._labelnames)  # noqa: SLF001
                 yield Metric(about.name, about.type, labels, about.documentation)
 

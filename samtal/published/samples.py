@@ -29,7 +29,11 @@ FORMATTED_VALUES = {
 
 
 def bodies(fact: type[Fact]) -> Iterator[bytes]:
-    """One event with all fields, one with the required fields, and one per other value."""
+    """Yield sample event bodies for an event type.
+
+    The first has all fields and the second only the required ones. Each remaining body varies one
+    field's value.
+    """
     data = schema.of(fact)
     names = [field.name for field in dataclasses.fields(fact)]  # type: ignore[arg-type]
     choices = {name: values(data["properties"][as_published(name)]) for name in names}
@@ -42,7 +46,7 @@ def bodies(fact: type[Fact]) -> Iterator[bytes]:
 
 
 def values(field: Schema) -> list[Any]:
-    """Sample values of a field: all words, and the limits of texts and numbers."""
+    """Return sample values for a field: all enum values, and string and number boundaries."""
     match field:
         case {"enum": options}:
             return list(options)

@@ -15,7 +15,7 @@ Schema = dict[str, Any]
 
 DIALECT = "https://json-schema.org/draft/2020-12/schema"
 MAX_INTEGER = 2**53 - 1
-"""Every JSON reader keeps integers up to this one exactly."""
+"""The largest integer that every JSON parser represents exactly."""
 
 SCHEMAS: dict[Any, Schema] = {
     UUID: {"type": "string", "format": "uuid"},
@@ -28,7 +28,7 @@ BOUNDED_TYPES: dict[Any, tuple[str, set[str]]] = {
     int: ("integer", {"minimum"}),
     float: ("number", {"minimum"}),
 }
-"""Types that need one of these keywords."""
+"""Types that need a constraint, with their JSON type and the keywords that qualify."""
 
 
 def of(fact: type[Fact]) -> Schema:
@@ -43,7 +43,7 @@ def of(fact: type[Fact]) -> Schema:
 
 
 def envelope() -> Schema:
-    """The schema of the CloudEvents object around the data."""
+    """Return the JSON Schema of the CloudEvents envelope."""
     text = {"type": "string", "minLength": 1}
     position = {"type": "integer", "minimum": 1, "maximum": MAX_INTEGER}
     properties = {
@@ -95,7 +95,7 @@ def _object(kind: type[Any], path: str) -> Schema:
 
 
 def _value(hint: Any, path: str) -> tuple[Schema, bool]:
-    """The schema of a value, and whether every event has it."""
+    """Return the JSON Schema for a type hint, and whether the field is required."""
     kind, keywords, is_required = _unwrap(hint)
     if kind in SCHEMAS:
         return {**SCHEMAS[kind], **keywords}, is_required
@@ -112,9 +112,9 @@ def _value(hint: Any, path: str) -> tuple[Schema, bool]:
 
 
 def _unwrap(hint: Any) -> tuple[Any, dict[str, Any], bool]:
-    """The bare type and the keywords of `Annotated[str, one_of(…)] | None`, and if it is required.
+    """Split a type hint into its bare type, its schema keywords and a required flag.
 
-    A field that was added later is not required: older events lack it.
+    A field marked as added later is not required, because older events lack it.
     """
     if typing.get_origin(hint) is typing.Annotated:
         inner, *annotations = typing.get_args(hint)

@@ -24,7 +24,7 @@ class Subscribed(NamedTuple):
 
 
 def subscriptions() -> list[Subscribed]:
-    """Every `@subscribe` of the services, sorted by type and service."""
+    """Return every `@subscribe` handler of the services, sorted by event type and service."""
     rows = [each for service in SERVICES for each in of_class(service_class(service))]
     return sorted(rows, key=lambda each: (each.event_type, each.service, each.method))
 

@@ -37,13 +37,13 @@ def command() -> None:
 @EVENTS
 @click.option("--from-start", is_flag=True, help="Start with the first event ever published.")
 def add(name: str, url: str, events: list[type[Fact]], from_start: bool) -> None:
-    """Send new events to URL, and print the secret that signs them."""
+    """Add a webhook that sends new events to URL, and print its signing secret."""
     settings = config.load(decrypts=True)
     allowed = _allowed_networks(settings)
     try:
         resolve(parse(url, allowed), allowed)
     except HostNotFound:
-        pass  # The host may get its address later: deliveries are retried for days.
+        pass  # The DNS record may be added later, and deliveries are retried for days.
     except UrlRefused as error:
         raise click.UsageError(str(error)) from error
     client = Client(settings, ["events:read"])
@@ -88,7 +88,7 @@ def list_webhooks() -> None:
 @click.option("--source", type=click.Choice(SERVICES), help="Only this service's feed.")
 @click.option("--after", type=click.IntRange(0, MAX_POSITION), help="Continue after this position.")
 def replay(name: str, source: str | None, after: int | None) -> None:
-    """Retry now, also if delivery has stopped. With --after, send events again or skip some."""
+    """Retry delivery now, even if it has stopped. Use --after to resend or skip events."""
     statement = update(FeedPosition).where(FeedPosition.webhook == name)
     if source is not None:
         statement = statement.where(FeedPosition.source == source)
@@ -107,7 +107,7 @@ def remove(name: str) -> None:
 
 @command.command("run")
 def run() -> None:
-    """Deliver events until stopped. Run only one such process."""
+    """Deliver events until stopped. Run only one instance of this command."""
     settings, stop = config.load(decrypts=True), Event()
     logging.setup(settings.log_level, settings.log_format, settings.replica, NAME)
     for number in (signal.SIGTERM, signal.SIGINT):

@@ -1,4 +1,4 @@
-"""Delivers events to webhooks, in order, and retries with growing delays."""
+"""Delivers events to webhooks in order, and retries failures with backoff."""
 
 import time
 from collections.abc import Callable, Collection, Mapping
@@ -21,17 +21,20 @@ from samtal.webhook.store import FeedPosition, Webhook
 from samtal.webhook.url_policy import Network
 
 RETRY_DELAYS_SECONDS = (5, 60, 300, 1800, 7200, 18_000, 36_000, 72_000, 86_400)
-"""Nearly three days in all. Then delivery stops until an operator replays the webhook."""
+"""The retry delays, nearly three days in total.
+
+After the last retry, delivery stops until an operator replays the webhook.
+"""
 
 PARALLEL_DELIVERIES = 20
 POLL_SECONDS = 0.5
 ERROR_PAUSE_SECONDS = 5.0
-"""After a feed or the database could not be used."""
+"""The pause after an error in reading a feed or using the database."""
 
 LOG_SUMMARY_SECONDS = 60.0
 
 ReadFeed = Callable[[str, int, str], Mapping[str, Any]]
-"""Returns a page of a source's feed after a position in an epoch."""
+"""A function that takes a source, position and epoch and returns the next feed page."""
 
 log = structlog.get_logger("samtal.webhook")
 
@@ -42,7 +45,7 @@ class Key(NamedTuple):
 
 
 class Deliverer:
-    """Only one process may run it at a time."""
+    """Delivers feed events to all webhooks. Only one process may run it at a time."""
 
     def __init__(
         self, database: Database, cipher: Cipher, read: ReadFeed, allowed: Collection[Network]
@@ -64,11 +67,11 @@ class Deliverer:
         DEDUPLICATOR.log_repeats()
 
     def deliver(self, key: Key) -> bool:
-        """Deliver the feed's next page. False if it was empty or a delivery failed."""
+        """Deliver the feed's next page. Returns False if it is empty or a delivery fails."""
         with self._database.read_only() as session:
             feed, webhook = session.get(FeedPosition, key), session.get(Webhook, key.webhook)
         if feed is None or webhook is None:
-            # The webhook was removed a moment ago.
+            # The webhook was removed concurrently.
             return False
         events = self._read(key.source, feed.position, feed.epoch)["items"]
         for event in events:
@@ -104,7 +107,7 @@ class Deliverer:
             while not stop.is_set() and self.deliver(key):
                 pass
         except Exception as error:
-            # The pool would hide the error.
+            # Log the error here, because the thread pool would swallow it.
             message = type(error).__name__
             if isinstance(error, click.ClickException):
                 message = error.message
@@ -117,7 +120,7 @@ class Deliverer:
         retry_at = None
         if not stopped:
             retry_at = clock.now() + timedelta(seconds=RETRY_DELAYS_SECONDS[failures - 1])
-        # The column has 200 characters, and a host name can be longer.
+        # Truncate the error to fit the column, because it can contain a long host name.
         self._update(feed, failures=failures, retry_at=retry_at, error=str(error)[:200])
         log.warning(
             "webhook_failed",
@@ -136,7 +139,10 @@ class Deliverer:
         return updated
 
     def _update(self, feed: FeedPosition, **values: Any) -> bool:
-        """False, without any change, if the operator has moved the position meanwhile."""
+        """Update the feed position row and return whether it was updated.
+
+        The update is skipped if an operator has changed the position since it was read.
+        """
         statement = update(FeedPosition).where(
             FeedPosition.webhook == feed.webhook,
             FeedPosition.source == feed.source,

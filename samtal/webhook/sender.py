@@ -1,4 +1,4 @@
-"""Sends one event to one URL: a CloudEvent over HTTP, signed as Standard Webhooks defines."""
+"""Posts one CloudEvent to a webhook URL, with a Standard Webhooks signature."""
 
 import hmac
 import ssl
@@ -20,11 +20,11 @@ from samtal.webhook.url_policy import Network, UrlRefused, parse, resolve
 SECRET_PREFIX = "whsec_"  # noqa: S105
 TIMEOUT = Timeout(connect=5, read=15)
 RESPONSE_SECONDS = 15.0
-"""Time for the whole header of a response. The timeout above only limits each read."""
+"""The total time allowed for the response headers. TIMEOUT only limits each read."""
 
 
 class _TimedConnection:
-    """Mixin for connections that are cut when the response takes too long."""
+    """Connection mixin that shuts down the socket if the response takes too long."""
 
     sock: Any
 
@@ -46,7 +46,7 @@ class _TlsConnection(_TimedConnection, HTTPSConnection):
 
 
 class SendFailed(Exception):
-    """The other system did not accept the event. `gone` if it wants no more events."""
+    """The receiver did not accept the event. `gone` is true if it returned 410 Gone."""
 
     def __init__(self, reason: str, *, gone: bool = False) -> None:
         super().__init__(reason)
@@ -54,9 +54,9 @@ class SendFailed(Exception):
 
 
 def send(url: str, secret: str, event: Mapping[str, Any], allowed: Collection[Network]) -> None:
-    """Send the event. Raises SendFailed unless the status is 200 to 299.
+    """Send the event. Raises SendFailed unless the response status is 2xx.
 
-    Redirects count as failures, since the new URL would escape the policy.
+    Redirects count as failures, because following them would bypass the URL policy.
     """
     body = orjson.dumps(event)
     try:
@@ -71,7 +71,7 @@ def send(url: str, secret: str, event: Mapping[str, Any], allowed: Collection[Ne
 
 
 def sign(secret: str, event_id: str, instant: datetime, body: bytes) -> dict[str, str]:
-    """The request's headers.
+    """Return the request headers, including the Standard Webhooks signature.
 
     https://github.com/standard-webhooks/standard-webhooks/blob/main/spec/standard-webhooks.md
     """
@@ -92,7 +92,7 @@ def _post(url: str, body: bytes, headers: dict[str, str], allowed: Collection[Ne
     address = resolve(parts, allowed)
     pool = HTTPConnectionPool(address, parts.port or 80)
     if parts.scheme == "https":
-        # The connection goes to the address, and the certificate must be the host's.
+        # Connect to the checked IP address, but verify the certificate against the host name.
         context = ssl.create_default_context()
         context.load_verify_locations(certifi.where())
         pool = HTTPSConnectionPool(
@@ -112,7 +112,7 @@ def _post(url: str, body: bytes, headers: dict[str, str], allowed: Collection[Ne
             retries=False,
             redirect=False,
             timeout=TIMEOUT,
-            # Nothing reads the response's body.
+            # The response body is not needed.
             preload_content=False,
         )
         response.close()

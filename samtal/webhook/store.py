@@ -1,4 +1,4 @@
-"""The webhooks and their positions in the feeds, in a database of their own."""
+"""Stores webhooks and their feed positions in a separate database."""
 
 from collections.abc import Sequence
 from datetime import datetime
@@ -15,7 +15,10 @@ CREATE_TABLES_LOCK = 1
 
 
 class Webhook(Base):
-    """`events` has the types to send. `secret` is encrypted with the data key."""
+    """A registered webhook.
+
+    `events` lists the event types to send. `secret` is encrypted with the data key.
+    """
 
     __tablename__ = "webhook"
 
@@ -26,7 +29,7 @@ class Webhook(Base):
 
 
 class FeedPosition(Base):
-    """The last event of a feed that a webhook accepted, and the failures of the next one."""
+    """A webhook's position in one event feed, and the retry state of the next event."""
 
     __tablename__ = "webhook_place"
 
@@ -40,7 +43,7 @@ class FeedPosition(Base):
 
     @property
     def is_stopped(self) -> bool:
-        """Whether delivery waits for `samtal webhook replay`."""
+        """Whether delivery has stopped until an operator runs `samtal webhook replay`."""
         return self.failures > 0 and self.retry_at is None
 
 
@@ -56,14 +59,18 @@ def open_database(settings: Config) -> Database:
 
 
 def exists(settings: Config) -> bool:
-    """Whether the database has its tables. Creates nothing, and may raise SQLAlchemyError."""
+    """Return whether the webhook tables exist, without creating them.
+
+    May raise SQLAlchemyError.
+    """
     if settings.embedded and not (settings.home / f"{NAME}.db").exists():
         return False
     database = Database(settings.database(NAME), NAME)
     try:
         return inspect(database.engine).has_table(Webhook.__tablename__)
     except OperationalError as error:
-        # The database or its user is missing. Before a connection, PostgreSQL gives no error code.
+        # The database or its user is missing. Match the text, because PostgreSQL gives no error
+        # code for a failed connection.
         if "does not exist" in str(error):
             return False
         raise

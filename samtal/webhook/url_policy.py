@@ -1,4 +1,4 @@
-"""Decides which URLs a webhook may use: HTTPS to public addresses, or the configured networks."""
+"""Restricts webhook URLs to public HTTPS addresses and explicitly allowed networks."""
 
 import socket
 from collections.abc import Collection
@@ -10,15 +10,15 @@ GLOBAL_UNICAST = IPv6Network("2000::/3")
 
 
 class UrlRefused(Exception):
-    """The text says why."""
+    """The URL is not allowed as a webhook target. The message gives the reason."""
 
 
 class HostNotFound(UrlRefused):
-    """The host has no address at the moment."""
+    """The host name does not currently resolve."""
 
 
 def parse(url: str, allowed: Collection[Network]) -> SplitResult:
-    """The parts of the URL, which needs `https` unless some networks are allowed."""
+    """Validate and split the URL. Plain HTTP is accepted only if `allowed` has networks."""
     try:
         parts = urlsplit(url)
         port = parts.port
@@ -32,10 +32,10 @@ def parse(url: str, allowed: Collection[Network]) -> SplitResult:
 
 
 def resolve(parts: SplitResult, allowed: Collection[Network]) -> str:
-    """The IP address to connect to.
+    """Resolve the host and return the IP address to connect to.
 
-    Connect to this address, not to the name: the name can resolve to another one next time. All
-    addresses of the name must be in an allowed network, or be public and use TLS.
+    Connect to this address instead of the host name, to prevent DNS rebinding. Every resolved
+    address must be in an allowed network, or be public and use TLS.
     """
     host = str(parts.hostname)
     try:
@@ -57,6 +57,6 @@ def _is_public(address: IPv4Address | IPv6Address) -> bool:
     if isinstance(address, IPv6Address) and (
         address not in GLOBAL_UNICAST or address.sixtofour or address.teredo
     ):
-        # The address may stand for a private one of IPv4.
+        # The IPv6 address may embed a private IPv4 address.
         return False
     return address.is_global and not address.is_multicast

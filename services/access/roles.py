@@ -21,11 +21,11 @@ ROLES = {
 }
 
 POSTS = ("welcome_officer", "programme_officer")
-"""Roles that come with a post in the register, and end when the post ends."""
+"""Roles that require a post in the membership register, and end when the post ends."""
 
 
 RESPONDENT = "campaign:answer"
-"""The scope of a member who opens a consultation link. No role has it."""
+"""The scope granted by a consultation link. No role includes it."""
 
 
 def require_role(caller: Caller, role: str) -> None:
@@ -34,7 +34,10 @@ def require_role(caller: Caller, role: str) -> None:
 
 
 def require_scopes(caller: Caller, scopes: str) -> None:
-    """Raise Forbidden unless the caller has all these scopes, and so may grant them."""
+    """Raise Forbidden unless the caller may grant these scopes.
+
+    The caller's token must have every scope and be valid for all services.
+    """
     for scope in scopes.split():
         caller.require(scope)
     if caller.sources is not None:

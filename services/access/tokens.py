@@ -1,4 +1,4 @@
-"""Tokens that access signs for people."""
+"""Tokens that the access service signs for users."""
 
 from infra.errors import Unavailable
 from infra.security.secrets import Secrets

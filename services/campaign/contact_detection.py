@@ -7,10 +7,11 @@ from stdnum import luhn
 
 REGION = "SE"
 
-# One character before the @ is enough, and keeps the search linear in long texts.
+# Matching only one character before the @ keeps the search linear in long texts.
 EMAIL = re.compile(r"[^\s@]@[^\s@]+\.[^\s@]")
 
-# Year, month, day (plus 60 in a coordination number), four digits; the century is optional.
+# The format is year, month, day and four digits, with an optional century. A coordination number
+# adds 60 to the day.
 PERSONAL_NUMBER = re.compile(
     r"(?<!\d)(?:\d\d)?(\d\d(?:0[1-9]|1[0-2])(?:[06][1-9]|[1278]\d|[39][01]))[ +-]?(\d{4})(?!\d)"
 )
@@ -19,11 +20,14 @@ UUID_PATTERN = re.compile(r"\b[0-9a-f]{8}-(?:[0-9a-f]{4}-){3}[0-9a-f]{12}\b", re
 MIN_PHONE_DIGITS = 7
 
 MAX_INVALID_PHONES = 200
-"""Then the search ends, so that a long text full of digits takes milliseconds."""
+"""The search stops after this many invalid phone numbers, so long texts stay fast."""
 
 
 def find_contact_details(text: str) -> str | None:
-    """The kind of contact detail in the text, such as "a telephone number"; None without one."""
+    """Return the kind of contact detail in the text, or None if there is none.
+
+    The kind is a phrase for an error message, such as "a telephone number".
+    """
     if EMAIL.search(text):
         return "an e-mail address"
     # The digits of a UUID can look like a telephone number.

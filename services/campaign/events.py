@@ -2,4 +2,4 @@ from infra.events.event import Fact
 
 
 class CampaignFact(Fact, source="campaign"):
-    """Anything that happened in campaign."""
+    """Base class for the events that the campaign service publishes."""

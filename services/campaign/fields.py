@@ -10,7 +10,7 @@ from infra.validation.fields import Text
 from services.campaign.contact_detection import find_contact_details
 
 FIRST_DAY = date(2015, 1, 1)
-"""The first day that a request may name."""
+"""The earliest date that a request may contain."""
 
 FIRST_INSTANT = datetime(2015, 1, 1, tzinfo=STOCKHOLM)
 
@@ -20,7 +20,7 @@ WORDS = rf"^{LETTER}+(?:[ -]{LETTER}+)*\Z"
 
 
 class ImpersonalText(Text):
-    """A text or an opaque reference without contact details and personal numbers."""
+    """A text field that rejects contact details and personal identity numbers."""
 
     def __init__(self, low: int = 1, high: int = 200, **kwargs: Any) -> None:
         super().__init__(low, high, **kwargs)
@@ -34,7 +34,7 @@ def _check_impersonal(text: str) -> None:
 
 
 class TopicWord(Text):
-    """A topic of one or more words. It is published, so it has letters only."""
+    """A topic of one or more words. Only letters are allowed, because topics are published."""
 
     def __init__(
         self, pattern: str = WORDS, error: str = "Write a word or a few, in letters."

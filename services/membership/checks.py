@@ -1,4 +1,4 @@
-"""The check of units that several features share."""
+"""Unit checks that several features share."""
 
 from collections.abc import Callable, Collection
 
@@ -12,18 +12,18 @@ Reaches = Callable[[str], bool]
 
 
 CheckReach = Callable[[str], None]
-"""Raises Forbidden for a unit that the caller does not reach."""
+"""Raises Forbidden if the caller may not act in the unit."""
 
 
 def reaches_all(_: str) -> bool:
-    """The reach of the whole organisation."""
+    """Allow every unit, as a party-wide token does."""
     return True
 
 
 def check_open_unit(
     tree: Tree, code: str, kinds: Collection[str] = ACTIVE_KINDS, field: str = "unit"
 ) -> None:
-    """The unit must be open, and of one of these kinds."""
+    """Raise Invalid unless the unit is open and its kind is in `kinds`."""
     node = tree.check_known(code, field)
     if node.kind not in kinds:
         raise invalid(field, f"Use a unit of one of these kinds: {', '.join(kinds)}.")

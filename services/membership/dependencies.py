@@ -15,7 +15,7 @@ from services.membership.personal_data.vault import Vault, Vaults, check_key
 
 
 class VaultsProvider(DependencyProvider):
-    """`self.vaults`: opens the vault of personal data with the installation's keys."""
+    """Provides `self.vaults`, which opens the vault with the configured keys."""
 
     def setup(self) -> None:
         self._vaults = Vaults(Cipher(self.container.settings.secrets.data_keys))
@@ -25,7 +25,10 @@ class VaultsProvider(DependencyProvider):
 
 
 class TreeProvider(DependencyProvider):
-    """`self.tree`: the unit tree as committed; membership owns it and needs no copy."""
+    """Provides `self.tree`, the committed unit tree.
+
+    Membership owns the tree, so it needs no replica.
+    """
 
     def setup(self) -> None:
         self._tree = VersionCache(load_tree)
@@ -35,7 +38,7 @@ class TreeProvider(DependencyProvider):
 
 
 class MembershipRoutesBase(Service):
-    """The vault, and the unit tree that membership owns."""
+    """Base class that gives routes the vault and the unit tree."""
 
     vaults = VaultsProvider()
     tree = TreeProvider()
@@ -45,11 +48,14 @@ class MembershipRoutesBase(Service):
         check_key(session, Cipher(settings.secrets.data_keys))
 
     def open_vault(self) -> Vault:
-        """Call it before a transaction begins: the first call may need one of its own."""
+        """Open the vault of personal data.
+
+        Call this outside a transaction, because the first call may start its own.
+        """
         vault: Vault = self.vaults.open(self.database, context.current().sender or "")
         return vault
 
     def unit_tree(self, session: Session, *, lock: bool = False) -> Tree:
-        """The organisation as committed; with `lock`, it does not change before the commit."""
+        """Return the unit tree. With `lock`, the tree cannot change until the commit."""
         tree: Tree = self.tree.get(session, lock=lock)
         return tree

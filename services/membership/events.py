@@ -2,4 +2,4 @@ from infra.events.event import Fact
 
 
 class MembershipFact(Fact, source="membership"):
-    """Base of membership's events."""
+    """Base class for the membership service's events."""

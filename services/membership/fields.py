@@ -16,7 +16,7 @@ from services.membership.personal_data.normalisation import (
     normalise_phone,
 )
 
-# Instants at the very ends of the calendar have no counterpart in UTC.
+# Instants near the minimum or maximum date overflow when converted to UTC.
 CONSENT_PERIOD = validate.Range(
     datetime(1900, 1, 1, tzinfo=UTC),
     datetime(9000, 1, 1, tzinfo=UTC),
@@ -27,11 +27,14 @@ CONSENT_PERIOD = validate.Range(
 REPLACED_WORDS = {**ALIASES, "mänskliga rättigheter": "mänskliga_rättigheter"}
 
 SEPARATORS = r"\s\u2010-\u2015\u2212\-"
-"""Spaces and dashes, also those of word processors."""
+"""Whitespace and dashes, including the Unicode dashes that word processors insert."""
 
 
 class NormalisedText(PatternText):
-    """A text that is stored in the form `normalise` returns; it raises ValueError for bad ones."""
+    """A text field whose value is passed through `normalise`.
+
+    `normalise` must raise ValueError for invalid input.
+    """
 
     def __init__(
         self, pattern: str, normalise: Callable[[str], str], error: str, high: int, **kwargs: Any
@@ -70,11 +73,11 @@ class PersonalNumber(NormalisedText):
 
 
 def current_word(word: str) -> str:
-    """The word that replaces an old one."""
+    """Return the replacement for an obsolete vocabulary term, or the term itself."""
     return REPLACED_WORDS.get(word, word)
 
 
 def text_list(load_default: Any = list) -> Items:
-    """Words of the vocabulary. Old ones are stored as the words that replaced them."""
+    """Return a field for a list of vocabulary terms that replaces obsolete terms."""
     word = Text(high=50, post_load=current_word)
     return Items(word, 20, distinct=True, load_default=load_default)

@@ -1,4 +1,4 @@
-"""Membership: the organisation, its members and the tasks they hold."""
+"""The membership service: the organisation, its members and their tasks."""
 
 from services.membership.assignments.routes import AssignmentRoutes
 from services.membership.commitments.handlers import CommitmentHandlers
@@ -60,6 +60,6 @@ class MembershipService(
     FollowUpRoutes,
     HarassmentRoutes,
 ):
-    """Hosts the features of membership."""
+    """The membership service, composed of each feature's routes, handlers and jobs."""
 
     name = "membership"

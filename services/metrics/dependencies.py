@@ -1,4 +1,4 @@
-"""How far the counters lag behind the events, for every response."""
+"""Provides the counters' event lag, which is reported in responses."""
 
 from contextlib import suppress
 from functools import partial
@@ -16,7 +16,7 @@ REFRESH_SECONDS = 5.0
 
 
 class LagProvider(DependencyProvider):
-    """`self.lag_watch`: measures the lag every few seconds, from its first use on."""
+    """Provides `self.lag_watch`, which polls the lag every few seconds after first use."""
 
     runner = SubscriptionRunner()
 
@@ -32,7 +32,8 @@ class LagProvider(DependencyProvider):
 
 def _refresh(watch: LagWatch) -> None:
     while True:
-        # Without the database, no response tells the lag either.
+        # Database errors can be ignored here: requests that report the lag fail during an outage
+        # anyway.
         with suppress(*DATABASE_ERRORS):
             watch.look()
         eventlet.sleep(REFRESH_SECONDS)

@@ -1,7 +1,7 @@
-"""The base of metrics' events."""
+"""The base class for events that the metrics service publishes."""
 
 from infra.events.event import Fact
 
 
 class MetricsFact(Fact, source="metrics"):
-    """Anything that happened in metrics."""
+    """An event published by the metrics service."""

@@ -1,4 +1,4 @@
-"""The base of training's events."""
+"""The base class for the training service's events."""
 
 from infra.events.event import Fact
 

@@ -25,5 +25,6 @@ class TrainingService(
     UnitHandlers,
 ):
     name = "training"
-    # A join takes ten times as long as other events, and requests wait for a batch.
+    # Keep batches small: a join event takes ten times as long as others, and requests wait while a
+    # batch runs.
     batch_size = 500

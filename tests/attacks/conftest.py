@@ -1,4 +1,4 @@
-"""The attacks are sent to the shared systems, with the good requests of the contract's tests."""
+"""Fixtures for the attack tests, which reuse the contract tests' systems and requests."""
 
 from tests.contract.conftest import api, given, givens, stored, unchanged
 

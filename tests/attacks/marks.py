@@ -1,4 +1,4 @@
-"""People whose data can be told from everybody else's, and a search for it in whatever came out."""
+"""Test people with unique marker values, and a search for those markers in any output."""
 
 import os
 import random
@@ -14,11 +14,11 @@ from uuid import uuid4
 
 LETTERS = 12
 FIRST_DAY, DAYS = date(1931, 1, 1), 3650
-"""Nothing else in the tests is of these years."""
+"""The range of birth dates. No other test data uses these years."""
 
 
 class Person:
-    """Somebody with marks of their own in all that is personal."""
+    """A test person with a unique, searchable marker in every personal field."""
 
     def __init__(self, chance: random.Random) -> None:
         self.given, self.family, self.mailbox, self.host, self.union = (
@@ -32,7 +32,7 @@ class Person:
         self.email = f"{self.mailbox}@{self.host}.se"
 
     def joining(self, unit: str, **changes: Any) -> dict[str, Any]:
-        """A body to join with."""
+        """Return a request body that registers this person as a member."""
         body = {
             "id": str(uuid4()),
             "unit": unit,
@@ -43,7 +43,7 @@ class Person:
         return {**body, **changes}
 
     def personal(self) -> dict[str, Any]:
-        """What is personal of a body."""
+        """Return the personal fields of a request body."""
         return {
             "name": self.name,
             "email": self.email,
@@ -54,22 +54,22 @@ class Person:
         }
 
     def marks(self) -> list[str]:
-        """What tells of this person and of nothing else, in small letters."""
+        """Return the lowercase strings that identify only this person."""
         digits = self.phone.replace("-", "").replace(" ", "")
         number = self.number.replace("-", "")
         words = [self.given, self.family, self.mailbox, self.host, self.union]
-        # The end of the number and of the phone alone is in every way of writing them.
+        # Omit the prefixes, so that the phone and personal numbers match in any format.
         numbers = [self.phone, digits[1:], number[2:], self.number[2:], self.born.isoformat()]
         return [*words, *numbers]
 
 
 def word(chance: random.Random) -> str:
-    """A word that nobody else has."""
+    """Return a random word that is long enough to be unique."""
     return "".join(chance.choices(string.ascii_lowercase, k=LETTERS))
 
 
 def personal_number(born: date, chance: random.Random) -> str:
-    """A personal number of that day with a right checksum, `19310102-1234`."""
+    """Return a personal number with a valid checksum, formatted as `19310102-1234`."""
     serial = f"{chance.randrange(1000):03}"
     digits = f"{born:%y%m%d}{serial}"
     doubled = (int(digit) * (2 - index % 2) for index, digit in enumerate(digits))
@@ -78,7 +78,7 @@ def personal_number(born: date, chance: random.Random) -> str:
 
 
 class Search:
-    """Looks for marks as they are, in capitals, in UTF-16, as hexadecimal digits and in base64."""
+    """Searches for markers in plain text, uppercase, UTF-16, hexadecimal and base64."""
 
     def __init__(self, marks: Iterable[str]) -> None:
         self._plain: dict[bytes, str] = {}
@@ -90,44 +90,44 @@ class Search:
                 self._exact |= dict.fromkeys(in_base64(text), mark)
 
     def __call__(self, data: bytes | str) -> set[str]:
-        """Which of the marks are in `data`."""
+        """Return the markers that occur in `data`."""
         raw = data.encode() if isinstance(data, str) else data
         small = raw.lower()
-        found = {mark for form, mark in self._plain.items() if form in small}
-        return found | {mark for form, mark in self._exact.items() if form in raw}
+        matches = {mark for form, mark in self._plain.items() if form in small}
+        return matches | {mark for form, mark in self._exact.items() if form in raw}
 
     def in_files(self, folder: Path, called: str = "*") -> dict[str, set[str]]:
-        """Which of the marks are in which files below a folder, in their names too."""
-        found: dict[str, set[str]] = defaultdict(set)
+        """Return the markers found in each file under `folder`, including in file names."""
+        matches: dict[str, set[str]] = defaultdict(set)
         for path in folder.rglob(called):
-            found[str(path.relative_to(folder))] |= self(path.name)
+            matches[str(path.relative_to(folder))] |= self(path.name)
         for forms, as_small in ((self._plain, True), (self._exact, False)):
             for name, form in _grep(folder, called, forms, as_small):
-                found[str(Path(name).relative_to(folder))].add(forms[form])
-        return {name: marks for name, marks in found.items() if marks}
+                matches[str(Path(name).relative_to(folder))].add(forms[form])
+        return {name: marks for name, marks in matches.items() if marks}
 
 
 def _grep(
     folder: Path, called: str, forms: Iterable[bytes], as_small: bool
 ) -> Iterator[tuple[str, bytes]]:
-    """The files that hold one of the forms, and which: grep looks for all of them at once."""
+    """Yield (file name, matched form) for each match, using a single grep call."""
     options = ["-raoFZ", "--file=-", f"--include={called}", *(["-i"] if as_small else [])]
-    done = subprocess.run(
+    result = subprocess.run(
         ["grep", *options, str(folder)],
         input=b"\n".join(forms),
         capture_output=True,
         env={**os.environ, "LC_ALL": "C"},
         check=False,
     )
-    assert done.returncode < 2, done.stderr
-    for line in done.stdout.splitlines():
+    assert result.returncode < 2, result.stderr
+    for line in result.stdout.splitlines():
         name, _, form = line.partition(b"\0")
         yield os.fsdecode(name), form.lower() if as_small else form
 
 
 def in_base64(text: bytes) -> Iterator[bytes]:
-    """What of `text` shows in base64, wherever in a longer text it begins."""
+    """Yield the base64 encoding of `text` for each of the three possible byte alignments."""
     for before in range(3):
         whole = b64encode(b"\0" * before + text).rstrip(b"=")
-        # The ends share their characters with what is beside them.
+        # Trim both ends, because those characters also depend on the neighbouring bytes.
         yield whole[(0, 2, 3)[before] : -1]

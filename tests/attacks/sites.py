@@ -1,4 +1,4 @@
-"""Samtal in each of its modes, alone on its servers, and whatever it says to others kept."""
+"""Isolated installations of Samtal, in embedded and real mode, that record all output."""
 
 import json
 import random
@@ -21,17 +21,18 @@ from tests.gateway import gateway
 from tests.servers import free_ports, postgres, rabbitmq
 
 Place = tuple[Path, str]
-"""A folder, and what the files in it are called."""
+"""A folder and a glob pattern for the files in it."""
 
 SUBSCRIBER = "subscriber"
-"""A queue that gets every event."""
+"""The name of a queue that receives every event."""
 
 
 @dataclass
 class Site:
-    """Samtal in one of its modes, alone on its servers, and all that it said to others.
+    """An isolated installation of Samtal and its recorded output.
 
-    `running` is searched before the stop, `stopped` after it; `control` must be found in each.
+    `running` lists the files to search before shutdown, and `stopped` those to search afterwards.
+    The `control` marker must be found in each location, to prove that the search works.
     """
 
     system: System
@@ -50,37 +51,37 @@ class Site:
     def ask(
         self, method: str, service: str, path: str, data: Any = None, **headers: str
     ) -> requests.Response:
-        """One request; `data` is sent as it is if it is bytes, or else as JSON."""
+        """Send a request. Bytes in `data` are sent unchanged, and other values as JSON."""
         body = data if isinstance(data, bytes) or data is None else json.dumps(data).encode()
-        given = {"Content-Type": "application/json", "X-Request-Id": self.control}
-        given["Authorization"] = f"Bearer {self.system.token()}"
+        default_headers = {"Content-Type": "application/json", "X-Request-Id": self.control}
+        default_headers["Authorization"] = f"Bearer {self.system.token()}"
         named = {name.replace("_", "-"): value for name, value in headers.items()}
         url = self.system.url(service) + path
         if self.gateway_url and path != "/prometheus":
             url = f"{self.gateway_url}/{service}{path}"
-        return requests.request(method, url, data=body, headers=given | named, timeout=60)
+        return requests.request(method, url, data=body, headers=default_headers | named, timeout=60)
 
     def tell(self, *args: Any, **headers: str) -> requests.Response:
-        """One request whose answer may hold nothing personal."""
-        answer = self.ask(*args, **headers)
-        assert answer.status_code < 500 or answer.status_code == 503, answer.text
-        self.said += [answer.text, str(answer.headers)]
-        return answer
+        """Send a request and record the response, which must contain no personal data."""
+        response = self.ask(*args, **headers)
+        assert response.status_code < 500 or response.status_code == 503, response.text
+        self.said += [response.text, str(response.headers)]
+        return response
 
     def run(self, *arguments: str, ok: bool = True) -> None:
-        """One command to its end."""
-        done = fork_server.samtal(arguments, self.home, self.env, ok=ok)
-        self.said += [done.stdout, done.stderr]
+        """Run a `samtal` command and record its output."""
+        result = fork_server.samtal(arguments, self.home, self.env, ok=ok)
+        self.said += [result.stdout, result.stderr]
 
     @property
     def unit(self) -> str:
-        """The code of the unit where the people are."""
+        """The code of the unit that the test people belong to."""
         return f"1280-{self.control}"
 
 
 @contextmanager
 def embedded(tmp_path: Path) -> Iterator[Site]:
-    """One process, SQLite and the in-process bus."""
+    """Start an isolated site in one process, with SQLite and the in-process bus."""
     home = tmp_path / "home"
     running = fork_server.start(SERVICES, home)
     try:
@@ -100,7 +101,7 @@ def embedded(tmp_path: Path) -> Iterator[Site]:
 
 @contextmanager
 def real(tmp_path: Path) -> Iterator[Site]:
-    """One process per service behind the gateway, with their own RabbitMQ and PostgreSQL."""
+    """Start one process per service, with a dedicated gateway, RabbitMQ and PostgreSQL."""
     home = tmp_path / "home"
     ports = dict(zip(SERVICES, free_ports(len(SERVICES)), strict=True))
     with rabbitmq() as broker, postgres() as server, ExitStack() as stack:
@@ -165,7 +166,7 @@ def subscribe(uri: str) -> None:
 
 
 def deliveries(uri: str) -> Iterator[str]:
-    """What the broker delivers to that queue, with all properties."""
+    """Yield each message in the subscriber queue as text, including its properties."""
     with pika.BlockingConnection(pika.URLParameters(uri)) as connection:
         channel = connection.channel()
         while (message := channel.basic_get(SUBSCRIBER, auto_ack=True))[0]:

@@ -1,4 +1,4 @@
-"""Whoever has the link of a consultation reads and answers that one, and can do nothing else."""
+"""A consultation link only allows reading and answering that one consultation."""
 
 from uuid import uuid4
 
@@ -7,14 +7,14 @@ from tests.contract.given import Given
 
 
 def token_of_a_link(given: Given, consultation_id: str) -> str:
-    """The token of a new link for a new member."""
+    """Create a member and a consultation link, and return the link's token."""
     body = {"consultation_id": consultation_id, "member_ids": [given.known_member()]}
     call = given.api.system.call
     key = call("POST", "access", "/consultation-links", body).json()["links"][0]["key"]
     return str(call("POST", "access", "/consultation-links/token", {"key": key}).json()["token"])
 
 
-def test_the_token_of_a_link_opens_no_other_route(given: Given, api: Api) -> None:
+def test_consultation_link_token_is_refused_on_other_routes(given: Given, api: Api) -> None:
     consultation_id = given.consultation()
     token = token_of_a_link(given, consultation_id)
     for op in api.operations:

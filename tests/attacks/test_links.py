@@ -1,4 +1,4 @@
-"""Attacks with links: keeping access after a withdrawal, and locking others out."""
+"""Attacks that use access links to keep access after revocation or to lock others out."""
 
 from collections.abc import Iterator
 from datetime import timedelta
@@ -13,7 +13,7 @@ from tests.access.conftest import Device
 from tests.conftest import IN_BOTH_MODES, System
 
 UNIT = "2417"
-"""Norsjö, whose posts no other test fills."""
+"""The Norsjö branch. No other test assigns posts in it."""
 
 
 def link_request(role: str, hours: int = 1, **changes: object) -> dict[str, object]:
@@ -59,7 +59,7 @@ def post_id(system: System) -> Iterator[str]:
     system.call("POST", "membership", f"/assignments/{post_id}/void", {})
 
 
-def test_leader_cannot_create_a_leaders_link(embedded: System) -> None:
+def test_leader_cannot_create_leader_link(embedded: System) -> None:
     leader = Holder(embedded, link_request("leader", 5, unit="SE"))
     response = leader.call("POST", "/links", link_request("leader"))
     assert response.status_code == 403
@@ -67,7 +67,7 @@ def test_leader_cannot_create_a_leaders_link(embedded: System) -> None:
 
 
 @pytest.mark.parametrize("kind", ["links", "sessions"])
-def test_last_token_of_a_withdrawn_leader_changes_nothing(embedded: System, kind: str) -> None:
+def test_unexpired_token_of_revoked_leader_is_refused(embedded: System, kind: str) -> None:
     leader, other = (Holder(embedded, link_request("leader", 5)) for _ in range(2))
     leader.withdraw(kind)
     responses = [
@@ -83,7 +83,7 @@ def test_last_token_of_a_withdrawn_leader_changes_nothing(embedded: System, kind
 
 @IN_BOTH_MODES
 @pytest.mark.parametrize("kind", ["links", "sessions"])
-def test_withdrawal_closes_the_browsers_and_links_of_a_phone(
+def test_revocation_cascades_to_paired_browsers_and_created_links(
     system: System, post_id: str, kind: str
 ) -> None:
     leader, browser = Holder(system, link_request("leader", 5)), Device(system)
@@ -98,7 +98,7 @@ def test_withdrawal_closes_the_browsers_and_links_of_a_phone(
 
 
 @IN_BOTH_MODES
-def test_officers_link_does_not_outlive_its_creator(system: System, post_id: str) -> None:
+def test_officer_link_cannot_outlive_creator_access(system: System, post_id: str) -> None:
     leader = Holder(system, link_request("leader", 1))
     request = link_request("programme_officer", 2, assignment_id=post_id)
     response = leader.call("POST", "/links", request)
@@ -108,7 +108,7 @@ def test_officers_link_does_not_outlive_its_creator(system: System, post_id: str
 
 @IN_BOTH_MODES
 @pytest.mark.parametrize("kind", ["links", "sessions"])
-def test_removing_a_volunteer_spares_the_same_phones_leadership(
+def test_revoking_volunteer_keeps_leader_link_usable_on_same_phone(
     system: System, post_id: str, kind: str
 ) -> None:
     leader = Holder(system, link_request("leader", 5, unit="SE"))
@@ -125,13 +125,13 @@ def test_removing_a_volunteer_spares_the_same_phones_leadership(
     assert leader.token()["role"] == "leader"
 
 
-def test_one_phone_cannot_use_up_the_codes_of_others(embedded: System) -> None:
+def test_one_phone_cannot_exhaust_device_limit_with_codes(embedded: System) -> None:
     phone = Holder(embedded, link_request("volunteer", devices=50))
     codes = [phone.post("/access/codes").json()["code"] for _ in range(3)]
     assert [Device(embedded).open(code).status_code for code in codes] == [200, 200, 409]
 
 
-def test_volunteers_token_has_the_limits_and_reads_no_goals(embedded: System) -> None:
+def test_volunteer_token_has_report_limits_and_cannot_read_goals(embedded: System) -> None:
     token = Holder(embedded, link_request("volunteer")).bearer
     for path in ("/goals?unit=SE", "/targets?unit=SE"):
         assert embedded.call("GET", "metrics", path, token=token).status_code == 403

@@ -1,14 +1,14 @@
-"""Nothing that tells who somebody is comes out of Samtal, but to those who say why.
+"""Personal data leaves Samtal only in responses to callers that state a purpose.
 
-Everything that the data of members and prospects passes through is done over HTTP and on the
-command line with people whose data is marked. So is what voters say, and what needs a key. Then
-whatever came out is searched: answers, feeds, deliveries, dead letters, metrics, log lines, and the
-files of the services, the gateway, the broker and the databases.
+The test runs every flow that handles member or prospect data, over HTTP and on the command line,
+with unique marker values. It also covers voters' comments and features that need a key. It then
+searches all output for the markers: responses, feeds, deliveries, dead letters, metrics, logs, and
+the files of the services, gateway, broker and databases.
 
-The same search must find what is known to be there: a unit's code and name, the id of a request.
-They go the very ways that a leak would go, in rows and messages of the same kind and size, so what
-lies compressed, or cut in two by the end of a page, would hide them as well; and each person's ten
-marks are written many times over.
+As a control, the search must find a marker that is used in a unit's code and name and as the
+request id. The control travels the same way as a leak would, in rows and messages of the same kind
+and size. Compression or page boundaries would therefore hide it too. Each person's ten markers are
+also written many times.
 """
 
 import json
@@ -34,12 +34,12 @@ from tests.process import eventually
 WHY = {"X-Purpose": "Granskning"}
 LEAVING = {"left_on": "2024-09-01", "reason": "own_request"}
 OUTSIDE_DATABASES = ("RabbitMQ", "RabbitMQ, stopped", "the logs", "the gateway", "the answers")
-"""Where texts are not that a unit writes for itself; its service stores them as they are."""
+"""Locations that must not contain a unit's free text. Databases store it unencrypted."""
 
 
 @pytest.fixture(params=[embedded, real], ids=["embedded", "real"])
 def site(request: pytest.FixtureRequest, tmp_path: Path) -> Iterator[Site]:
-    """Samtal in each of its modes, with a unit of our own."""
+    """An isolated Samtal in each mode, with a dedicated test unit."""
     with request.param(tmp_path) as found:
         found.system.settle()
         name = f"Kontroll {found.control}"
@@ -50,12 +50,12 @@ def site(request: pytest.FixtureRequest, tmp_path: Path) -> Iterator[Site]:
 
 
 def join_in_every_way(site: Site, person: Person, other: Person) -> str:
-    """A join that is taken, and all the ways in which one is not; the id of who joined."""
+    """Send valid, duplicate and invalid join requests, and return the new member's id."""
     body = person.joining(site.unit)
     statuses = [site.tell("POST", "membership", "/members", body).status_code for _ in "12"]
     assert statuses == [201, 200]
-    taken = site.tell("POST", "membership", "/members", {**body, "source": "union"})
-    assert taken.status_code == 409
+    conflict = site.tell("POST", "membership", "/members", {**body, "source": "union"})
+    assert conflict.status_code == 409
     for wrong in wrong_bodies(site, person):
         assert site.tell("POST", "membership", "/members", wrong).status_code in (400, 409, 422)
     items = [other.joining(site.unit), {**body, "source": "union"}, *wrong_bodies(site, person)]
@@ -66,13 +66,13 @@ def join_in_every_way(site: Site, person: Person, other: Person) -> str:
 
 
 def wrong_bodies(site: Site, person: Person) -> Iterator[Any]:
-    """Bodies to join with, each with one thing wrong, and what is no body at all."""
+    """Yield join request bodies with one invalid field each, and then malformed JSON."""
     good = person.joining(site.unit)
     for name in good:
         for value in (person.name, {person.name: person.email}, [person.number], 7):
             if name not in ("name", "id") or value != person.name:
                 yield {**good, "id": str(uuid4()), name: value}
-    # A single word in letters is told back to its sender: it is what a field is called.
+    # Avoid single words as keys: errors echo them back, because they look like field names.
     for name in (person.name, person.email, person.number, person.number.replace("-", "")):
         yield {**good, "id": str(uuid4()), name: person.phone}
     yield {**good, "union": {"organisation": person.union}}
@@ -82,7 +82,7 @@ def wrong_bodies(site: Site, person: Person) -> Iterator[Any]:
 
 
 def send_what_is_no_request(site: Site, person: Person) -> None:
-    """Marks in addresses, queries, headers, and under other types of content."""
+    """Send markers in paths, query strings, headers and unsupported content types."""
     whole = json.dumps(person.joining(site.unit)).encode()
     for kind in ("text/plain", f"application/{person.mailbox}"):
         answer = site.tell("POST", "membership", "/members", whole, Content_Type=kind)
@@ -99,7 +99,7 @@ def send_what_is_no_request(site: Site, person: Person) -> None:
 
 
 def look_and_go(site: Site, person: Person, member_id: str) -> None:
-    """Whatever else happens to a member, until they are erased."""
+    """Take a member through reads, corrections, leaving and erasure."""
     path = f"/members/{member_id}"
     for purpose in (person.email, person.phone, person.number, person.name * 20):
         headers = {"X-Purpose": purpose.encode().decode("latin-1")}
@@ -119,7 +119,7 @@ def look_and_go(site: Site, person: Person, member_id: str) -> None:
 
 
 def ask_a_prospect(site: Site, person: Person) -> None:
-    """A prospect who is registered, asked, shown, and declines."""
+    """Register a prospect, read their details, ask them to join, and record their refusal."""
     personal = person.personal()
     consent_at = clock.rfc3339(clock.now())
     body = {name: personal[name] for name in ("name", "email", "phone", "union")} | {
@@ -143,7 +143,7 @@ def ask_a_prospect(site: Site, person: Person) -> None:
 
 
 def write_texts(site: Site, person: Person, text: str) -> None:
-    """What voters say, and what a unit and its district agreed on."""
+    """Submit free text: a voter's policy input and a unit's follow-up agreement."""
     heard = {"unit": site.unit, "topic": "skola", "text": text, "from": "conversation"}
     assert site.ask("POST", "campaign", "/policy-inputs", heard).status_code == 201
     for secret in (person.phone, person.email, person.number):
@@ -155,7 +155,7 @@ def write_texts(site: Site, person: Person, text: str) -> None:
 
 
 def use_public_form(site: Site, person: Person) -> str:
-    """A curious person who leaves their details and withdraws them; returns their key."""
+    """Submit the public interest form, withdraw the submission, and return its key."""
     personal, key = person.personal(), secrets.token_urlsafe(24)
     body = {name: personal[name] for name in ("name", "email", "phone")}
     body |= {"key": key, "unit": site.unit, "wish": "join", "consent": True}
@@ -166,7 +166,7 @@ def use_public_form(site: Site, person: Person) -> str:
 
 
 def search_and_report(site: Site, person: Person, member_id: str) -> None:
-    """A search for a member by each detail, and a report of harassment that names them."""
+    """Search for a member by each personal field, then name them in a harassment report."""
     for field in ("name", "email", "phone", "personal_number"):
         search = {field: person.personal()[field]}
         assert member_id in site.ask("POST", "membership", "/members/search", search, **WHY).text
@@ -180,21 +180,21 @@ def search_and_report(site: Site, person: Person, member_id: str) -> None:
 
 
 def open_links(site: Site, member_id: str) -> list[str]:
-    """The keys of a volunteer's link and a member's link, and the secret of a session's cookie."""
+    """Open a volunteer link and a member link. Return both keys and the session secret."""
     until = clock.rfc3339(clock.now() + timedelta(days=1))
     link = {"role": "volunteer", "unit": site.unit, "until": until}
     key = site.ask("POST", "access", "/links", link).json()["key"]
     opened = site.ask("POST", "access", "/sessions", {"key": key, "id": str(uuid4())})
     cookie = opened.headers["Set-Cookie"].partition(";")[0]
     assert site.tell("POST", "access", "/token", {}, Cookie=cookie).ok
-    asked = {"consultation_id": str(uuid4()), "member_ids": [member_id]}
-    (member,) = site.ask("POST", "access", "/consultation-links", asked).json()["links"]
+    link_request = {"consultation_id": str(uuid4()), "member_ids": [member_id]}
+    (member,) = site.ask("POST", "access", "/consultation-links", link_request).json()["links"]
     assert site.tell("POST", "access", "/consultation-links/token", {"key": member["key"]}).ok
     return [key, cookie.partition("=")[2], member["key"]]
 
 
 def use_secrets(site: Site) -> list[str]:
-    """The keys of the installation, and what was given to callers, members and other systems."""
+    """Use every feature that involves a key or token, and return those secrets."""
     token = site.system.token()
     site.tell("GET", "membership", "/members", Authorization=f"Bearer {token}")
     site.tell("GET", "membership", "/members", Authorization=f"Bearer {token}x")
@@ -224,7 +224,7 @@ def use_secrets(site: Site) -> list[str]:
 
 
 def import_and_rotate(site: Site, person: Person, folder: Path) -> None:
-    """What the command line is told of people."""
+    """Import a CSV file with personal data on the command line, then rotate the keys."""
     columns = ("unit", "joined_on", "source", "name", "email", "phone", "personal_number")
     body = person.joining(site.unit)
     rows = [";".join(columns), ";".join(body[name] for name in columns)]
@@ -236,7 +236,7 @@ def import_and_rotate(site: Site, person: Person, folder: Path) -> None:
 
 
 def fail_in_every_way(site: Site, person: Person) -> None:
-    """A subscriber that cannot handle a join, and a database that is away."""
+    """Send join requests while a subscriber is failing and while the database is down."""
     with site.closed_table(site.unit):
         joining = person.joining(site.unit)
         assert site.tell("POST", "membership", "/members", joining).status_code == 201
@@ -250,13 +250,13 @@ def fail_in_every_way(site: Site, person: Person) -> None:
 
 
 def letters(site: Site, service: str) -> list[dict[str, Any]]:
-    """A service's dead letters."""
+    """Return a service's dead letters."""
     items: list[dict[str, Any]] = site.tell("GET", service, "/dead-letters").json()["items"]
     return items
 
 
 def read_all(site: Site) -> None:
-    """What anybody may read afterwards, with every right but that to personal data."""
+    """Record the responses of the routes that must not expose personal data."""
     for service in SERVICES:
         for path in ("/prometheus", "/openapi.json", "/freshness", "/health/ready"):
             site.tell("GET", service, path)
@@ -268,7 +268,7 @@ def read_all(site: Site) -> None:
 
 
 @pytest.mark.long
-def test_nothing_personal_is_found_in_what_came_out(site: Site, tmp_path: Path) -> None:
+def test_personal_data_does_not_leak_into_any_output(site: Site, tmp_path: Path) -> None:
     chance = random.Random(secrets.token_hex())
     people, text = [Person(chance) for _ in range(8)], word(chance)
     member_id = join_in_every_way(site, people[0], people[1])
@@ -325,7 +325,7 @@ def in_hexadecimal(mark: str) -> bytes:
 
 
 @pytest.mark.parametrize("form", [as_it_is, in_capitals, in_utf_16, in_hexadecimal, in_base64])
-def test_the_search_finds_a_mark_in_each_form(form: Callable[[str], bytes], tmp_path: Path) -> None:
+def test_search_finds_marker_in_each_encoding(form: Callable[[str], bytes], tmp_path: Path) -> None:
     person = Person(random.Random(1))
     for mark in person.marks():
         (tmp_path / "file").write_bytes(b"before\0" + form(mark) + b"\0after")

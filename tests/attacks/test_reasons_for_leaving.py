@@ -1,4 +1,7 @@
-"""Two worlds differ only in why one member left. Outsiders must not tell them apart."""
+"""Callers without permission must not be able to infer why a member left.
+
+The tests compare two systems that differ only in one member's reason for leaving.
+"""
 
 import json
 from collections.abc import Iterator
@@ -47,7 +50,7 @@ def populate(system: System, reason: str) -> None:
 
 
 def list_paths(system: System) -> list[str]:
-    """Requests for every documented GET route that takes `metrics:read`."""
+    """Return request paths for every documented GET route that accepts `metrics:read`."""
     routes = system.call("GET", "metrics", "/openapi.json").json()["paths"]
     keys, units = ("members_left", "members_total"), ("SE", DISTRICT, BRANCH, OTHER_BRANCH)
     paths = set()
@@ -92,14 +95,14 @@ def test_outsiders_cannot_tell_why_a_member_left(
     assert find_differences(worlds, scopes, unit) == set()
 
 
-def test_a_caller_for_the_whole_party_tells_the_worlds_apart(worlds: list[System]) -> None:
+def test_party_wide_token_sees_reason_for_leaving(worlds: list[System]) -> None:
     assert find_differences(worlds, "metrics:read", "SE") == {
         *("/goals", "/goals.csv", "/goals.jsonl", "/snapshots/kongress", "/weak-units"),
         *(f"/goals/members_left{end}" for end in ("", "/breakdown", "/comparison", "/series")),
     }
 
 
-def test_a_district_does_not_learn_what_its_peers_lost(worlds: list[System]) -> None:
+def test_district_cannot_infer_departures_in_peer_units(worlds: list[System]) -> None:
     path = f"/weak-units?goal=members_left&unit={DISTRICT}&year={YEAR}"
     (behind,) = read(worlds[0], path, LEADER, "SE")["units"]
     assert (behind["unit"], behind["compared_with"]) == (BRANCH, "like")

@@ -1,8 +1,8 @@
-"""A caller of one district names the units, members and things of another.
+"""A caller from one district tries to access another district's resources.
 
-Each route gets requests that are good but for one reference in the path, the body or the query. It
-must refuse them, or tell and change nothing outside the caller's district. The routes are read from
-the OpenAPI documents, so new ones are attacked as well.
+Each route receives requests that are valid except for one foreign reference in the path, body or
+query. The route must either refuse the request, or reveal and change nothing outside the caller's
+district. The routes come from the OpenAPI documents, so new routes are covered automatically.
 """
 
 import re
@@ -41,7 +41,7 @@ REFERENCES: dict[str, Callable[[Given], object]] = {
     "unit": lambda given: given.home,
     "units": lambda given: given.home,
 }
-"""What a field or parameter refers to: a thing of the other district."""
+"""Maps each field or parameter name to a function that returns the victim's resource."""
 
 NO_REFERENCES = {
     "id": "the caller makes it up",
@@ -53,7 +53,7 @@ OPEN = {
     "campaign POST /activities/{activity_id}/signups: activity_id": "the activity is open to all",
     "training POST /sessions/{session_id}/enrolments: session_id": "the session is open to all",
 }
-"""References that change what another unit reads, and why they may."""
+"""Cross-district references that are allowed, each with the reason."""
 
 SHARED = {
     "campaign GET /conferences/{year}": "all units attend the party's conference",
@@ -63,16 +63,16 @@ SHARED = {
     "membership GET /members/{member_id}/access-log": "each read adds to it",
     "membership GET /members/{member_id}/export": "it has the access log",
 }
-"""What a unit reads, and why it changes without an attack."""
+"""Routes whose responses change even without an attack, each with the reason."""
 
 
 SINGLE = {"training POST /completions/batch": "training POST /sessions/{session_id}/completions"}
-"""Batches whose items have what the address of the route for one has."""
+"""The single-item route for each batch route whose items carry path parameters."""
 
 
 @dataclass(frozen=True)
 class Request:
-    """A request, and the reference in it that is not the caller's own."""
+    """A request. `reference` names the part that points to another district."""
 
     path: dict[str, str]
     body: Any
@@ -82,13 +82,13 @@ class Request:
 
 @pytest.fixture
 def attacker(given: Given) -> Given:
-    """What another district has."""
+    """Test data in a different district from the victim's."""
     return Given(given.api, "0184", "stockholms-lan")
 
 
 @pytest.mark.long
 @pytest.mark.parametrize("system", ["embedded"], indirect=True)
-def test_nothing_of_another_district_is_told_or_changed(
+def test_district_token_cannot_read_or_change_another_district(
     given: Given, attacker: Given, api: Api
 ) -> None:
     attempts = [(op, list(attacks(attacker, given, op))) for op in attacked(api)]
@@ -115,20 +115,20 @@ def test_nothing_of_another_district_is_told_or_changed(
 
 
 def attacked(api: Api) -> list[Operation]:
-    """The routes that act in a part of the organisation, with a token for that part."""
+    """Return the routes that must limit a unit-scoped token to its own units."""
     open_to_all = FROM_ANY_UNIT | FROM_THE_ROOT
     with_token = [op for op in api.operations if op.scope not in (None, "campaign:answer")]
     return [op for op in with_token if place(op) not in open_to_all]
 
 
 def send(caller: Given, op: Operation, request: Request) -> Answer:
-    """The answer to a caller who has every scope in one district."""
+    """Send the request with a token that has every scope in the caller's district."""
     token = caller.api.token(unit=caller.district)
     return caller.api.send(op, request.path, request.body, request.query, token)
 
 
 def is_refused(answer: Answer) -> bool:
-    """Whether nothing was done, in a batch with no item."""
+    """Return whether the request was refused. For a batch, every item must be rejected."""
     if answer.status_code in (403, 404, 409, 422):
         return True
     assert answer.status_code in (200, 201), answer.text
@@ -138,13 +138,13 @@ def is_refused(answer: Answer) -> bool:
 
 
 def good_request(given: Given, op: Operation) -> Request:
-    """A request that the route accepts."""
+    """Return a valid request for the route."""
     body = None if op.body is None else given.body(op)
     return Request(given.path_values(op), body, given.query(op))
 
 
 def attacks(attacker: Given, victim: Given, op: Operation) -> Iterator[Request]:
-    """Good requests of the attacker's, each with one reference of the victim's."""
+    """Yield variants of the attacker's request that each refer to the victim's data."""
     good, theirs = good_request(attacker, op), victim.path_values(op)
     for name in theirs:
         if theirs[name] != good.path[name] and f"{op}: {name}" not in OPEN:
@@ -160,15 +160,15 @@ def attacks(attacker: Given, victim: Given, op: Operation) -> Iterator[Request]:
 
 
 def fields(api: Api, op: Operation) -> dict[str, Any]:
-    """The fields of a body, or of an item of a batch."""
+    """Return the field schemas of the request body, or of one item for a batch route."""
     single = api.operation(SINGLE.get(str(op), str(op).removesuffix("/batch")))
-    found: dict[str, Any] = single.resolved(single.body or {}).get("properties", {})
+    properties: dict[str, Any] = single.resolved(single.body or {}).get("properties", {})
     in_path = single.in_path if str(op) in SINGLE else ()
-    return found | {name: {"format": "uuid"} for name in in_path}
+    return properties | {name: {"format": "uuid"} for name in in_path}
 
 
 def references(api: Api, op: Operation, schemas: Any) -> Iterator[tuple[str, bool]]:
-    """The names that refer to something, and whether they hold a list."""
+    """Yield (name, is_list) for each field that refers to another resource."""
     for name, schema in schemas.items():
         is_id = "uuid" in (schema.get("format"), schema.get("items", {}).get("format"))
         if name in NO_REFERENCES or f"{op}: {name}" in OPEN or not (is_id or name in REFERENCES):
@@ -179,13 +179,13 @@ def references(api: Api, op: Operation, schemas: Any) -> Iterator[tuple[str, boo
 
 
 def is_overdue(given: Given) -> bool:
-    """Whether time has changed the obligations of the member who joined long ago."""
+    """Return whether training has marked any obligation in the home unit as overdue."""
     path = f"/obligations/summary?unit={given.home}"
     return bool(given.api.system.call("GET", "training", path).json()["overdue"])
 
 
 def read_all(given: Given, reads: list[tuple[Operation, dict[str, str]]]) -> dict[str, str]:
-    """What a unit reads of its own, without instants."""
+    """Return the GET responses for the unit's own data, with timestamps removed."""
     given.api.system.settle()
     token, answers = given.api.token(unit=given.home), {}
     for op, path in reads:

@@ -1,4 +1,4 @@
-"""Rights: each route needs its scope, and acts in the subtree of the token's unit alone.
+"""Each route requires its scope and is limited to the token's unit and subunits.
 
 The routes and their scopes are read from the OpenAPI documents.
 """
@@ -37,7 +37,7 @@ OPEN = {
     "/sign-in",
     "/sign-in/callback",
 }
-"""What needs no token."""
+"""Routes that need no token."""
 
 BY_A_TOKEN_OF_ITS_OWN = {
     "/panel/answers",
@@ -53,7 +53,7 @@ BY_A_TOKEN_OF_ITS_OWN = {
     "/sign-in/session",
     "/leave",
 }
-"""What needs none of ours: it has one from an invitation, a link or a cookie, or asks for one."""
+"""Routes that issue or accept an invitation, link or cookie instead of a bearer token."""
 
 FROM_ANY_UNIT = {
     "GET /units",
@@ -84,7 +84,7 @@ FROM_ANY_UNIT = {
     "GET /weak-units",
     "GET /freshness",
 }
-"""What tells of no person and no report, but of units, words and goals."""
+"""Routes that accept a token for any unit, such as those for units and goals."""
 
 FROM_THE_ROOT = {
     "GET /events",
@@ -109,48 +109,48 @@ FROM_THE_ROOT = {
     "POST /events/revoke",
     "POST /consultation-links",
 }
-"""What is of the whole organisation."""
+"""Routes that need a party-wide token."""
 
 ELSEWHERE = ("stockholms-lan", "1281", "nowhere", "se", "")
-"""Units that the facts of these tests are not in, and some that are no units."""
+"""Unit codes that are outside the test data or do not exist."""
 
 
 def place(op: Operation) -> str:
-    """The method and the address, without the service."""
+    """Return the route's method and path, without the service name."""
     return f"{op.method} {op.path}"
 
 
 def asked(given: Given, op: Operation) -> Callable[[str], Answer]:
-    """A request that is right, to be sent with one token after the other that is not."""
+    """Return a function that sends the same valid request with any given token."""
     path, body = given.unsent(op)
     return lambda token: given.api.send(op, path, body, given.query(op), token)
 
 
 def refused(answer: Answer) -> bool:
-    """Whether it was refused for want of rights; in a batch, whether each item was."""
+    """Return whether permission was denied. For a batch, it must be denied for every item."""
     if answer.status_code != 200 or "rejected" not in answer.json():
         return answer.status_code == 403 and "errors" not in answer.json()
     results = answer.json()["results"]
     return bool(results) and all(set(r.get("errors", {})) == {"unit"} for r in results)
 
 
-def test_only_what_tells_nothing_needs_no_token(given: Given, api: Api) -> None:
+def test_all_routes_except_public_ones_require_token(given: Given, api: Api) -> None:
     assert {op.path for op in api.operations if op.scope is None} == OPEN | BY_A_TOKEN_OF_ITS_OWN
     for op in api.operations:
         path, _ = given.unsent(op)
         answer = api.send(op, path, token="")
         status = 200 if op.path in OPEN else 422
-        # There is no provider from which anybody could come back.
+        # No identity provider is configured, so the callback returns 404.
         status = 404 if op.path == "/sign-in/callback" else status
         assert answer.status_code == (status if op.scope is None else 401), str(op)
         assert op.scope is None or answer.headers["WWW-Authenticate"] == "Bearer"
 
 
-def test_every_scope_is_one_of_the_contract(api: Api) -> None:
+def test_routes_use_only_known_scopes(api: Api) -> None:
     assert {op.scope for op in api.operations} - {None} <= set(SCOPES)
 
 
-def test_a_token_with_every_other_scope_is_refused(given: Given, api: Api) -> None:
+def test_token_without_required_scope_is_refused(given: Given, api: Api) -> None:
     for op in api.operations:
         if op.scope is not None:
             send = asked(given, op)
@@ -163,7 +163,7 @@ def test_a_token_with_every_other_scope_is_refused(given: Given, api: Api) -> No
             assert refused(send(api.token(f"{op.scope}x {op.scope.upper()}"))), str(op)
 
 
-def test_the_scope_is_looked_at_before_the_body(given: Given, api: Api) -> None:
+def test_scope_is_checked_before_body_validation(given: Given, api: Api) -> None:
     for op in api.operations:
         if op.body is not None and op.scope is not None:
             path, _ = given.unsent(op)
@@ -172,9 +172,7 @@ def test_the_scope_is_looked_at_before_the_body(given: Given, api: Api) -> None:
 
 
 @pytest.mark.parametrize("service", SERVICES)
-def test_a_token_for_another_part_of_the_organisation_is_refused(
-    given: Given, api: Api, service: str
-) -> None:
+def test_token_for_another_unit_is_refused(given: Given, api: Api, service: str) -> None:
     acting = [op for op in api.of(service) if op.scope and place(op) not in FROM_ANY_UNIT]
     for op in acting:
         send = asked(given, op)
@@ -182,7 +180,7 @@ def test_a_token_for_another_part_of_the_organisation_is_refused(
             assert refused(send(api.token(op.scope, unit))), f"{op} from {unit}"
 
 
-def test_a_list_for_which_no_unit_is_named_is_of_the_tokens_own(given: Given, api: Api) -> None:
+def test_list_without_unit_parameter_defaults_to_token_unit(given: Given, api: Api) -> None:
     lists = [op for op in api.operations if "unit" in op.query and "{" not in op.path]
     for op in lists:
         if place(op) not in FROM_ANY_UNIT:
@@ -193,9 +191,7 @@ def test_a_list_for_which_no_unit_is_named_is_of_the_tokens_own(given: Given, ap
 
 
 @pytest.mark.parametrize("service", SERVICES)
-def test_what_is_of_the_whole_organisation_is_refused_to_its_parts(
-    given: Given, api: Api, service: str
-) -> None:
+def test_party_wide_routes_refuse_unit_scoped_tokens(given: Given, api: Api, service: str) -> None:
     for op in api.of(service):
         if op.scope and place(op) in FROM_THE_ROOT:
             send = asked(given, op)
@@ -203,14 +199,14 @@ def test_what_is_of_the_whole_organisation_is_refused_to_its_parts(
                 assert refused(send(api.token(op.scope, unit))), f"{op} from {unit}"
 
 
-def test_units_and_goals_are_read_from_any_unit(given: Given, api: Api) -> None:
+def test_units_and_goals_are_readable_from_any_unit(given: Given, api: Api) -> None:
     for op in api.operations:
         if place(op) in FROM_ANY_UNIT:
             answer = asked(given, op)(api.token(str(op.scope), "stockholms-lan"))
             assert answer.ok, str(op)
 
 
-def test_a_list_shows_a_part_of_the_organisation_that_part_alone(given: Given, api: Api) -> None:
+def test_branch_token_cannot_list_data_of_its_district(given: Given, api: Api) -> None:
     lists = [op for op in api.operations if "unit" in op.query and place(op) not in FROM_ANY_UNIT]
     assert lists
     for op in lists:
@@ -219,7 +215,7 @@ def test_a_list_shows_a_part_of_the_organisation_that_part_alone(given: Given, a
         assert api.send(op, path, query={"unit": "1280"}, token=token).status_code == 200, str(op)
 
 
-def test_nothing_is_moved_out_of_the_part_or_into_it(given: Given, api: Api) -> None:
+def test_branch_token_cannot_move_members_or_units_between_branches(given: Given, api: Api) -> None:
     token = api.token("membership:write", "1280")
     member, unit = given.member(), given.unit()
     for path, method, body in (

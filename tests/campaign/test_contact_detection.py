@@ -1,4 +1,4 @@
-"""What reaches a person is found in a text, and what does not is let be."""
+"""Tests for detecting contact details in free text."""
 
 import pytest
 
@@ -20,7 +20,7 @@ from services.campaign.contact_detection import find_contact_details
         ("900161-0014", "a personal number"),
     ],
 )
-def test_what_reaches_a_person_is_named(text: str, found: str) -> None:
+def test_contact_details_are_detected_by_kind(text: str, found: str) -> None:
     assert find_contact_details(text) == found
 
 
@@ -37,5 +37,5 @@ def test_what_reaches_a_person_is_named(text: str, found: str) -> None:
         "@ torget",
     ],
 )
-def test_what_reaches_nobody_is_let_be(text: str) -> None:
+def test_text_without_contact_details_is_not_flagged(text: str) -> None:
     assert find_contact_details(text) is None

@@ -1,4 +1,4 @@
-"""Digests of requests are stored: a request must keep its digest from release to release."""
+"""Tests that request digests are stable across releases, because they are stored."""
 
 from datetime import date
 from pathlib import Path
@@ -62,7 +62,7 @@ WHEEL: dict[str, Any] = {
 }
 
 
-def test_a_request_has_the_digest_that_earlier_releases_stored(
+def test_request_digests_match_earlier_releases(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setattr(clock, "today", lambda: date(2026, 11, 23))

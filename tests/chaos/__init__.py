@@ -1,6 +1,7 @@
-"""Samtal under every fault that we can cause: nothing lost, nothing counted twice.
+"""Chaos tests: under injected faults, no event may be lost or counted twice.
 
-Real processes, a real PostgreSQL and a real three-node RabbitMQ cluster on loopback. While faults
-strike at random times, reporters log, void, join, leave and transfer through HTTP and keep the
-truth on their own. When the faults are over, every counter at every level must equal it.
+The tests use real processes, PostgreSQL and a three-node RabbitMQ cluster on loopback. Faults are
+injected at random times. Meanwhile, reporter threads send reports, voids, joins, leaves and
+transfers over HTTP and track the expected totals. Afterwards, every counter at every level must
+match those totals.
 """

@@ -1,4 +1,4 @@
-"""`python -m tests.chaos`: the long form, with its table; exit 0 only when all is as promised."""
+"""Run the full chaos suite and print the results. Exit with 0 only if all checks pass."""
 
 import argparse
 import sys
@@ -22,14 +22,14 @@ MUTATIONS = ("no-marks", "ack-first")
 
 
 def main() -> int:
-    """Read the command line, run, print the table."""
+    """Run the chaos suite, print the results, and return the exit status."""
     options = _options()
-    # Before there is a second thread; what this process mounts, its children see.
-    able = may_mount()
-    if not able:
+    # This must run before a second thread starts. Child processes inherit the mounts.
+    can_mount = may_mount()
+    if not can_mount:
         print(f"{DISK_FULL.name} is left out: this user may mount nothing here", flush=True)
     names = options.only or list(ALL)
-    chosen = [ALL[name] for name in names if able or ALL[name] is not DISK_FULL]
+    chosen = [ALL[name] for name in names if can_mount or ALL[name] is not DISK_FULL]
     if not chosen:
         return 1
     with tempfile.TemporaryDirectory(prefix="samtal-chaos-") as folder:
@@ -45,21 +45,21 @@ def main() -> int:
 
 
 def run(home: Path, options: argparse.Namespace, chosen: Sequence[Fault]) -> Outcome:
-    """One run from an empty platform to the comparison."""
+    """Start an empty platform, inject faults under traffic, and verify the counters."""
     outcome, truth, chance = Outcome(options.seed), Truth(), Random(options.seed)
     plan = schedule(chosen, options.faults, chance)
     start = time.monotonic()
     print(f"seed {options.seed}: {options.faults} faults, {options.events} events", flush=True)
     with ExitStack() as stack:
         full = stack.enter_context(disk()) if DISK_FULL in chosen else None
-        found = stack.enter_context(stage(home, full, options.mutate))
-        watch = stack.enter_context(watched(found))
-        with traffic(found.urls, found.token, truth, options.seed) as busy:
+        platform = stack.enter_context(stage(home, full, options.mutate))
+        watch = stack.enter_context(watched(platform))
+        with traffic(platform.urls, platform.token, truth, options.seed) as busy:
             watch.await_progress("at the start")
-            under_faults(found, watch, busy, plan, outcome, chance, options.pace, _tell)
+            under_faults(platform, watch, busy, plan, outcome, chance, options.pace, _tell)
             until(options.events, truth, busy)
         outcome.asked = busy.asked
-        conclude(found, truth, outcome)
+        conclude(platform, truth, outcome)
     outcome.lasted = time.monotonic() - start
     return outcome
 

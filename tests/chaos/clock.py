@@ -1,4 +1,4 @@
-"""The clock of the services, which can be set while they run."""
+"""A fake system clock that tests can shift while the services run."""
 
 from collections.abc import Iterator, Mapping
 from contextlib import contextmanager
@@ -8,7 +8,7 @@ from tests.servers import ServerFailed
 
 
 class Clock:
-    """What the services' processes take for the machine's clock (libfaketime)."""
+    """Controls the system time that the service processes see, using libfaketime."""
 
     def __init__(self, home: Path) -> None:
         self._file = home / "clock"
@@ -16,18 +16,18 @@ class Clock:
 
     @property
     def env(self) -> Mapping[str, str]:
-        """What a process is started with to go by it."""
+        """The environment variables that make a process use this clock."""
         return {
             "LD_PRELOAD": str(_library()),
             "FAKETIME_TIMESTAMP_FILE": str(self._file),
             "FAKETIME_CACHE_DURATION": "1",
-            # Setting a clock leaves durations alone.
+            # A real clock change does not affect monotonic time either.
             "FAKETIME_DONT_FAKE_MONOTONIC": "1",
         }
 
     @contextmanager
     def moved(self, hours: int) -> Iterator[None]:
-        """Inside, the clock is so many hours ahead, or behind."""
+        """Shift the clock by `hours`, which may be negative, for the duration of the block."""
         self._set(f"{hours:+}h")
         try:
             yield
@@ -35,7 +35,7 @@ class Clock:
             self._set("+0")
 
     def _set(self, offset: str) -> None:
-        # Replaced, not written over: it is read at any time.
+        # Replace the file atomically, because the services may read it at any time.
         fresh = self._file.with_suffix(".new")
         fresh.write_text(f"{offset}\n")
         fresh.replace(self._file)

@@ -1,6 +1,6 @@
-"""The command `samtal` under a clock that is moved, and with one promise broken if one is named.
+"""Runs the `samtal` command under libfaketime, optionally with a deliberate bug.
 
-`python -m tests.chaos.command no-marks run metrics`: the suite must notice.
+For example, the chaos suite must detect `python -m tests.chaos.command no-marks run metrics`.
 """
 
 import infra.startup.runner  # noqa: F401, I001  it patches the standard library, so it comes first
@@ -19,12 +19,12 @@ from samtal.main import main
 
 
 def sleep_as_before() -> None:
-    """libfaketime refuses Python's own sleep, which the loop needs once it has nothing to read."""
+    """Replace the event loop's `time.sleep` with `select`, because libfaketime breaks it."""
     poll.time.sleep = lambda seconds: poll.select.select([], [], [], seconds)
 
 
 def no_marks() -> None:
-    """Every event is marked, and taken for new however often it comes."""
+    """Inject a bug that treats duplicate events as new."""
     marking = inbox.mark_handled
 
     def mark(session: Session, subscription: str, events: Sequence[Event]) -> list[Event]:
@@ -35,7 +35,7 @@ def no_marks() -> None:
 
 
 def ack_first() -> None:
-    """What is delivered is acknowledged before it is counted."""
+    """Inject a bug that acknowledges messages before they are counted."""
     take, acknowledge = Deliveries.take, Deliveries.acknowledge
 
     def take_and_acknowledge(self: Deliveries, limit: int, timeout: float) -> list[Message]:

@@ -1,4 +1,4 @@
-"""A disk that can be full: a file system in memory that this process and its children alone see."""
+"""A private in-memory file system for simulating a full disk."""
 
 import ctypes
 import os
@@ -14,40 +14,40 @@ NEW_MOUNTS, NEW_USER = 0x00020000, 0x10000000
 REMOUNT, PRIVATE = 0x20, 0x4000 | 1 << 18
 DETACH = 2
 SIZE = 8 << 30
-"""More than any run fills; only what is written takes memory."""
+"""The disk size in bytes, more than any run needs. Only written data uses memory."""
 
 _libc = ctypes.CDLL(None, use_errno=True)
 
 
 class Disk:
-    """A file system whose size can be set to what is on it."""
+    """A tmpfs mount that can be shrunk to simulate a full disk."""
 
     def __init__(self, folder: Path) -> None:
         self.folder = folder
         _mount(folder, 0, SIZE)
 
     def fill(self) -> None:
-        """No room is left from now on."""
+        """Shrink the disk so that no free space is left."""
         eventually(self._has_shrunk, "the disk is full")
 
     def clear(self) -> None:
-        """There is room again."""
+        """Restore the disk's free space."""
         _mount(self.folder, REMOUNT, SIZE)
 
     def _has_shrunk(self) -> bool:
-        """False while more is written than was looked at."""
-        found = os.statvfs(self.folder)
+        """Try to shrink the disk to its used size. Return False if usage grew in the meantime."""
+        stats = os.statvfs(self.folder)
         try:
-            _mount(self.folder, REMOUNT, (found.f_blocks - found.f_bfree) * found.f_bsize)
+            _mount(self.folder, REMOUNT, (stats.f_blocks - stats.f_bfree) * stats.f_bsize)
         except OSError:
             return False
         return True
 
 
 def may_mount() -> bool:
-    """Give this process mounts of its own; False where the machine lets nobody.
+    """Give this process a private mount namespace. Return False if that is not permitted.
 
-    To be called before there is a second thread. An ordinary user needs user namespaces.
+    Call this before starting a second thread. A non-root user needs user namespaces.
     """
     user, group = os.getuid(), os.getgid()
     try:
@@ -64,7 +64,7 @@ def may_mount() -> bool:
 
 @contextmanager
 def disk() -> Iterator[Disk]:
-    """An empty disk; gone with all that is on it when the block or the process ends."""
+    """Mount an empty disk, which is removed when the block or the process ends."""
     with folder_for("disk", None) as place:
         try:
             yield Disk(place)

@@ -1,4 +1,4 @@
-"""A network that can be told to misbehave: TCP proxies that cut, delay, swallow and withhold."""
+"""TCP proxies that inject network faults by cutting, delaying or withholding traffic."""
 
 import asyncio
 import threading
@@ -12,23 +12,26 @@ from tests.servers import free_ports
 LOCALHOST = "127.0.0.1"
 CHUNK = 1 << 16
 INTRODUCTION = 1 << 13
-"""How many of a client's first bytes are remembered, to know what it is about."""
+"""The number of initial client bytes that are recorded to identify a connection."""
 
 ACK = b"\x00\x3c\x00\x50"
-"""basic.ack: from the broker it confirms, from a client it acknowledges."""
+"""The AMQP method id of basic.ack, used for publisher confirms and consumer acks."""
 
 Side = Literal["client", "broker"]
 
 
 class Withheld(NamedTuple):
-    """The acknowledgements of one side, on connections whose client has named something."""
+    """Selects the acknowledgements to withhold.
+
+    It matches those sent by `side`, on connections where the client's first bytes contain `named`.
+    """
 
     side: Side
     named: bytes
 
 
 class Network:
-    """A thread in which all proxies run."""
+    """Runs all proxies in one background thread."""
 
     def __init__(self) -> None:
         self._loop = asyncio.new_event_loop()
@@ -37,18 +40,18 @@ class Network:
         self._thread.start()
 
     def proxy(self, target: int) -> "Proxy":
-        """A proxy to a port of this machine."""
+        """Start a proxy to the local port `target`."""
         (port,) = free_ports(1)
         proxy = Proxy(self, port, target)
         self.run(self._open(proxy))
         return proxy
 
     def run(self, work: Coroutine[Any, Any, Any]) -> None:
-        """Do something in the network's thread, and wait for it."""
+        """Run a coroutine in the background thread and wait for it to finish."""
         asyncio.run_coroutine_threadsafe(work, self._loop).result(30)
 
     def close(self) -> None:
-        """End the thread; what was open is open no more."""
+        """Close all connections and stop the background thread."""
         self.run(self._cancel())
         self._loop.call_soon_threadsafe(self._loop.stop)
         self._thread.join(10)
@@ -68,12 +71,12 @@ class Network:
 
 
 class Proxy:
-    """One port that leads to another, well or badly."""
+    """A TCP proxy to a local port that can inject network faults."""
 
     def __init__(self, network: Network, port: int, target: int) -> None:
         self.port = port
         self.has_withheld = False
-        """Whether something was withheld since it was asked for."""
+        """Whether an acknowledgement has been withheld since the last call to `withhold`."""
         self._network = network
         self._target = target
         self._delay = 0.0
@@ -85,27 +88,33 @@ class Proxy:
         self._open: set[asyncio.StreamWriter] = set()
 
     def cut(self) -> None:
-        """Close every connection, and every new one at once, until healed."""
+        """Close all connections and refuse new ones until `heal` is called."""
         self._network.run(self._cut())
 
     def delay(self, seconds: float) -> None:
-        """Hold back whatever passes, each way."""
+        """Delay traffic by `seconds` in each direction."""
         self._delay = seconds
 
     def swallow(self) -> None:
-        """Let nothing through and close nothing: a black hole, until healed."""
+        """Block all traffic but keep connections open, until `heal` is called."""
         self._network.run(self._swallow())
 
     def drop_answers(self) -> None:
-        """Pass on what clients send, and close the connection when it is answered, until healed."""
+        """Forward requests, but close the connection instead of forwarding the response.
+
+        This lasts until `heal` is called.
+        """
         self._drops_answers = True
 
     def heal(self) -> None:
-        """Behave; what a black hole holds comes out, as packets sent again would."""
+        """Resume normal forwarding. Blocked data is delivered, like retransmitted packets."""
         self._network.run(self._heal())
 
     def withhold(self, what: Withheld | None) -> None:
-        """Stop each way at the first of such acknowledgements for good; None: at no more."""
+        """Stall each connection permanently at its first acknowledgement that matches `what`.
+
+        Pass None to stop matching.
+        """
         self.has_withheld, self._withheld = False, what
 
     async def _cut(self) -> None:
@@ -121,7 +130,7 @@ class Proxy:
         self._flowing.set()
 
     async def accepted(self, reader: asyncio.StreamReader, writer: asyncio.StreamWriter) -> None:
-        """Pass on what comes and what is answered, for as long as there is both."""
+        """Forward data in both directions until the connection closes."""
         if self._refuses:
             writer.transport.abort()
             return
@@ -135,7 +144,7 @@ class Proxy:
             there = self._pass("client", reader, away, said)
             await asyncio.gather(there, self._pass("broker", back, writer, said))
         except (OSError, asyncio.CancelledError):
-            pass  # Nobody is there; or the network is closed, and this task ends either way.
+            pass  # The target is unreachable or the proxy is shutting down.
         finally:
             for each in (writer, away):
                 if each is not None:
@@ -157,7 +166,7 @@ class Proxy:
                     break
                 if self._withholds(side, data, said):
                     self.has_withheld = True
-                    return  # The connection stays open, and whoever waits on it waits.
+                    return  # Leave the connection open, so that the peer keeps waiting.
                 if self._delay:
                     await asyncio.sleep(self._delay)
                 await self._flowing.wait()
@@ -166,13 +175,13 @@ class Proxy:
         writer.close()
 
     def _withholds(self, side: Side, data: bytes, said: bytearray) -> bool:
-        wanted = self._withheld
-        return wanted is not None and side == wanted.side and ACK in data and wanted.named in said
+        rule = self._withheld
+        return rule is not None and side == rule.side and ACK in data and rule.named in said
 
 
 @contextmanager
 def withheld(proxies: Sequence[Proxy], what: Withheld) -> Iterator[None]:
-    """Withhold on any of these ways; the block begins as soon as something is withheld."""
+    """Withhold matching acknowledgements. The block starts once one has been withheld."""
     for proxy in proxies:
         proxy.withhold(what)
     try:

@@ -1,4 +1,4 @@
-"""The table of a run."""
+"""Formats the results of a chaos run as a table."""
 
 from collections import defaultdict
 from collections.abc import Iterator
@@ -11,13 +11,13 @@ MAX_PRINTED_DIFFERENCES = 20
 
 
 def line(done: Strike) -> str:
-    """One strike, as it is told while a run goes on."""
+    """Format one injected fault as a progress line."""
     times = "  ".join(f"{name} {getattr(done, name):.1f}" for name in COLUMNS)
     return f"{done.name:<42} {times}" + (f"  TOO LONG: {done.too_long}" if done.too_long else "")
 
 
 def table(outcome: Outcome) -> str:
-    """The whole table: the longest time of each kind of fault in seconds, then the sums."""
+    """Format the worst-case seconds for each kind of fault, then the totals and errors."""
     return "\n".join([*_faults(outcome), "", *_sums(outcome), *_wrong(outcome)])
 
 

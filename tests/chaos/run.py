@@ -1,4 +1,4 @@
-"""A run: faults at random times under traffic, then the comparison with the truth."""
+"""Injects faults at random times under traffic, then verifies all counters."""
 
 import threading
 import time
@@ -20,9 +20,10 @@ SETTLED = 180.0
 
 @dataclass(frozen=True)
 class Strike:
-    """One fault, or two at once, and how long it kept events from being published and counted.
+    """Records how long one fault, or two concurrent faults, delayed events.
 
-    `after_…`: from the end of the fault to the first event published, counted.
+    The `after_*` fields are the seconds from the end of the fault until the first event was
+    published or counted.
     """
 
     name: str
@@ -36,7 +37,7 @@ class Strike:
 
 @dataclass
 class Outcome:
-    """What a run found."""
+    """The results of a chaos run."""
 
     seed: int
     strikes: list[Strike] = field(default_factory=list)
@@ -54,17 +55,20 @@ class Outcome:
 
     @property
     def lost_and_double(self) -> tuple[int, int]:
-        """What the party's counters miss, and what they have too much."""
+        """The total undercount and overcount in the party-wide counters."""
         return lost_and_double(self.differences)
 
     @property
     def good(self) -> bool:
-        """Nothing was lost, doubled, or otherwise not as promised."""
+        """Whether all counters are correct and no other check failed."""
         return not self.differences and not self.complaints
 
 
 def schedule(faults: Sequence[Fault], count: int, chance: Random) -> list[list[Fault]]:
-    """`count` faults in a random order, each kind about as often; some two at once."""
+    """Return a random plan of `count` faults, with each kind about equally frequent.
+
+    Some steps contain two concurrent faults.
+    """
     bag: list[Fault] = []
     while len(bag) < count:
         bag += chance.sample(faults, len(faults))
@@ -83,7 +87,7 @@ def schedule(faults: Sequence[Fault], count: int, chance: Random) -> list[list[F
 def strike(
     stage: Stage, watch: Watch, faults: Sequence[Fault], chance: Random, pace: float
 ) -> Strike:
-    """Let one fault strike, or several at once; returns when events flow again."""
+    """Inject the faults concurrently, wait for recovery, and return the timings."""
     start = time.monotonic()
     _all_at_once([partial(fault.strike, stage, _own(chance), pace) for fault in faults])
     end = time.monotonic()
@@ -93,7 +97,7 @@ def strike(
     now = time.monotonic()
     first = partial(watch.first_after, start=end)
     gap = partial(watch.longest_gap, start=start, end=now)
-    found = Strike(
+    actual = Strike(
         name,
         end - start,
         gap("publishing"),
@@ -102,11 +106,11 @@ def strike(
         first("counting"),
         None,
     )
-    return found if len(faults) > 1 else _judged(found, faults[0])
+    return actual if len(faults) > 1 else _judged(actual, faults[0])
 
 
 def conclude(stage: Stage, truth: Truth, outcome: Outcome) -> None:
-    """Wait until everything has had its effect, then compare every counter with the truth."""
+    """Wait until all events are handled, then verify every counter."""
     start = time.monotonic()
     with suppress(AssertionError):
         stage.settle(SETTLED)
@@ -141,19 +145,19 @@ def under_faults(
     pace: float,
     tell: Callable[[Strike], None],
 ) -> None:
-    """Strike after strike, with a while between them."""
+    """Inject the planned faults in order, with a random pause before each step."""
     for faults in plan:
         time.sleep(chance.uniform(0.2, 2.0) * pace)
         busy.check()
-        done = strike(stage, watch, faults, chance, pace)
-        outcome.strikes.append(done)
-        if done.too_long:
-            outcome.complaints.append(f"{done.name}: {done.too_long}")
-        tell(done)
+        result = strike(stage, watch, faults, chance, pace)
+        outcome.strikes.append(result)
+        if result.too_long:
+            outcome.complaints.append(f"{result.name}: {result.too_long}")
+        tell(result)
 
 
 def until(events: int, truth: Truth, busy: Traffic, seconds: float = 1800.0) -> None:
-    """Report on, in haste, until there are as many events."""
+    """Send traffic at full speed until the total number of events reaches `events`."""
     busy.hurry()
 
     def enough() -> bool:
@@ -197,9 +201,9 @@ def _judged(found: Strike, fault: Fault) -> Strike:
 
 
 def _compare_letters(stage: Stage, outcome: Outcome) -> None:
-    found, wanted = stage.letters(), stage.expected_letters
-    outcome.letters_expected, outcome.letters_found = len(wanted), len(found)
-    for digest in sorted(found.keys() - wanted):
-        outcome.complaints.append(f"a dead letter that nobody sent: {found[digest][:300]}")
-    if wanted - found.keys():
-        outcome.complaints.append(f"{len(wanted - found.keys())} dead letters are missing")
+    actual, expected = stage.letters(), stage.expected_letters
+    outcome.letters_expected, outcome.letters_found = len(expected), len(actual)
+    for digest in sorted(actual.keys() - expected):
+        outcome.complaints.append(f"a dead letter that nobody sent: {actual[digest][:300]}")
+    if expected - actual.keys():
+        outcome.complaints.append(f"{len(expected - actual.keys())} dead letters are missing")

@@ -1,4 +1,4 @@
-"""What the faults strike: a broker cluster, a database, services, and the network between them."""
+"""The system under test: a broker cluster, a database, services and network proxies."""
 
 import hashlib
 import signal
@@ -25,7 +25,7 @@ from tests.servers import PostgresServer, RabbitServer, free_ports, postgres, ra
 from tests.servers.guard import Guard
 
 NODES = 3
-# As docs/operating/configure.md recommends: a node that hangs is excluded after seconds.
+# Exclude an unresponsive node within seconds, as docs/operating/configure.md recommends.
 CLUSTER = """\
 net_ticktime = 3
 cluster_partition_handling = pause_minority
@@ -35,7 +35,7 @@ LETTERS = "SELECT encode(sha256(body), 'hex') || ' ' || error FROM dead_letter"
 
 
 class Stage:
-    """The whole platform, its services each a process that can be killed and started again."""
+    """The whole platform, with each service in a process that can be killed and restarted."""
 
     def __init__(
         self,
@@ -66,7 +66,7 @@ class Stage:
         self.expected_letters: set[str] = set()
         self.offered_again = 0
         self.nodes_restarted = 0
-        # Good for as long as a run takes, also by a clock that is ahead.
+        # The token must stay valid for the whole run, even when the clock is set ahead.
         tokens = Tokens(Secrets(token_key=process.TOKEN_KEY))
         self.token = tokens.sign("chaos", " ".join(SCOPES), "SE", 24 * 3600)
         self._guard = Guard()
@@ -74,23 +74,23 @@ class Stage:
 
     @property
     def urls(self) -> dict[str, str]:
-        """Where the services answer."""
+        """The base URL of each service."""
         return {name: f"http://127.0.0.1:{port}" for name, port in self.ports.items()}
 
     def get(self, service: str, path: str) -> Any:
-        """What a service answers to a GET, asked again while it or its database is away."""
+        """Return the JSON of a GET request, retrying while the service is unavailable."""
         asking = partial(self._answers, service, path)
         (answer,) = eventually(asking, f"{service} answers {path}", 120)
         answer.raise_for_status()
         return answer.json()
 
     def board(self, unit: str, year: int) -> dict[str, Any]:
-        """A unit's goal board."""
+        """Return a unit's goal board."""
         found: dict[str, Any] = self.get("metrics", f"/goals?unit={unit}&year={year}")
         return found
 
     def start(self, *services: str, probe: str = "live") -> None:
-        """Start services that are not running, all at once."""
+        """Start the given services in parallel."""
         with ThreadPoolExecutor() as pool:
             started = pool.map(lambda name: self.replica(name, self.ports, probe), services)
             self.running |= dict(zip(services, started, strict=True))
@@ -98,7 +98,7 @@ class Stage:
     def replica(
         self, name: str, ports: dict[str, int] | None = None, probe: str = "live"
     ) -> Running:
-        """One more process of a service, on a port of its own unless `ports` are given."""
+        """Start another process of a service, on a free port unless `ports` is given."""
         own = ports or {**self.ports, name: free_ports(1)[0]}
         module = ["tests.chaos.command", self.mutation or "as-promised"]
         started = process.start([name], self.home, self.env, ports=own, probe=probe, module=module)
@@ -106,7 +106,7 @@ class Stage:
         return started
 
     def kill(self, *running: Running) -> None:
-        """End processes at this very instruction, all at once."""
+        """Kill the processes with SIGKILL, all at the same time."""
         for each in running:
             each.process.kill()
         for each in running:
@@ -114,7 +114,10 @@ class Stage:
             self._ended(each)
 
     def stop(self, running: Running) -> None:
-        """Ask a process to stop; it must leave in good time and order."""
+        """Stop a process gracefully.
+
+        Raises AssertionError on a timeout, and records a complaint if the exit status is not zero.
+        """
         name = running.services[0]
         try:
             status = running.stop()
@@ -125,7 +128,7 @@ class Stage:
         self._ended(running)
 
     def mend(self) -> None:
-        """Start again whatever died by itself, and complain of it."""
+        """Restart any service that exited unexpectedly, and record a complaint."""
         with self._turn:
             for name, running in list(self.running.items()):
                 if running.process.poll() is not None:
@@ -136,16 +139,16 @@ class Stage:
                     self.start(name)
 
     def waiting(self) -> int:
-        """How many messages are in any queue, acknowledged ones excepted."""
+        """Return the number of ready or unacknowledged messages in the subscription queues."""
         lines = self.broker.ctl("list_queues", "--no-table-headers", "name", "messages")
         return sum(int(line.split()[1]) for line in lines.splitlines() if ".subscription" in line)
 
     def expect_letter(self, body: bytes) -> None:
-        """A message was offered that metrics must set aside."""
+        """Record that metrics is expected to dead-letter this message body."""
         self.expected_letters.add(hashlib.sha256(body).hexdigest())
 
     def letters(self) -> dict[str, str]:
-        """The error of every message that metrics keeps, by the digest of its bytes."""
+        """Return the error of each dead letter in metrics, keyed by the SHA-256 of its body."""
         lines = self.database.execute(LETTERS, database="metrics").splitlines()
         return dict(line.split(" ", 1) for line in lines if " " in line)
 
@@ -153,17 +156,17 @@ class Stage:
         """Whether every event has reached its subscribers."""
         reports = [self.get(name, "/freshness") for name in ("campaign", "training", "metrics")]
         behind = [s["behind_events"] for report in reports for s in report["sources"]]
-        # What failed and is tried again has yet to have its effect.
+        # Events that are waiting for a retry have not been handled yet.
         tried_again = [report["kept"] - report["set_aside"] for report in reports]
         return all(n == 0 for n in behind + tried_again)
 
     def settle(self, seconds: float = 180.0) -> None:
-        """Wait until every event has had its effect and the queues are empty."""
+        """Wait until all events are handled and the queues are empty."""
         eventually(self.is_current, "every subscription is current", seconds)
         eventually(lambda: self.waiting() == 0, "the queues are empty", seconds)
 
     def close(self) -> None:
-        """Leave nothing running."""
+        """Stop all services and proxies."""
         for running in self.running.values():
             running.close()
         self.network.close()
@@ -181,9 +184,9 @@ class Stage:
 
 @contextmanager
 def stage(home: Path, disk: Disk | None = None, mutation: str | None = None) -> Iterator[Stage]:
-    """The platform, started, with the reference organisation loaded and known everywhere.
+    """Start the platform and load the reference organisation into every service.
 
-    PostgreSQL keeps its data on `disk` if there is one.
+    If `disk` is given, PostgreSQL stores its data there.
     """
     with ExitStack() as stack, ThreadPoolExecutor() as pool:
         nodes = rabbitmq(nodes=NODES, config=CLUSTER, advanced=ADVANCED.read_text("utf-8"))
@@ -198,14 +201,14 @@ def stage(home: Path, disk: Disk | None = None, mutation: str | None = None) -> 
         organisation = ["import", "units", str(process.ORGANISATION)]
         process.samtal(organisation, home, found.running["membership"].env)
         found.settle()
-        # A queue that a killed node has not written down yet never comes back.
+        # A queue is lost for good if its node is killed before persisting it.
         found.broker.settle()
         yield found
 
 
 @contextmanager
 def watched(found: Stage) -> Iterator[Watch]:
-    """A watch on the stage's databases."""
+    """Monitor event progress in the stage's databases for the duration of the block."""
     watch = Watch(found.database)
     watch.start()
     try:

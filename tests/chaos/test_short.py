@@ -1,6 +1,7 @@
-"""The short form: a few faults of each family, and a broken promise that must be noticed.
+"""A short chaos run with a few faults per family, and deliberate bugs it must detect.
 
-The tests share one platform and run in this order: a mutation spoils the counters for good.
+The tests share one platform and must run in order, because the bugs corrupt the counters
+permanently.
 """
 
 from collections.abc import Iterator
@@ -34,13 +35,13 @@ PLAN = [
 
 @dataclass
 class Short:
-    """The platform and the truth that the tests share."""
+    """The platform and the expected counter values, shared by all tests in this file."""
 
     stage: Stage
     truth: Truth
 
     def differences(self) -> list[Difference]:
-        """What is wrong with the counters of the whole party."""
+        """Return the party-wide counters that differ from their expected values."""
         return self.truth.differences(self.stage.board, ["SE"])
 
     def is_published(self) -> bool:
@@ -48,7 +49,7 @@ class Short:
         return all(is_published(self.stage.database, name) for name in ("membership", "campaign"))
 
     def mutate(self, mutation: str | None) -> None:
-        """Run metrics with a promise broken, or whole again."""
+        """Restart metrics with the named deliberate bug, or without one if `mutation` is None."""
         self.stage.stop(self.stage.running["metrics"])
         self.stage.mutation = mutation
         self.stage.start("metrics")
@@ -56,12 +57,12 @@ class Short:
 
 @pytest.fixture(scope="module")
 def short(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Short]:
-    with stage(tmp_path_factory.mktemp("chaos")) as found:
-        yield Short(found, Truth())
+    with stage(tmp_path_factory.mktemp("chaos")) as platform:
+        yield Short(platform, Truth())
 
 
 def tell(done: Strike) -> None:
-    """Shown when the test fails."""
+    """Print a fault's timings, which pytest shows if the test fails."""
     print(line(done))
 
 
@@ -74,7 +75,7 @@ def test_nothing_is_lost_or_counted_twice_under_faults(short: Short) -> None:
     ):
         under_faults(short.stage, watch, busy, plan, outcome, chance, PACE, tell)
     conclude(short.stage, short.truth, outcome)
-    # How long a busy machine takes is told by `make chaos`; all else is told here too.
+    # Ignore time limits, which a busy machine can miss. `make chaos` checks them.
     outcome.complaints = [c for c in outcome.complaints if "more than" not in c]
     assert outcome.good, table(outcome)
     assert outcome.events > 500
@@ -82,9 +83,9 @@ def test_nothing_is_lost_or_counted_twice_under_faults(short: Short) -> None:
 
 
 def killed_while_counting(short: Short, seed: int) -> None:
-    """kill -9 of metrics while the database keeps its transaction waiting.
+    """Kill metrics while its transaction is waiting for a lock, then restart it.
 
-    With the seed of another call the same would be reported again, and nothing would be new.
+    Each call needs a different seed. A repeated seed would send only duplicates.
     """
     short.stage.settle()
     counting = psycopg2.connect(short.stage.database.url("metrics"))
@@ -99,17 +100,17 @@ def killed_while_counting(short: Short, seed: int) -> None:
     short.stage.start("metrics")
 
 
-def test_what_was_not_counted_before_a_kill_is_counted_after_it(short: Short) -> None:
+def test_events_in_flight_during_kill_are_counted_after_restart(short: Short) -> None:
     killed_while_counting(short, SEED + 1)
     short.stage.settle()
     assert short.differences() == []
 
 
-def test_acknowledging_before_counting_is_noticed(short: Short) -> None:
+def test_suite_detects_acknowledging_before_counting(short: Short) -> None:
     short.mutate("ack-first")
     lost = attempts = 0
     while lost == 0 and attempts < 5:
-        # What was in hand may have been events that no goal counts.
+        # Retry, because the lost batch may have held only events that no goal counts.
         attempts += 1
         killed_while_counting(short, SEED + 1 + attempts)
         eventually(lambda: short.stage.waiting() == 0, "the queues are empty")
@@ -117,7 +118,7 @@ def test_acknowledging_before_counting_is_noticed(short: Short) -> None:
     assert lost > 0
 
 
-def test_counting_without_marks_is_noticed(short: Short) -> None:
+def test_suite_detects_double_counting_without_handled_marks(short: Short) -> None:
     short.mutate("no-marks")
     messages.twice(short.stage, Random(SEED), PACE)
     eventually(lambda: lost_and_double(short.differences())[1] > 0, "doubles are noticed")

@@ -1,4 +1,4 @@
-"""Reporters: volunteers and branches at work, who ask again until they are answered."""
+"""Simulated volunteers and branches that retry each request until it succeeds."""
 
 import random
 import threading
@@ -19,7 +19,7 @@ STEPS = {"one": 8, "batch": 5, "join": 4, "joins": 2, "leave": 2, "transfer": 2,
 
 
 class Reporter(threading.Thread):
-    """Logs, voids, joins, leaves and transfers with ids of its own, until told to stop."""
+    """A thread that keeps sending random reports, voids, joins, leaves and transfers."""
 
     def __init__(self, urls: Mapping[str, str], token: str, truth: Truth, seed: int) -> None:
         super().__init__(daemon=True)
@@ -38,14 +38,15 @@ class Reporter(threading.Thread):
         self.failure: str | None = None
 
     def run(self) -> None:
-        """Step after step; nothing that was begun is left unanswered."""
+        """Send random requests until stopped. A request in progress is always completed."""
         names, weights = list(STEPS), list(STEPS.values())
         try:
             while not self.stopping and self.failure is None:
                 (step,) = self._random.choices(names, weights)
                 getattr(self, f"_{step}")()
                 time.sleep(self.pause)
-        except Exception as error:  # The runner reads it; a thread's own error is seen by nobody.
+        # Store the error for the main thread, which would not see it otherwise.
+        except Exception as error:
             self.failure = f"{type(error).__name__}: {error}"
 
     def _one(self) -> None:
@@ -80,7 +81,7 @@ class Reporter(threading.Thread):
     def _transfer(self) -> None:
         if not self._members:
             return
-        # Once at most: moved again it could not be told from the same request sent again.
+        # Transfer each member only once, because a second transfer could look like a retry.
         member = self._take(self._members)
         day, unit = f"2026-09-{self._random.randint(1, 28):02}", self._home(but=member["unit"])
         self._ask("membership", f"/members/{member['id']}/transfer", {"unit": unit, "on": day})
@@ -109,13 +110,16 @@ class Reporter(threading.Thread):
             raise AssertionError(f"a good item was rejected: {answer}")
 
     def _ask(self, service: str, path: str, body: dict[str, Any]) -> Any:
-        """The answer, however often it takes; AssertionError for a refusal."""
+        """Send a POST request, retry until it succeeds, and return the JSON response.
+
+        Raises AssertionError for any error status except 503.
+        """
         self.asked += 1
         while True:
             try:
                 answer = self._http.post(self._urls[service] + path, json=body, timeout=30)
             except requests.RequestException:
-                pass  # Cut off, killed, too slow: nobody knows what came of it.
+                pass  # The outcome is unknown after a disconnect or timeout, so retry.
             else:
                 if answer.status_code in (200, 201):
                     return answer.json()
@@ -154,24 +158,24 @@ class Reporter(threading.Thread):
 
 
 class Traffic:
-    """The reporters together."""
+    """A group of reporter threads."""
 
     def __init__(self, reporters: list[Reporter]) -> None:
         self.reporters = reporters
 
     @property
     def asked(self) -> tuple[int, int]:
-        """How many requests were answered, and how often one was sent again."""
+        """The number of requests and the number of retries."""
         return sum(r.asked for r in self.reporters), sum(r.asked_again for r in self.reporters)
 
     def check(self) -> None:
-        """AssertionError when one of them was refused what is right."""
+        """Raise AssertionError if any reporter has failed."""
         failures = [reporter.failure for reporter in self.reporters if reporter.failure]
         if failures:
             raise AssertionError(f"a reporter gave up: {failures[0]}")
 
     def hurry(self) -> None:
-        """Report as fast as can be, in large batches."""
+        """Make all reporters send large batches without pausing."""
         for reporter in self.reporters:
             reporter.pause, reporter.most = 0.0, 400
 
@@ -180,7 +184,7 @@ class Traffic:
 def traffic(
     urls: Mapping[str, str], token: str, truth: Truth, seed: int, threads: int = 4
 ) -> Iterator[Traffic]:
-    """Reporters at work; when the block ends they finish what they have begun."""
+    """Run reporter threads during the block, then wait for their requests to finish."""
     busy = Traffic([Reporter(urls, token, truth, seed * 1000 + n) for n in range(threads)])
     for reporter in busy.reporters:
         reporter.start()

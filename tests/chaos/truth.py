@@ -1,4 +1,4 @@
-"""What the counters must be, kept by those who caused them; and what they are."""
+"""Tracks the expected counter values and compares them with the actual ones."""
 
 import csv
 import threading
@@ -15,11 +15,11 @@ SPLIT = {"conversations": "conversations", "members_recruited": "recruited", "me
 COUNTED_AS_LEFT = ("own_request", "unpaid")
 
 Key = tuple[str, str, int]
-"""A unit, a measure (`conversations.door`, `members`) and a year."""
+"""A counter's key: unit, measure (such as `conversations.door`) and year."""
 
 
 def organisation() -> dict[str, tuple[str, ...]]:
-    """By unit: itself and all above it, of the reference organisation."""
+    """Map each unit of the reference organisation to itself and its ancestors."""
     above: dict[str, tuple[str, ...]] = {"SE": ("SE",)}
     with ORGANISATION.open(encoding="utf-8", newline="") as rows:
         for row in csv.DictReader(rows):
@@ -31,7 +31,7 @@ def organisation() -> dict[str, tuple[str, ...]]:
 
 @dataclass(frozen=True)
 class Difference:
-    """One counter that is wrong."""
+    """A counter whose actual value differs from the expected value."""
 
     key: Key
     wanted: int
@@ -43,7 +43,7 @@ class Difference:
 
 
 class Truth:
-    """The counters as they must be once everything has had its effect; safe between threads."""
+    """The expected counter values after all events are handled. This class is thread-safe."""
 
     def __init__(self) -> None:
         self.above = organisation()
@@ -55,51 +55,54 @@ class Truth:
         self._lock = threading.Lock()
 
     def logged(self, report: dict[str, Any], sign: int = 1) -> None:
-        """A report of conversations was accepted; with `sign` −1 it was voided."""
+        """Record an accepted conversation report, or a voided one if `sign` is -1."""
         measure = f"conversations.{report['arena']}"
         self._happened((report["unit"], measure, report["held_on"], sign * report["count"]))
 
     def joins(self, member: dict[str, Any]) -> None:
-        """Somebody joined."""
+        """Record that a member joined."""
         unit, day = member["unit"], member["joined_on"]
         self._happened((unit, "members", day, 1), (unit, f"recruited.{member['source']}", day, 1))
         with self._lock:
             self.joined += 1
 
     def leaves(self, unit: str, day: str, reason: str) -> None:
-        """Somebody left. Boards show the reasons from the district up, and a total everywhere."""
+        """Record that a member left.
+
+        Goal boards show the total at every level, but the reasons only at district level and above.
+        """
         _, district, _ = self.above[unit]
         self._happened((unit, "members", day, -1), (district, f"left.{reason}", day, 1))
         if reason in COUNTED_AS_LEFT:
             self._happened((unit, "left", day, 1))
 
     def transfers(self, unit: str, to: str, day: str) -> None:
-        """Somebody moved."""
+        """Record that a member moved from `unit` to `to`."""
         self._happened((unit, "members", day, -1), (to, "members", day, 1))
 
     def differences(
         self, board: Callable[[str, int], dict[str, Any]], units: Sequence[str] = ()
     ) -> list[Difference]:
-        """Every counter, of all units or of these, that is not as it must be.
+        """Return the counters that differ from their expected values.
 
-        `board` answers GET /goals.
+        `board` returns the response of GET /goals. If `units` is empty, all units are checked.
         """
-        found: Counter[Key] = Counter()
+        actual: Counter[Key] = Counter()
         for unit in units or self.units:
             for year in YEARS:
-                found.update(measures(board(unit, year), unit, year))
+                actual.update(measures(board(unit, year), unit, year))
         with self._lock:
-            wanted = {k: n for k, n in self._counts.items() if not units or k[0] in units}
-        keys = sorted(wanted.keys() | found.keys())
-        wrong = [key for key in keys if wanted.get(key, 0) != found[key]]
-        return [Difference(key, wanted.get(key, 0), found[key]) for key in wrong]
+            expected = {k: n for k, n in self._counts.items() if not units or k[0] in units}
+        keys = sorted(expected.keys() | actual.keys())
+        wrong = [key for key in keys if expected.get(key, 0) != actual[key]]
+        return [Difference(key, expected.get(key, 0), actual[key]) for key in wrong]
 
     def _happened(self, *increments: tuple[str, str, str, int]) -> None:
         with self._lock:
             self.events += 1
             for unit, measure, day, amount in increments:
                 first = date.fromisoformat(day).year
-                # A stock goes on into the years that follow.
+                # The member count is a running total, so it carries over into later years.
                 years = [y for y in YEARS if y >= first] if measure == "members" else [first]
                 for above in self.above[unit]:
                     for year in years:
@@ -107,21 +110,21 @@ class Truth:
 
 
 def measures(board: dict[str, Any], unit: str, year: int) -> dict[Key, int]:
-    """The measures that a goal board shows."""
-    found: dict[Key, int] = {}
+    """Extract the counter values from a goal board response."""
+    actual: dict[Key, int] = {}
     for goal in board["goals"]:
         if goal["key"] == "members_total":
-            found[unit, "members", year] = goal["value"]
+            actual[unit, "members", year] = goal["value"]
         elif goal["key"] in SPLIT:
             parts = {k: v for k, v in goal["split"].items() if k != "in_person"}
             for part, value in parts.items():
-                found[unit, f"{SPLIT[goal['key']]}.{part}", year] = value
+                actual[unit, f"{SPLIT[goal['key']]}.{part}", year] = value
         if goal["key"] == "members_left":
-            found[unit, "left", year] = goal["value"]
-    return found
+            actual[unit, "left", year] = goal["value"]
+    return actual
 
 
 def lost_and_double(differences: list[Difference]) -> tuple[int, int]:
-    """How much the whole party's counters miss, and how much they have too much."""
+    """Return the total undercount and overcount in the party-wide counters."""
     whole = [d.wanted - d.found for d in differences if d.key[0] == "SE"]
     return sum(n for n in whole if n > 0), -sum(n for n in whole if n < 0)

@@ -1,4 +1,4 @@
-"""Watches from the side whether events are published and counted, and for how long they are not."""
+"""Polls the databases to measure pauses in publishing and counting events."""
 
 import threading
 import time
@@ -12,16 +12,16 @@ from tests.servers import PostgresServer
 
 PACE = 0.05
 PUBLISHED = "SELECT position FROM published"
-# Whatever is counted changes a row of the whole party; xmin tells that it was written.
+# Every counted event updates a party-wide row, which changes that row's xmin.
 COUNTED = "SELECT string_agg(xmin::text, ' ' ORDER BY measure, year) FROM year_counter"
 
 
 class Watch(threading.Thread):
-    """Looks twenty times a second, in the databases themselves."""
+    """A thread that polls the databases for progress twenty times a second."""
 
     def __init__(self, server: PostgresServer) -> None:
         super().__init__(daemon=True)
-        # Each producer by itself: one that goes on must not hide one that stands still.
+        # Watch each producer separately, so that an active one cannot hide a stalled one.
         self._looks = {
             "publishing": [
                 Look(server.url(name), PUBLISHED) for name in ("membership", "campaign")
@@ -31,13 +31,13 @@ class Watch(threading.Thread):
         self._stopping = threading.Event()
 
     def run(self) -> None:
-        """Note when something moved, until closed."""
+        """Poll for progress until `close` is called."""
         while not self._stopping.wait(PACE):
             for look in self._all():
                 look.look()
 
     def close(self) -> None:
-        """Look no more."""
+        """Stop polling and close the connections."""
         self._stopping.set()
         self.join(10)
         for look in self._all():
@@ -51,11 +51,14 @@ class Watch(threading.Thread):
                 eventually(lambda at=look: at.moved[-1:] > [now], f"{what} again {when}", seconds)
 
     def longest_gap(self, what: str, start: float, end: float) -> float:
-        """The longest time in a stretch without `publishing`, of any producer, or `counting`."""
+        """Return the longest pause between `start` and `end`, in seconds.
+
+        `what` is `publishing`, which covers each producer, or `counting`.
+        """
         return max(look.longest_gap(start, end) for look in self._looks[what])
 
     def first_after(self, what: str, start: float) -> float:
-        """Seconds from an instant to the first progress after it, of the last producer."""
+        """Return the seconds from `start` until every watched service had made progress."""
         return max(look.first_after(start) for look in self._looks[what])
 
     def _all(self) -> list["Look"]:
@@ -63,43 +66,43 @@ class Watch(threading.Thread):
 
 
 class Look:
-    """One question to one database, on a connection of its own that no fault touches."""
+    """Polls one query over a direct database connection that bypasses the fault proxies."""
 
     def __init__(self, url: str, query: str) -> None:
         self._url, self._query = url, query
         self._connection: psycopg2.extensions.connection | None = None
         self._last: object = None
         self.moved: list[float] = []
-        """When the answer was another than before."""
+        """The monotonic times at which the query result changed."""
 
     def look(self) -> None:
-        """Note whether the answer is another than before; a database that is away moves nothing."""
+        """Run the query and record the time if the result changed. Ignore database errors."""
         try:
             if self._connection is None:
                 self._connection = psycopg2.connect(self._url, connect_timeout=1)
                 self._connection.autocommit = True
             with self._connection.cursor() as cursor:
                 cursor.execute(self._query)
-                found = cursor.fetchall()
+                rows = cursor.fetchall()
         except psycopg2.Error:
             self.close()
             return
-        if self._last is not None and found != self._last:
+        if self._last is not None and rows != self._last:
             self.moved.append(time.monotonic())
-        self._last = found
+        self._last = rows
 
     def longest_gap(self, start: float, end: float) -> float:
-        """The longest time in a stretch in which nothing moved."""
+        """Return the longest time without a change between `start` and `end`, in seconds."""
         moved = self.moved[bisect_left(self.moved, start) : bisect_right(self.moved, end)]
         return max(b - a for a, b in pairwise([start, *moved, end]))
 
     def first_after(self, start: float) -> float:
-        """Seconds from an instant to the first move after it."""
+        """Return the seconds from `start` to the next change, or infinity if there was none."""
         place = bisect_right(self.moved, start)
         return self.moved[place] - start if place < len(self.moved) else float("inf")
 
     def close(self) -> None:
-        """Drop the connection."""
+        """Close the connection."""
         if self._connection is not None:
             self._connection.close()
             self._connection = None

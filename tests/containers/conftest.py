@@ -1,4 +1,4 @@
-"""Leaves out these tests where no Docker engine answers; `make test-all` says so."""
+"""Skips these tests if Docker is unavailable. `make test-all` reports the skip."""
 
 from tests.containers.site import engine_answers
 

@@ -41,7 +41,7 @@ DAY, YEAR, BRANCH = "2025-05-01", 2025, "1280"
 
 
 def engine_answers() -> bool:
-    """Whether there is a Docker engine with Compose."""
+    """Return whether a Docker engine with Compose is available."""
     if shutil.which("docker") is None:
         return False
     commands = (["docker", "version"], ["docker", "compose", "version"])
@@ -51,7 +51,7 @@ def engine_answers() -> bool:
 
 
 class Failed(Exception):
-    """A command ended with an error; has its output."""
+    """A command failed. The message contains its output."""
 
 
 @dataclass
@@ -68,7 +68,7 @@ class Site:
     @classmethod
     @contextmanager
     def cloned(cls, folder: Path, code: Path = PROJECT) -> Iterator["Site"]:
-        """A clone with secrets. At the end, its containers and their data are removed."""
+        """Clone the project and generate secrets. On exit, remove the containers and their data."""
         site = cls(folder / "samtal")
         site.folder.mkdir()
         site.copy(code)
@@ -82,10 +82,10 @@ class Site:
             site.compose("down", "--volumes", "--timeout", "5")
 
     def copy(self, code: Path) -> None:
-        """Replace the files of the clone by those of `code`; its secrets stay."""
+        """Replace the clone's files with those from `code`, but keep its secrets."""
         for path in [path for pattern in CLONED for path in code.glob(pattern)]:
             if path.is_dir():
-                # What only the other version has would be in the way.
+                # Remove files that exist only in the previously copied version.
                 shutil.rmtree(self.folder / path.name, ignore_errors=True)
                 ignored = shutil.ignore_patterns("__pycache__", "node_modules")
                 shutil.copytree(path, self.folder / path.name, ignore=ignored)
@@ -97,10 +97,10 @@ class Site:
             shutil.copy(PROJECT / name, target)
 
     def compose(self, *arguments: str) -> str:
-        """Run `docker compose`; returns its output, and raises Failed with all of it."""
+        """Run `docker compose` and return its stdout. Raise Failed with the output on an error."""
         files = [part for name in self.files for part in ("--file", name)]
         command = ["docker", "compose", "--project-name", "samtal-test", "--project-directory", "."]
-        done = subprocess.run(
+        result = subprocess.run(
             [*command, *files, *arguments],
             cwd=self.folder,
             env=self.env,
@@ -109,18 +109,20 @@ class Site:
             check=False,
             timeout=COMMAND_TIMEOUT_SECONDS,
         )
-        if done.returncode:
-            raise Failed(f"{arguments}: {done.returncode}\n{done.stdout}{done.stderr}"[-8000:])
-        return done.stdout
+        if result.returncode:
+            raise Failed(
+                f"{arguments}: {result.returncode}\n{result.stdout}{result.stderr}"[-8000:]
+            )
+        return result.stdout
 
     @property
     def env(self) -> dict[str, str]:
-        """The environment with the ports that the compose files of the tests publish."""
+        """The environment variables, including the ports that the test compose files publish."""
         ports = {f"{name.upper()}_PORT": str(port) for name, port in self.ports.items()}
         return {**os.environ, **ports}
 
     def up(self, *arguments: str) -> None:
-        """Start everything that is not running; returns when all of it is healthy."""
+        """Start all containers and wait until they are healthy."""
         try:
             self.compose("up", "--detach", "--wait", *arguments)
         except Failed as error:
@@ -128,11 +130,11 @@ class Site:
             raise Failed(f"{error}\n{logs}"[-20_000:]) from error
 
     def samtal(self, *arguments: str) -> str:
-        """A command of the operator, in the container that has all keys."""
+        """Run a `samtal` command in the `migrate` container, which has all the keys."""
         return self.compose("run", "--rm", "--no-deps", "-T", "migrate", "samtal", *arguments)
 
     def config(self) -> dict[str, Any]:
-        """The compose files as one."""
+        """Return the merged Compose configuration."""
         config: dict[str, Any] = json.loads(self.compose("config", "--format", "json"))
         return config
 
@@ -140,20 +142,20 @@ class Site:
         return (self.folder / "secrets" / name).read_text("utf-8").strip()
 
     def tokens(self) -> Tokens:
-        """Signs as the operator does: in an installation of 0.2.0, with the key that all share."""
+        """Return a token signer with the operator's key. Version 0.2.0 uses one shared key."""
         if (self.folder / "secrets" / "token_key").exists():
             return Tokens(Secrets(token_key=self.secret("token_key")))
         return Tokens(Secrets(signing_key=self.secret("signing_key")))
 
     def url(self, service: str = "gateway") -> str:
-        """Where a container answers on this machine."""
+        """Return the local URL of a container's published port."""
         return f"http://127.0.0.1:{self.ports[service]}"
 
     def containers(self, service: str) -> list[str]:
         return self.compose("ps", "--quiet", service).split()
 
     def crash(self, service: str) -> None:
-        """Kill the containers of a service from outside. Docker starts them again."""
+        """Kill a service's containers with SIGKILL from the host. Docker restarts them."""
         for container in self.containers(service):
             state = subprocess.run(
                 ["docker", "inspect", "--format", "{{.State.Pid}}", container],
@@ -165,7 +167,7 @@ class Site:
 
 
 class Caller:
-    """A caller with all rights, who comes through the gateway."""
+    """An HTTP client that calls the gateway with a party-wide token and all scopes."""
 
     def __init__(self, site: Site) -> None:
         self._http = site.http
@@ -178,7 +180,7 @@ class Caller:
         return self._http.post(self.gateway + path, json=body, timeout=60)
 
     def log(self, report: dict[str, Any]) -> None:
-        """Log a report of conversations, and repeat the request until it is answered."""
+        """Log a conversation report, retrying until the request succeeds."""
 
         def is_logged() -> bool:
             try:
@@ -191,13 +193,13 @@ class Caller:
         eventually(is_logged, "the report is logged", 180)
 
     def counted(self, unit: str = BRANCH) -> int:
-        """The unit's conversations on the goal board."""
+        """Return the unit's conversation count from the goal board."""
         response = self.get(f"/metrics/goals/conversations?unit={unit}&year={YEAR}")
         response.raise_for_status()
         return int(response.json()["value"])
 
     def await_count(self, total: int) -> None:
-        """Fail unless the branch has exactly so many conversations when all events are counted."""
+        """Wait until all events are counted, then assert that the branch's count is `total`."""
 
         def is_counted() -> bool:
             try:

@@ -1,4 +1,4 @@
-"""docker-compose.cluster.yml over the data of one broker node: three nodes, of which one fails."""
+"""Tests growing a single broker node into a three-node cluster, and node failures."""
 
 import json
 import subprocess
@@ -19,7 +19,7 @@ NODES = {"rabbitmq", "rabbitmq-2", "rabbitmq-3"}
 
 @pytest.fixture(scope="module")
 def site(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Site]:
-    """An installation with one node that got the second compose file later."""
+    """An installation that started with one broker node and was extended to a cluster."""
     with Site.cloned(tmp_path_factory.mktemp("cluster")) as site:
         site.up("--build")
         log(Caller(site), 10)
@@ -44,7 +44,7 @@ def rabbitmq(site: Site, *command: str, node: str = "rabbitmq") -> str:
 
 
 def members(site: Site) -> dict[str, int]:
-    """The number of nodes that hold each queue."""
+    """Return the number of replicas of each queue."""
     output = rabbitmq(
         site,
         *("rabbitmqctl", "--quiet", "--formatter", "json"),
@@ -53,7 +53,7 @@ def members(site: Site) -> dict[str, int]:
     return {queue["name"]: len(queue["members"] or ()) for queue in json.loads(output)}
 
 
-def test_new_nodes_join_the_node_that_has_the_data(site: Site, caller: Caller) -> None:
+def test_new_broker_nodes_join_existing_node(site: Site, caller: Caller) -> None:
     for node in NODES:
         output = rabbitmq(site, "rabbitmqctl", "cluster_status", "--formatter", "json", node=node)
         assert set(json.loads(output)["running_nodes"]) == {f"rabbit@{name}" for name in NODES}
@@ -61,7 +61,7 @@ def test_new_nodes_join_the_node_that_has_the_data(site: Site, caller: Caller) -
     caller.await_count(10)
 
 
-def test_older_queues_get_members_on_the_new_nodes(site: Site) -> None:
+def test_existing_queues_are_replicated_to_new_nodes(site: Site) -> None:
     def are_spread() -> bool:
         counts = members(site)
         return all(counts.get(queue_of(service)) == len(NODES) for service in SERVICES)
@@ -69,7 +69,7 @@ def test_older_queues_get_members_on_the_new_nodes(site: Site) -> None:
     eventually(are_spread, "each queue has three members", 300)
 
 
-def test_a_paused_node_stops_nobody(site: Site, caller: Caller) -> None:
+def test_counting_continues_while_one_node_is_paused(site: Site, caller: Caller) -> None:
     total = caller.counted()
     log(caller, 10)
     [paused] = site.containers("rabbitmq")
@@ -83,7 +83,7 @@ def test_a_paused_node_stops_nobody(site: Site, caller: Caller) -> None:
     caller.await_count(total + 70)
 
 
-def test_all_nodes_start_again_after_a_full_stop(site: Site) -> None:
+def test_cluster_restarts_after_all_nodes_stop(site: Site) -> None:
     total = Caller(site).counted()
     site.compose("stop", *NODES)
     site.up()
@@ -92,7 +92,7 @@ def test_all_nodes_start_again_after_a_full_stop(site: Site) -> None:
     caller.await_count(total + 10)
 
 
-def test_prometheus_sees_every_replica_and_what_waits_in_each_queue(site: Site) -> None:
+def test_prometheus_scrapes_every_replica_and_queue_depth(site: Site) -> None:
     url = f"{site.url('prometheus')}/api/v1/query"
 
     def values(query: str) -> list[str]:

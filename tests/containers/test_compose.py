@@ -1,4 +1,4 @@
-"""docker-compose.yml, brought up by Docker, used through the gateway, and broken."""
+"""Starts docker-compose.yml and tests it through the gateway, including crashes."""
 
 import os
 import ssl
@@ -35,7 +35,7 @@ def report(count: int = 1) -> dict[str, object]:
     return {"id": str(uuid4()), "unit": BRANCH, "arena": "door", "held_on": DAY, "count": count}
 
 
-def test_the_first_start_ends_with_the_address_and_how_to_sign_in(site: Site) -> None:
+def test_first_start_prints_address_and_sign_in_command(site: Site) -> None:
     output = site.compose("logs", "--no-color", "--no-log-prefix", "organisation")
     assert "Samtal is ready at http://127.0.0.1:8080" in output
     command = output.strip().splitlines()[-1]
@@ -48,13 +48,13 @@ def test_the_first_start_ends_with_the_address_and_how_to_sign_in(site: Site) ->
     assert requests.get(site.url(), timeout=60).text.startswith("<!doctype html>")
 
 
-def test_only_the_stages_of_a_start_are_shown(site: Site) -> None:
+def test_compose_shows_logs_of_setup_containers_only(site: Site) -> None:
     services = site.config()["services"]
     shown = {name for name, service in services.items() if service.get("attach", True)}
     assert shown == {"migrate", "organisation"}
 
 
-def test_containers_have_few_rights_and_no_secret_in_the_open(site: Site) -> None:
+def test_containers_are_unprivileged_and_expose_no_secrets(site: Site) -> None:
     for name, service in site.config()["services"].items():
         assert service["read_only"] is True, name
         assert service["cap_drop"] == ["ALL"], name
@@ -62,7 +62,7 @@ def test_containers_have_few_rights_and_no_secret_in_the_open(site: Site) -> Non
         assert "memory" in service["deploy"]["resources"]["limits"], name
         for variable, value in service.get("environment", {}).items():
             is_secret = any(word in variable for word in ("PASSWORD", "KEY", "URI", "URL", "TOKEN"))
-            # An address without a user is no secret.
+            # A URL without credentials is not a secret.
             is_address = "://" in value and "@" not in value
             assert not is_secret or is_address or value.startswith("/run/secrets/"), variable
 
@@ -78,7 +78,7 @@ def test_counts_stay_exact_while_every_container_crashes(site: Site, caller: Cal
     site.up()
 
 
-def test_a_second_start_has_all_data(site: Site, caller: Caller) -> None:
+def test_data_survives_compose_down_and_up(site: Site, caller: Caller) -> None:
     total = caller.counted() + 7
     caller.log(report(7))
     caller.await_count(total)
@@ -93,13 +93,13 @@ def test_two_replicas_count_exactly_once(site: Site, caller: Caller) -> None:
     total = caller.counted()
     for _ in range(100):
         caller.log(report())
-    # A stop under load: what a replica had in hand goes to the other one.
+    # Scale down under load. The remaining replica must take over the unacknowledged events.
     site.up("--scale", "campaign=1", "--scale", "metrics=1")
     caller.await_count(total + 100)
 
 
 @pytest.mark.parametrize("service", SERVICES)
-def test_each_service_has_its_prefix(caller: Caller, service: str) -> None:
+def test_gateway_routes_each_prefix_to_its_service(caller: Caller, service: str) -> None:
     title = caller.get(f"/{service}/openapi.json").json()["info"]["title"]
     assert title == f"Samtal {service}"
 
@@ -116,27 +116,27 @@ def test_each_service_has_its_prefix(caller: Caller, service: str) -> None:
         ("/training/docs/swagger-ui.css", 200),
     ],
 )
-def test_answers_of_the_gateway(caller: Caller, path: str, status: int) -> None:
+def test_gateway_returns_expected_status_for_each_path(
+    caller: Caller, path: str, status: int
+) -> None:
     response = caller.get(path)
     assert response.status_code == status, response.text
     if status == 404:
         assert response.headers["Content-Type"] == "application/problem+json"
 
 
-def test_a_body_above_the_limit_is_a_problem(caller: Caller) -> None:
+def test_oversized_body_returns_413(caller: Caller) -> None:
     response = caller.post("/campaign/conversations", {"unit": "x" * 7_000_000})
     assert response.status_code == 413
     assert response.json()["status"] == 413
 
 
-def test_a_large_upload_reaches_its_service(caller: Caller) -> None:
+def test_large_batch_passes_through_gateway(caller: Caller) -> None:
     items = [{**report(), "unit": "0180"} for _ in range(1000)]
     assert caller.post("/campaign/conversations/batch", {"items": items}).json()["created"] == 1000
 
 
-def test_a_caller_with_too_many_requests_is_refused_and_others_are_served(
-    site: Site, caller: Caller
-) -> None:
+def test_rate_limit_affects_only_offending_caller(site: Site, caller: Caller) -> None:
     token = site.tokens().sign("eager", "", "SE", 600)
     request = f"GET /campaign/health/live HTTP/1.0\r\nAuthorization: Bearer {token}\r\n\r\n"
     with crowd(caller.gateway, 1000, request.encode()) as clients:
@@ -147,7 +147,7 @@ def test_a_caller_with_too_many_requests_is_refused_and_others_are_served(
     assert all(b"Retry-After: 1" in answer and b"problem+json" in answer for answer in refused)
 
 
-def test_1500_slow_clients_delay_nobody(caller: Caller) -> None:
+def test_1500_slow_clients_do_not_delay_other_requests(caller: Caller) -> None:
     with crowd(caller.gateway, 1500) as clients:
         times = []
         for _ in range(10):
@@ -156,7 +156,7 @@ def test_1500_slow_clients_delay_nobody(caller: Caller) -> None:
     assert min(times) < 0.5
 
 
-def test_a_stopped_service_is_a_503(site: Site, caller: Caller) -> None:
+def test_gateway_returns_503_for_stopped_service(site: Site, caller: Caller) -> None:
     site.compose("stop", "training")
     response = caller.get("/training/health/live")
     assert response.status_code == 503
@@ -165,7 +165,7 @@ def test_a_stopped_service_is_a_503(site: Site, caller: Caller) -> None:
     eventually(lambda: caller.get("/training/health/live").ok, "the gateway finds it again")
 
 
-def test_the_doctor_finds_nothing_wrong(site: Site) -> None:
+def test_doctor_reports_no_problems(site: Site) -> None:
     def problems() -> list[str]:
         try:
             site.samtal("doctor")
@@ -177,7 +177,7 @@ def test_the_doctor_finds_nothing_wrong(site: Site) -> None:
     eventually(lambda: not problems(), "the doctor finds nothing wrong", 180)
 
 
-def test_the_operator_adds_a_subscriber(site: Site, caller: Caller) -> None:
+def test_added_subscriber_receives_events_and_reads_feed(site: Site, caller: Caller) -> None:
     broker = site.url("broker").replace("http", "amqp")
     output = site.samtal(
         *("subscriber", "add", "atlas", "--events", "campaign"),
@@ -194,7 +194,7 @@ def test_the_operator_adds_a_subscriber(site: Site, caller: Caller) -> None:
     assert feed.status_code == 200, feed.text
 
 
-def test_webhooks_are_sent_by_a_container_of_their_own(site: Site, caller: Caller) -> None:
+def test_webhooks_are_sent_from_dedicated_container(site: Site, caller: Caller) -> None:
     hook = ("exec", "-T", "webhooks", "samtal", "webhook")
     site.compose(
         *(*hook, "add", "atlas", "https://nowhere.invalid/hooks", "--from-start"),
@@ -204,7 +204,7 @@ def test_webhooks_are_sent_by_a_container_of_their_own(site: Site, caller: Calle
     eventually(lambda: "was not found" in site.compose(*hook, "list"), "it is tried")
 
 
-def test_each_service_has_its_own_user_on_the_broker(site: Site) -> None:
+def test_each_service_has_its_own_broker_user(site: Site) -> None:
     def users() -> set[str]:
         listed = site.compose(
             *("exec", "-T", "rabbitmq", "rabbitmqctl", "--quiet", "list_connections", "user")
@@ -214,8 +214,8 @@ def test_each_service_has_its_own_user_on_the_broker(site: Site) -> None:
     eventually(lambda: users() == set(SERVICES), "each service is connected as itself")
 
 
-def test_a_service_reaches_its_own_database_alone(site: Site) -> None:
-    # Over the network, since the server trusts its own container.
+def test_service_can_access_only_its_own_database(site: Site) -> None:
+    # Connect over the network, because the server trusts local connections without a password.
     url = site.secret("training_database_url")
     psql = ("exec", "-T", "postgres", "psql", "--command", "SELECT 1")
     site.compose(*psql, url.format(service="training"))
@@ -225,17 +225,17 @@ def test_a_service_reaches_its_own_database_alone(site: Site) -> None:
         site.compose(*psql, url.replace("training:", "campaign:").format(service="campaign"))
 
 
-def test_the_image_has_one_python_and_no_test_tools(site: Site) -> None:
+def test_image_has_one_python_and_no_pytest(site: Site) -> None:
     script = "ls -d /venv/lib/python*; ! ls -d /venv/lib/python*/site-packages/pytest*"
     output = site.compose("exec", "-T", "metrics", "sh", "-c", f"{script} 2>/dev/null")
     assert len(output.split()) == 1
 
 
-def test_a_change_of_the_code_keeps_the_layer_of_the_packages(site: Site) -> None:
+def test_code_change_rebuilds_only_one_image_layer(site: Site) -> None:
     def layers() -> list[str]:
         command = ["docker", "image", "inspect", "samtal:0.2.0", "--format", "{{.RootFS.Layers}}"]
-        done = subprocess.run(command, capture_output=True, text=True, check=True, env=os.environ)
-        return done.stdout.strip("[]\n").split()
+        result = subprocess.run(command, capture_output=True, text=True, check=True, env=os.environ)
+        return result.stdout.strip("[]\n").split()
 
     before = set(layers())
     with (site.folder / "samtal" / "main.py").open("a", encoding="utf-8") as code:
@@ -244,8 +244,8 @@ def test_a_change_of_the_code_keeps_the_layer_of_the_packages(site: Site) -> Non
     assert len(before - set(layers())) == 1
 
 
-def test_one_setting_turns_on_tls_for_the_gateway_and_the_broker(site: Site) -> None:
-    """Last in this file, since TLS stays on."""
+def test_one_setting_enables_tls_for_gateway_and_broker(site: Site) -> None:
+    """This test must be the last in the file, because it leaves TLS enabled."""
     (site.folder / ".env").write_text("SAMTAL_TLS=on\n", encoding="utf-8")
     site.up("--no-deps", "gateway", "rabbitmq")
     trusted = str(site.folder / "secrets/tls_certificate")

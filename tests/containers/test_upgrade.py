@@ -1,4 +1,4 @@
-"""An upgrade from the last release as docs/operating/upgrade.md describes it: no request fails."""
+"""No request fails during an upgrade that follows docs/operating/upgrade.md."""
 
 import re
 import subprocess
@@ -25,7 +25,7 @@ REQUESTS: dict[str, tuple[str, Any]] = {
     "training": ("/training/courses", None),
     "metrics": (BOARD, None),
 }
-"""A request to each service: a path, and a body if it is a POST."""
+"""One sample request per service, as (path, body). The body is None for a GET."""
 
 
 @pytest.fixture
@@ -46,7 +46,10 @@ def site(tmp_path: Path) -> Iterator[Site]:
 
 
 def is_started(site: Site) -> bool:
-    """Start what is not running. On a slow machine, the release's health checks may give up."""
+    """Start any stopped containers and return whether the services respond.
+
+    On a slow machine, the old release's health checks may time out.
+    """
     try:
         site.compose("up", "--detach", "--no-recreate")
         caller = Caller(site)
@@ -57,7 +60,7 @@ def is_started(site: Site) -> bool:
 
 @contextmanager
 def under_load(caller: Caller) -> Iterator[Counter[tuple[str, int]]]:
-    """Send requests to each service during the block; counts the statuses of the responses."""
+    """Send requests to each service during the block, and count the response statuses."""
     statuses: Counter[tuple[str, int]] = Counter()
     is_over = threading.Event()
 
@@ -85,7 +88,7 @@ def test_no_request_fails_while_every_service_is_upgraded(site: Site) -> None:
     caller = Caller(site)
     old = site.containers("campaign")
     with under_load(caller) as statuses:
-        done = subprocess.run(
+        result = subprocess.run(
             ["bash", "-euc", script],
             cwd=site.folder,
             env=site.env,
@@ -93,7 +96,7 @@ def test_no_request_fails_while_every_service_is_upgraded(site: Site) -> None:
             text=True,
             check=False,
         )
-    assert done.returncode == 0, done.stderr[-5000:]
+    assert result.returncode == 0, result.stderr[-5000:]
     assert site.containers("campaign") != old
     expected = {service: 200 if body is None else 201 for service, (_, body) in REQUESTS.items()}
     assert set(statuses) == set(expected.items()), statuses

@@ -1,4 +1,4 @@
-"""What the services say they can be asked: the operations of their `/openapi.json`."""
+"""Reads the operations from each service's `/openapi.json` and sends requests to them."""
 
 import json
 import re
@@ -27,16 +27,16 @@ JSON_TYPES: dict[type, str] = {
 }
 
 HEADERS = {"membership PATCH /members/{member_id}": {"X-Purpose": "kontraktet"}}
-"""What a route is told beside the body, for all that the body may hold."""
+"""Extra headers that a route needs in order to accept its request body."""
 WHY = "Kontraktet prövas"
-"""What every header says that must be there."""
+"""The value that is sent in every required header, such as X-Purpose."""
 
 Schema = dict[str, Any]
 
 
 @dataclass(frozen=True)
 class Operation:
-    """One method at one address of one service."""
+    """An OpenAPI operation: one HTTP method and path of one service."""
 
     service: str
     method: str
@@ -53,43 +53,43 @@ class Operation:
         return f"{self.service} {self.method} {self.path}"
 
     def said(self) -> dict[str, str]:
-        """The headers that must be there."""
+        """Return the operation's required headers, each with a valid value."""
         return dict.fromkeys(self.headers, WHY)
 
     @property
     def is_list(self) -> bool:
-        """Whether it answers `items`."""
+        """Whether this is a GET operation whose response contains `items`."""
         answer = self.resolved(self.answers.get(200) or {})
         return self.method == "GET" and "items" in answer.get("properties", {})
 
     def resolved(self, schema: Schema) -> Schema:
-        """The schema behind a reference; what may be null as well says so in its type."""
+        """Resolve a `$ref` schema. If the reference is nullable, add `null` to its type."""
         choices = schema.get("anyOf", ())
-        wanted = next((one for one in choices if "$ref" in one), schema)
-        if "$ref" not in wanted:
+        reference = next((one for one in choices if "$ref" in one), schema)
+        if "$ref" not in reference:
             return schema
-        found = self.components[wanted["$ref"].rsplit("/", 1)[1]]
+        found = self.components[reference["$ref"].rsplit("/", 1)[1]]
         return {**found, "type": [found["type"], "null"]} if choices else found
 
 
 class Api:
-    """All operations of a running system, and a way to send them anything."""
+    """The operations of a running system, and a client that can send them any request."""
 
     def __init__(self, system: System) -> None:
         self.system = system
         self.documents = {name: self._document(name) for name in SERVICES}
         self.operations = [op for name in SERVICES for op in self._operations(name)]
         self.respondents: dict[str, str] = {}
-        """By the id of a consultation, the member who answers it."""
+        """Maps each consultation id to the id of the member who answers it."""
         self._tokens: dict[tuple[str, str], str] = {}
         self._clients: dict[str, Client] = {}
 
     def of(self, service: str) -> list[Operation]:
-        """The operations of one service."""
+        """Return the operations of one service."""
         return [op for op in self.operations if op.service == service]
 
     def token(self, scopes: str = " ".join(SCOPES), unit: str = "SE") -> str:
-        """A token, signed once."""
+        """Return a cached token with the given scopes and unit."""
         if (scopes, unit) not in self._tokens:
             self._tokens[scopes, unit] = self.system.token(scopes, unit)
         return self._tokens[scopes, unit]
@@ -103,13 +103,13 @@ class Api:
         token: str | None = None,
         more_headers: Mapping[str, str] | None = None,
     ) -> Answer:
-        """One request; the values of the path are quoted here. Token "" is none."""
+        """Send a request, URL-encoding the path values. Pass `token=""` to send no token."""
         if token is None and op.scope == "campaign:answer":
             asked_in = (path_values or {}).get("consultation_id", "").lower()
             token = answer_token(self.respondents.get(asked_in, uuid4()), asked_in)
         quoted = {name: quote(value, safe="") for name, value in (path_values or {}).items()}
-        asked = query if isinstance(query, str) else urlencode(query or {})
-        address = op.path.format_map(quoted) + (f"?{asked}" if asked else "")
+        query_string = query if isinstance(query, str) else urlencode(query or {})
+        address = op.path.format_map(quoted) + (f"?{query_string}" if query_string else "")
         return self.send_as_it_is(op, address, body, token, more_headers)
 
     def send_as_it_is(
@@ -120,12 +120,12 @@ class Api:
         token: str | None = None,
         more_headers: Mapping[str, str] | None = None,
     ) -> Answer:
-        """One request to an address that is quoted already, and that nothing tidies up."""
+        """Send a request to an already encoded path, without normalising it."""
         said = {**op.said(), **HEADERS.get(str(op), {}), **(more_headers or {})}
         headers = {"Content-Type": "application/json", **said}
         if token != "":
             headers["Authorization"] = f"Bearer {token or self.token()}"
-        # Python's own JSON, since half a surrogate pair is sent as well.
+        # Use the standard `json` module, because some tests send lone surrogates.
         data = None if op.body is None else json.dumps(body).encode()
         return self._client(op.service).request(op.method, address, data, headers)
 
@@ -135,17 +135,17 @@ class Api:
             client.close()
 
     def operation(self, name: str) -> Operation:
-        """The operation of that name, as `membership POST /members`."""
+        """Return the operation with the given name, such as `membership POST /members`."""
         return next(op for op in self.operations if str(op) == name)
 
     def head(self, service: str) -> int:
-        """The last position of the service's feed."""
+        """Return the position of the latest event in the service's feed."""
         answer = self.system.call("GET", service, "/events?after=9007199254740990").json()
         head: int = answer["head"]
         return head
 
     def feed(self, service: str, after: int = 0) -> Iterator[dict[str, Any]]:
-        """The events after a position, page by page, to the end."""
+        """Yield all events in the service's feed after the position `after`."""
         while True:
             path = f"/events?after={after}&limit=5000"
             page = self.system.call("GET", service, path).json()
@@ -155,7 +155,7 @@ class Api:
             after = page["next"]
 
     def listed(self, op: Operation) -> list[dict[str, Any]]:
-        """All items of a list, page by page."""
+        """Return the items from all pages of a list operation."""
         items: list[dict[str, Any]] = []
         query = {"limit": "500"} if "limit" in op.query else {}
         while True:
@@ -200,7 +200,7 @@ class Api:
 
 
 def types(schema: Schema) -> set[str]:
-    """The JSON types that a value may have; every one if none is said."""
+    """Return the JSON types that a schema allows, or all types if it declares none."""
     said = schema.get("type", list(JSON_TYPES.values()))
     return {said} if isinstance(said, str) else set(said)
 

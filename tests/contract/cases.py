@@ -1,4 +1,4 @@
-"""Requests that are generated from a service's OpenAPI document, and what every answer keeps to."""
+"""Generates requests from a service's OpenAPI document and validates the responses."""
 
 from collections import defaultdict
 from collections.abc import Mapping
@@ -28,22 +28,22 @@ UNITS = ("SE", "skane", "1280", "1281")
 
 
 class Known:
-    """What is there: some units, and by their addresses the things that answers told of."""
+    """Remembers ids from earlier responses, so that generated requests can use real data."""
 
     def __init__(self) -> None:
         self._ids: dict[str, list[str]] = defaultdict(list)
 
     def learn(self, case: Case, answer: Response) -> None:
-        """Remember the things that an answer has."""
+        """Remember the ids in a successful JSON response."""
         if answer.status_code > 201 or answer.headers["content-type"] != ["application/json"]:
             return
-        found = answer.json()
-        for item in [found, *found.get("items", [])]:
+        payload = answer.json()
+        for item in [payload, *payload.get("items", [])]:
             if isinstance(item, dict) and isinstance(item.get("id"), str):
                 self._ids[_noun(case)].append(item["id"])
 
     def put_into(self, case: Case, random: Random) -> None:
-        """Ask for them in half of the cases, so that more is tried than what refuses."""
+        """Insert real units and ids into half of the cases, so that some requests succeed."""
         if random.random() < 0.5:
             return
         ids = self._ids[_noun(case)]
@@ -56,11 +56,11 @@ class Known:
 
 
 def send_many(system: System, service: str, count: int, number: int = 0) -> Mapping[int, int]:
-    """Send `count` requests, good and bad ones; raises what schemathesis finds.
+    """Send `count` generated valid and invalid requests, and return the status counts.
 
-    Answers how often each status was given. The same `number` makes the same requests.
+    Raises any failure that schemathesis finds. `number` is the random seed.
     """
-    url, known, given_statuses = system.url(service), Known(), defaultdict[int, int](int)
+    url, known, status_counts = system.url(service), Known(), defaultdict[int, int](int)
     headers = {"Authorization": f"Bearer {system.token()}"}
     with requests.Session() as session:
         document = session.get(f"{url}/openapi.json", timeout=30).json()
@@ -77,13 +77,13 @@ def send_many(system: System, service: str, count: int, number: int = 0) -> Mapp
         @given(case=cases, random=st.randoms(use_true_random=False))
         def send(case: Case, random: Random) -> None:
             known.put_into(case, random)
-            answer = case.call(base_url=url, session=session, headers=headers, timeout=30)
-            given_statuses[answer.status_code] += 1
-            case.validate_response(answer, checks=CHECKS)
-            known.learn(case, answer)
+            response = case.call(base_url=url, session=session, headers=headers, timeout=30)
+            status_counts[response.status_code] += 1
+            case.validate_response(response, checks=CHECKS)
+            known.learn(case, response)
 
         send()
-    return given_statuses
+    return status_counts
 
 
 def _noun(case: Case) -> str:

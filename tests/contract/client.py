@@ -1,4 +1,7 @@
-"""A client at a sixth of the cost of `requests`: the contract takes ten thousands of them."""
+"""A minimal HTTP client that costs a sixth as much per call as `requests`.
+
+The contract tests send tens of thousands of requests.
+"""
 
 import json
 from collections.abc import Mapping
@@ -12,7 +15,7 @@ from tests.process import TIMEOUT_SECONDS
 
 @dataclass(frozen=True)
 class Answer:
-    """What a service answered."""
+    """An HTTP response."""
 
     status_code: int
     headers: HTTPMessage
@@ -20,7 +23,7 @@ class Answer:
 
     @property
     def ok(self) -> bool:
-        """Whether it did what it was asked."""
+        """Whether the status code is below 400."""
         return self.status_code < 400
 
     @property
@@ -34,7 +37,7 @@ class Answer:
 
 
 class Client:
-    """One connection to a service, opened again when the service has closed it."""
+    """A persistent connection to a service that reconnects if the service closes it."""
 
     def __init__(self, url: str) -> None:
         self._connection = HTTPConnection(url.removeprefix("http://"), timeout=TIMEOUT_SECONDS)
@@ -42,19 +45,20 @@ class Client:
     def request(
         self, method: str, address: str, body: bytes | None, headers: Mapping[str, str]
     ) -> Answer:
-        """Send the address as it is, and wait for the answer."""
+        """Send a request without normalising its path, and return the response."""
         is_new = self._connection.sock is None
         try:
             return self._request(method, address, body, headers)
         except ConnectionError:
             self.close()
-            # A service closes a connection on which nothing came for a minute.
+            # Services close connections that are idle for a minute, so retry if this one was
+            # reused.
             if is_new:
                 raise
             return self._request(method, address, body, headers)
 
     def close(self) -> None:
-        """Close the connection; the next request opens it."""
+        """Close the connection. The next request reopens it."""
         self._connection.close()
 
     def _request(self, method: str, address: str, body: Any, headers: Any) -> Answer:

@@ -1,4 +1,4 @@
-"""The contract is tested on the shared systems, by what their OpenAPI documents say."""
+"""Fixtures for testing the shared systems against their OpenAPI documents."""
 
 from collections.abc import Callable, Iterator
 from contextlib import AbstractContextManager, contextmanager
@@ -21,32 +21,32 @@ TIMERS = {
     "metrics.goal_status_changed.v1",
     "training.obligation_overdue.v1",
     "training.obligation_due_soon.v1",
-    # Facts fulfil commitments a little later.
+    # A background job fulfils commitments shortly after the events that satisfy them.
     "membership.commitment_fulfilled.v1",
     "membership.commitment_reopened.v1",
     # Another request may have changed a target in between.
     "metrics.target_broken_down.v1",
 }
-"""What is published because time goes by, whatever anybody sends."""
+"""Event types that background jobs may publish at any time, independently of requests."""
 
 TABLES_OF_JOBS = {"published_commitment"}
-"""What a job stores with those events."""
+"""Tables that background jobs write to when they publish the `TIMERS` events."""
 
 Unchanged = Callable[[], AbstractContextManager[None]]
 
 
 @pytest.fixture(scope="session")
 def givens() -> Iterator[dict[str, Given]]:
-    """What was made, by mode; `given` fills it."""
-    found: dict[str, Given] = {}
-    yield found
-    for given in found.values():
+    """A cache of the shared test data for each mode, filled by the `given` fixture."""
+    by_mode: dict[str, Given] = {}
+    yield by_mode
+    for given in by_mode.values():
         given.api.close()
 
 
 @pytest.fixture
 def given(system: System, givens: dict[str, Given]) -> Given:
-    """What the tests of the contract share in each mode, made once."""
+    """The test data that all contract tests share, created once per mode."""
     if system.mode not in givens:
         givens[system.mode] = Given(Api(system))
     return givens[system.mode]
@@ -60,17 +60,17 @@ def api(given: Given) -> Api:
 
 @pytest.fixture
 def stored(system: System, request: pytest.FixtureRequest) -> Stored:
-    """What the databases hold."""
+    """Direct read access to the services' databases."""
     embedded = system.mode == "embedded"
     return Stored(system, None if embedded else request.getfixturevalue("databases"))
 
 
 @pytest.fixture
 def unchanged(api: Api, stored: Stored) -> Unchanged:
-    """`with unchanged():` nothing is stored and nothing published."""
+    """A context manager that fails if its block stores rows or publishes events."""
 
     def held() -> dict[str, Any]:
-        # Metrics stores what it hears of the others, and with it of the timers.
+        # Skip metrics, because it also stores the events that other services' jobs publish.
         return {name: stored.of(name) for name in SERVICES if name != "metrics"}
 
     @contextmanager
@@ -89,7 +89,7 @@ def unchanged(api: Api, stored: Stored) -> Unchanged:
 
 
 def _changed(before: dict[str, Any], after: dict[str, Any]) -> dict[str, Any]:
-    """By table the rows that are not in both."""
+    """Return the rows that differ between two snapshots, by table."""
     return {
         name: rows ^ before[name]
         for name, rows in after.items()
@@ -98,7 +98,7 @@ def _changed(before: dict[str, Any], after: dict[str, Any]) -> dict[str, Any]:
 
 
 def _still(api: Api, stored: Stored) -> None:
-    """Wait until whatever was accepted has its event, and every event its effect."""
+    """Wait until all outboxes are empty and all events are handled."""
 
     def published() -> bool:
         return not any(map(stored.waits, SERVICES))

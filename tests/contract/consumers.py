@@ -1,4 +1,4 @@
-"""What is wrong with what a consumer says it reads, held against what is published."""
+"""Finds mismatches between a subscriber's schema and the published event's schema."""
 
 from collections.abc import Iterator, Mapping
 
@@ -12,7 +12,7 @@ from samtal.published.subscriptions import Subscribed
 
 
 def wrong(subscribed: Subscribed, facts: Mapping[str, type[Fact]]) -> Iterator[str]:
-    """A sentence for each fault of one subscription."""
+    """Yield a message for each mismatch between a subscription and the published event."""
     who = f"{subscribed.service}.{subscribed.method}"
     fact = facts.get(subscribed.event_type)
     if fact is None:

@@ -1,7 +1,7 @@
-"""One good request for each route, and the things that they need.
+"""One valid request for each route, and the test data that those requests need.
 
-A new route with a body needs a line in `BODIES`, a new name in an address one in `IN_PATHS`: the
-tests fail until it is there, and then cover the route by themselves.
+Add each new route with a body to `BODIES`, and each new path parameter to `IN_PATHS`. The tests
+fail until you do, and then cover the route automatically.
 """
 
 from collections.abc import Callable
@@ -33,9 +33,9 @@ Body = dict[str, Any]
 
 
 class Given:
-    """What is there before a test begins: a unit of its own, a closed one, members, a session.
+    """The shared test data: a home unit, a closed unit, members, a session and more.
 
-    The units are below `branch`; the `district` has the yearly wheel.
+    The units are created under `branch`. The yearly wheel belongs to `district`.
     """
 
     def __init__(self, api: Api, branch: str = "1280", district: str = "skane") -> None:
@@ -46,7 +46,7 @@ class Given:
         self.closed = self.unit()
         path = f"/units/{self.closed}"
         self._done("PATCH", "membership", path, {"on": str(EARLIER), "open": False})
-        # Whoever knows this one has heard of the other's closing as well.
+        # Create this unit last: a service that knows it has also handled the closing above.
         self.home = self.unit()
         self.campaign_id = self.campaign(unit="SE", starts_on=str(LONG_AGO))
         named = {**_workplace(self), "unit": "SE"}
@@ -56,7 +56,7 @@ class Given:
             eventually(lambda asked=asked: asked().ok, f"{op.service} knows the unit")
         self.member_id = self.member()
         self.prospect()
-        # Training finds it overdue within a minute.
+        # Training marks this member's obligations as overdue within a minute.
         self.overdue_id = self.member(joined_on=str(LONG_AGO))
         self.alike = [self.member(email="familjen@example.se") for _ in range(2)]
         self.task()
@@ -75,7 +75,7 @@ class Given:
         self.template_id = self.template()
         self.wheel_id = self.wheel()
         self.entry_id = self.entry()
-        # What people sign up to here is never cancelled.
+        # Sign-up requests use this activity, so tests must never cancel it.
         self.activity_id = self.activity()
         self.conference_id = self.conference()
         self.consultation()
@@ -87,13 +87,13 @@ class Given:
         self.tallied = self.large_area("tally")
 
     def body(self, op: Operation) -> Body:
-        """A body that the route accepts, with every field that there is and ids of its own."""
+        """Return a valid, fully populated request body for the route, with fresh ids."""
         if str(op) not in BODIES:
             pytest.fail(f"Write one good body for {op} into BODIES in {__file__}.")
         return BODIES[str(op)](self)
 
     def path_values(self, op: Operation) -> dict[str, str]:
-        """Values for the address of the route, with which `body` is accepted."""
+        """Return valid path parameters for the route, to be used with `body`."""
         values = IN_PATHS | IN_PATHS_OF.get(str(op), {})
         missing = set(op.in_path) - set(values)
         if missing:
@@ -101,9 +101,9 @@ class Given:
         return {name: str(values[name](self)) for name in op.in_path}
 
     def unsent(self, op: Operation) -> tuple[dict[str, str], Body | None]:
-        """Path values and a body with which a request is good, for tests in which it is refused.
+        """Return valid path parameters and a valid body, for requests that will be refused.
 
-        They are made once: what is refused changes nothing, so they stay good.
+        The values are cached. They stay valid because a refused request changes nothing.
         """
         if str(op) not in self._unsent:
             body = None if op.body is None else self.body(op)
@@ -111,35 +111,35 @@ class Given:
         return self._unsent[str(op)]
 
     def query(self, op: Operation) -> dict[str, str]:
-        """The query that asks for what is at home, or where the route has an answer."""
+        """Return valid query parameters for the route, for the home unit by default."""
         good = {"unit": self.home, "goal": "conversations"} | QUERY_OF.get(str(op), {})
         return {name: value for name, value in good.items() if name in op.query}
 
     def unit(self) -> str:
-        """A new association."""
+        """Create an association and return its code."""
         body = {**_unit(self), "on": str(EARLIER)}
         return str(self._done("POST", "membership", "/units", body)["code"])
 
     def member(self, **changes: Any) -> str:
-        """A new member of the unit."""
+        """Create a member of the home unit and return the member's id."""
         body = {**_member(self), **changes}
         return str(self._done("POST", "membership", "/members", body)["id"])
 
     def known_member(self) -> str:
-        """A new member of whom all services know."""
+        """Create a member, wait until all services know about them, and return their id."""
         member_id = self.member()
         self.api.system.settle()
         return member_id
 
     def former_member(self) -> str:
-        """A new member of the unit who has left it."""
+        """Create a member who has left, and return their id."""
         member_id = self.member()
         body = {"left_on": str(TODAY), "reason": "own_request"}
         self._done("POST", "membership", f"/members/{member_id}/leave", body)
         return member_id
 
     def former_mentee(self) -> str:
-        """A new member whose mentorship ended when they left."""
+        """Create a mentee who has left, which ends the mentorship, and return their id."""
         body = _mentorship(self)
         self._done("POST", "membership", "/mentorships", body)
         leaving = {"left_on": str(TODAY), "reason": "own_request"}
@@ -147,17 +147,17 @@ class Given:
         return str(body["mentee_id"])
 
     def merged_member(self) -> str:
-        """A new member who was merged into another."""
+        """Create a member, merge them into another, and return the merged member's id."""
         member_id = self.member()
         self._done("POST", "membership", f"/members/{member_id}/merge", {"into": self.member()})
         return member_id
 
     def prospect(self) -> str:
-        """A new prospect."""
+        """Register a new prospect."""
         return str(self._done("POST", "membership", "/prospects", _prospect(self))["id"])
 
     def interest_key(self) -> str:
-        """With which a new curious person withdraws their details."""
+        """Submit the public interest form and return the key that withdraws the submission."""
         body = _interest(self)
         assert self.api.system.call("POST", "membership", "/interest", body).ok
         return str(body["key"])
@@ -170,76 +170,76 @@ class Given:
         return str(self._done("POST", "membership", "/prospects", _prospect(self) | person)["id"])
 
     def task(self) -> str:
-        """A new task that nobody has."""
+        """Create an unassigned task and return its id."""
         return str(self._done("POST", "membership", "/tasks", _task(self))["id"])
 
     def assignment(self) -> str:
-        """A new elected post that the member holds."""
+        """Give the shared member a new elected post and return the assignment's id."""
         return str(self._done("POST", "membership", "/assignments", _assignment(self))["id"])
 
     def mentorship(self) -> str:
-        """A new mentorship."""
+        """Create a mentorship and return its id."""
         return str(self._done("POST", "membership", "/mentorships", _mentorship(self))["id"])
 
     def wave(self) -> str:
-        """A new wave of the panel, open today."""
+        """Create a panel wave that is open today and return its id."""
         return str(self._done("POST", "membership", "/panel/waves", _wave(self))["id"])
 
     def token(self, wave_id: str) -> str:
-        """The token of the first member who is drawn for a new wave."""
+        """Invite one member to a panel wave and return the invitation token."""
         path = f"/panel/waves/{wave_id}/invitations"
         drawn = self._done("POST", "membership", path, {"seed": 1, "size": 1})
         return str(drawn["invitations"][0]["token"])
 
     def follow_up(self) -> str:
-        """Support agreed on."""
+        """Create a follow-up agreement and return its id."""
         return str(self._done("POST", "membership", "/follow-ups", _follow_up(self))["id"])
 
     def conversation(self) -> str:
-        """A new report."""
+        """Log a new conversation report."""
         return str(self._done("POST", "campaign", "/conversations", _conversation(self))["id"])
 
     def visit(self) -> str:
-        """A new visit."""
+        """Create a visit and return its id."""
         return str(self._done("POST", "campaign", "/visits", _visit(self))["id"])
 
     def tally(self) -> str:
-        """A new tally."""
+        """Create a tally and return its id."""
         path = f"/areas/{self.tallied['area_id']}/tallies"
         return str(self._done("POST", "campaign", path, _tally(self))["id"])
 
     def offer(self, **changes: Any) -> str:
-        """A new offer to the member."""
+        """Create a training offer for the shared member and return its id."""
         body = {**_offer(self), **changes}
         return str(self._done("POST", "training", "/offers", body)["id"])
 
     def course(self) -> str:
-        """A new course."""
+        """Create a course and return its id."""
         return str(self._done("POST", "training", "/courses", _course(self))["id"])
 
     def session(self) -> str:
-        """A new session of the course, ten days ago."""
+        """Create a session of the shared course, held ten days ago, and return its id."""
         return str(self._done("POST", "training", "/sessions", _session(self))["id"])
 
     def participant_calendar(self) -> str:
-        """A new calendar of the member's sessions."""
+        """Create a calendar of the shared member's sessions and return its id."""
         path = f"/members/{self.member_id}/calendar"
         return str(self._done("POST", "training", path, _calendar(self))["id"])
 
     def participant(self) -> str:
-        """One who is enrolled in the session."""
+        """Enrol a new member in the shared session and return the member's id."""
         body, path = _enrolment(self), f"/sessions/{self.session_id}/enrolments"
         return str(self._done("POST", "training", path, body)["items"][0]["member_id"])
 
     def completion(self) -> str:
-        """The member has completed a new course."""
+        """Complete a new course for the shared member and return the completion's id."""
         course = {**_course(self), "required": [], "always_open": True}
         path = f"/sessions/{self._done('POST', 'training', '/courses', course)['id']}/completions"
         body = {"id": str(uuid4()), "member_id": self.member_id, "completed_on": str(TODAY)}
         return str(self._done("POST", "training", path, body)["id"])
 
     def conference(self) -> str:
-        """The conference of the year, of which there is one."""
+        """Return the id of the year's conference, creating the conference if needed."""
         found = self.api.system.call("GET", "campaign", f"/conferences/{RECENT.year}")
         if found.ok:
             return str(found.json()["activity_id"])
@@ -247,104 +247,104 @@ class Given:
         return str(self._done("POST", "campaign", "/activities", body)["id"])
 
     def consultation(self, **changes: Any) -> str:
-        """A new consultation that is open."""
+        """Create an open consultation and return its id."""
         body = {**_consultation(self), **changes}
         consultation_id = str(self._done("POST", "campaign", "/consultations", body)["id"])
         self.api.respondents[consultation_id] = self.member_id
         return consultation_id
 
     def policy_input(self) -> str:
-        """What was heard."""
+        """Create a policy input and return its id."""
         return str(self._done("POST", "campaign", "/policy-inputs", _policy_input(self))["id"])
 
     def activity(self) -> str:
-        """A new activity that goes on."""
+        """Create an ongoing activity and return its id."""
         return str(self._done("POST", "campaign", "/activities", _activity(self))["id"])
 
     def held_activity(self) -> str:
-        """A new activity to which somebody came."""
+        """Create an activity with recorded attendance and return its id."""
         activity_id = self.activity()
         path = f"/activities/{activity_id}/attendance"
         self._done("POST", "campaign", path, _attendance(self))
         return activity_id
 
     def signup(self) -> str:
-        """A new sign-up to the activity that all sign up to."""
+        """Sign up a new member for the shared activity and return the sign-up's id."""
         path = f"/activities/{self.activity_id}/signups"
         return str(self._done("POST", "campaign", path, _signup(self))["id"])
 
     def template(self) -> str:
-        """A new template that is not shared."""
+        """Create an unshared template and return its id."""
         return str(self._done("POST", "campaign", "/templates", _template(self))["id"])
 
     def wheel(self) -> str:
-        """A new wheel without entries."""
+        """Create an empty yearly wheel and return its id."""
         return str(self._done("POST", "campaign", "/wheels", _wheel(self))["id"])
 
     def entry(self) -> str:
-        """A new entry of the wheel that all are of."""
+        """Add an entry to the shared yearly wheel and return its id."""
         path = f"/wheels/{self.wheel_id}/entries"
         return str(self._done("POST", "campaign", path, _entry(self))["id"])
 
     def calendar(self) -> str:
-        """A new key to a calendar."""
+        """Create a calendar subscription for the home unit and return its id."""
         path = f"/units/{self.home}/calendar"
         return str(self._done("POST", "campaign", path, _calendar(self))["id"])
 
     def link(self) -> Body:
-        """A new link for a volunteer, with its key."""
+        """Create a volunteer link and return it, including its key."""
         return self._done("POST", "access", "/links", _link(self))
 
     def key_to_answer(self) -> str:
-        """The key of a new link for a member who is asked."""
+        """Create a consultation link for the shared member and return its key."""
         links = self._done("POST", "access", "/consultation-links", _consultation_links(self))
         return str(links["links"][0]["key"])
 
     def cookie(self) -> str:
-        """The cookie of a browser that has used a link."""
+        """Open a new link and return the session cookie."""
         body = {"key": self.link()["key"], "id": str(uuid4())}
-        answer = self.api.system.call("POST", "access", "/sessions", body)
-        return str(answer.headers["Set-Cookie"].partition(";")[0])
+        response = self.api.system.call("POST", "access", "/sessions", body)
+        return str(response.headers["Set-Cookie"].partition(";")[0])
 
     def device(self) -> str:
-        """The session of a browser that has used a link."""
+        """Open a new link and return the id of a session in the home unit."""
         self.cookie()
         devices = self.api.system.call("GET", "access", f"/sessions?unit={self.home}").json()
         return str(devices["items"][0]["id"])
 
     def area(self) -> str:
-        """A new area that nobody has."""
+        """Create an unassigned area and return its id."""
         return str(self._done("POST", "campaign", "/areas", _area(self))["id"])
 
     def assigned_area(self) -> str:
-        """A new area that somebody has."""
+        """Create an area, assign it, and return the area's id."""
         area_id = self.area()
         self._done("POST", "campaign", f"/areas/{area_id}/assignments", _area_assignment(self))
         return area_id
 
     def large_area(self, mode: str) -> Body:
-        """The assignment, in that mode, of a new area with doors enough for all tests."""
+        """Create an area with enough doors for all tests, and return its assignment in `mode`."""
         area = {**_area(self), "households": 100_000}
         path = f"/areas/{self._done('POST', 'campaign', '/areas', area)['id']}/assignments"
         return self._done("POST", "campaign", path, {**_area_assignment(self), "mode": mode})
 
     def campaign(self, **changes: Any) -> str:
-        """A new campaign."""
+        """Create a campaign and return its id."""
         body = {**_campaign(self), **changes}
         return str(self._done("POST", "campaign", "/campaigns", body)["id"])
 
     def aim(self) -> None:
-        """A target for the branch of the unit, to be broken down."""
+        """Set a target for the branch, so that a test can break it down."""
         self._done("PUT", "metrics", f"/targets/conversations/2031/{self.branch}", {"target": 1000})
 
     def snapshot(self) -> str:
-        """A new snapshot."""
+        """Create a snapshot and return its name."""
         return str(self._done("POST", "metrics", "/snapshots", _snapshot(self))["name"])
 
     def _done(self, method: str, service: str, path: str, body: Body) -> Body:
-        answer = self.api.system.call(method, service, path, body)
-        assert answer.status_code in (200, 201), answer.text
-        found: Body = answer.json()
+        response = self.api.system.call(method, service, path, body)
+        assert response.status_code in (200, 201), response.text
+        found: Body = response.json()
         return found
 
 
@@ -543,8 +543,8 @@ def _version(_: Given) -> Body:
 
 
 def _review(given: Given) -> Body:
-    said = {"version": 1, "grade": 4, "text": "Många kom.", "tried_on": str(RECENT)}
-    return {"unit": given.home, **said}
+    fields = {"version": 1, "grade": 4, "text": "Många kom.", "tried_on": str(RECENT)}
+    return {"unit": given.home, **fields}
 
 
 def _wheel(given: Given) -> Body:
@@ -605,8 +605,8 @@ def _consultation_answer(_: Given) -> Body:
 
 
 def _policy_input(given: Given) -> Body:
-    said = {"topic": "skola", "text": "Mindre klasser.", "from": "conversation"}
-    return {"id": str(uuid4()), "unit": given.home, **said}
+    fields = {"topic": "skola", "text": "Mindre klasser.", "from": "conversation"}
+    return {"id": str(uuid4()), "unit": given.home, **fields}
 
 
 def _area(given: Given) -> Body:
@@ -721,7 +721,7 @@ def _offer_to_unit(given: Given) -> Body:
 
 
 def _letters_only() -> str:
-    """A text that nobody has sent yet, and nobody's number."""
+    """Return a unique string without digits, so that it cannot look like a phone number."""
     return uuid4().hex.translate(str.maketrans("0123456789", "ghijklmnop"))
 
 
@@ -1073,7 +1073,7 @@ INSTEAD: dict[str, Any] = {
     "prospects": [str(uuid4())],
     "type": "campaign.conversation_logged.v1",
     "all": True,
-    # A prospect becomes one member, and a good body is sent as many.
+    # Not in the default body: tests reuse that body, and a prospect can join only once.
     "prospect_id": str(uuid4()),
     "task_id": str(uuid4()),
     "closed_reason": "Lokalen är liten.",
@@ -1085,18 +1085,21 @@ INSTEAD: dict[str, Any] = {
     "conversation_id": str(uuid4()),
     "label": "Kvällen",
 }
-"""Good values of fields that are not in the good body: there they would need more, or exclude."""
+"""Valid values for the fields that the default bodies omit.
+
+Those fields need more setup or conflict with other fields.
+"""
 
 NOT_THERE = {
     *(f"{service} GET /dead-letters/{{letter_id}}" for service in SERVICES),
-    # Only the demo's roles can be tried.
+    # Trial roles exist only in the demo.
     "access POST /trials/begin",
-    # Party accounts need a provider.
+    # Signing in with a party account needs an identity provider.
     "access POST /sign-in/begin",
     "access POST /sign-in/session",
     "access GET /sign-in/callback",
 }
-"""Whose address names nothing: where all is well there is none of it."""
+"""Routes that return 404 in these tests, because the resource or feature is absent."""
 
 IN_PATHS: dict[str, Callable[[Given], object]] = {
     "word": lambda _: "mentor",
@@ -1172,7 +1175,7 @@ IN_PATHS_OF: dict[str, dict[str, Callable[[Given], object]]] = {
     "campaign POST /areas/{area_id}/release": {"area_id": Given.assigned_area},
     "campaign POST /areas/{area_id}/tallies": {"area_id": lambda given: given.tallied["area_id"]},
 }
-"""The same for a route that wants another thing under that name."""
+"""Per-route overrides of `IN_PATHS`."""
 
 QUERY_OF = {"metrics GET /goals/{key}/waves": {"unit": "SE"}}
-"""What a route is asked instead of what the others are."""
+"""Per-route overrides of the default query parameters."""

@@ -1,4 +1,4 @@
-"""What the services' databases hold, read beside them: quicker than through their lists."""
+"""Reads the services' databases directly, which is faster than using the API."""
 
 import re
 import sqlite3
@@ -13,7 +13,7 @@ from tests.conftest import System
 from tests.servers import PostgresServer
 
 Open = Callable[[str], Any]
-"""A connection to the database of a service."""
+"""A function that opens a connection to the named service's database."""
 
 TABLES = {
     "embedded": "SELECT name FROM sqlite_master WHERE type = 'table' AND name NOT LIKE 'sqlite%'",
@@ -30,24 +30,24 @@ PLUMBING = {
     "returned",
     "handled",
     "cursor",
-    # Segments are counted once a day, whenever that is.
+    # A daily job counts the segments, and it may run during a test.
     "segment_count",
     "segment_published",
     "counting",
-    # Volunteers once a minute, where a week needs it, and by the year.
+    # A job that runs every minute updates the weekly and yearly volunteer counts.
     "late_report",
     "volunteer_count",
     "volunteer_week",
     "year_count",
-    # The commitments that facts fulfil are published a little later.
+    # A background job publishes automatically fulfilled commitments after a short delay.
     "fact_change",
     "fact_count",
 }
 INSTANT = re.compile(r"\d{4}-\d{2}-\d{2} \d{2}:\d{2}:\d{2}(\.\d+)?(\+00)?")
-"""What is said again may be noted with when it was said last."""
+"""Timestamps are ignored in comparisons, because a repeated request may update them."""
 
 TIMED = {"obligation", "consultation", "consultation_unit"}
-"""Of which time changes rows, whatever anybody sends; it adds none and takes none away."""
+"""Tables whose rows are updated by timed jobs. Only their row counts are compared."""
 
 
 class Stored:
@@ -61,24 +61,24 @@ class Stored:
             self._open = lambda service: psycopg2.connect(server.url(service))
 
     def of(self, service: str) -> dict[str, set[str]]:
-        """By table its rows without their instants, or how many there are of what time changes."""
+        """Return each table's rows without timestamps, or only the count for `TIMED` tables."""
         with closing(self._open(service)) as connection, closing(connection.cursor()) as cursor:
             cursor.execute(TABLES[self._mode])
             names = [name for (name,) in cursor.fetchall() if not _is_plumbing(name)]
-            found: dict[str, set[str]] = {}
+            tables: dict[str, set[str]] = {}
             for name in names:
-                wanted = COUNT if name in TIMED else ROWS[self._mode]
-                cursor.execute(wanted.format(name=name))
-                found[name] = {INSTANT.sub("", str(row)) for row in cursor.fetchall()}
-            return found
+                query = COUNT if name in TIMED else ROWS[self._mode]
+                cursor.execute(query.format(name=name))
+                tables[name] = {INSTANT.sub("", str(row)) for row in cursor.fetchall()}
+            return tables
 
     def waits(self, service: str) -> bool:
-        """Whether something is still to be published."""
+        """Return whether the service's outbox has unpublished events."""
         with closing(self._open(service)) as connection, closing(connection.cursor()) as cursor:
             cursor.execute(COUNT.format(name="outbox"))
             return bool(cursor.fetchone()[0])
 
 
 def _is_plumbing(table: str) -> bool:
-    # PostgreSQL's partitions of the feed, to which the timers add, have names of their own.
+    # Also skip the feed's partitions in PostgreSQL, because timed jobs add events to them.
     return table in PLUMBING or table.startswith("feed_")

@@ -1,4 +1,4 @@
-"""Answers are what the OpenAPI documents say, and what is sent again is answered alike."""
+"""Responses match the OpenAPI documents, and repeated requests are idempotent."""
 
 import re
 from datetime import timedelta
@@ -79,7 +79,7 @@ OTHERS: dict[str, dict[str, Any]] = {
     "campaign POST /conversations/{conversation_id}/void": {"reason": "duplicate"},
     "campaign POST /conversations/{conversation_id}/correct": {"count": 4},
 }
-"""What makes the body of a create or of an action another one."""
+"""For each route, a change to the body that turns a replay into a conflict."""
 
 REPEATABLE = {
     *(f"{name} POST /events/revoke" for name in SERVICES),
@@ -152,10 +152,13 @@ REPEATABLE = {
     "metrics POST /targets/{key}/{year}/{unit}/break-down",
     "metrics PUT /baselines/{key}",
 }
-"""What has no second body to refuse: the later one holds, or each item is answered for itself."""
+"""Routes that never return a conflict for a changed body.
+
+Either the last request wins, or each item gets its own result.
+"""
 
 IF_ASKED = {"personal", "contact"}
-"""What is answered to those alone who say why."""
+"""Response fields that are returned only if the request has an X-Purpose header."""
 
 NOT_REPLAYED = {
     "access POST /links",
@@ -174,7 +177,7 @@ NOT_REPLAYED = {
     "campaign POST /units/{code}/calendar",
     "training POST /members/{member_id}/calendar",
 }
-"""What is not done alike a second time: it hands tokens out or takes them in, or is logged."""
+"""Routes that are not idempotent, because they issue or consume tokens or log access."""
 
 MORE_SCOPES = {
     "access POST /links": "campaign:report",
@@ -188,20 +191,23 @@ MORE_SCOPES = {
     "membership POST /assignments/{assignment_id}/void": "membership:appoint",
     "membership PUT /assignments/{assignment_id}/evaluation": "membership:appoint",
 }
-"""What a request needs besides: links give only what their creator has, and posts give access."""
+"""Extra scopes that some routes need.
+
+A link can grant only scopes that its creator has, and appointing a member to a post grants access.
+"""
 
 EXCLUSIVE = {"metrics POST /rebuild"}
-"""What has an id and nothing else: another one is refused while the first is not done."""
+"""Routes that take only an id and refuse a new id while an earlier request is running."""
 
 
 @FORMATS.checks("date-time")
 def is_instant(value: object) -> bool:
-    """RFC 3339 in UTC, as all answers have it."""
+    """Return whether a string is an RFC 3339 timestamp in UTC. Other types pass."""
     return not isinstance(value, str) or INSTANT.fullmatch(value) is not None
 
 
 def check(op: Operation, answer: Answer) -> None:
-    """The answer is one that the route says it gives, with every field that it names."""
+    """Assert that the response has a documented status and exactly the documented fields."""
     assert answer.status_code in op.answers, f"{op}: {answer.status_code} {answer.text}"
     schema = op.answers[answer.status_code]
     if schema is None:
@@ -213,73 +219,73 @@ def check(op: Operation, answer: Answer) -> None:
         f"{error.json_path}: {error.message}" for error in validator.iter_errors(answer.json())
     ]
     assert not errors, f"{op}: {errors}"
-    said = set(op.resolved(schema)["properties"])
-    assert said - IF_ASKED <= set(answer.json()) <= said, str(op)
+    documented = set(op.resolved(schema)["properties"])
+    assert documented - IF_ASKED <= set(answer.json()) <= documented, str(op)
 
 
 def ask(given: Given, op: Operation) -> Answer:
-    """A good request, with the one scope that it needs, from as far below the root as it may be."""
+    """Send a valid request with minimal scopes, using a district token if possible."""
     body = None if op.body is None else given.body(op)
     unit = "SE" if place(op) in FROM_THE_ROOT else "skane"
     scopes = f"{op.scope} {MORE_SCOPES.get(str(op), '')}"
-    # Without a token, `send` takes that of the member who is asked.
+    # If the token is None, `send` uses the token of the consultation's respondent.
     token = None if op.scope in (None, "campaign:answer") else given.api.token(scopes, unit)
     return given.api.send(op, given.path_values(op), body, given.query(op), token)
 
 
 @pytest.mark.parametrize("service", SERVICES)
-def test_the_document_is_made_of_good_schemas(api: Api, service: str) -> None:
+def test_openapi_schemas_are_valid(api: Api, service: str) -> None:
     for schema in api.documents[service]["components"]["schemas"].values():
         Draft202012Validator.check_schema(schema)
 
 
 @pytest.mark.parametrize("service", SERVICES)
-def test_every_field_that_can_be_sent_says_its_type(api: Api, service: str) -> None:
+def test_every_request_field_declares_its_type(api: Api, service: str) -> None:
     for op in api.of(service):
         fields = op.resolved(op.body or {}).get("properties", {})
         for name, schema in {**fields, **op.query, **op.in_path}.items():
             assert op.resolved(schema).get("type"), f"{op}: {name}"
 
 
-def test_who_says_why_is_answered_who_a_member_is_as_documented(given: Given, api: Api) -> None:
+def test_purpose_header_returns_personal_data(given: Given, api: Api) -> None:
     for path in ("/members", "/members/{member_id}"):
         op = api.operation(f"membership GET {path}")
         why = {"X-Purpose": WHY}
-        answer = api.send(op, given.path_values(op), query=given.query(op), more_headers=why)
-        check(op, answer)
-        assert "Åsa Öberg" in answer.text
+        response = api.send(op, given.path_values(op), query=given.query(op), more_headers=why)
+        check(op, response)
+        assert "Åsa Öberg" in response.text
 
 
 @pytest.mark.parametrize("service", SERVICES)
 @IN_BOTH_MODES
-def test_a_good_request_is_answered_as_documented(given: Given, api: Api, service: str) -> None:
+def test_valid_request_returns_documented_response(given: Given, api: Api, service: str) -> None:
     for op in api.of(service):
-        answer = ask(given, op)
+        response = ask(given, op)
         if str(op) in NOT_THERE:
-            assert answer.status_code == 404
+            assert response.status_code == 404
             continue
-        check(op, answer)
-        # What is no JSON is no batch.
-        of_a_batch = answer.headers["Content-Type"] == "application/json" and answer.json()
-        assert not of_a_batch or of_a_batch.get("rejected", 0) == 0, f"{op}: {answer.text}"
+        check(op, response)
+        # Only JSON responses can be batch results.
+        of_a_batch = response.headers["Content-Type"] == "application/json" and response.json()
+        assert not of_a_batch or of_a_batch.get("rejected", 0) == 0, f"{op}: {response.text}"
 
 
-def test_a_list_is_answered_as_documented_to_its_last_item(given: Given, api: Api) -> None:
+def test_list_items_match_documented_schema(given: Given, api: Api) -> None:
     lists = [op for op in api.operations if op.is_list and not op.in_path]
     assert lists
     given.device()
     for op in lists:
         query = {"limit": "500"} if "limit" in op.query else {}
-        answer = api.send(op, query=query)
-        check(op, answer)
+        response = api.send(op, query=query)
+        check(op, response)
         if op.path == "/conversations/topics":
             continue  # Today's reports count tomorrow.
         if op.path not in ("/dead-letters", "/areas/held", "/harassment-reports", "/trials"):
-            assert answer.json()["items"], f"{op} has something to show"
+            assert response.json()["items"], f"{op} has something to show"
 
 
 @IN_BOTH_MODES
-def test_a_list_in_small_pages_is_the_list(given: Given, api: Api) -> None:
+def test_small_pages_return_same_items_as_one_large_page(given: Given, api: Api) -> None:
     for op in api.operations:
         if "cursor" not in op.query:
             continue
@@ -296,13 +302,13 @@ def test_a_list_in_small_pages_is_the_list(given: Given, api: Api) -> None:
         assert pieces[: len(whole)] == whole, str(op)
 
 
-def test_every_create_and_action_is_either_compared_or_repeatable(api: Api) -> None:
+def test_every_write_route_is_classified_by_replay_behaviour(api: Api) -> None:
     writing = {str(op) for op in api.operations if op.method != "GET"}
     assert writing == set(OTHERS) | REPEATABLE | NOT_REPLAYED | EXCLUSIVE
 
 
 @pytest.mark.parametrize("name", OTHERS)
-def test_what_is_sent_again_is_answered_alike_and_another_body_is_a_conflict(
+def test_replay_returns_same_response_and_changed_body_conflicts(
     given: Given, api: Api, name: str
 ) -> None:
     op = api.operation(name)
@@ -325,28 +331,30 @@ def test_what_is_sent_again_is_answered_alike_and_another_body_is_a_conflict(
 
 
 @pytest.mark.parametrize("service", SERVICES)
-def test_what_is_done_already_is_done_again_without_effect(
+def test_repeating_idempotent_request_changes_nothing(
     given: Given, api: Api, service: str, unchanged: Unchanged
 ) -> None:
-    done = []
-    # What is withdrawn first: an offer to a whole unit would make it good again.
+    sent_requests = []
+    # Go in reverse order, so that the replayed unit-wide offer cannot undo a withdrawal.
     for op in reversed(api.of(service)):
         if str(op) in REPEATABLE and "batch" not in op.path:
-            done.append((op, given.path_values(op), None if op.body is None else given.body(op)))
-            assert api.send(*done[-1]).status_code == 200, str(op)
+            sent_requests.append(
+                (op, given.path_values(op), None if op.body is None else given.body(op))
+            )
+            assert api.send(*sent_requests[-1]).status_code == 200, str(op)
     with unchanged():
-        for request in done:
+        for request in sent_requests:
             assert api.send(*request).status_code == 200, str(request[0])
 
 
 @pytest.mark.parametrize("name", [name for name in OTHERS if "{" not in name])
-def test_a_create_without_an_id_is_given_one(given: Given, api: Api, name: str) -> None:
+def test_create_without_id_generates_one(given: Given, api: Api, name: str) -> None:
     op = api.operation(name)
     body = {k: v for k, v in given.body(op).items() if k != "id"}
     if {"code", "word"} & set(body) or op.path == "/snapshots":
-        # These are known by what the caller calls them.
+        # These resources are identified by a code or name that the caller chooses.
         assert "id" not in op.resolved(op.body or {})["properties"]
     else:
-        made = api.send(op, body=body)
-        assert made.status_code == 201
-        assert api.send(op, body={**body, "id": made.json()["id"]}).json() == made.json()
+        created = api.send(op, body=body)
+        assert created.status_code == 201
+        assert api.send(op, body={**body, "id": created.json()["id"]}).json() == created.json()

@@ -1,6 +1,6 @@
-"""Bad input: every field of every route refuses what is wrong, by name, and nothing comes of it.
+"""Every route rejects invalid input, names the offending field, and changes nothing.
 
-The routes, their fields and what each field may hold are read from the OpenAPI documents.
+The routes, fields and constraints are read from the OpenAPI documents.
 """
 
 from base64 import urlsafe_b64encode
@@ -39,7 +39,10 @@ CURSORS = (
 )
 IN_QUERY = {"unit": "1280", "parent": "skane", "cursor": "x", "campaign_id": str(uuid4())}
 FREE_TEXTS = {"assignee"}
-"""They may have a percent sign, which is what werkzeug leaves of bytes that are not UTF-8."""
+"""Parameters that allow a percent sign, so they cannot reject invalid UTF-8.
+
+Werkzeug leaves invalid bytes percent-encoded.
+"""
 
 NO_UUID = ("x", "%00", "%ff", "..", "{}", "0" * 32, "1" * 5000, f"{uuid4()}%0a", f"{{{uuid4()}}}")
 NO_CODE = (
@@ -64,7 +67,7 @@ OF_THE_PAST = {
     "metrics PUT /baselines/{key}",
     "metrics POST /snapshots",
 }
-"""What may be said of a closed unit too."""
+"""Routes that also accept a closed unit."""
 
 HOSTILE = {
     "code": NO_CODE,
@@ -76,22 +79,22 @@ HOSTILE = {
 
 
 def problem_of(answer: Answer, statuses: tuple[int, ...]) -> str:
-    """What is wrong with a refusal, apart from what it names; nothing, if all is well."""
+    """Check the status and format of an error response. Return the defect, or ""."""
     if answer.status_code not in statuses:
         return f"{answer.status_code} {answer.text[:200]}"
     if answer.headers["Content-Type"] != "application/problem+json":
         return f"is {answer.headers['Content-Type']}"
-    found = answer.json()
-    if found["status"] != answer.status_code or not found["title"]:
+    problem = answer.json()
+    if problem["status"] != answer.status_code or not problem["title"]:
         return f"is no whole problem: {answer.text[:200]}"
     return ""
 
 
 def fault(answer: Answer, wrong: Spoiled) -> str:
-    """What is wrong with the answer to a spoiled body; nothing, if all is well."""
-    found = problem_of(answer, (422,))
-    if found:
-        return found
+    """Check the response to an invalid body. Return the defect, or "" if there is none."""
+    problem = problem_of(answer, (422,))
+    if problem:
+        return problem
     names = answer.json().get("errors", {})
     if not any(name == wrong.field or name.startswith(f"{wrong.field}.") for name in names):
         return f"names {list(names)[:3]}"
@@ -101,11 +104,11 @@ def fault(answer: Answer, wrong: Spoiled) -> str:
 
 
 def told(faults: list[tuple[str, str]]) -> str:
-    """The faults, a line each, for a failed test to show."""
+    """Format the first 40 failures for an assertion message, one per line."""
     return "\n".join(f"{what}: {why}" for what, why in faults[:40]) + f"\n{len(faults)} in all"
 
 
-def test_every_route_has_a_good_request_here(api: Api) -> None:
+def test_every_route_has_valid_sample_request(api: Api) -> None:
     bodies = {str(op) for op in api.operations if op.body is not None}
     assert bodies == set(BODIES), "BODIES has a good body for each route, and no other."
     named = {name for op in api.operations for name in op.in_path}
@@ -113,7 +116,7 @@ def test_every_route_has_a_good_request_here(api: Api) -> None:
 
 
 @pytest.mark.parametrize("service", SERVICES)
-def test_every_field_of_every_body_refuses_what_is_wrong(
+def test_every_body_field_rejects_invalid_values(
     given: Given, api: Api, service: str, unchanged: Unchanged
 ) -> None:
     bodies = [(op, *given.unsent(op)) for op in api.of(service) if op.body is not None]
@@ -134,50 +137,50 @@ def test_every_field_of_every_body_refuses_what_is_wrong(
 
 
 @pytest.mark.parametrize("service", SERVICES)
-def test_every_parameter_of_every_query_refuses_what_is_wrong(
+def test_every_query_parameter_rejects_invalid_values(
     given: Given, api: Api, service: str, unchanged: Unchanged
 ) -> None:
-    asked = [(op, given.unsent(op)[0]) for op in api.of(service) if op.query]
-    cases = ((op, path, *wrong) for op, path in asked for wrong in wrong_queries(op))
+    routes = [(op, given.unsent(op)[0]) for op in api.of(service) if op.query]
+    cases = ((op, path, *wrong) for op, path in routes for wrong in wrong_queries(op))
     faults = []
     with unchanged():
         for op, path, name, query in some(cases, api.system.mode):
-            answer = api.send(op, path, query=query)
-            why = problem_of(answer, (422,))
-            if not why and name not in answer.json().get("errors", {}):
-                why = f"names {list(answer.json().get('errors', {}))}"
-            if not why and MARK in answer.text:
-                why = f"repeats what was sent: {answer.text[:200]}"
+            response = api.send(op, path, query=query)
+            why = problem_of(response, (422,))
+            if not why and name not in response.json().get("errors", {}):
+                why = f"names {list(response.json().get('errors', {}))}"
+            if not why and MARK in response.text:
+                why = f"repeats what was sent: {response.text[:200]}"
             if why:
                 faults.append((f"{op}?{query[:80]!a}", why))
         assert not faults, told(faults)
-    assert asked
+    assert routes
 
 
 @pytest.mark.parametrize("service", SERVICES)
-def test_every_part_of_every_address_refuses_what_is_wrong(
+def test_every_path_parameter_rejects_invalid_values(
     given: Given, api: Api, service: str, unchanged: Unchanged
 ) -> None:
-    asked = [(op, *given.unsent(op)) for op in api.of(service) if op.in_path]
+    routes = [(op, *given.unsent(op)) for op in api.of(service) if op.in_path]
     cases = (
         (op, {**good, name: value}, name, body)
-        for op, good, body in asked
+        for op, good, body in routes
         for name in op.in_path
         for value in HOSTILE.get(name, NO_UUID)
     )
     faults = []
     with unchanged():
         for op, path, name, body in some(cases, api.system.mode):
-            # Quoted already: what is no UTF-8 could not be said otherwise.
+            # The values are already percent-encoded, which is the only way to send invalid UTF-8.
             why = problem_of(api.send_as_it_is(op, op.path.format_map(path), body), (404, 422))
             if why:
                 faults.append((f"{op} {name}={path[name][:60]!a}", why))
         assert not faults, told(faults)
-    assert asked
+    assert routes
 
 
 def wrong_queries(op: Operation) -> Iterator[tuple[str, str]]:
-    """Query strings with one parameter wrong, and the name by which a problem must call it."""
+    """Yield (field name expected in the error, query string) for each invalid parameter."""
     for name, schema in op.query.items():
         good = IN_QUERY.get(name) or str((schema.get("enum") or ["1"])[0])
         values = [quote(value, safe="") for value in wrong_query(schema, good)]

@@ -1,6 +1,6 @@
-"""Batches: every item is answered, in order, and a bad one spoils no other.
+"""Batch routes return one result per item, in order, and reject only invalid items.
 
-Whatever takes `{"items": […]}` is found in the OpenAPI documents.
+The batch routes are discovered from the OpenAPI documents.
 """
 
 from collections import Counter
@@ -22,14 +22,17 @@ OTHER: dict[str, dict[str, Any]] = {
     "campaign /visits": {"outcome": "declined"},
     "training /offers": {"via": "brev"},
 }
-"""What makes an item of each batch another one."""
+"""For each batch route, a change that makes an item conflict with the original."""
 
 WITHOUT_ROUTE_OF_ONE = {"training /completions"}
-"""Its items are recorded in a session, and are tested in tests/training/completions."""
+"""Batch routes without a matching single-item route.
+
+Completions belong to a session and are tested in tests/training/completions.
+"""
 
 
 class Batch:
-    """One batch route, the route that takes one of its items, and good items."""
+    """A helper for testing one batch route together with its single-item route."""
 
     def __init__(self, given: Given, name: str) -> None:
         self.name = name
@@ -39,22 +42,22 @@ class Batch:
         self.many = self.api.operation(f"{self.service} POST {path}/batch")
 
     def item(self, **changes: Any) -> dict[str, Any]:
-        """A good item with an id of its own."""
+        """Return a valid item with a fresh id."""
         return {**self.given.body(self.one), **changes}
 
     def other(self, item: dict[str, Any]) -> dict[str, Any]:
-        """Something else under the same id."""
+        """Return an item with the same id but different content."""
         return {**item, **OTHER[self.name]}
 
     def post(self, items: Any) -> Answer:
-        """Send it, whatever it is."""
+        """Post `items` to the batch route, even if the value is invalid."""
         return self.api.send(self.many, body={"items": items})
 
     def results(self, items: list[Any]) -> list[dict[str, Any]]:
-        """What became of each item, once the counts are checked."""
-        answer = self.post(items)
-        assert answer.status_code == 200, answer.text
-        found = answer.json()
+        """Post the items, check the summary counts, and return each item's result."""
+        response = self.post(items)
+        assert response.status_code == 200, response.text
+        found = response.json()
         results: list[dict[str, Any]] = found["results"]
         assert [result["index"] for result in results] == list(range(len(items)))
         counted = Counter(result["status"] for result in results)
@@ -66,17 +69,17 @@ class Batch:
         return results
 
     def statuses(self, items: list[Any]) -> list[str]:
-        """The status of each item."""
+        """Post the items and return each item's status."""
         return [result["status"] for result in self.results(items)]
 
 
 @pytest.fixture(params=OTHER, ids=lambda name: name.split("/")[1])
 def batch(given: Given, request: pytest.FixtureRequest) -> Batch:
-    """Each of the batches."""
+    """A `Batch` helper for each batch route."""
     return Batch(given, request.param)
 
 
-def test_every_batch_is_tested(api: Api) -> None:
+def test_every_batch_route_is_tested(api: Api) -> None:
     found = {
         f"{op.service} {op.path.removesuffix('/batch')}"
         for op in api.operations
@@ -85,26 +88,28 @@ def test_every_batch_is_tested(api: Api) -> None:
     assert found == {*OTHER, *WITHOUT_ROUTE_OF_ONE}
 
 
-def test_a_batch_of_1001_or_of_no_list_is_refused_whole(batch: Batch, unchanged: Unchanged) -> None:
+def test_oversized_or_malformed_batch_is_rejected_entirely(
+    batch: Batch, unchanged: Unchanged
+) -> None:
     with unchanged():
         for items in ([batch.item()] * 1001, {"0": batch.item()}, "[]", 7, True, None):
-            answer = batch.post(items)
-            assert answer.status_code == 422
-            assert set(answer.json()["errors"]) == {"items"}
-        answer = batch.api.send(batch.many, body=[batch.item()])
-        assert (answer.status_code, set(answer.json()["errors"])) == (422, {"body"})
-        answer = batch.api.send(batch.many, body={"items": [], "more": 1})
-        assert (answer.status_code, set(answer.json()["errors"])) == (422, {"more"})
+            response = batch.post(items)
+            assert response.status_code == 422
+            assert set(response.json()["errors"]) == {"items"}
+        response = batch.api.send(batch.many, body=[batch.item()])
+        assert (response.status_code, set(response.json()["errors"])) == (422, {"body"})
+        response = batch.api.send(batch.many, body={"items": [], "more": 1})
+        assert (response.status_code, set(response.json()["errors"])) == (422, {"more"})
 
 
-def test_an_empty_batch_is_answered(batch: Batch, unchanged: Unchanged) -> None:
+def test_empty_batch_returns_zero_counts(batch: Batch, unchanged: Unchanged) -> None:
     with unchanged():
         expected = {"results": [], "created": 0, "changed": 0, "exists": 0, "rejected": 0}
         assert batch.post([]).json() == expected
 
 
 @pytest.mark.long
-def test_a_thousand_good_items_are_created_in_order_and_are_there_the_second_time(
+def test_batch_of_1000_items_is_ordered_and_idempotent(
     batch: Batch,
 ) -> None:
     items = [batch.item() for _ in range(1000)]
@@ -115,7 +120,7 @@ def test_a_thousand_good_items_are_created_in_order_and_are_there_the_second_tim
     assert {result["status"] for result in again} == {"exists"}
 
 
-def test_what_is_no_object_is_rejected_at_its_place(batch: Batch) -> None:
+def test_non_object_items_are_rejected_individually(batch: Batch) -> None:
     deep: Any = "deep"
     for _ in range(300):
         deep = [deep]
@@ -125,7 +130,7 @@ def test_what_is_no_object_is_rejected_at_its_place(batch: Batch) -> None:
     assert batch.statuses(items) == expected
 
 
-def test_an_item_with_anything_wrong_is_rejected_by_name_and_the_others_are_created(
+def test_invalid_items_get_field_errors_while_others_are_created(
     batch: Batch,
 ) -> None:
     wrong = [
@@ -148,23 +153,23 @@ def test_an_item_with_anything_wrong_is_rejected_by_name_and_the_others_are_crea
             assert MARK not in str(result)
 
 
-def test_half_a_pair_or_a_nul_spoils_its_own_item_alone(batch: Batch) -> None:
+def test_lone_surrogate_or_nul_rejects_only_that_item(batch: Batch) -> None:
     items = [batch.item() for _ in range(5)]
     items[1]["id"] = f"{MARK}\ud800"
     items[3][next(iter(OTHER[batch.name]))] = f"{MARK}\x00"
-    answer = batch.post(items)
-    statuses = [result["status"] for result in answer.json()["results"]]
+    response = batch.post(items)
+    statuses = [result["status"] for result in response.json()["results"]]
     assert statuses == ["created", "rejected", "created", "rejected", "created"]
-    assert MARK not in answer.text
+    assert MARK not in response.text
 
 
-def test_an_id_that_is_none_does_not_come_back(batch: Batch) -> None:
+def test_invalid_id_is_not_echoed_in_result(batch: Batch) -> None:
     ids = (f"{MARK}anna@example.se", 7, None, [], "\udfff", "\x00")
     results = batch.results([batch.item(id=given, unit=7) for given in ids])
     assert [result["id"] for result in results] == [None] * len(ids)
 
 
-def test_an_item_without_an_id_is_given_one(batch: Batch) -> None:
+def test_item_without_id_gets_generated_id(batch: Batch) -> None:
     items = [{k: v for k, v in batch.item().items() if k != "id"} for _ in range(2)]
     first, second = batch.results(items)
     assert (first["status"], second["status"]) == ("created", "created")
@@ -172,7 +177,7 @@ def test_an_item_without_an_id_is_given_one(batch: Batch) -> None:
 
 
 @IN_BOTH_MODES
-def test_an_id_twice_in_one_batch_is_one_thing(batch: Batch) -> None:
+def test_duplicate_id_in_batch_is_created_once(batch: Batch) -> None:
     first, second = batch.item(), batch.item()
     results = batch.results([first, first, second, batch.other(second), second])
     assert [result["status"] for result in results] == [
@@ -186,16 +191,14 @@ def test_an_id_twice_in_one_batch_is_one_thing(batch: Batch) -> None:
     assert batch.statuses([first, second]) == ["exists", "exists"]
 
 
-def test_a_bad_item_does_not_take_the_id_from_a_good_one(batch: Batch) -> None:
+def test_rejected_item_does_not_reserve_its_id(batch: Batch) -> None:
     item = batch.item()
     bad = {**item, "unit": "nowhere", "member_id": str(uuid4()), "area_id": str(uuid4())}
     bad = {k: v for k, v in bad.items() if k in item}
     assert batch.statuses([bad, item, bad]) == ["rejected", "created", "rejected"]
 
 
-def test_another_body_under_a_stored_id_is_rejected_and_changes_nothing(
-    batch: Batch, unchanged: Unchanged
-) -> None:
+def test_existing_id_with_different_body_is_rejected(batch: Batch, unchanged: Unchanged) -> None:
     item, new = batch.item(), batch.item()
     assert batch.api.send(batch.one, body=item).status_code == 201
     with unchanged():

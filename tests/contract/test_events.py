@@ -1,4 +1,7 @@
-"""Events and feeds are as docs/events.md and docs/subscribing.md say, without personal data."""
+"""Events and feeds match their documentation and contain no personal data.
+
+See docs/events.md and docs/subscribing.md.
+"""
 
 import json
 import re
@@ -70,7 +73,7 @@ UNIT: Body = {
     "code": "unit",
     "name": "text",
     "kind": UNIT_KINDS,
-    # The party has none.
+    # The root unit has no parent.
     "parent?": "unit",
     "population?": int,
     "open": bool,
@@ -315,7 +318,7 @@ EVENTS: dict[str, Body] = {
     },
     "metrics.target_broken_down.v1": {"goal": "kind", "unit": "unit", "year": int},
 }
-"""The fields of each event's data; a name with ? may be left out."""
+"""The data fields of each event type. A trailing `?` marks an optional field."""
 
 IN_THEIR_TIME = {
     "campaign.year_counted.v1",
@@ -323,7 +326,7 @@ IN_THEIR_TIME = {
     "membership.segment_counted.v1",
     "metrics.goal_status_changed.v1",
 }
-"""What is published whatever anybody does, though perhaps not while these tests run."""
+"""Event types published by scheduled jobs that may not run during these tests."""
 
 ONCE_A_MINUTE = {
     "campaign.volunteers_counted.v1",
@@ -343,11 +346,11 @@ ENVELOPE: Body = {
     "data": dict,
 }
 ANONYMOUS = {"membership.panel_answered.v1"}
-"""What says nothing of where it comes from."""
+"""Event types that carry no correlation, causation or trace id."""
 
 TRACE = "00-0af7651916cd43dd8448eb211c80319c-b7ad6b7169203331-01"
 
-# Somebody who is nowhere else, in letters that every file keeps as they are.
+# These values appear nowhere else. They are ASCII, so no file format escapes them.
 PERSON: Body = {
     "name": "Qzmarkus Personsson",
     "email": "qzmarkus@example.se",
@@ -370,11 +373,11 @@ MARKS = (
     f"{RECENT}t03:14:15",
 )
 KNOWN = "qzreference"
-"""What is no secret, and shows that the search finds what is there."""
+"""A non-secret control value, which proves that the search finds stored data."""
 
 
 def mismatch(found: Body, wanted: Body) -> list[str]:
-    """How `found` differs from the names and kinds of `wanted`."""
+    """Return the missing, unexpected and wrongly typed fields in `found`, given `wanted`."""
     names = {name.rstrip("?"): kind for name, kind in wanted.items()}
     needed = {name for name in wanted if not name.endswith("?")}
     wrong = [f"{name} is missing" for name in needed - set(found)]
@@ -387,7 +390,7 @@ def mismatch(found: Body, wanted: Body) -> list[str]:
 
 
 def is_a(value: Any, kind: Any) -> bool:
-    """Whether a value is of a type, one of some words, or a text of a pattern."""
+    """Return whether `value` matches `kind`: a type, a tuple of choices or a pattern name."""
     if isinstance(kind, type):
         return type(value) is kind
     if isinstance(kind, tuple):
@@ -397,13 +400,13 @@ def is_a(value: Any, kind: Any) -> bool:
 
 @pytest.fixture(scope="module")
 def modes() -> set[str]:
-    """In which everything has happened; `driven` fills it."""
+    """The modes for which the `driven` fixture has already triggered all events."""
     return set()
 
 
 @pytest.fixture
 def driven(given: Given, modes: set[str]) -> Given:
-    """Everything has happened once that publishes an event."""
+    """The shared test data, after each event-publishing action has run once."""
     if given.api.system.mode not in modes:
         drive(given)
         modes.add(given.api.system.mode)
@@ -411,13 +414,13 @@ def driven(given: Given, modes: set[str]) -> Given:
 
 
 def drive(given: Given) -> None:
-    """Let everything happen that publishes an event."""
+    """Run each action that publishes an event."""
     api = given.api
     member, report = given.member(), given.conversation()
     wave_id = answered_wave(
         api.system, given.branch, MIN_PANEL_ANSWERS, participated=True, rewarding=4
     )
-    # Closed a few seconds later.
+    # A background job closes this consultation a few seconds later.
     given.consultation(closes_at=clock.rfc3339(clock.now() + timedelta(seconds=1)))
     assignment, mentorship = given.assignment(), given.mentorship()
     newcomer = given.member()
@@ -481,23 +484,25 @@ def drive(given: Given) -> None:
         assert api.send(op, path or given.path_values(op), given.body(op)).ok, name
 
 
-def test_no_personal_data_leaves_the_sealed_column(
+def test_personal_data_is_stored_only_in_encrypted_column(
     driven: Given, api: Api, system: System, request: pytest.FixtureRequest
 ) -> None:
     answers = "".join(handled(driven))
-    told = [answers.encode()]
+    outputs = [answers.encode()]
     for service in SERVICES:
-        told.append(str(list(api.feed(service))).encode())
-        told.append(api.send(api.operation(f"{service} GET /prometheus")).content)
-    told += [str(api.listed(op)).encode() for op in api.operations if op.is_list and not op.in_path]
-    kept = list(folder(Path(system.running["membership"].env["SAMTAL_HOME"])))
+        outputs.append(str(list(api.feed(service))).encode())
+        outputs.append(api.send(api.operation(f"{service} GET /prometheus")).content)
+    outputs += [
+        str(api.listed(op)).encode() for op in api.operations if op.is_list and not op.in_path
+    ]
+    stored_contents = list(folder(Path(system.running["membership"].env["SAMTAL_HOME"])))
     if system.mode == "real":
         broker = request.getfixturevalue("broker")
         databases = request.getfixturevalue("databases")
-        kept += [dump(databases, name) for name in SERVICES]
-        kept += [*folder(broker.nodes[0]._folder), *folder(databases._folder)]
-    assert any(KNOWN.encode() in content for content in kept)
-    for content in (*told, *kept):
+        stored_contents += [dump(databases, name) for name in SERVICES]
+        stored_contents += [*folder(broker.nodes[0]._folder), *folder(databases._folder)]
+    assert any(KNOWN.encode() in content for content in stored_contents)
+    for content in (*outputs, *stored_contents):
         lower = content.lower()
         for mark in MARKS:
             at = lower.find(mark.encode())
@@ -506,7 +511,7 @@ def test_no_personal_data_leaves_the_sealed_column(
 
 
 def handled(given: Given) -> Iterator[str]:
-    """The answers to everything that can be said of the person, well and badly."""
+    """Send valid and invalid requests with `PERSON`'s data, and yield the response bodies."""
     api = given.api
     join = api.operation("membership POST /members")
     batch = api.operation("membership POST /members/batch")
@@ -514,13 +519,13 @@ def handled(given: Given) -> Iterator[str]:
     def person(**changes: Any) -> Body:
         return {**given.body(join), **PERSON, "recruited_by": KNOWN, **changes}
 
-    taken = person()
-    yield api.send(join, body=taken).text
+    member_body = person()
+    yield api.send(join, body=member_body).text
     yield api.send(join, body=person()).text
     yield api.send(batch, body={"items": [person(), person(unit=PERSON["name"])]}).text
-    yield api.send(join, body={**taken, "unit": "1280"}).text
-    yield api.send(batch, body={"items": [{**taken, "source": "import"}]}).text
-    for name in taken:
+    yield api.send(join, body={**member_body, "unit": "1280"}).text
+    yield api.send(batch, body={"items": [{**member_body, "source": "import"}]}).text
+    for name in member_body:
         for value in (PERSON["name"], PERSON["email"], [PERSON["phone"]], PERSON):
             yield api.send(join, body=person(**{"joined_on": str(TOMORROW), name: value})).text
     yield api.send(join, body=person(**{PERSON["email"]: PERSON["name"]})).text
@@ -535,14 +540,14 @@ def handled(given: Given) -> Iterator[str]:
         yield api.system.call("GET", "membership", query).text
         yield api.system.call("GET", "membership", f"{query}&{name}=2").text
     left = api.operation("membership POST /members/{member_id}/leave")
-    path = {"member_id": taken["id"]}
+    path = {"member_id": member_body["id"]}
     yield api.send(left, path, {"left_on": str(LONG_AGO), "reason": PERSON["name"]}).text
     yield api.send(left, path, {"left_on": str(TODAY), "reason": "unpaid"}).text
     yield api.send(api.operation("membership GET /members/{member_id}"), path).text
 
 
 def folder(top: Path) -> Iterator[bytes]:
-    """What is in the files of a server that goes on writing them."""
+    """Yield the content of each file under `top`, skipping files that vanish meanwhile."""
     for path in sorted(top.rglob("*")):
         try:
             if path.is_file():
@@ -552,7 +557,7 @@ def folder(top: Path) -> Iterator[bytes]:
 
 
 def dump(databases: PostgresServer, database: str) -> bytes:
-    """Every row of every table, as text, with what was compressed unpacked."""
+    """Return all rows of all tables as text, so that compressed values are searchable."""
     listing = "SELECT tablename FROM pg_tables WHERE schemaname = 'public'"
     tables = databases.execute(listing, database=database).split()
     selects = [f'SELECT t::text FROM "{name}" t' for name in tables]
@@ -561,7 +566,7 @@ def dump(databases: PostgresServer, database: str) -> bytes:
 
 
 @pytest.mark.parametrize("service", SERVICES)
-def test_positions_rise_by_one_without_a_gap_and_no_event_is_there_twice(
+def test_feed_has_consecutive_positions_and_no_duplicates(
     given: Given, api: Api, service: str
 ) -> None:
     events = list(api.feed(service))
@@ -572,17 +577,17 @@ def test_positions_rise_by_one_without_a_gap_and_no_event_is_there_twice(
 
 
 @pytest.mark.parametrize("service", SERVICES)
-def test_the_feed_is_read_page_by_page_to_its_head(given: Given, api: Api, service: str) -> None:
+def test_feed_is_paginated_by_after_and_limit(given: Given, api: Api, service: str) -> None:
     op = api.operation(f"{service} GET /events")
 
     def page(**query: int) -> Body:
         answer = api.send(op, query={name: str(value) for name, value in query.items()})
         assert answer.status_code == 200, answer.text
         assert {"items", "next", "head", "epoch"} <= set(answer.json())
-        found: Body = answer.json()
-        return found
+        payload: Body = answer.json()
+        return payload
 
-    # More may be published meanwhile, so each answer is compared with its own head.
+    # More events may be published meanwhile, so compare each response with its own head.
     first, long = page(), page(limit=5000)
     epoch = first["epoch"]
     assert UUID(epoch)
@@ -590,17 +595,17 @@ def test_the_feed_is_read_page_by_page_to_its_head(given: Given, api: Api, servi
     assert len(long["items"]) == min(long["head"], 5000)
     after = 0
     for _ in range(min(first["head"], 3)):
-        found = page(after=after, limit=1)
-        assert [event["position"] for event in found["items"]] == [after + 1]
-        assert (found["next"], found["epoch"]) == (after + 1, epoch)
-        after = found["next"]
+        payload = page(after=after, limit=1)
+        assert [event["position"] for event in payload["items"]] == [after + 1]
+        assert (payload["next"], payload["epoch"]) == (after + 1, epoch)
+        after = payload["next"]
     behind = page(after=10**9)
     assert (behind["items"], behind["next"]) == ([], 10**9)
     for query in ("limit=5001", "limit=0", "after=-1", "after=9007199254740992", "after=x"):
         assert api.send(op, query=query).status_code == 422, query
 
 
-def test_a_request_is_followed_through_the_events_that_it_causes(given: Given, api: Api) -> None:
+def test_request_and_trace_ids_propagate_to_resulting_events(given: Given, api: Api) -> None:
     op, request_id = api.operation("membership POST /members"), f"request-{uuid4()}"
     body = given.body(op)
     headers = {"traceparent": TRACE, "X-Request-Id": request_id}
@@ -621,8 +626,8 @@ def test_a_request_is_followed_through_the_events_that_it_causes(given: Given, a
 
 
 @pytest.mark.parametrize("system", ["real"], indirect=True)
-def test_the_broker_delivers_what_the_feed_holds(given: Given, broker: RabbitServer) -> None:
-    heard: dict[str, list[bytes]] = {name: [] for name in SERVICES}
+def test_broker_delivers_same_events_as_feed(given: Given, broker: RabbitServer) -> None:
+    received: dict[str, list[bytes]] = {name: [] for name in SERVICES}
     with pika.BlockingConnection(pika.URLParameters(broker.uri)) as connection:
         channel = connection.channel()
         queues = {name: bound(channel, name) for name in ("membership", "campaign", "training")}
@@ -633,7 +638,7 @@ def test_the_broker_delivers_what_the_feed_holds(given: Given, broker: RabbitSer
                 assert method is not None, f"nothing comes from {service}"
                 assert properties.content_type == "application/json"
                 assert properties.delivery_mode == 2
-                heard[service].append(body)
+                received[service].append(body)
                 event = real_event(given.api, service, body)
                 assert method.routing_key == event["type"].split(".")[1]
                 channel.basic_ack(method.delivery_tag)
@@ -642,14 +647,14 @@ def test_the_broker_delivers_what_the_feed_holds(given: Given, broker: RabbitSer
 
 
 def bound(channel: Any, service: str) -> str:
-    """A queue of its own that takes everything a service publishes."""
+    """Declare an exclusive queue for all of the service's events and return its name."""
     queue = channel.queue_declare("", exclusive=True).method.queue
     channel.queue_bind(queue, f"{service}.events", "#")
     return str(queue)
 
 
 def real_event(api: Api, service: str, body: bytes) -> Body:
-    """The event of the feed that was delivered; every attribute is the same."""
+    """Parse a delivered event, assert that it equals the feed's copy, and return it."""
     delivered: Body = json.loads(body)
     (held,) = list(api.feed(service, delivered["position"] - 1))[:1]
     assert delivered == held
@@ -663,7 +668,7 @@ def real_event(api: Api, service: str, body: bytes) -> Body:
         pytest.param(IN_THEIR_TIME, id="with_timers", marks=pytest.mark.long),
     ],
 )
-def test_each_event_of_the_contract_is_published_and_no_other(
+def test_published_event_types_match_contract_exactly(
     driven: Given, api: Api, not_awaited: set[str]
 ) -> None:
     types, positions = set(not_awaited), dict.fromkeys(SERVICES, 0)
@@ -675,17 +680,15 @@ def test_each_event_of_the_contract_is_published_and_no_other(
                 positions[name] = event["position"]
         return types
 
-    # Overdue obligations are marked once a minute. Volunteers are counted as often, 52 weeks at a
-    # time, and other tests may have reported conversations of many years.
+    # The jobs for overdue obligations and volunteer counts run once a minute. Each run counts only
+    # 52 weeks, and other tests may have reported many years of conversations.
     with suppress(AssertionError):
         eventually(lambda: set(EVENTS) <= published(), "each type of event is in a feed", 400)
     assert published() == set(EVENTS)
 
 
 @pytest.mark.parametrize("service", SERVICES)
-def test_every_event_has_the_envelope_and_the_data_of_the_contract(
-    given: Given, api: Api, service: str
-) -> None:
+def test_event_envelopes_and_data_match_contract(given: Given, api: Api, service: str) -> None:
     for event in api.feed(service):
         fixed = {
             "specversion": "1.0",
@@ -704,7 +707,7 @@ def test_every_event_has_the_envelope_and_the_data_of_the_contract(
 
 
 @pytest.mark.parametrize("service", SERVICES)
-def test_every_event_fits_its_published_schema(given: Given, api: Api, service: str) -> None:
+def test_every_event_matches_its_published_schema(given: Given, api: Api, service: str) -> None:
     published = {
         name: Draft202012Validator(document, format_checker=FormatChecker())
         for name, document in documents.committed_schemas(PROJECT).items()

@@ -1,4 +1,4 @@
-"""What the services read of each other's events is what the others publish."""
+"""Each subscriber's schema is compatible with the events that other services publish."""
 
 from dataclasses import dataclass
 from datetime import date
@@ -25,7 +25,7 @@ SUBSCRIPTIONS = subscriptions()
 
 
 def checker(document: schema.Schema) -> Draft202012Validator:
-    """Checks formats too."""
+    """Return a JSON Schema validator that also checks formats."""
     Draft202012Validator.check_schema(document)
     return Draft202012Validator(document, format_checker=FormatChecker())
 
@@ -33,11 +33,11 @@ def checker(document: schema.Schema) -> Draft202012Validator:
 @pytest.mark.parametrize(
     "subscribed", SUBSCRIPTIONS, ids=lambda each: f"{each.service}-{each.event_type}"
 )
-def test_a_service_reads_what_the_others_publish(subscribed: Subscribed) -> None:
+def test_subscriber_schema_accepts_published_event(subscribed: Subscribed) -> None:
     assert list(wrong(subscribed, FACTS)) == []
 
 
-def test_every_subscription_of_every_service_is_found() -> None:
+def test_subscriptions_are_discovered_in_every_service() -> None:
     found = {(each.service, each.event_type.split(".")[1]) for each in SUBSCRIPTIONS}
     assert {service for service, _ in found} == set(SERVICES)
     assert {name for service, name in found if service == "training"} == {
@@ -58,7 +58,7 @@ def test_every_subscription_of_every_service_is_found() -> None:
 
 
 @pytest.mark.parametrize("fact", FACTS.values(), ids=FACTS)
-def test_samples_fit_the_schemas_and_each_field_is_there_and_left_out(fact: type[Fact]) -> None:
+def test_samples_match_schema_and_vary_every_optional_field(fact: type[Fact]) -> None:
     document = schema.of(fact)
     envelope, data = checker(schema.envelope()), checker(document)
     samples = list(bodies(fact))
@@ -73,12 +73,12 @@ def test_samples_fit_the_schemas_and_each_field_is_there_and_left_out(fact: type
 
 
 class SampleFact(Fact, source="sample"):
-    """Anything that happened in the made-up service."""
+    """The base class for the sample service's events."""
 
 
 @dataclass(frozen=True)
 class ThingHappened(SampleFact, subject="thing/{thing_id}"):
-    """Something happened."""
+    """A sample event."""
 
     thing_id: UUID
     unit: UnitCode
@@ -90,11 +90,11 @@ class ThingHappened(SampleFact, subject="thing/{thing_id}"):
 
 
 def subscribed(**fields: object) -> Subscribed:
-    """Somebody who reads these fields of it."""
+    """Return a subscription to `ThingHappened` that reads the given fields."""
     return Subscribed("some", "hear", ThingHappened.type(), Data.from_dict(fields))
 
 
-def test_a_consumer_that_reads_what_there_is_has_no_fault() -> None:
+def test_compatible_consumer_schema_passes_check() -> None:
     reads = subscribed(
         thing_id=Id(required=True),
         place=Code(required=True, data_key="unit"),
@@ -125,16 +125,14 @@ def test_a_consumer_that_reads_what_there_is_has_no_fault() -> None:
         ({"on": Moment(load_default=None)}, "Not an instant"),
     ],
 )
-def test_a_consumer_that_reads_something_else_is_found(
-    fields: dict[str, object], said: str
-) -> None:
+def test_incompatible_consumer_schema_is_reported(fields: dict[str, object], said: str) -> None:
     found = list(wrong(subscribed(**fields), {ThingHappened.type(): ThingHappened}))
     assert any(said in sentence for sentence in found), found
 
 
-def test_a_consumer_of_what_nobody_publishes_is_found() -> None:
+def test_subscription_to_unpublished_event_is_reported() -> None:
     class Listener:
-        """Subscribes to a version that there is not."""
+        """Subscribes to an event version that does not exist."""
 
         name = "listener"
 

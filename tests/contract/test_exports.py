@@ -1,4 +1,4 @@
-"""An export has what its list has, however many there are."""
+"""Exports contain the same data as the corresponding list routes."""
 
 import csv
 import json
@@ -18,13 +18,13 @@ NOUNS = {
 
 
 def exported(api: Api, service: str, address: str) -> str:
-    answer = api.system.call("GET", service, address)
-    assert answer.status_code == 200, answer.text
-    return answer.text
+    response = api.system.call("GET", service, address)
+    assert response.status_code == 200, response.text
+    return response.text
 
 
 @pytest.mark.parametrize("noun", NOUNS)
-def test_an_export_has_the_fields_of_the_list(given: Given, api: Api, noun: str) -> None:
+def test_export_rows_match_list_items(given: Given, api: Api, noun: str) -> None:
     service = NOUNS[noun]
     listed = {item["id"]: item for item in api.listed(api.operation(f"{service} GET /{noun}"))}
     lines = [json.loads(line) for line in exported(api, service, f"/{noun}.jsonl").splitlines()]
@@ -40,21 +40,21 @@ def test_an_export_has_the_fields_of_the_list(given: Given, api: Api, noun: str)
         }
 
 
-def test_the_goals_of_a_part_are_those_of_each_units_board(given: Given, api: Api) -> None:
+def test_goals_export_matches_board_of_each_unit(given: Given, api: Api) -> None:
     lines = exported(api, "metrics", "/goals.jsonl?unit=1280&year=2026").splitlines()
     table = exported(api, "metrics", "/goals.csv?unit=1280&year=2026").splitlines()
-    found: dict[str, dict[str, Any]] = {}
+    goals_by_unit: dict[str, dict[str, Any]] = {}
     for row in map(json.loads, lines):
-        found.setdefault(row["unit"], {})[row["key"]] = row["value"], row["status"]
+        goals_by_unit.setdefault(row["unit"], {})[row["key"]] = row["value"], row["status"]
     assert len(table) == len(lines) + 1
-    assert {"1280", given.home} <= found.keys()
-    for unit, goals in list(found.items())[:3]:
+    assert {"1280", given.home} <= goals_by_unit.keys()
+    for unit, goals in list(goals_by_unit.items())[:3]:
         board = api.system.call("GET", "metrics", f"/goals?unit={unit}&year=2026").json()
         assert goals == {goal["key"]: (goal["value"], goal["status"]) for goal in board["goals"]}
 
 
 @pytest.mark.parametrize("service", SERVICES)
-def test_the_feed_in_lines_is_the_feed_in_pages(given: Given, api: Api, service: str) -> None:
+def test_jsonl_feed_matches_paginated_feed(given: Given, api: Api, service: str) -> None:
     api.system.settle()
     lines = [json.loads(line) for line in exported(api, service, "/events.jsonl").splitlines()]
     paged = list(api.feed(service))

@@ -12,25 +12,27 @@ from tests.conftest import System
 from tests.process import PROJECT
 
 LINTER = PROJECT / "scripts" / "node" / "node_modules" / ".bin" / "redocly"
-# All its recommended rules but one: the project has no licence yet.
+# Use all recommended rules except info-license, because the project has no licence yet.
 RULES = "extends: [recommended]\nrules: {info-license: off}\ntelemetry: off\n"
 OLDEST = (20, 19)
-"""The Node.js that the linter needs; examples/nodejs works with older ones."""
+"""The oldest Node.js version that the linter supports. examples/nodejs runs on older ones."""
 
 
 def node_version() -> tuple[int, ...]:
-    said = subprocess.run(["node", "--version"], capture_output=True, text=True, check=True).stdout
-    return tuple(int(part) for part in said.strip().lstrip("v").split("."))
+    output = subprocess.run(
+        ["node", "--version"], capture_output=True, text=True, check=True
+    ).stdout
+    return tuple(int(part) for part in output.strip().lstrip("v").split("."))
 
 
-def test_the_documents_pass_the_linter(embedded: System, tmp_path: Path) -> None:
+def test_openapi_documents_pass_linter(embedded: System, tmp_path: Path) -> None:
     if node_version() < OLDEST:
         pytest.skip("the linter needs Node.js 20.19")
     for service in SERVICES:
         document = requests.get(f"{embedded.url(service)}/openapi.json", timeout=30)
         (tmp_path / f"{service}.json").write_bytes(document.content)
     (tmp_path / "redocly.yaml").write_text(RULES, "utf-8")
-    done = subprocess.run(
+    result = subprocess.run(
         [str(LINTER), "lint", *(f"{service}.json" for service in SERVICES), "--max-problems", "20"],
         cwd=tmp_path,
         env={"PATH": os.environ["PATH"], "REDOCLY_SUPPRESS_UPDATE_NOTICE": "true"},
@@ -38,5 +40,5 @@ def test_the_documents_pass_the_linter(embedded: System, tmp_path: Path) -> None
         text=True,
         check=False,
     )
-    assert done.returncode == 0, done.stdout + done.stderr
-    assert "You have " not in done.stderr, f"warnings: {done.stderr}"
+    assert result.returncode == 0, result.stdout + result.stderr
+    assert "You have " not in result.stderr, f"warnings: {result.stderr}"

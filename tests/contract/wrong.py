@@ -1,4 +1,4 @@
-"""Values that a field must refuse, from what its OpenAPI schema says of it."""
+"""Generates invalid values for each field, based on its OpenAPI schema."""
 
 import re
 from collections.abc import Iterator
@@ -11,7 +11,7 @@ from tests.contract.api import JSON_TYPES, Operation, Schema, types
 from tests.contract.given import INSTEAD, TOMORROW
 
 MARK = "qz7-"
-"""In every text that must not come back in an answer."""
+"""A marker in every test string that a response must not echo."""
 
 MAY_BE_FUTURE = {
     "closes_at",
@@ -95,7 +95,7 @@ Path = tuple[str | int, ...]
 
 @dataclass(frozen=True)
 class Spoiled:
-    """A body with one thing wrong: where, what, and the name that the problem must give it."""
+    """A request body with one invalid `value`, and the `field` that the error must name."""
 
     body: Any
     field: str
@@ -103,9 +103,9 @@ class Spoiled:
 
     @property
     def marks(self) -> list[str]:
-        """Texts that may not be in the answer."""
+        """The submitted strings that the response must not echo."""
         sent = [self.value] if isinstance(self.value, str) else [MARK, str(10**30), "1e+30"]
-        # What is short, or a word of the list but for its case, an answer may well hold.
+        # A response may legitimately contain short strings and JSON keywords.
         return [text for text in sent if len(text) > 3 and text.lower() not in KNOWN_WORDS]
 
 
@@ -113,7 +113,7 @@ KNOWN_WORDS = {"true", "false", "null"}
 
 
 def spoiled(op: Operation, good: Any, closed: str) -> Iterator[Spoiled]:
-    """The good body of a route, each time with one thing wrong."""
+    """Yield variants of the route's valid body, each with one invalid value."""
     for value in ANY_KIND:
         if not isinstance(value, dict):
             yield Spoiled(value, "body", None)
@@ -124,7 +124,7 @@ def spoiled(op: Operation, good: Any, closed: str) -> Iterator[Spoiled]:
 
 
 class Missing:
-    """Stands for a field that is left out."""
+    """A sentinel for an omitted field."""
 
 
 def _object(
@@ -135,9 +135,9 @@ def _object(
     for name in UNKNOWN_FIELDS:
         shown = name if re.fullmatch(r"[A-Za-z0-9_]{1,40}", name) else "(unknown)"
         yield (name,), f"{MARK}value", shown
-    for name, wanted in schema["properties"].items():
+    for name, field_schema in schema["properties"].items():
         as_good = good[name] if name in good else INSTEAD[name]
-        for path, value, leaf in _value(op, op.resolved(wanted), name, as_good, closed):
+        for path, value, leaf in _value(op, op.resolved(field_schema), name, as_good, closed):
             yield (name, *path), value, leaf if path else name
 
 
@@ -156,7 +156,7 @@ def _value(
 
 
 def wrong(schema: Schema, name: str, good: Any, closed: str = "") -> Iterator[Any]:
-    """Values, other than fields within it, that a field of this schema must refuse."""
+    """Yield values that a field with this schema must reject. Nested fields are not covered."""
     allowed = types(schema)
     if "number" in allowed:
         allowed.add("integer")
@@ -172,7 +172,7 @@ def wrong(schema: Schema, name: str, good: Any, closed: str = "") -> Iterator[An
 
 
 def wrong_texts(schema: Schema, name: str, good: str, closed: str) -> Iterator[str]:
-    """Texts that a field of this schema must refuse."""
+    """Yield strings that a field with this schema must reject."""
     yield from (f"{good}{character}" for character in UNSTORABLE)
     form = schema.get("format")
     if "enum" in schema:
@@ -217,7 +217,7 @@ def _wrong_numbers(schema: Schema) -> Iterator[Any]:
 
 
 def wrong_query(schema: Schema, good: str) -> Iterator[str]:
-    """Texts that a parameter of this schema must refuse in a query string."""
+    """Yield strings that a query parameter with this schema must reject."""
     if "integer" in types(schema):
         bounds = (schema["minimum"] - 1, schema["maximum"] + 1)
         yield from chain(NO_NUMBERS, map(str, bounds), ("9" * 40, "9" * 5000, str(10**30)))
@@ -225,7 +225,7 @@ def wrong_query(schema: Schema, good: str) -> Iterator[str]:
     if schema.get("format") == "date":
         yield from ("", f"{MARK}day", *NO_DAYS, "2026-01-01\x00")
         return
-    # Half a pair cannot be in an address: it would not be UTF-8.
+    # Skip lone surrogates, because they cannot be encoded as UTF-8 in a URL.
     yield from (t for t in wrong_texts(schema, "", good, "") if not re.search("[\ud800-\udfff]", t))
 
 

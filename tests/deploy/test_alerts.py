@@ -1,4 +1,4 @@
-"""Alerts come when they should, say what to do, and ask for nothing that is not there."""
+"""Alerts fire when expected, link to the runbook, and query only existing metrics."""
 
 import json
 import re
@@ -17,38 +17,40 @@ DASHBOARDS = sorted((PROJECT / "infra/deploy/grafana/dashboards").glob("*.json")
 
 
 def promtool(*arguments: object) -> None:
-    """Run it; fails with what it says."""
-    done = subprocess.run(
+    """Run promtool, and fail with its output if it reports an error."""
+    result = subprocess.run(
         ["promtool", *map(str, arguments)], capture_output=True, text=True, check=False
     )
-    assert done.returncode == 0, done.stdout + done.stderr
+    assert result.returncode == 0, result.stdout + result.stderr
 
 
 def alerts() -> list[dict[str, Any]]:
-    found = yaml.safe_load((PROMETHEUS / "alerts.yml").read_text(encoding="utf-8"))
-    return [rule for group in found["groups"] for rule in group["rules"]]
+    config = yaml.safe_load((PROMETHEUS / "alerts.yml").read_text(encoding="utf-8"))
+    return [rule for group in config["groups"] for rule in group["rules"]]
 
 
 def expressions(dashboard: Path) -> list[str]:
-    """What the panels ask for, with Grafana's variables filled in."""
+    """Return the dashboard's PromQL expressions, with Grafana's variables filled in."""
     panels = json.loads(dashboard.read_text(encoding="utf-8"))["panels"]
-    given = [target["expr"] for panel in panels for target in panel["targets"]]
-    return [one.replace("$__rate_interval", "1m").replace("$goal", "x") for one in given]
+    queries = [target["expr"] for panel in panels for target in panel["targets"]]
+    return [one.replace("$__rate_interval", "1m").replace("$goal", "x") for one in queries]
 
 
-def test_prometheus_takes_its_configuration() -> None:
+def test_prometheus_configuration_is_valid() -> None:
     promtool("check", "config", PROMETHEUS / "prometheus.yml")
 
 
-def test_each_alert_comes_when_it_should_and_not_before() -> None:
+def test_each_alert_fires_when_expected() -> None:
     cases = PROJECT / "tests/deploy/alerts.yml"
     promtool("test", "rules", cases)
     tried = yaml.safe_load(cases.read_text(encoding="utf-8"))["tests"]
-    come = {t["alertname"] for test in tried for t in test["alert_rule_test"] if "exp_alerts" in t}
-    assert come == {rule["alert"] for rule in alerts()}
+    firing = {
+        t["alertname"] for test in tried for t in test["alert_rule_test"] if "exp_alerts" in t
+    }
+    assert firing == {rule["alert"] for rule in alerts()}
 
 
-def test_each_alert_has_its_entry_in_the_runbook() -> None:
+def test_each_alert_has_runbook_entry() -> None:
     runbook = (PROJECT / "docs/operating/runbook.md").read_text(encoding="utf-8")
     for rule in alerts():
         assert f"\n### {rule['alert']}\n" in runbook
@@ -57,21 +59,21 @@ def test_each_alert_has_its_entry_in_the_runbook() -> None:
         )
 
 
-def test_alerts_ask_for_series_that_exist() -> None:
+def test_alerts_query_only_existing_metrics() -> None:
     assert [name for rule in alerts() for name in unknown_names(rule["expr"])] == []
 
 
 @pytest.mark.parametrize("dashboard", DASHBOARDS, ids=lambda path: path.stem)
-def test_dashboards_ask_for_series_that_exist_in_promql(dashboard: Path, tmp_path: Path) -> None:
-    asked = expressions(dashboard)
-    assert [name for one in asked for name in unknown_names(one)] == []
-    rules = [{"record": f"panel_{at}", "expr": one} for at, one in enumerate(asked)]
+def test_dashboards_use_valid_promql_and_existing_metrics(dashboard: Path, tmp_path: Path) -> None:
+    queries = expressions(dashboard)
+    assert [name for one in queries for name in unknown_names(one)] == []
+    rules = [{"record": f"panel_{at}", "expr": one} for at, one in enumerate(queries)]
     file = tmp_path / "panels.yml"
     file.write_text(json.dumps({"groups": [{"name": "panels", "rules": rules}]}), encoding="utf-8")
     promtool("check", "rules", file)
 
 
-def test_what_does_not_exist_is_found() -> None:
+def test_unknown_metrics_and_labels_are_detected() -> None:
     assert list(unknown_names('rate(samtal_events_total{seen="fresh"}[1m])')) == [
         "samtal_events_total"
     ]

@@ -1,4 +1,4 @@
-"""`scripts/check-documents` finds what is wrong, and every documented command exists."""
+"""`scripts/check-documents` detects mistakes, and every documented command exists."""
 
 import os
 import re
@@ -21,7 +21,7 @@ SCRIPT = PROJECT / "scripts" / "check-documents"
 CONFIGURE = "docs/operating/configure.md"
 LONG = "word " * 36
 
-# A file, a text in it, what replaces it, and the problem that this makes.
+# Each entry is (file, original text, replacement, expected error message).
 MISTAKES = [
     (
         "README.md",
@@ -55,16 +55,16 @@ MISTAKES = [
 
 
 def check(root: Path) -> str:
-    """The output of the script, whose exit status must fit."""
+    """Run the script, check its exit status, and return its output."""
     command = [sys.executable, str(SCRIPT), str(root)]
-    done = subprocess.run(command, capture_output=True, text=True, check=False)
-    assert done.returncode == (1 if done.stdout else 0), done.stderr
-    return done.stdout
+    result = subprocess.run(command, capture_output=True, text=True, check=False)
+    assert result.returncode == (1 if result.stdout else 0), result.stderr
+    return result.stdout
 
 
 @pytest.fixture(scope="module")
 def problems(tmp_path_factory: pytest.TempPathFactory) -> str:
-    """The output for a copy of the project that contains all `MISTAKES`."""
+    """The script's output for a copy of the project that contains all `MISTAKES`."""
     root = tmp_path_factory.mktemp("project")
     for path in PROJECT.iterdir():
         if path.name not in ("bench", "docs", "infra", "tests", "README.md"):
@@ -83,44 +83,46 @@ def problems(tmp_path_factory: pytest.TempPathFactory) -> str:
     return check(root)
 
 
-def test_the_documents_are_true() -> None:
-    # `make check` also demands it of the code and of the services' own documents.
+def test_documents_pass_all_checks() -> None:
+    # Findings in the code and the services' own documents are left to `make check`.
     code = ("infra/", "samtal/", "services/")
     assert [line for line in check(PROJECT).splitlines() if not line.startswith(code)] == []
 
 
 @pytest.mark.parametrize("problem", [problem for *_, problem in MISTAKES])
-def test_a_mistake_is_found(problems: str, problem: str) -> None:
+def test_each_injected_mistake_is_reported(problems: str, problem: str) -> None:
     assert problem in problems
 
 
-def test_tables_listings_and_links_are_no_long_sentences(problems: str) -> None:
+def test_sentence_length_check_ignores_tables_code_and_links(problems: str) -> None:
     assert "no_prose.md" not in problems
 
 
-def test_an_upgrade_replaces_everything_that_runs_our_code() -> None:
+def test_upgrade_guide_covers_every_samtal_container() -> None:
     listing = (PROJECT / "docs/operating/upgrade.md").read_text("utf-8").split("```")[1]
     compose = yaml.safe_load((PROJECT / "docker-compose.yml").read_text("utf-8"))
     services = compose["services"].items()
     ours = {name for name, each in services if each["image"].startswith("samtal:")}
-    # What loads the organisation does nothing where there is one.
+    # The `organisation` container does nothing once the organisation is loaded.
     assert {name for name in ours if name not in listing} == {"organisation"}
 
 
 @pytest.mark.long
-def test_the_site_is_built_without_a_warning(tmp_path: Path) -> None:
-    # As `make docs`, whose --quiet would keep warnings to itself.
+def test_documentation_site_builds_without_warnings(tmp_path: Path) -> None:
+    # Build like `make docs`, but without --quiet, which would hide warnings.
     command = [sys.executable, "-m", "mkdocs", "build", "--site-dir", str(tmp_path)]
     env = os.environ | {"NO_MKDOCS_2_WARNING": "1"}
-    done = subprocess.run(
+    result = subprocess.run(
         command, cwd=PROJECT, env=env, capture_output=True, text=True, check=False
     )
-    said = [line for line in done.stderr.splitlines() if line.startswith(("WARNING", "ERROR"))]
-    assert said == []
-    assert (tmp_path / "operating" / "index.html").exists(), done.stderr
+    warning_lines = [
+        line for line in result.stderr.splitlines() if line.startswith(("WARNING", "ERROR"))
+    ]
+    assert warning_lines == []
+    assert (tmp_path / "operating" / "index.html").exists(), result.stderr
 
 
-# In a listing or a line; what it is piped into, or said of it, is no part of it.
+# Matches a `samtal` command in a code block or inline, up to any pipe, redirect or comment.
 COMMAND = re.compile(
     r"(?:^|[`(] ?|\| |(?:migrate|exec \w+) )samtal ([a-z-]+ ?[^#|>`\n\\]*)", re.MULTILINE
 )
@@ -128,35 +130,35 @@ PLACEHOLDERS = {"ID": str(UUID(int=0)), "S": "metrics", "T": "campaign.conversat
 
 
 def commands() -> list[str]:
-    """Every command line of ours in the documents."""
+    """Return every `samtal` command line in the documentation."""
     documents = [PROJECT / "README.md", *sorted((PROJECT / "docs").rglob("*.md"))]
-    told = "\n".join(path.read_text("utf-8") for path in documents if "decisions" not in path.parts)
-    return sorted({found.strip() for found in COMMAND.findall(told)})
+    text = "\n".join(path.read_text("utf-8") for path in documents if "decisions" not in path.parts)
+    return sorted({match.strip() for match in COMMAND.findall(text)})
 
 
 def parse(line: str) -> None:
-    """Take a command line apart as the command would; UsageError for a name that it has not."""
+    """Parse a command line, raising UsageError for an unknown command or option."""
     plain = re.sub(r"[\[\]…]", "", line)
     words = [PLACEHOLDERS.get(word, word) for word in shlex.split(plain)]
     command, context = cli, click.Context(cli)
     while isinstance(command, click.Group) and words:
-        name, found, words = command.resolve_command(context, words)
-        assert found is not None
-        command = found
+        name, match, words = command.resolve_command(context, words)
+        assert match is not None
+        command = match
         if isinstance(command, click.Group):
             context = click.Context(command, context, info_name=name)
     if not isinstance(command, click.Group):
-        # What a document leaves out, or stands for a value, is no name.
+        # Ignore missing or invalid values, because the documents omit them or use placeholders.
         with suppress(click.BadParameter):
             command.make_context(command.name, words)
 
 
 @pytest.mark.parametrize("line", commands())
-def test_every_command_in_the_documents_is_one_that_there_is(line: str) -> None:
+def test_every_documented_command_exists(line: str) -> None:
     parse(line)
 
 
-def test_a_command_that_there_is_not_is_found() -> None:
+def test_unknown_command_or_option_is_detected() -> None:
     for line in ("restore campaign", "dead-letters list --kind T", "goals atlas"):
         with pytest.raises(click.UsageError):
             parse(line)

@@ -1,4 +1,4 @@
-"""The gateway's configuration in an nginx of this machine, with no service behind it."""
+"""Tests the gateway's configuration in a local nginx, without real services behind it."""
 
 import re
 import socket
@@ -16,7 +16,7 @@ from tests.slow_clients import crowd
 COMPOSE_FILES = sorted(PROJECT.glob("docker-compose*.yml"))
 
 
-def test_no_line_has_a_key_or_the_time_of_an_anonymous_request(tmp_path: Path) -> None:
+def test_access_log_omits_keys_and_anonymous_requests(tmp_path: Path) -> None:
     with gateway(tmp_path) as (url, log):
         calendar = f"{url}/campaign/units/1280/calendar.ics?key=opensesame"
         assert requests.get(calendar, timeout=60).status_code == 503
@@ -32,7 +32,7 @@ def test_no_line_has_a_key_or_the_time_of_an_anonymous_request(tmp_path: Path) -
     assert "membership" not in lines
 
 
-def test_another_header_in_each_request_does_not_lift_the_limit(tmp_path: Path) -> None:
+def test_varying_authorization_header_does_not_bypass_rate_limit(tmp_path: Path) -> None:
     def lower(text: str) -> str:
         return text.replace("rate=1000r/s", "rate=1r/m").replace("burst=1000", "burst=5")
 
@@ -44,7 +44,7 @@ def test_another_header_in_each_request_does_not_lift_the_limit(tmp_path: Path) 
     assert {answer.status_code for answer in answers} == {503, 429}
 
 
-def test_with_tls_only_the_health_check_is_answered_without_it(tmp_path: Path) -> None:
+def test_tls_mode_refuses_plain_http_and_sets_hsts(tmp_path: Path) -> None:
     subprocess.run([PROJECT / "scripts/secrets", tmp_path / "secrets"], check=True)
     with gateway(tmp_path, tls="on") as (url, _):
         goals, trusted = f"{url}/metrics/goals", str(tmp_path / "secrets/tls_certificate")
@@ -56,7 +56,7 @@ def test_with_tls_only_the_health_check_is_answered_without_it(tmp_path: Path) -
     assert forwarded.headers["Strict-Transport-Security"] == "max-age=31536000"
 
 
-def test_the_gateways_own_responses_have_security_headers(tmp_path: Path) -> None:
+def test_responses_generated_by_gateway_have_security_headers(tmp_path: Path) -> None:
     with gateway(tmp_path) as (url, _):
         responses = [requests.get(url + p, timeout=60) for p in ("/health", "/prometheus", "/")]
     assert [each.headers.get("Retry-After") for each in responses] == [None, None, "1"]
@@ -67,16 +67,14 @@ def test_the_gateways_own_responses_have_security_headers(tmp_path: Path) -> Non
 
 
 @pytest.mark.parametrize("size", [b"Content-Length: 5000000", b"Transfer-Encoding: chunked"])
-def test_unfinished_uploads_are_limited_and_small_requests_go_on(
-    tmp_path: Path, size: bytes
-) -> None:
+def test_concurrent_upload_limit_does_not_block_small_requests(tmp_path: Path, size: bytes) -> None:
     beginning = b"POST /campaign/conversations HTTP/1.1\r\nHost: slow\r\n%s\r\n\r\n" % size
     with gateway(tmp_path) as (url, _), crowd(url, 40, beginning) as clients:
 
         def status(length: int) -> int:
             return requests.post(f"{url}/campaign/visits", b"x" * length, timeout=60).status_code
 
-        # The crowd must hold all 32 places first. Otherwise our upload could take one of them.
+        # Wait until the slow clients hold all 32 slots, or our upload could take one.
         eventually(lambda: len(select(clients, [], [], 0)[0]) == 8, "the other eight are refused")
         assert status(100_000) == 429
         assert status(100) == 503
@@ -84,7 +82,7 @@ def test_unfinished_uploads_are_limited_and_small_requests_go_on(
 
 
 @pytest.mark.long
-def test_a_download_waits_for_its_client_in_the_service(tmp_path: Path) -> None:
+def test_gateway_does_not_buffer_downloads_for_slow_clients(tmp_path: Path) -> None:
     with socket.create_server(("127.0.0.1", 0)) as service:
         ports = {"campaign": service.getsockname()[1]}
         request = b"GET /campaign/conversations.csv HTTP/1.1\r\nHost: slow\r\n\r\n"
@@ -95,13 +93,14 @@ def test_a_download_waits_for_its_client_in_the_service(tmp_path: Path) -> None:
             client.sendall(request)
             with service.accept()[0] as connection:
                 connection.settimeout(2)
-                # The client reads nothing, and the buffers of the sockets hold much less.
+                # The send must block, because the client reads nothing and socket buffers are far
+                # smaller.
                 with pytest.raises(TimeoutError):
                     connection.sendall(b"HTTP/1.1 200 OK\r\n\r\n" + b"x" * 100_000_000)
 
 
 @pytest.mark.parametrize("path", COMPOSE_FILES, ids=lambda path: path.name)
-def test_ports_are_open_to_this_machine_alone_unless_an_operator_opens_them(path: Path) -> None:
+def test_compose_publishes_ports_only_on_localhost_by_default(path: Path) -> None:
     published = r'(?:ports: (?:!override )?\[|- )"([^"]+:[\d-]+)"'
     ports = re.findall(published, path.read_text(encoding="utf-8"))
     assert ports

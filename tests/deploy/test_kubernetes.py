@@ -1,4 +1,4 @@
-"""The resources for Kubernetes, checked without one: by its schemas, and against each other."""
+"""Validates the Kubernetes manifests and their cross-references without a cluster."""
 
 import json
 import re
@@ -20,16 +20,16 @@ from tests.samtal.promql import unknown_names
 FOLDER = PROJECT / "infra/deploy/kubernetes"
 COMPOSE = yaml.safe_load((PROJECT / "docker-compose.yml").read_text(encoding="utf-8"))["services"]
 VERSIONS = ("1.31", "1.37")
-"""The oldest Kubernetes and the newest that the resources are checked for."""
+"""The oldest and newest Kubernetes versions that the manifests are validated against."""
 
 
 def read(folder: Path) -> Iterator[dict[str, Any]]:
-    """All resources that a kustomization names; a list as what is in it."""
+    """Yield each resource in the folder's kustomization, flattening `List` resources."""
     for name in yaml.safe_load((folder / "kustomization.yaml").read_text())["resources"]:
         if (folder / name).is_dir():
             continue
-        for found in yaml.safe_load_all((folder / name).read_text()):
-            yield from found["items"] if found["kind"] == "List" else [found]
+        for resource in yaml.safe_load_all((folder / name).read_text()):
+            yield from resource["items"] if resource["kind"] == "List" else [resource]
 
 
 RESOURCES = {f"{each['kind']} {each['metadata']['name']}": each for each in read(FOLDER)}
@@ -41,15 +41,15 @@ DEPLOYMENTS = {
 
 @cache
 def made_secrets() -> frozenset[str]:
-    """The names of what scripts/secrets makes."""
+    """Return the names of the secrets that scripts/secrets generates."""
     code = "import runpy; print(*runpy.run_path('scripts/secrets')['contents']({}))"
     command = ["python3", "-c", code]
-    done = subprocess.run(command, cwd=PROJECT, capture_output=True, text=True, check=True)
-    return frozenset(done.stdout.split())
+    result = subprocess.run(command, cwd=PROJECT, capture_output=True, text=True, check=True)
+    return frozenset(result.stdout.split())
 
 
 @pytest.mark.parametrize("name", RESOURCES)
-def test_each_resource_is_one(name: str) -> None:
+def test_each_resource_matches_its_schema(name: str) -> None:
     resource = RESOURCES[name]
     if resource["kind"] in SPECS:
         jsonschema.validate(resource["spec"], SPECS[resource["kind"]])
@@ -58,7 +58,7 @@ def test_each_resource_is_one(name: str) -> None:
         kubernetes_validate.validate(resource, version, strict=True)
 
 
-def test_the_override_of_the_broker_is_a_pod() -> None:
+def test_broker_override_is_valid_pod_spec() -> None:
     spec = RESOURCES["RabbitmqCluster rabbitmq"]["spec"]["override"]["statefulSet"]["spec"]
     pod = {"apiVersion": "v1", "kind": "Pod", "metadata": {"name": "x"}, **spec["template"]}
     for version in VERSIONS:
@@ -66,7 +66,7 @@ def test_the_override_of_the_broker_is_a_pod() -> None:
 
 
 @pytest.mark.parametrize("name", SERVICES)
-def test_a_service_is_found_spared_and_scaled(name: str) -> None:
+def test_service_disruption_budget_and_autoscaler_select_their_deployment(name: str) -> None:
     labels = DEPLOYMENTS[name]["template"]["metadata"]["labels"]
     assert DEPLOYMENTS[name]["selector"]["matchLabels"] == {"app": name}
     assert labels == {"app": name, "tier": "service"}
@@ -92,7 +92,7 @@ def test_services_are_configured_as_in_compose() -> None:
         assert ours[f"SAMTAL_{name.upper()}_ADDRESS"] == f"{name}:{port}"
 
 
-def test_webhooks_run_once_as_in_compose() -> None:
+def test_webhooks_run_as_single_replica_configured_like_compose() -> None:
     ours, theirs = DEPLOYMENTS["webhooks"], COMPOSE["webhooks"]
     assert (ours["replicas"], ours["strategy"]) == (1, {"type": "Recreate"})
     [container] = pod_containers("webhooks")
@@ -105,7 +105,7 @@ def test_webhooks_run_once_as_in_compose() -> None:
     assert secret_keys("webhooks", container) == compose_secrets("webhooks")
 
 
-def test_a_service_has_its_own_secrets_as_in_compose() -> None:
+def test_each_service_mounts_same_secrets_as_in_compose() -> None:
     for name in SERVICES:
         migrating, running = (secret_keys(name, each) for each in pod_containers(name))
         assert running == compose_secrets(name) <= made_secrets()
@@ -113,12 +113,12 @@ def test_a_service_has_its_own_secrets_as_in_compose() -> None:
         for container in pod_containers(name):
             given = {one["mountPath"] for one in container["volumeMounts"]} - {"/tmp"}
             env = [one["value"] for one in container["env"] if "value" in one]
-            wanted = [*RESOURCES["ConfigMap samtal"]["data"].values(), *env]
-            assert given == {path for path in wanted if path.startswith("/run/secrets/")}
+            values = [*RESOURCES["ConfigMap samtal"]["data"].values(), *env]
+            assert given == {path for path in values if path.startswith("/run/secrets/")}
 
 
 def compose_environment(name: str) -> dict[str, str]:
-    """A service's variables in Compose, without those that the operator sets outside."""
+    """Return a service's Compose environment, with operator-supplied values left empty."""
     variables: dict[str, str] = COMPOSE[name]["environment"]
     return {key: re.sub(r"\$\{\w+:-\}", "", value) for key, value in variables.items()}
 
@@ -129,20 +129,20 @@ def compose_secrets(name: str) -> set[str]:
 
 
 def secret_keys(name: str, container: dict[str, Any]) -> set[str]:
-    """The keys of the Secret that a container of the service can read."""
+    """Return the keys of the Kubernetes Secret that the container mounts."""
     mounts = [one for one in container["volumeMounts"] if one["name"] == "secrets"]
     keys = {one.get("subPath") or one["subPathExpr"] for one in mounts}
     return {key.replace("$(SERVICE)", name) for key in keys}
 
 
 def pod_containers(name: str) -> list[dict[str, Any]]:
-    """All containers of a deployment's pods."""
+    """Return a deployment's init containers and main containers."""
     pod = DEPLOYMENTS[name]["template"]["spec"]
     return [*pod.get("initContainers", []), *pod["containers"]]
 
 
 @pytest.mark.parametrize("name", DEPLOYMENTS)
-def test_containers_are_careful(name: str) -> None:
+def test_containers_are_unprivileged_and_have_memory_limits(name: str) -> None:
     assert DEPLOYMENTS[name]["template"]["spec"]["securityContext"]["runAsNonRoot"] is True
     for container in pod_containers(name):
         assert container["securityContext"] == {
@@ -153,21 +153,21 @@ def test_containers_are_careful(name: str) -> None:
         assert "memory" in container["resources"]["limits"]
 
 
-def test_the_gateway_asks_the_clusters_names(tmp_path: Path) -> None:
+def test_gateway_resolves_services_through_cluster_dns(tmp_path: Path) -> None:
     [container] = pod_containers("gateway")
     script = container["command"][-1].partition("&&")[0]
     mounted = (PROJECT / "infra/deploy/gateway/nginx.conf", tmp_path / "nginx.conf")
     script = script.replace("/etc/samtal/nginx.conf", str(mounted[0]))
     subprocess.run(["bash", "-c", script.replace("/tmp/nginx.conf", str(mounted[1]))], check=True)
-    made = mounted[1].read_text()
-    assert "resolver kube-dns.kube-system.svc.cluster.local valid=5s" in made
+    config = mounted[1].read_text()
+    assert "resolver kube-dns.kube-system.svc.cluster.local valid=5s" in config
     for name in SERVICES:
         port = RESOURCES[f"Service {name}"]["spec"]["ports"][0]["port"]
-        assert f"http://{name}.samtal.svc.cluster.local:{port};" in made
-        assert f"http://{name}:" not in made
+        assert f"http://{name}.samtal.svc.cluster.local:{port};" in config
+        assert f"http://{name}:" not in config
 
 
-def test_a_namespace_labelled_as_the_document_says_reaches_the_broker_alone() -> None:
+def test_documented_namespace_label_grants_only_broker_access() -> None:
     operating = (PROJECT / "docs/operating/install.md").read_text(encoding="utf-8")
     [(label, value)] = re.findall(r"kubectl label namespace \w+ ([\w-]+)=(\w+)", operating)
     admitted = {"namespaceSelector": {"matchLabels": {label: value}}}
@@ -176,18 +176,18 @@ def test_a_namespace_labelled_as_the_document_says_reaches_the_broker_alone() ->
     assert [one["ports"] for one in rules if admitted in one.get("from", [])] == [[{"port": 5672}]]
 
 
-def test_databases_and_roles_are_those_of_the_services() -> None:
+def test_each_service_has_its_own_database_and_role() -> None:
     roles = RESOURCES["Cluster postgres"]["spec"]["managed"]["roles"]
     assert {role["name"]: role["passwordSecret"]["name"] for role in roles} == {
         name: f"database-{name}" for name in (*SERVICES, "webhooks", "operator")
     }
     assert [role["inRoles"] for role in roles if "inRoles" in role] == [[*SERVICES, "webhooks"]]
     for name in (*SERVICES, "webhooks"):
-        found = RESOURCES[f"Database {name}"]["spec"]
-        assert (found["name"], found["owner"]) == (name, name)
+        resource = RESOURCES[f"Database {name}"]["spec"]
+        assert (resource["name"], resource["owner"]) == (name, name)
 
 
-def test_the_broker_reads_its_users_and_what_they_may_do() -> None:
+def test_broker_users_and_definitions_are_provided() -> None:
     assert "broker_users.json" in made_secrets()
     given = yaml.safe_load((PROJECT / "infra/deploy/rabbitmq/kustomization.yaml").read_text())
     [topology] = given["configMapGenerator"]

@@ -1,7 +1,7 @@
-"""Everything as of an earlier moment, as docs/operating/back-up.md has it, with the broker lost.
+"""Point-in-time recovery after losing the broker, following docs/operating/back-up.md.
 
-PostgreSQL goes back by a base backup and the log since; RabbitMQ begins empty. What the services
-had not yet heard of each other at that moment only the feeds still know.
+PostgreSQL is restored from a base backup and the write-ahead log, and RabbitMQ starts empty. Events
+that were unhandled at the recovery point then exist only in the feeds.
 """
 
 import json
@@ -25,13 +25,16 @@ from tests.servers.process import folder_for
 pytestmark = pytest.mark.long
 VHOST = "restore"
 PEOPLE = ("users", "vhosts", "permissions", "topic_permissions", "parameters", "policies")
-"""The definitions that are kept: a queue made by an import would hide what it missed."""
+"""The broker definitions to restore.
+
+Queues are left out, because an imported queue would hide that it missed events.
+"""
 PUBLISHERS, SUBSCRIBERS = ("membership", "campaign"), ("training", "metrics", "access")
 BRANCH, YEAR = "1280", 2025
 
 
 class Site:
-    """Samtal with a database server and a virtual host that the test may lose."""
+    """An installation whose database server and virtual host the test can destroy."""
 
     def __init__(self, home: Path, broker: RabbitServer) -> None:
         self.home, self.broker = home, broker
@@ -40,7 +43,7 @@ class Site:
 
     @contextmanager
     def running(self, databases: PostgresServer) -> Iterator[System]:
-        """All of them, in two processes: who tells most, and who hears most."""
+        """Run all services in two processes: one for publishers and one for subscribers."""
         self.env["SAMTAL_DATABASE_URL"] = databases.url_template
         with ExitStack() as stack:
             found: dict[str, Running] = {}
@@ -51,22 +54,24 @@ class Site:
             yield System(found, "real")
 
     def samtal(self, *arguments: str) -> None:
-        """A command of an operator."""
+        """Run a `samtal` command against this installation."""
         addresses = {f"SAMTAL_{s.upper()}_ADDRESS": f"127.0.0.1:{p}" for s, p in self.ports.items()}
         fork_server.samtal(arguments, self.home, self.env | addresses)
 
     def lose_broker(self) -> None:
-        """All it held is gone; who may do what comes back from the definitions."""
+        """Delete the virtual host, then restore only users, permissions and policies."""
         found = json.loads(self.broker.ctl("export_definitions", "-"))
-        kept = self.home / "definitions.json"
-        kept.write_text(json.dumps({name: found[name] for name in PEOPLE}), encoding="utf-8")
+        definitions_file = self.home / "definitions.json"
+        definitions_file.write_text(
+            json.dumps({name: found[name] for name in PEOPLE}), encoding="utf-8"
+        )
         self.broker.ctl("delete_vhost", VHOST)
-        self.broker.ctl("import_definitions", str(kept))
+        self.broker.ctl("import_definitions", str(definitions_file))
 
 
 @pytest.fixture
 def site(tmp_path: Path, broker: RabbitServer) -> Iterator[Site]:
-    """Nothing runs yet but the broker."""
+    """An installation with its own virtual host and no services running yet."""
     broker.ctl("add_vhost", VHOST)
     broker.ctl("set_permissions", "-p", VHOST, "guest", ".*", ".*", ".*")
     yield Site(tmp_path, broker)
@@ -74,7 +79,7 @@ def site(tmp_path: Path, broker: RabbitServer) -> Iterator[Site]:
 
 
 def tell(system: System, conversations: int, member: str, unit: str) -> None:
-    """Report conversations, let somebody join, register a unit."""
+    """Report conversations, register a member, and register a unit."""
     talk = {"unit": BRANCH, "arena": "door", "held_on": f"{YEAR}-05-01", "count": 1}
     join = {"id": member, "unit": BRANCH, "joined_on": f"{YEAR}-04-05", "source": "digital"}
     club = {"code": unit, "name": unit, "kind": "association", "parent": BRANCH}
@@ -83,36 +88,36 @@ def tell(system: System, conversations: int, member: str, unit: str) -> None:
         ("membership", "/members", join | {"name": "Kim Öst"}),
         ("membership", "/units", club),
     ):
-        answer = system.call("POST", service, path, body)
-        assert answer.ok, answer.text
+        response = system.call("POST", service, path, body)
+        assert response.ok, response.text
 
 
 def boards(system: System) -> Any:
-    """All goals of the branch."""
+    """Return all goals on the branch's board."""
     return system.call("GET", "metrics", f"/goals?unit={BRANCH}&year={YEAR}").json()["goals"]
 
 
 def talked(system: System) -> int:
-    """The conversations that are counted."""
+    """Return the branch's conversation count from metrics."""
     path = f"/goals/conversations?unit={BRANCH}&year={YEAR}"
     return int(system.call("GET", "metrics", path).json()["value"])
 
 
 def owing(system: System) -> set[str]:
-    """The members of whom training knows, and that they have something to learn."""
+    """Return the ids of the branch's members who have training obligations."""
     found = system.call("GET", "training", f"/obligations?unit={BRANCH}&limit=100").json()
     return {each["member_id"] for each in found["items"]}
 
 
 def units(system: System) -> set[int]:
-    """How many units each service knows."""
+    """Return the distinct unit counts that the services report."""
     ready = [requests.get(f"{system.url(name)}/health/ready", timeout=10) for name in SERVICES]
-    return {answer.json()["units"] for answer in ready}
+    return {response.json()["units"] for response in ready}
 
 
 @contextmanager
 def archiving(folder: Path) -> Iterator[PostgresServer]:
-    """A database server that keeps its log in `folder`, as any server in earnest should."""
+    """Run a PostgreSQL server that archives its write-ahead log to `folder`."""
     keep = f"test ! -f {folder}/%f && cp %p {folder}/%f"
     with postgres(settings={"archive_mode": "on", "archive_command": keep}) as server:
         server.create_databases(SERVICES)
@@ -120,15 +125,15 @@ def archiving(folder: Path) -> Iterator[PostgresServer]:
 
 
 def archive(server: PostgresServer) -> None:
-    """Have all that was committed so far in the archive, as archive_timeout does."""
+    """Switch WAL segments and wait until all committed transactions are archived."""
     last = server.execute("SELECT pg_walfile_name(pg_switch_wal())")
-    asked = "SELECT coalesce(max(last_archived_wal), '') FROM pg_stat_archiver"
-    eventually(lambda: server.execute(asked) >= last, f"{last} is in the archive")
+    query = "SELECT coalesce(max(last_archived_wal), '') FROM pg_stat_archiver"
+    eventually(lambda: server.execute(query) >= last, f"{last} is in the archive")
 
 
 @contextmanager
 def as_of(moment: str, folder: Path) -> Iterator[PostgresServer]:
-    """A server from the base backup in `folder`, brought to `moment` by the log beside it."""
+    """Run a server restored to `moment` from the base backup and WAL archive in `folder`."""
     (folder / "base" / "data" / "recovery.signal").touch()
     settings = {
         "restore_command": f"cp {folder}/%f %p",
@@ -145,7 +150,10 @@ def as_of(moment: str, folder: Path) -> Iterator[PostgresServer]:
 
 
 def live(site: Site, server: PostgresServer, folder: Path, members: list[str]) -> tuple[str, int]:
-    """Back up, go on, and note a moment after which more comes; that, and the units before."""
+    """Take a base backup, then write data before and after a recovery point.
+
+    Returns the recovery point, and the unit count from before the subscribers were paused.
+    """
     with site.running(server) as system:
         site.samtal("import", "units", str(ORGANISATION))
         system.settle()
@@ -153,7 +161,7 @@ def live(site: Site, server: PostgresServer, folder: Path, members: list[str]) -
         tell(system, 10, members[0], "kept")
         system.settle()
         [known] = units(system)
-        # What is told now, metrics and training do not hear before the moment.
+        # Pause the subscribers, so that the next events are unhandled at the recovery point.
         system.running["metrics"].process.send_signal(signal.SIGSTOP)
         tell(system, 20, members[1], "unheard")
         moment = server.execute("SELECT clock_timestamp()")
@@ -165,7 +173,7 @@ def live(site: Site, server: PostgresServer, folder: Path, members: list[str]) -
     return moment, known
 
 
-def test_all_of_it_as_of_an_earlier_moment_with_the_broker_lost(site: Site) -> None:
+def test_point_in_time_restore_is_consistent_after_broker_loss(site: Site) -> None:
     members = [str(uuid4()) for _ in range(3)]
     with folder_for("backup", None) as folder:
         folder.chmod(0o777)

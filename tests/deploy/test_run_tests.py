@@ -27,7 +27,7 @@ def write_program(path: Path, script: str) -> None:
         pytest.param(True, [2, 0], 1, id="interrupted"),
     ],
 )
-def test_the_status_is_that_of_the_last_run(
+def test_run_tests_exits_with_status_of_last_run(
     tmp_path: Path, midnight: bool, statuses: list[int], runs: int
 ) -> None:
     (tmp_path / "scripts").mkdir()

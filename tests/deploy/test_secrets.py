@@ -1,4 +1,4 @@
-"""What scripts/secrets makes: each service gets its own secrets, which open nothing else."""
+"""scripts/secrets gives each service its own secrets, which grant no other access."""
 
 import json
 import os
@@ -49,7 +49,10 @@ def folder(new_secrets: Path, tmp_path: Path) -> Path:
 
 @pytest.fixture(scope="module")
 def server() -> Iterator[PostgresServer]:
-    """A server that asks everybody but its superuser for a password, as in the containers."""
+    """A PostgreSQL server that requires a password for all roles except the superuser.
+
+    The containers use the same setup.
+    """
     with postgres() as server:
         server.execute(
             f"COPY (SELECT unnest(string_to_array('{HBA}', chr(10)))) TO PROGRAM 'cat >pg_hba.conf'"
@@ -68,7 +71,7 @@ def contents(folder: Path) -> dict[str, str]:
 
 
 def mounted(name: str) -> dict[str, str]:
-    """The files that a container of the Compose file gets, by their paths in it."""
+    """Map each secret's path inside the container to its source name in the Compose file."""
     files = {}
     for secret in COMPOSE[name]["secrets"]:
         source = secret if isinstance(secret, str) else secret["source"]
@@ -78,7 +81,7 @@ def mounted(name: str) -> dict[str, str]:
 
 
 def environment(name: str, folder: Path) -> dict[str, str]:
-    """The environment of that container, with its secrets in `folder`."""
+    """Return a container's environment, with its secret paths pointing into `folder`."""
     files = mounted(name)
     return {
         variable: str(folder / files[value]) if value in files else value
@@ -96,14 +99,14 @@ def load(name: str, folder: Path, monkeypatch: pytest.MonkeyPatch) -> Config:
 
 
 def create_roles(server: PostgresServer, folder: Path) -> None:
-    """As docs/operating/upgrade.md and the image do."""
+    """Run the generated databases.sql, as the image and docs/operating/upgrade.md do."""
     command = [*command_of_postgresql("psql"), "--quiet", server.url("postgres")]
     script = (folder / "databases.sql").read_bytes()
     subprocess.run(command, input=script, check=True, capture_output=True)
 
 
 def opens(server: PostgresServer, url: str, database: str) -> bool:
-    """Whether a URL from the secrets opens a database."""
+    """Return whether the URL can connect to `database` as the role of the same name."""
     address = f"@127.0.0.1:{server.port}/"
     url = url.replace("@postgres:5432/", address).replace("{service}", database)
     engine = create_engine(url.replace("postgresql:", "postgresql+psycopg2:"))
@@ -116,18 +119,20 @@ def opens(server: PostgresServer, url: str, database: str) -> bool:
         engine.dispose()
 
 
-def test_keys_and_passwords_stay_and_the_folder_is_closed_to_others(folder: Path) -> None:
+def test_rerun_keeps_existing_secrets_and_private_folder_mode(folder: Path) -> None:
     first = contents(folder)
     assert "complete" in make(folder)
     changed = {name for name, value in contents(folder).items() if first.get(name) != value}
-    # The tokens are renewed, and the broker's hashes have a new salt.
+    # Service tokens are renewed on each run, and the broker's password hashes get a new salt.
     assert changed <= {"broker_users.json", *(f"{name}_service_token" for name in DATABASES)}
     assert folder.stat().st_mode & 0o777 == 0o700
 
 
 @pytest.mark.parametrize("name", ["tls_key", "tls_certificate"])
 @pytest.mark.long
-def test_a_certificate_without_its_key_is_refused(folder: Path, tmp_path: Path, name: str) -> None:
+def test_mismatched_tls_key_and_certificate_are_refused(
+    folder: Path, tmp_path: Path, name: str
+) -> None:
     make(tmp_path / "other")
     for content in ((tmp_path / "other" / name).read_bytes(), b"\x30\x82\xff", b""):
         (folder / name).unlink()
@@ -138,7 +143,7 @@ def test_a_certificate_without_its_key_is_refused(folder: Path, tmp_path: Path, 
         assert (folder / name).read_bytes() == content
 
 
-def test_no_role_can_take_all_connections(folder: Path, server: PostgresServer) -> None:
+def test_no_database_role_can_exhaust_all_connections(folder: Path, server: PostgresServer) -> None:
     create_roles(server, folder)
     limits = f"SELECT rolconnlimit FROM pg_roles WHERE rolname IN {DATABASES}"
     options = next(each for each in COMPOSE["postgres"]["command"] if "max_connections" in each)
@@ -148,7 +153,7 @@ def test_no_role_can_take_all_connections(folder: Path, server: PostgresServer) 
         assert 0 < int(limit) < int(options.split("=")[1])
 
 
-def test_a_deleted_secret_is_replaced_with_all_that_follows_from_it(folder: Path) -> None:
+def test_deleted_secret_is_regenerated_with_its_derived_files(folder: Path) -> None:
     first = contents(folder)
     (folder / "metrics_database_password").unlink()
     (folder / "training_amqp_uri").unlink()
@@ -163,7 +168,7 @@ def test_a_deleted_secret_is_replaced_with_all_that_follows_from_it(folder: Path
 
 
 @pytest.mark.parametrize("name", [*DATABASES, "migrate", "organisation"])
-def test_a_container_has_only_the_keys_that_it_uses(
+def test_container_receives_only_keys_it_needs(
     folder: Path, name: str, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     secrets = load(name, folder, monkeypatch).secrets
@@ -171,7 +176,7 @@ def test_a_container_has_only_the_keys_that_it_uses(
     assert secrets.can_sign == (name in WITH_SIGNING_KEY)
 
 
-def test_with_the_secrets_of_metrics_no_token_can_be_signed(
+def test_metrics_can_verify_but_not_sign_tokens(
     folder: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     signing = Tokens(load("migrate", folder, monkeypatch).secrets)
@@ -180,7 +185,7 @@ def test_with_the_secrets_of_metrics_no_token_can_be_signed(
     assert metrics.caller(f"Bearer {token}").subject == "kim"
     with pytest.raises(ConfigError, match="SAMTAL_SIGNING_KEY"):
         metrics.sign("kim", "membership:read", "SE", 60)
-    # The public key is no secret, so it must not sign either.
+    # The public key is not secret, so a token that uses it as an HMAC key must be refused.
     [key] = json.loads((folder / "token_jwks.json").read_text("utf-8"))["keys"]
     claims = {"aud": "samtal", "sub": "kim", "scope": "ops", "unit": "SE", "exp": 4_000_000_000}
     forged = jwt.encode(claims, base64url_decode(key["x"]), "HS256")
@@ -188,7 +193,7 @@ def test_with_the_secrets_of_metrics_no_token_can_be_signed(
         metrics.caller(f"Bearer {forged}")
 
 
-def test_a_service_reads_events_with_its_own_token_for_a_year(
+def test_service_token_grants_events_read_for_one_year(
     folder: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     for name in DATABASES:
@@ -198,15 +203,15 @@ def test_a_service_reads_events_with_its_own_token_for_a_year(
         assert 364 * 86400 < caller.expires - time.time() <= 365 * 86400
 
 
-def test_with_the_secrets_of_a_service_only_its_own_database_opens(
+def test_service_credentials_open_only_its_own_database(
     folder: Path, server: PostgresServer
 ) -> None:
     create_roles(server, folder)
     create_roles(server, folder)
     secrets = contents(folder)
     for name in DATABASES:
-        given = [secrets[source] for source in mounted(name).values()]
-        [url] = [value for value in given if value.startswith("postgresql://")]
+        own_secrets = [secrets[source] for source in mounted(name).values()]
+        [url] = [value for value in own_secrets if value.startswith("postgresql://")]
         assert [each for each in DATABASES if opens(server, url, each)] == [name]
         others = [url.replace(f"//{name}:", f"//{each}:") for each in DATABASES if each != name]
         assert not any(opens(server, other, each) for other in others for each in DATABASES)
@@ -214,7 +219,7 @@ def test_with_the_secrets_of_a_service_only_its_own_database_opens(
 
 
 @pytest.mark.long
-def test_a_service_owns_what_the_operator_migrates(
+def test_service_owns_tables_created_by_operator_migration(
     folder: Path, server: PostgresServer, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     create_roles(server, folder)
@@ -230,7 +235,7 @@ def test_a_service_owns_what_the_operator_migrates(
 
 
 @pytest.mark.long
-def test_an_installation_of_0_2_0_is_upgraded_and_then_separated(
+def test_shared_secrets_of_old_installation_can_be_replaced(
     folder: Path, server: PostgresServer, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     shared = "postgresql://{service}:old@postgres:5432/{service}"
@@ -247,7 +252,7 @@ def test_an_installation_of_0_2_0_is_upgraded_and_then_separated(
     assert "still share secrets" in make(folder)
     create_roles(server, folder)
     assert (folder / "data_key").read_text().strip() == DATA_KEY
-    # Until they are replaced, the replicas of 0.2.0 go on with the old secrets.
+    # Replicas of 0.2.0 keep using the old secrets until they are replaced.
     for url in (shared, (folder / "metrics_database_url").read_text().strip()):
         assert opens(server, url, "metrics")
     upgraded = Tokens(load("metrics", folder, monkeypatch).secrets)

@@ -1,4 +1,4 @@
-"""The tutorial does what it says: its commands are run as they stand, and answer what it shows."""
+"""Runs the tutorial's commands as written and compares their output with the tutorial."""
 
 import os
 import re
@@ -14,11 +14,12 @@ from infra.config import DEFAULT_PORTS, SERVICES
 from tests.process import PROJECT, environment, eventually
 from tests.servers import free_ports
 
-# A block of commands, and what it answers where that is shown: `…` stands for anything.
+# Matches a command block and its optional expected output, where `…` is a wildcard.
 STEP = re.compile(r"```sh\n(.*?)```\n(?:\n```text\n(.*?)```\n)?", re.DOTALL)
 TUTORIAL = (PROJECT / "docs" / "tutorial.md").read_text("utf-8")
 (START, _), *STEPS = STEP.findall(TUTORIAL)
-# `make test` began with it; again it would do nothing, or take away what these tests run in.
+# The tests skip this command. `make test` already ran it, and a rerun could replace the active
+# environment.
 SET_UP = "scripts/setup run\n"
 HOME = "var/tutorial"
 MARK = "--- next step ---"
@@ -31,13 +32,13 @@ def ports() -> dict[str, int]:
 
 @pytest.fixture
 def env(ports: dict[str, int], tmp_path: Path) -> Iterator[dict[str, str]]:
-    """The environment of a terminal, while the first step's commands run in another."""
-    found = environment(tmp_path, ports, {})
+    """Start the tutorial's server and yield the environment for the remaining steps."""
+    variables = environment(tmp_path, ports, {})
     with (tmp_path / "log").open("wb") as log:
         started = subprocess.Popen(
             ["bash", "-ec", START.removeprefix(SET_UP).replace(HOME, str(tmp_path))],
             cwd=PROJECT,
-            env=found,
+            env=variables,
             stdout=log,
             stderr=log,
             start_new_session=True,
@@ -45,7 +46,7 @@ def env(ports: dict[str, int], tmp_path: Path) -> Iterator[dict[str, str]]:
     try:
         for port in ports.values():
             eventually(lambda port=port: ready(port), (tmp_path / "log").read_text("utf-8"))
-        yield found
+        yield variables
     finally:
         os.killpg(started.pid, signal.SIGTERM)
         started.wait(30)
@@ -58,17 +59,19 @@ def ready(port: int) -> bool:
         return False
 
 
-def test_it_begins_with_the_set_up() -> None:
+def test_tutorial_starts_with_setup_command() -> None:
     assert START.startswith(SET_UP)
 
 
 @pytest.mark.long
-def test_each_step_answers_what_is_shown(env: dict[str, str], ports: dict[str, int]) -> None:
+def test_each_tutorial_step_prints_documented_output(
+    env: dict[str, str], ports: dict[str, int]
+) -> None:
     script = f"\necho; echo '{MARK}'\n".join(commands for commands, _ in STEPS)
     script = script.replace(HOME, env["SAMTAL_HOME"])
     for name, port in DEFAULT_PORTS.items():
         script = script.replace(f"127.0.0.1:{port}", f"127.0.0.1:{ports[name]}")
-    done = subprocess.run(
+    result = subprocess.run(
         ["bash", "-euc", script],
         cwd=PROJECT,
         env=env,
@@ -77,8 +80,8 @@ def test_each_step_answers_what_is_shown(env: dict[str, str], ports: dict[str, i
         timeout=100,
         check=False,
     )
-    assert done.returncode == 0, done.stderr
-    answers = done.stdout.split(MARK)
+    assert result.returncode == 0, result.stderr
+    answers = result.stdout.split(MARK)
     for (commands, shown), answer in zip(STEPS, answers, strict=True):
-        wanted = ".*".join(map(re.escape, shown.strip().split("…")))
-        assert re.search(wanted, answer, re.DOTALL), f"{commands}\n{answer}"
+        pattern = ".*".join(map(re.escape, shown.strip().split("…")))
+        assert re.search(pattern, answer, re.DOTALL), f"{commands}\n{answer}"

@@ -1,4 +1,4 @@
-"""`scripts/check-migrations` lets nothing through that the released code would not survive."""
+"""`scripts/check-migrations` rejects migrations that would break the released code."""
 
 import subprocess
 import sys
@@ -13,7 +13,7 @@ NEW_TABLE = 'op.create_table("plan", sa.Column("id", sa.Uuid, nullable=False))'
 
 
 class Project:
-    """A repository with one release and its migration."""
+    """A temporary git repository with one committed migration."""
 
     def __init__(self, root: Path) -> None:
         self.root = root
@@ -30,7 +30,7 @@ class Project:
         subprocess.run(["git", "-C", self.root, *arguments], check=True)
 
     def write(self, revision: str, *operations: str, head: str = "") -> Path:
-        """A migration that does this on the way up, and would drop the table on the way down."""
+        """Write a migration whose upgrade runs `operations` and whose downgrade drops a table."""
         path = self.root / VERSIONS / f"{revision}_change.py"
         path.parent.mkdir(parents=True, exist_ok=True)
         up = "\n    ".join(operations)
@@ -39,19 +39,19 @@ class Project:
         return path
 
     def check(self) -> str:
-        """What the script says is wrong."""
+        """Run `scripts/check-migrations` and return its output."""
         command = [sys.executable, PROJECT / "scripts" / "check-migrations", self.root]
-        done = subprocess.run(command, capture_output=True, text=True, check=False)
-        assert done.returncode == int(".py" in done.stdout)
-        assert done.stderr == ""
-        return done.stdout
+        result = subprocess.run(command, capture_output=True, text=True, check=False)
+        assert result.returncode == int(".py" in result.stdout)
+        assert result.stderr == ""
+        return result.stdout
 
 
 @pytest.fixture
 def project(tmp_path: Path) -> Project:
-    made = Project(tmp_path)
-    made.git("tag", "v1.0.0")
-    return made
+    repository = Project(tmp_path)
+    repository.git("tag", "v1.0.0")
+    return repository
 
 
 @pytest.mark.parametrize(
@@ -68,7 +68,7 @@ def project(tmp_path: Path) -> Project:
         ('op.execute("ALTER TABLE visit DROP COLUMN note")', "DROP COLUMN"),
     ],
 )
-def test_what_the_released_code_needs_cannot_be_taken_away(
+def test_backward_incompatible_migration_is_rejected(
     project: Project, operation: str, said: str
 ) -> None:
     project.write("0002", operation)
@@ -86,29 +86,29 @@ def test_what_the_released_code_needs_cannot_be_taken_away(
         [NEW_TABLE, 'op.execute("ALTER TABLE plan ALTER COLUMN day SET NOT NULL")'],
     ],
 )
-def test_what_is_added_is_let_through(project: Project, operations: list[str]) -> None:
+def test_additive_migration_is_accepted(project: Project, operations: list[str]) -> None:
     project.write("0002", *operations)
     assert project.check() == ""
 
 
-def test_what_no_release_needs_any_more_may_go(project: Project) -> None:
+def test_drop_is_allowed_once_release_no_longer_needs_table(project: Project) -> None:
     project.write("0002", 'op.drop_table("visit")', head='survived_by = "v1.0.0"')
     assert project.check() == ""
     project.write("0002", 'op.drop_table("visit")', head='survived_by = "v1.1.0"')
     assert "would not survive" in project.check()
 
 
-def test_a_released_migration_stays_as_it_is(project: Project) -> None:
+def test_editing_released_migration_is_rejected(project: Project) -> None:
     project.write("0001", NEW_TABLE)
     assert "0001_change.py: was released with v1.0.0" in project.check()
 
 
-def test_a_released_migration_is_not_deleted(project: Project) -> None:
+def test_deleting_released_migration_is_rejected(project: Project) -> None:
     (project.root / VERSIONS / "0001_change.py").unlink()
     assert "0001_change.py: was released with v1.0.0" in project.check()
 
 
-def test_before_the_first_release_there_is_nothing_to_spare(tmp_path: Path) -> None:
+def test_any_migration_is_accepted_before_first_release(tmp_path: Path) -> None:
     project = Project(tmp_path)
     project.write("0001", 'op.drop_table("visit")')
     assert "No release is tagged yet" in project.check()

@@ -1,4 +1,4 @@
-"""One platform for all tests that break it and wait until it has recovered."""
+"""A shared platform for tests that inject a failure and wait for recovery."""
 
 from collections.abc import Iterator
 
@@ -30,6 +30,6 @@ def platform(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Platform]:
 
 @pytest.fixture
 def before(platform: Platform) -> int:
-    """What is counted before the test, with nothing under way."""
+    """The conversation count before the test, once all pending events are handled."""
     platform.settle()
     return platform.conversations()

@@ -1,6 +1,6 @@
-"""A plain nameko RPC client, with nothing of ours.
+"""A plain nameko RPC client that imports nothing from Samtal.
 
-`rpc_client.py URI '["token", "service", "method", [args]]' …` prints the answer to each call.
+`rpc_client.py URI '["token", "service", "method", [args]]' …` prints the result of each call.
 """
 
 import json
@@ -22,6 +22,6 @@ for call in calls:
             answer = {"result": getattr(proxy, method)(*args)}
         except RemoteError as error:
             answer = {"error": error.exc_type, "value": error.value}
-        except Exception as error:  # nameko raises its own errors by their type
+        except Exception as error:  # nameko re-raises its own errors with their original type.
             answer = {"error": type(error).__name__, "value": str(error)}
     print(json.dumps(answer))

@@ -1,4 +1,4 @@
-"""Sends the RPC requests that kill a plain nameko container, to every service."""
+"""Sends malformed RPC requests that would crash a plain nameko container."""
 
 import sys
 

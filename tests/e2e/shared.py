@@ -1,4 +1,4 @@
-"""The real mode in an ordinary week: a platform of the tests' own, to be broken at will."""
+"""A dedicated real-mode platform that the end-to-end tests can break."""
 
 import json
 from contextlib import closing
@@ -17,7 +17,7 @@ from tests.servers import PostgresServer, RabbitServer, free_ports
 
 
 class Platform:
-    """A broker, databases and services, and a proxy between services and broker."""
+    """The broker, databases and services, with a fault proxy in front of the broker."""
 
     def __init__(self, home: Path, broker: RabbitServer, database: PostgresServer) -> None:
         self.home, self.broker, self.database = home, broker, database
@@ -32,7 +32,7 @@ class Platform:
         self.running: dict[str, Running] = {}
 
     def start(self, *services: str) -> None:
-        """Start services that are not running, all at once."""
+        """Start the given services in parallel."""
         for name in services:
             self.running[name] = fork_server.launch([name], self.home, self.env, ports=self.ports)
             self.all.append(self.running[name])
@@ -40,12 +40,12 @@ class Platform:
             self.running[name].wait_ready()
 
     def replica(self, name: str, ports: dict[str, int] | None = None) -> Running:
-        """One more process of a service, on a port of its own unless `ports` are given."""
+        """Start another process of a service, on a free port unless `ports` is given."""
         own = ports or {**self.ports, name: free_ports(1)[0]}
         return self.host([name], own)
 
     def host(self, services: list[str], ports: dict[str, int]) -> Running:
-        """One process for several services."""
+        """Start one process that hosts several services."""
         started = fork_server.start(services, self.home, self.env, ports=ports)
         self.all.append(started)
         return started
@@ -63,31 +63,31 @@ class Platform:
             "held_on": "2026-03-03",
             "count": count,
         }
-        answer = (to or self.running["campaign"]).call("POST", "campaign", "/conversations", body)
-        assert answer.status_code == 201, answer.text
+        response = (to or self.running["campaign"]).call("POST", "campaign", "/conversations", body)
+        assert response.status_code == 201, response.text
 
     def conversations(self, unit: str = "SE") -> int:
         goal = self.get("metrics", f"/goals/conversations?unit={unit}&year=2026")
         return int(goal["value"])
 
     def get(self, service: str, path: str) -> Any:
-        """What a service answers, asked again while it finds its database away."""
+        """Return the JSON of a GET request, retrying while the service responds with 503."""
 
         def answers() -> list[Any]:
-            answer = self.running[service].call("GET", service, path)
-            return [] if answer.status_code == 503 else [answer.json()]
+            response = self.running[service].call("GET", service, path)
+            return [] if response.status_code == 503 else [response.json()]
 
         (found,) = eventually(answers, f"{service} answers {path}")
         return found
 
     def counts(self, expected: int) -> None:
-        """The board comes to show exactly that, and stays there once nothing is under way."""
+        """Wait for all events, then assert that the conversation count is exactly `expected`."""
         eventually(lambda: self.conversations() >= expected, f"{expected} counted")
         self.settle()
         assert self.conversations() == expected
 
     def last_event(self) -> dict[str, Any]:
-        """The last that campaign published."""
+        """Return the latest event in campaign's feed."""
         head = eventually(lambda: self._events(0)["head"], "campaign has published")
         (found,) = self._events(head - 1)["items"]
         return dict(found)
@@ -96,7 +96,7 @@ class Platform:
         return self.get("campaign", f"/events?after={after}&limit=1")
 
     def offer(self, *messages: tuple[bytes, dict[str, Any]]) -> None:
-        """Publish bodies with properties to campaign's exchange, past campaign."""
+        """Publish (body, properties) pairs directly to campaign's exchange."""
         with closing(pika.BlockingConnection(pika.URLParameters(self.broker.uri))) as connection:
             channel = connection.channel()
             channel.confirm_delivery()
@@ -109,7 +109,7 @@ class Platform:
                 )
 
     def stranger(self, count: int) -> bytes:
-        """An event as campaign publishes it, of a life of its feed that nobody has heard of."""
+        """Return the body of a valid campaign event that belongs to an unknown feed epoch."""
         found = self.last_event()
         data = {**found["data"], "count": count}
         return json.dumps(
@@ -117,7 +117,7 @@ class Platform:
         ).encode()
 
     def join(self) -> None:
-        """Somebody becomes a member."""
+        """Register a new member."""
         body = {
             "id": str(uuid4()),
             "unit": "1280",
@@ -125,24 +125,24 @@ class Platform:
             "source": "digital",
             "name": "Kim Larsson",
         }
-        answer = self.running["membership"].call("POST", "membership", "/members", body)
-        assert answer.status_code == 201, answer.text
+        response = self.running["membership"].call("POST", "membership", "/members", body)
+        assert response.status_code == 201, response.text
 
     def is_published(self) -> bool:
         """Whether the broker has confirmed all of campaign's events."""
         return is_published(self.database)
 
     def is_current(self, service: str) -> bool:
-        """Whether every event has reached a service, which may have kept some that failed."""
+        """Return whether the service has received every event, even if some of them failed."""
         sources = self.get(service, "/freshness")["sources"]
         return all(source["behind_events"] == 0 for source in sources)
 
     def kept(self) -> int:
-        """How many failed events metrics keeps."""
+        """Return the number of failed events stored in metrics."""
         return int(self.get("metrics", "/freshness")["kept"])
 
     def close(self) -> None:
-        """Leave nothing running."""
+        """Stop all services and proxies."""
         for running in self.all:
             running.close()
         self.network.close()

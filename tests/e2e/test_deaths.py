@@ -1,4 +1,4 @@
-"""What a plain nameko service dies of, or waits for ever on, one test for each."""
+"""Samtal survives the failures that crash or hang a plain nameko service."""
 
 import os
 import signal
@@ -17,16 +17,16 @@ HEADERS = ({"nameko.call_id_stack": 5}, {"nameko.call_id_stack": ["x"] * 5000}, 
 
 @pytest.fixture
 def metrics(platform: Platform, before: int) -> Running:
-    """The process that must outlive the test."""
+    """The metrics process, which must survive the test."""
     return platform.running["metrics"]
 
 
 def lives(running: Running) -> bool:
-    """Whether the process is still there, and answers."""
+    """Return whether the process is running and passes its readiness check."""
     return running.process.poll() is None and running.call("GET", "metrics", "/health/ready").ok
 
 
-def test_headers_that_mean_something_to_nameko_kill_nobody(
+def test_malformed_nameko_headers_do_not_crash_subscriber(
     platform: Platform, before: int, metrics: Running
 ) -> None:
     platform.report()
@@ -36,7 +36,7 @@ def test_headers_that_mean_something_to_nameko_kill_nobody(
 
 
 @pytest.mark.long
-def test_a_database_that_is_down_kills_no_subscriber(
+def test_subscriber_survives_database_outage(
     platform: Platform, before: int, metrics: Running
 ) -> None:
     size = metrics.log.stat().st_size
@@ -53,11 +53,11 @@ def test_a_database_that_is_down_kills_no_subscriber(
 
 
 def since(running: Running, size: int) -> str:
-    """What a process has logged beyond so many bytes."""
+    """Return the process's log from the byte offset `size` onwards."""
     return running.log.read_bytes()[size:].decode()
 
 
-def test_a_connection_that_is_reset_at_the_acknowledgement_costs_nothing(
+def test_connection_reset_during_ack_keeps_count_exact(
     platform: Platform, before: int, metrics: Running
 ) -> None:
     platform.report(5)
@@ -69,7 +69,7 @@ def test_a_connection_that_is_reset_at_the_acknowledgement_costs_nothing(
 
 
 @pytest.mark.long
-def test_a_loop_that_stood_still_beyond_the_heartbeat_goes_on(
+def test_subscriber_recovers_after_missing_heartbeats(
     platform: Platform, before: int, metrics: Running
 ) -> None:
     eventually(lambda: consumers(platform) == 1, "no consumer of an earlier test is left")
@@ -86,14 +86,14 @@ def test_a_loop_that_stood_still_beyond_the_heartbeat_goes_on(
 
 
 def consumers(platform: Platform) -> int:
-    """How many consumers the broker has on the queue of metrics."""
+    """Return the number of consumers on the metrics queue."""
     with closing(pika.BlockingConnection(pika.URLParameters(platform.broker.uri))) as connection:
         declared = connection.channel().queue_declare("metrics.subscription", passive=True)
         return int(declared.method.consumer_count)
 
 
 @pytest.mark.long
-def test_a_broker_that_stops_answering_holds_up_no_request_and_no_publishing_for_ever(
+def test_unresponsive_broker_blocks_no_requests_and_publishing_resumes(
     platform: Platform, before: int
 ) -> None:
     campaign = platform.running["campaign"]

@@ -1,4 +1,4 @@
-"""The examples, started with what `samtal subscriber add` prints, miss nothing."""
+"""The example subscribers miss no events when configured by `samtal subscriber add`."""
 
 import json
 import os
@@ -27,7 +27,7 @@ COMMANDS = {
 
 
 class Example:
-    """An example as its user runs it, in a folder of its own."""
+    """Runs an example subscriber as a separate process in its own folder."""
 
     def __init__(self, name: str, folder: Path, env: dict[str, str]) -> None:
         self.name, self._folder, self._env = name, folder, env
@@ -45,7 +45,7 @@ class Example:
             self._process.wait()
 
     def kept(self) -> dict[str, int]:
-        """The conversations that it has, each with its count."""
+        """Return the count of each conversation report that the example has stored, by id."""
         assert self._process is not None
         assert self._process.poll() is None, (self._folder / "log").read_text("utf-8")
         if self.name == "amqplib":
@@ -76,8 +76,8 @@ def example(
     operator = real_environment(broker, databases) | {"SAMTAL_BROKER_API": broker.api}
     operator |= {f"SAMTAL_{s.upper()}_ADDRESS": real.url(s)[7:] for s in real.running}
     arguments = ["subscriber", "add", name, "--events", "campaign.conversation_logged"]
-    given = fork_server.samtal(arguments, tmp_path, operator).stdout.splitlines()
-    env = dict(line.split("=", 1) for line in given)
+    settings = fork_server.samtal(arguments, tmp_path, operator).stdout.splitlines()
+    env = dict(line.split("=", 1) for line in settings)
     found = Example(request.param, tmp_path, {"PATH": os.environ["PATH"], **env})
     yield found
     found.kill()
@@ -86,12 +86,12 @@ def example(
 
 def report(real: System, count: int) -> str:
     body = {"id": str(uuid4()), "unit": "1280", "arena": "door", "held_on": "2026-05-04"}
-    answer = real.call("POST", "campaign", "/conversations", {**body, "count": count})
-    assert answer.status_code == 201, answer.text
+    response = real.call("POST", "campaign", "/conversations", {**body, "count": count})
+    assert response.status_code == 201, response.text
     return body["id"]
 
 
-def test_an_example_keeps_what_was_before_what_is_and_what_it_missed(
+def test_example_subscriber_stores_past_live_and_missed_events(
     real: System, broker: RabbitServer, example: Example
 ) -> None:
     expected = {report(real, 2): 2}
@@ -102,7 +102,7 @@ def test_an_example_keeps_what_was_before_what_is_and_what_it_missed(
     example.kill()
     expected[report(real, 4)] = 4
     real.settle()
-    # As if its queue had been full.
+    # Purge the queue to simulate messages lost to an overflow.
     with pika.BlockingConnection(pika.URLParameters(broker.uri)) as connection:
         connection.channel().queue_purge(f"example_{example.name}")
     example.start()

@@ -1,4 +1,4 @@
-"""kill -9 at any moment of the embedded mode: what was answered is counted, once."""
+"""In embedded mode, each accepted request is counted exactly once despite SIGKILL."""
 
 import random
 import threading
@@ -25,7 +25,7 @@ UNITS = ("1280", "0114", "2584", "1480", "0180")
 
 
 class Reporter(threading.Thread):
-    """Logs conversations and joins with ids of its own, and asks again until it is answered."""
+    """A thread that sends conversation reports and joins, retrying each until it succeeds."""
 
     def __init__(self, urls: dict[str, str], token: str, seed: int) -> None:
         super().__init__(daemon=True)
@@ -71,7 +71,7 @@ class Reporter(threading.Thread):
             try:
                 answer = self._http.post(self._urls[service] + path, json=body, timeout=30)
             except requests.RequestException:
-                time.sleep(0.02)  # The process is down: it is the moment that the test is about.
+                time.sleep(0.02)  # The test has killed the process. Retry until it is back.
                 continue
             if answer.status_code in good:
                 return answer.json()
@@ -121,14 +121,14 @@ def is_current(running: Running) -> bool:
 
 
 @pytest.mark.tried
-def test_kills_under_load_lose_nothing_and_count_nothing_twice(tmp_path: Path) -> None:
+def test_sigkill_under_load_keeps_counts_exact(tmp_path: Path) -> None:
     chance = random.Random(SEED)
     ports = dict(zip(SERVICES, free_ports(len(SERVICES)), strict=True))
     running = fork_server.start(SERVICES, tmp_path, ports=ports)
     try:
         with reporters(running) as busy:
             for _ in range(examples(KILLS)):
-                time.sleep(chance.uniform(0.05, 1.0))  # A random moment, not a wait for something.
+                time.sleep(chance.uniform(0.05, 1.0))  # Kill the process at a random moment.
                 running.kill()
                 running = fork_server.launch(SERVICES, tmp_path, ports=ports)
                 running.wait_ready("live")

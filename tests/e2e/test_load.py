@@ -1,4 +1,4 @@
-"""More requests at once than there are workers: all are answered, and counting goes on."""
+"""With more concurrent requests than workers, every request succeeds and is counted."""
 
 from concurrent.futures import ThreadPoolExecutor
 from uuid import uuid4
@@ -11,7 +11,7 @@ pytestmark = pytest.mark.long
 CLIENTS = 300
 
 
-def test_more_writers_than_workers_are_all_answered_and_counted(system: System) -> None:
+def test_writes_succeed_when_clients_outnumber_workers(system: System) -> None:
     system.settle()
     before = conversations(system)
     token = system.token()

@@ -1,4 +1,4 @@
-"""What a plain nameko service loses, one test for each way in which it does."""
+"""Samtal loses no events in the situations where a plain nameko service does."""
 
 from contextlib import closing
 
@@ -12,7 +12,7 @@ from tests.process import eventually
 FAILS = "the commit fails"
 
 
-def test_a_handler_that_raises_loses_no_event(platform: Platform, before: int) -> None:
+def test_handler_exception_loses_no_event(platform: Platform, before: int) -> None:
     had = platform.kept()
     fails_on(platform, "BEFORE INSERT ON day_counter", "TRIGGER", "")
     try:
@@ -23,7 +23,7 @@ def test_a_handler_that_raises_loses_no_event(platform: Platform, before: int) -
     platform.counts(before + 4)
 
 
-def test_a_commit_that_fails_loses_no_event(platform: Platform, before: int) -> None:
+def test_failed_commit_loses_no_event(platform: Platform, before: int) -> None:
     had = platform.kept()
     deferred = "DEFERRABLE INITIALLY DEFERRED"
     fails_on(platform, "AFTER INSERT ON day_counter", "CONSTRAINT TRIGGER", deferred)
@@ -36,7 +36,7 @@ def test_a_commit_that_fails_loses_no_event(platform: Platform, before: int) -> 
 
 
 def fails_on(platform: Platform, when: str, kind: str, deferred: str) -> None:
-    """Whatever metrics writes of a new day's counter fails, at once or at the commit."""
+    """Add a trigger that makes inserts into `day_counter` fail, at once or on commit."""
     platform.database.execute(
         "CREATE FUNCTION fails() RETURNS trigger LANGUAGE plpgsql "
         f"AS $$ BEGIN RAISE EXCEPTION '{FAILS}'; END $$",
@@ -46,7 +46,7 @@ def fails_on(platform: Platform, when: str, kind: str, deferred: str) -> None:
 
 
 def fails_no_more(platform: Platform) -> None:
-    """Writes succeed again."""
+    """Remove the trigger that `fails_on` installed."""
     platform.database.execute(
         "DROP TRIGGER fails ON day_counter", "DROP FUNCTION fails", database="metrics"
     )
@@ -61,22 +61,20 @@ CONTENT_TYPES = (
 )
 
 
-def test_a_good_event_is_counted_whatever_its_content_type(platform: Platform, before: int) -> None:
+def test_valid_event_is_counted_regardless_of_content_type(platform: Platform, before: int) -> None:
     platform.report()
     platform.offer(*((platform.stranger(count=3), properties) for properties in CONTENT_TYPES))
     platform.counts(before + 1 + 3 * len(CONTENT_TYPES))
 
 
 @pytest.mark.parametrize("body", [b"\xff\xfe bad UTF-8", b"no JSON", b""], ids=repr)
-def test_a_body_that_cannot_be_read_is_kept(platform: Platform, body: bytes) -> None:
+def test_unreadable_message_is_dead_lettered(platform: Platform, body: bytes) -> None:
     had = platform.kept()
     platform.offer((body, {"content_type": "application/json"}))
     eventually(lambda: platform.kept() > had, "the body is kept")
 
 
-def test_what_is_published_before_its_queue_is_first_declared_is_counted(
-    platform: Platform, before: int
-) -> None:
+def test_event_published_before_queue_exists_is_counted(platform: Platform, before: int) -> None:
     platform.running["metrics"].stop()
     for queue in ("metrics.subscription", "metrics.subscription.dead"):
         platform.broker.ctl("delete_queue", queue)
@@ -86,7 +84,7 @@ def test_what_is_published_before_its_queue_is_first_declared_is_counted(
     platform.counts(before + 7)
 
 
-def test_an_event_whose_confirm_is_lost_is_published_again_and_counted_once(
+def test_event_is_counted_once_after_lost_publisher_confirm(
     platform: Platform, before: int
 ) -> None:
     platform.report(2)
@@ -101,7 +99,7 @@ def test_an_event_whose_confirm_is_lost_is_published_again_and_counted_once(
 
 
 @pytest.mark.long
-def test_one_service_of_a_process_acknowledges_nothing_of_anothers(
+def test_services_sharing_process_acknowledge_only_their_own_messages(
     platform: Platform, before: int
 ) -> None:
     for name in ("training", "metrics"):
@@ -118,7 +116,7 @@ def test_one_service_of_a_process_acknowledges_nothing_of_anothers(
     platform.counts(before + 8)
 
 
-def test_a_queue_deleted_under_its_consumer_costs_no_event(platform: Platform, before: int) -> None:
+def test_deleting_queue_of_running_consumer_loses_no_event(platform: Platform, before: int) -> None:
     platform.broker.ctl("delete_queue", "metrics.subscription")
     for _ in range(5):
         platform.report(2)

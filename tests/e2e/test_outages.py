@@ -1,4 +1,4 @@
-"""What operations see of an outage: a few lines, and figures all the same."""
+"""During a database outage, logs stay short, scrapes work and shutdown does not hang."""
 
 import json
 import time
@@ -14,9 +14,7 @@ REQUESTS = 300
 
 
 @pytest.mark.long
-def test_requests_refused_in_an_outage_are_counted_not_listed(
-    platform: Platform, before: int
-) -> None:
+def test_requests_refused_during_outage_do_not_flood_log(platform: Platform, before: int) -> None:
     campaign = platform.running["campaign"]
     size = campaign.log.stat().st_size
     platform.database.kill()
@@ -29,33 +27,31 @@ def test_requests_refused_in_an_outage_are_counted_not_listed(
     assert statuses == {503}
     written = campaign.log.read_bytes()
     assert len(written[size:].splitlines()) < 10
-    # An outage a moment earlier may have said them already.
-    said = {json.loads(line)["event"] for line in written.splitlines()}
-    assert {"database_connection_lost", "request_answered"} <= said
+    # Search the whole log, because a recent outage may already have logged these events.
+    log_events = {json.loads(line)["event"] for line in written.splitlines()}
+    assert {"database_connection_lost", "request_answered"} <= log_events
     platform.counts(before)
 
 
 @pytest.mark.long
-def test_a_scrape_is_answered_while_the_database_is_away(platform: Platform, before: int) -> None:
+def test_prometheus_scrape_succeeds_during_database_outage(platform: Platform, before: int) -> None:
     platform.database.kill()
     try:
-        asked = time.monotonic()
+        started = time.monotonic()
         url = platform.running["metrics"].url("metrics")
-        answer = requests.get(f"{url}/prometheus", timeout=30)
-        took = time.monotonic() - asked
+        response = requests.get(f"{url}/prometheus", timeout=30)
+        took = time.monotonic() - started
     finally:
         platform.database.start()
-    assert answer.ok
-    assert 'samtal_database_up{service="metrics"} 0.0' in answer.text
-    assert 'samtal_outbox_events{service="metrics"} NaN' in answer.text
+    assert response.ok
+    assert 'samtal_database_up{service="metrics"} 0.0' in response.text
+    assert 'samtal_outbox_events{service="metrics"} NaN' in response.text
     assert took < 8, "Prometheus gives up after ten seconds"
     platform.counts(before)
 
 
 @pytest.mark.long
-def test_a_stop_does_not_wait_for_a_database_that_does_not_answer(
-    platform: Platform, before: int
-) -> None:
+def test_shutdown_does_not_wait_for_unresponsive_database(platform: Platform, before: int) -> None:
     campaign = platform.running["campaign"]
     report = {"id": str(uuid4()), "unit": "1280", "arena": "door", "held_on": "2026-03-03"}
     with unanswered(report, campaign, platform.database):
@@ -63,7 +59,7 @@ def test_a_stop_does_not_wait_for_a_database_that_does_not_answer(
     last = campaign.log.read_text(encoding="utf-8").splitlines()[-1]
     assert json.loads(last)["event"] == "shutdown_timed_out"
     platform.start("campaign")
-    # Nobody knows what came of it, so it is sent again.
+    # The outcome of the first request is unknown, so retry it.
     again = platform.running["campaign"].call("POST", "campaign", "/conversations", report)
     assert again.ok
     platform.counts(before + 1)

@@ -1,4 +1,4 @@
-"""Every service works as a user of the broker that may do no more than it must."""
+"""Every service works with a least-privilege broker user."""
 
 import json
 import subprocess
@@ -45,7 +45,7 @@ def unbind(queue: str) -> dict[str, Any]:
 
 
 class Site:
-    """All services, each as its own user, in a virtual host that the definitions made."""
+    """All services in a dedicated virtual host, each with its own broker user."""
 
     def __init__(self, home: Path, broker: RabbitServer, env: dict[str, str]) -> None:
         self.home, self.broker, self.env = home, broker, env
@@ -53,7 +53,7 @@ class Site:
         self.system = System({}, "real")
 
     def load(self) -> None:
-        """As an operator, with `samtal broker-definitions` and `import_definitions`."""
+        """Generate the broker definitions with `samtal broker-definitions` and import them."""
         passwords = self.home / "passwords"
         passwords.mkdir()
         for user in USERS:
@@ -62,7 +62,7 @@ class Site:
         arguments = ["broker-definitions", "--vhost", VHOST, "--passwords", str(passwords), *others]
         file = self.home / "definitions.json"
         file.write_text(fork_server.samtal(arguments, self.home, {}).stdout, encoding="utf-8")
-        for _ in range(2):  # Again changes nothing.
+        for _ in range(2):  # The import must be idempotent.
             self.broker.ctl("import_definitions", str(file))
 
     def start(self, name: str) -> None:
@@ -75,8 +75,8 @@ class Site:
 
     def report(self) -> str:
         body = {"id": str(uuid4()), "unit": "1280", "arena": "door", "held_on": "2026-03-03"}
-        answer = self.system.call("POST", "campaign", "/conversations", body)
-        assert answer.status_code == 201, answer.text
+        response = self.system.call("POST", "campaign", "/conversations", body)
+        assert response.status_code == 201, response.text
         return body["id"]
 
     def conversations(self) -> int:
@@ -110,19 +110,19 @@ def site(
         broker.ctl("delete_vhost", VHOST)
 
 
-def test_what_is_reported_is_counted(site: Site) -> None:
+def test_reports_are_counted_with_restricted_broker_users(site: Site) -> None:
     site.counts_one_more()
 
 
-def test_a_service_that_lost_its_queue_makes_it_anew_and_misses_nothing(site: Site) -> None:
+def test_service_recreates_deleted_queue_without_missing_events(site: Site) -> None:
     site.broker.ctl("delete_queue", "-p", VHOST, "metrics.subscription")
     site.counts_one_more()
     site.system.settle()
 
 
-def test_a_service_waits_without_a_queue_for_an_exchange_that_is_not_there(site: Site) -> None:
+def test_service_waits_for_missing_exchange_before_declaring_queue(site: Site) -> None:
     running = site.system.running
-    # As the runbook says: all subscribers of the exchange, and their queues.
+    # Follow the runbook: stop all subscribers of the exchange and delete their queues.
     for name in ("campaign", "membership", "metrics"):
         assert running[name].stop() == 0
     for name in ("membership", "metrics"):
@@ -143,7 +143,9 @@ def test_a_service_waits_without_a_queue_for_an_exchange_that_is_not_there(site:
 
 
 @pytest.mark.parametrize("script", [f"{name}.py" for name in SUBSCRIBERS])
-def test_a_subscriber_of_its_own_receives_events(site: Site, script: str, tmp_path: Path) -> None:
+def test_restricted_subscriber_user_receives_events(
+    site: Site, script: str, tmp_path: Path
+) -> None:
     subscriber = Subscriber(script, site.uri(script.removesuffix(".py")), tmp_path / "log")
     try:
         assert subscriber.next_line() == "ready"
@@ -154,7 +156,7 @@ def test_a_subscriber_of_its_own_receives_events(site: Site, script: str, tmp_pa
         subscriber.stop()
 
 
-def test_a_caller_of_its_own_is_answered_over_rpc_and_brings_nobody_down(site: Site) -> None:
+def test_restricted_rpc_user_gets_replies_and_cannot_crash_services(site: Site) -> None:
     assert answered(site)["unit"] == "1280"
     poison = Path(__file__).parent / "rpc_poison.py"
     subprocess.run([sys.executable, str(poison), site.uri(CALLER)], check=True, timeout=30)
@@ -165,17 +167,17 @@ def test_a_caller_of_its_own_is_answered_over_rpc_and_brings_nobody_down(site: S
 
 
 def answered(site: Site) -> dict[str, Any]:
-    """The answer to a plain nameko proxy."""
+    """Call `get_goals` through a plain nameko proxy and return the result."""
     call = json.dumps([site.system.token(), "metrics", "get_goals", ["1280", 2026]])
-    done = subprocess.run(
+    result = subprocess.run(
         [sys.executable, str(CLIENT), site.uri(CALLER), call],
         capture_output=True,
         text=True,
         timeout=60,
         check=False,
     )
-    assert done.returncode == 0, done.stderr
-    found: dict[str, Any] = json.loads(done.stdout)["result"]
+    assert result.returncode == 0, result.stderr
+    found: dict[str, Any] = json.loads(result.stdout)["result"]
     return found
 
 
@@ -208,7 +210,7 @@ FORBIDDEN: dict[str, tuple[str, str, dict[str, Any]]] = {
 
 
 @pytest.mark.parametrize(("user", "method", "arguments"), FORBIDDEN.values(), ids=FORBIDDEN)
-def test_what_is_not_a_users_own_is_refused(
+def test_broker_refuses_operations_outside_user_permissions(
     site: Site, user: str, method: str, arguments: dict[str, Any]
 ) -> None:
     connection = pika.BlockingConnection(pika.URLParameters(site.uri(user)))

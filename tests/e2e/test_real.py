@@ -1,4 +1,4 @@
-"""The real mode under the faults of an ordinary week: everything is counted, once."""
+"""In real mode, every event is counted exactly once despite common failures."""
 
 import pytest
 
@@ -7,7 +7,7 @@ from tests.process import eventually
 
 
 @pytest.mark.long
-def test_what_is_reported_while_the_broker_is_down_is_counted_when_it_is_back(
+def test_reports_during_broker_outage_are_counted_afterwards(
     platform: Platform, before: int
 ) -> None:
     platform.broker.settle()
@@ -20,7 +20,7 @@ def test_what_is_reported_while_the_broker_is_down_is_counted_when_it_is_back(
 
 
 @pytest.mark.long
-def test_services_start_and_are_ready_without_a_broker(platform: Platform, before: int) -> None:
+def test_service_starts_and_becomes_ready_without_broker(platform: Platform, before: int) -> None:
     platform.running["campaign"].stop()
     platform.broker.settle()
     platform.broker.kill()
@@ -32,7 +32,7 @@ def test_services_start_and_are_ready_without_a_broker(platform: Platform, befor
 
 @pytest.mark.parametrize("service", ["campaign", "metrics"])
 @pytest.mark.long
-def test_a_service_killed_under_load_comes_back_and_nothing_is_lost_or_doubled(
+def test_counts_stay_exact_when_service_is_killed_under_load(
     platform: Platform, before: int, service: str
 ) -> None:
     reporter = platform.replica("campaign")
@@ -46,7 +46,7 @@ def test_a_service_killed_under_load_comes_back_and_nothing_is_lost_or_doubled(
 
 
 @pytest.mark.long
-def test_several_replicas_of_each_count_everything_once(platform: Platform, before: int) -> None:
+def test_multiple_replicas_count_each_event_once(platform: Platform, before: int) -> None:
     extra = [platform.replica(name) for name in ("campaign", "metrics", "metrics")]
     for number in range(200):
         platform.report(to=extra[0] if number % 2 else None)
@@ -55,7 +55,7 @@ def test_several_replicas_of_each_count_everything_once(platform: Platform, befo
         assert running.stop() == 0
 
 
-def test_a_poisoned_message_is_set_aside_and_what_it_blocked_goes_on(
+def test_poison_messages_are_dead_lettered_without_blocking_others(
     platform: Platform, before: int
 ) -> None:
     had = platform.kept()

@@ -1,4 +1,4 @@
-"""A rebuild of a running Samtal: the same counters, reads that go on, no harm by a kill."""
+"""A counter rebuild gives the same values, keeps reads working and survives a kill."""
 
 import re
 import shutil
@@ -25,7 +25,7 @@ YEAR = 2023
 
 
 def report(count: int, size: int = 1000) -> dict[str, Any]:
-    """A batch of conversations in some branches, on some days of the year."""
+    """Return a batch of `size` conversation reports, spread over branches and days."""
     items = [
         {
             "id": str(uuid4()),
@@ -41,8 +41,8 @@ def report(count: int, size: int = 1000) -> dict[str, Any]:
 
 def load(system: System, batches: int) -> None:
     for _ in range(batches):
-        answer = system.call("POST", "campaign", "/conversations/batch", report(2))
-        assert answer.json()["created"] == 1000
+        response = system.call("POST", "campaign", "/conversations/batch", report(2))
+        assert response.json()["created"] == 1000
 
 
 def join(system: System, count: int) -> None:
@@ -57,7 +57,7 @@ def join(system: System, count: int) -> None:
 
 
 def boards(system: System) -> dict[str, Any]:
-    """All goals of the units that are tried: whatever a counter shows in."""
+    """Return the goal boards of a sample of all units."""
     page: dict[str, Any] = {"next": ""}
     units: list[str] = []
     while page["next"] is not None:
@@ -72,35 +72,35 @@ def boards(system: System) -> dict[str, Any]:
 
 
 def conversations(system: System) -> int:
-    found = system.call("GET", "metrics", f"/goals/conversations?unit=SE&year={YEAR}").json()
-    value: int = found["value"]
+    payload = system.call("GET", "metrics", f"/goals/conversations?unit=SE&year={YEAR}").json()
+    value: int = payload["value"]
     return value
 
 
 def begin(running: System | Running) -> dict[str, Any]:
-    """Begin a rebuild; its status."""
-    answer = running.call("POST", "metrics", "/rebuild", {"id": str(uuid4())})
-    assert answer.status_code == 201, answer.text
-    found: dict[str, Any] = answer.json()
-    return found
+    """Start a rebuild and return its status."""
+    response = running.call("POST", "metrics", "/rebuild", {"id": str(uuid4())})
+    assert response.status_code == 201, response.text
+    payload: dict[str, Any] = response.json()
+    return payload
 
 
 def status(running: System | Running) -> dict[str, Any]:
-    answer = running.call("GET", "metrics", "/rebuild")
-    assert answer.status_code == 200, answer.text
-    found: dict[str, Any] = answer.json()
-    return found
+    response = running.call("GET", "metrics", "/rebuild")
+    assert response.status_code == 200, response.text
+    payload: dict[str, Any] = response.json()
+    return payload
 
 
 def ended(running: System | Running) -> dict[str, Any]:
-    """How the rebuild that runs ends."""
+    """Wait for the running rebuild to end and return its final status."""
 
     def over() -> dict[str, Any] | None:
-        found = status(running)
-        return found if found["state"] != "running" else None
+        payload = status(running)
+        return payload if payload["state"] != "running" else None
 
-    found: dict[str, Any] = eventually(over, "the rebuild ends")
-    return found
+    payload: dict[str, Any] = eventually(over, "the rebuild ends")
+    return payload
 
 
 def heads(system: System) -> dict[str, int]:
@@ -110,7 +110,7 @@ def heads(system: System) -> dict[str, int]:
 
 @contextmanager
 def watched(system: System) -> Iterator[list[tuple[int, Any]]]:
-    """What the board shows of the party's conversations, asked all the time."""
+    """Poll the party's conversation count during the block and record each response."""
     seen: list[tuple[int, Any]] = []
     over = threading.Event()
 
@@ -119,8 +119,8 @@ def watched(system: System) -> Iterator[list[tuple[int, Any]]]:
         headers = {"Authorization": f"Bearer {system.token()}"}
         with requests.Session() as http:
             while not over.wait(0.02):
-                answer = http.get(address, headers=headers, timeout=30)
-                seen.append((answer.status_code, answer.json().get("value")))
+                response = http.get(address, headers=headers, timeout=30)
+                seen.append((response.status_code, response.json().get("value")))
 
     thread = threading.Thread(target=watch)
     thread.start()
@@ -131,7 +131,7 @@ def watched(system: System) -> Iterator[list[tuple[int, Any]]]:
         thread.join()
 
 
-def test_a_rebuild_shows_the_same_boards_in_every_unit_and_publishes_nothing(
+def test_rebuild_reproduces_same_boards_and_publishes_no_events(
     system: System,
 ) -> None:
     load(system, 2)
@@ -139,9 +139,9 @@ def test_a_rebuild_shows_the_same_boards_in_every_unit_and_publishes_nothing(
     system.settle()
     before, published = boards(system), heads(system)
     begin(system)
-    found = ended(system)
-    assert (found["state"], found["error"]) == ("done", None)
-    for source in found["sources"]:
+    payload = ended(system)
+    assert (payload["state"], payload["error"]) == ("done", None)
+    for source in payload["sources"]:
         assert source["position"] >= published[source["source"]]
     assert boards(system) == before
     for name, head in published.items():
@@ -150,7 +150,7 @@ def test_a_rebuild_shows_the_same_boards_in_every_unit_and_publishes_nothing(
 
 
 @pytest.mark.long
-def test_reads_go_on_and_what_is_reported_meanwhile_is_counted_once(system: System) -> None:
+def test_rebuild_serves_reads_and_counts_concurrent_reports_once(system: System) -> None:
     load(system, 2)
     system.settle()
     before, sent = conversations(system), 0
@@ -169,7 +169,7 @@ def test_reads_go_on_and_what_is_reported_meanwhile_is_counted_once(system: Syst
 
 
 @pytest.mark.long
-def test_a_second_rebuild_is_refused_while_one_runs(system: System) -> None:
+def test_second_rebuild_is_refused_while_first_runs(system: System) -> None:
     load(system, 1)
     system.settle()
     begun = begin(system)
@@ -184,7 +184,7 @@ def test_a_second_rebuild_is_refused_while_one_runs(system: System) -> None:
 def mortal(
     request: pytest.FixtureRequest, tmp_path: Path
 ) -> Iterator[tuple[System, Running, dict[str, int]]]:
-    """Samtal, a process of it that hosts metrics and may be killed, and that one's ports."""
+    """The system, a metrics process that the test may kill, and that process's ports."""
     ports = dict(zip(SERVICES, free_ports(len(SERVICES)), strict=True))
     if request.param == "embedded":
         running = fork_server.start(SERVICES, tmp_path, ports=ports)
@@ -204,7 +204,7 @@ def replica_env(request: pytest.FixtureRequest) -> dict[str, str]:
 
 
 @pytest.mark.long
-def test_a_kill_while_a_rebuild_runs_leaves_the_old_counters_and_the_next_is_clean(
+def test_killed_rebuild_keeps_old_counters_and_can_be_retried(
     mortal: tuple[System, Running, dict[str, int]], tmp_path: Path
 ) -> None:
     system, running, ports = mortal
@@ -221,8 +221,8 @@ def test_a_kill_while_a_rebuild_runs_leaves_the_old_counters_and_the_next_is_cle
     try:
         if system.mode == "embedded":
             system.running = dict.fromkeys(SERVICES, again)
-        found = status(again)
-        assert (found["state"], found["error"]) == (
+        payload = status(again)
+        assert (payload["state"], payload["error"]) == (
             "failed",
             "The process that ran it has ended. Nothing was changed.",
         )
@@ -236,14 +236,14 @@ def test_a_kill_while_a_rebuild_runs_leaves_the_old_counters_and_the_next_is_cle
 
 
 @pytest.mark.long
-def test_the_command_ends_with_the_rebuild_and_says_what_it_read(system: System) -> None:
+def test_rebuild_command_waits_and_prints_event_count(system: System) -> None:
     system.settle()
     metrics = system.running["metrics"]
     before = counted_heads(system)
-    done = fork_server.samtal(["rebuild"], Path(metrics.env["SAMTAL_HOME"]), metrics.env)
-    said = re.search(r"Rebuilt from (\d+) events\.", done.stdout)
-    assert said
-    assert before <= int(said[1]) <= counted_heads(system)
+    result = fork_server.samtal(["rebuild"], Path(metrics.env["SAMTAL_HOME"]), metrics.env)
+    match = re.search(r"Rebuilt from (\d+) events\.", result.stdout)
+    assert match
+    assert before <= int(match[1]) <= counted_heads(system)
     assert status(system)["state"] == "done"
 
 
@@ -252,7 +252,7 @@ def counted_heads(system: System) -> int:
 
 
 @pytest.mark.long
-def test_a_rebuild_after_a_restore_counts_what_was_kept_and_what_came_after(
+def test_rebuild_after_restore_drops_only_lost_events(
     tmp_path: Path,
 ) -> None:
     home, backup = tmp_path / "home", tmp_path / "campaign.db"
@@ -261,32 +261,32 @@ def test_a_rebuild_after_a_restore_counts_what_was_kept_and_what_came_after(
         system = System(dict.fromkeys(SERVICES, running), "embedded")
         load(system, 1)
         system.settle()
-        kept = conversations(system)
+        backed_up = conversations(system)
         running.stop()
         copy_database(home / "campaign.db", backup)
         running = fork_server.start(SERVICES, home, ports=running.ports)
         system.running = dict.fromkeys(SERVICES, running)
-        load(system, 2)  # What the restore loses.
+        load(system, 2)  # The restore loses these reports.
         system.settle()
         counted = conversations(system)
-        assert counted == 3 * kept
+        assert counted == 3 * backed_up
         running.stop()
         copy_database(backup, home / "campaign.db")
         fork_server.samtal(["begin-epoch", "campaign"], home, {})
         running = fork_server.start(SERVICES, home, ports=running.ports)
         system.running = dict.fromkeys(SERVICES, running)
-        answer = system.call("POST", "campaign", "/conversations/batch", report(1))
-        assert answer.json()["created"] == 1000
+        response = system.call("POST", "campaign", "/conversations/batch", report(1))
+        assert response.json()["created"] == 1000
         system.settle()
         assert conversations(system) == counted + 1000, "none is taken for a lost one"
         fork_server.samtal(["rebuild"], home, running.env)
-        assert conversations(system) == kept + 1000
+        assert conversations(system) == backed_up + 1000
     finally:
         running.close()
 
 
 def copy_database(source: Path, target: Path) -> None:
-    """Copy a database that nobody has open, over whatever was there."""
+    """Copy a closed SQLite database and its journal files, replacing the target."""
     for path in target.parent.glob(f"{target.name}*"):
         path.unlink()
     for path in source.parent.glob(f"{source.name}*"):

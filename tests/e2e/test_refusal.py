@@ -1,4 +1,4 @@
-"""A service does not start on a queue or an exchange that is declared otherwise."""
+"""A service refuses to start if its queue or exchange exists with different settings."""
 
 import json
 import subprocess
@@ -24,7 +24,7 @@ QUORUM = {"x-queue-type": "quorum"}
 
 
 class Site:
-    """A virtual host of the test's own."""
+    """A dedicated virtual host and databases for these tests."""
 
     def __init__(self, home: Path, broker: RabbitServer, databases: PostgresServer) -> None:
         broker.ctl("add_vhost", "refusal")
@@ -35,7 +35,7 @@ class Site:
         self.channel: amqp.Channel = self.transport.channel()
 
     def start(self, *services: str) -> subprocess.Popen[bytes]:
-        """A process that is not waited for; its log is `refusal.log`."""
+        """Start the services without waiting for them. The output goes to `refusal.log`."""
         self.ports = dict(zip(SERVICES, free_ports(len(SERVICES)), strict=True))
         with (self.home / "refusal.log").open("wb") as log:
             return subprocess.Popen(
@@ -47,11 +47,11 @@ class Site:
             )
 
     def said(self) -> list[str]:
-        """What the process has written so far."""
+        """Return the lines that the process has logged so far."""
         return (self.home / "refusal.log").read_text(encoding="utf-8").splitlines()
 
     def refusals(self) -> list[dict[str, Any]]:
-        """Its log lines that say so."""
+        """Return the process's `service_refused` log entries."""
         lines = [json.loads(line) for line in self.said() if line.startswith("{")]
         return [line for line in lines if line["event"] == "service_refused"]
 
@@ -69,7 +69,7 @@ def whole(
 
 @pytest.fixture
 def site(whole: Site) -> Iterator[Site]:
-    """The virtual host without anything in the way, before and after."""
+    """The shared virtual host. Conflicting queues and exchanges are deleted after each test."""
     yield whole
     for queue in (QUEUE, f"{QUEUE}.dead"):
         whole.channel.queue_delete(queue)
@@ -96,7 +96,7 @@ def exchange_of_another_type(site: Site) -> str:
 @pytest.mark.parametrize(
     "wrong", [queue_of_another_type, queue_with_another_limit, exchange_of_another_type]
 )
-def test_the_process_ends_with_one_sentence_that_says_what_to_do(site: Site, wrong: Any) -> None:
+def test_conflicting_declaration_exits_with_actionable_message(site: Site, wrong: Any) -> None:
     named = wrong(site)
     started = site.start("metrics")
     try:
@@ -112,7 +112,7 @@ def test_the_process_ends_with_one_sentence_that_says_what_to_do(site: Site, wro
     assert not any("raceback" in line for line in site.said())
 
 
-def test_a_producer_refuses_an_exchange_of_another_type(site: Site) -> None:
+def test_producer_refuses_exchange_of_wrong_type(site: Site) -> None:
     exchange_of_another_type(site)
     started = site.start("campaign")
     try:
@@ -124,14 +124,18 @@ def test_a_producer_refuses_an_exchange_of_another_type(site: Site) -> None:
 
 
 def is_ready(port: int) -> bool:
-    """False also while the port is closed: one service may refuse before the others listen."""
+    """Return whether the service on this port is ready.
+
+    A closed port counts as not ready, because one service may refuse to start before the others
+    listen.
+    """
     try:
         return requests.get(f"http://127.0.0.1:{port}/health/ready", timeout=5).ok
     except (requests.ConnectionError, requests.Timeout):
         return False
 
 
-def test_the_other_services_of_the_process_go_on(site: Site) -> None:
+def test_other_services_keep_running_when_one_refuses_to_start(site: Site) -> None:
     queue_of_another_type(site)
     others = [name for name in SERVICES if name != "metrics"]
     started = site.start(*SERVICES)
@@ -152,7 +156,7 @@ def test_the_other_services_of_the_process_go_on(site: Site) -> None:
     assert site.said()[-1].startswith("samtal: The broker has another queue")
 
 
-def test_with_the_queue_deleted_it_starts(site: Site) -> None:
+def test_service_starts_once_conflicting_queue_is_deleted(site: Site) -> None:
     running: Running = process.start(["metrics"], site.home, site.env)
     try:
         eventually(lambda: consumers(site, QUEUE), "the queue is there, and taken from")
@@ -162,7 +166,7 @@ def test_with_the_queue_deleted_it_starts(site: Site) -> None:
 
 
 def consumers(site: Site, queue: str) -> int:
-    """How many take from a queue; none if it is not there."""
+    """Return the number of consumers on a queue, or 0 if the queue does not exist."""
     channel = site.transport.channel()
     try:
         return int(channel.queue_declare(queue, passive=True).consumer_count)

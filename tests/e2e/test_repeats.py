@@ -1,4 +1,4 @@
-"""What a plain nameko service does over and over, one test for each."""
+"""Samtal avoids the redelivery loops and slow retries of a plain nameko service."""
 
 import json
 from contextlib import closing
@@ -13,7 +13,7 @@ from tests.process import eventually
 QUEUE = "metrics.subscription"
 
 
-def test_a_poisoned_message_is_delivered_once(platform: Platform, before: int) -> None:
+def test_poison_message_is_not_redelivered(platform: Platform, before: int) -> None:
     had, delivered = platform.kept(), platform.broker.counted("redelivered")
     platform.offer((b"poison", {}))
     eventually(lambda: platform.kept() == had + 1, "the poison is kept")
@@ -22,9 +22,7 @@ def test_a_poisoned_message_is_delivered_once(platform: Platform, before: int) -
     assert platform.broker.counted("redelivered") == delivered
 
 
-def test_a_stop_in_the_midst_of_a_flow_loses_and_repeats_nothing(
-    platform: Platform, before: int
-) -> None:
+def test_graceful_stop_under_load_keeps_counts_exact(platform: Platform, before: int) -> None:
     reported = 0
     for _ in range(examples(3)):
         stopping = platform.running["metrics"].process
@@ -41,7 +39,7 @@ def test_a_stop_in_the_midst_of_a_flow_loses_and_repeats_nothing(
 
 
 @pytest.mark.long
-def test_crashes_of_a_consumer_set_no_innocent_message_aside(
+def test_consumer_crashes_do_not_dead_letter_valid_messages(
     platform: Platform, before: int
 ) -> None:
     platform.running["metrics"].stop()
@@ -54,14 +52,15 @@ def test_crashes_of_a_consumer_set_no_innocent_message_aside(
     platform.start("metrics")
     platform.counts(before + 50)
     assert given_up(platform) == 0
-    # One by one: had one of them ended the process, it would have been counted against that one.
+    # Redelivered messages are handled one at a time, so that a crash counts only against the
+    # message that caused it.
     log = platform.running["metrics"].log.read_text(encoding="utf-8").splitlines()
     handled = [json.loads(line) for line in log if '"events_handled"' in line]
     assert [line["count"] for line in handled][-50:] == [1] * 50
 
 
 def take_all_and_crash(platform: Platform, count: int) -> None:
-    """Somebody is delivered so many messages, and dies with them."""
+    """Consume `count` messages, then disconnect without acknowledging them."""
     with closing(pika.BlockingConnection(pika.URLParameters(platform.broker.uri))) as connection:
         for number, _ in enumerate(connection.channel().consume(QUEUE), start=1):
             if number == count:
@@ -69,17 +68,17 @@ def take_all_and_crash(platform: Platform, count: int) -> None:
 
 
 def given_up(platform: Platform) -> int:
-    """How many messages the broker has set aside by itself."""
+    """Return the number of messages in the broker's dead-letter queue for metrics."""
     lines = platform.broker.ctl("list_queues", "--no-table-headers", "name", "messages")
-    (found,) = [line for line in lines.splitlines() if line.startswith(f"{QUEUE}.dead")]
-    return int(found.split()[1])
+    (dead_queue_line,) = [line for line in lines.splitlines() if line.startswith(f"{QUEUE}.dead")]
+    return int(dead_queue_line.split()[1])
 
 
 @pytest.mark.long
-def test_events_flow_as_soon_as_the_broker_is_back(platform: Platform, before: int) -> None:
+def test_events_flow_promptly_after_broker_restart(platform: Platform, before: int) -> None:
     platform.broker.settle()
     platform.broker.kill()
     platform.report(3)
     platform.broker.start()
-    # nameko would try again after half a minute.
+    # The timeout is shorter than plain nameko's 30-second reconnect delay.
     eventually(lambda: platform.conversations() == before + 3, "all is counted", 25)

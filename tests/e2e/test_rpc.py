@@ -1,4 +1,4 @@
-"""The five methods over RPC: a plain nameko proxy for real, a direct call embedded."""
+"""Tests the RPC methods through a plain nameko proxy and in embedded mode."""
 
 import json
 import subprocess
@@ -21,23 +21,28 @@ Call = tuple[str | None, str, str, list[Any]]
 
 
 def rpc(broker: RabbitServer, *calls: Call) -> list[dict[str, Any]]:
-    """The answer to each call of a plain nameko proxy: `{"result"}` or `{"error", "value"}`."""
-    done = subprocess.run(
+    """Make the calls through a plain nameko proxy and return one dict per call.
+
+    Each dict has either `result`, or `error` and `value`.
+    """
+    result = subprocess.run(
         [sys.executable, str(CLIENT), broker.uri, *map(json.dumps, calls)],
         capture_output=True,
         text=True,
         timeout=TIMEOUT_SECONDS,
         check=False,
     )
-    assert done.returncode == 0, done.stderr
-    return [json.loads(line) for line in done.stdout.splitlines()]
+    assert result.returncode == 0, result.stderr
+    return [json.loads(line) for line in result.stdout.splitlines()]
 
 
 def report(unit: str = "1280") -> dict[str, Any]:
     return {"id": str(uuid4()), "unit": unit, "arena": "phone", "held_on": "2026-05-04"}
 
 
-def test_the_five_methods_answer_a_plain_nameko_proxy(real: System, broker: RabbitServer) -> None:
+def test_all_rpc_methods_work_through_plain_nameko_proxy(
+    real: System, broker: RabbitServer
+) -> None:
     token, member = real.token(), str(uuid4())
     answers = rpc(
         broker,
@@ -58,7 +63,7 @@ def test_the_five_methods_answer_a_plain_nameko_proxy(real: System, broker: Rabb
     assert board["goals"] == over_http["goals"]
 
 
-def test_rpc_is_refused_without_rights(real: System, broker: RabbitServer) -> None:
+def test_rpc_call_without_permission_is_refused(real: System, broker: RabbitServer) -> None:
     batch = [report()]
     nobody, forged, reading, elsewhere = rpc(
         broker,
@@ -75,7 +80,7 @@ def test_rpc_is_refused_without_rights(real: System, broker: RabbitServer) -> No
     assert "unit" in answer["results"][0]["errors"]
 
 
-def test_bad_arguments_are_answered_and_bring_nobody_down(
+def test_invalid_rpc_arguments_return_errors_without_crashing_service(
     real: System, broker: RabbitServer
 ) -> None:
     token = real.token()
@@ -92,9 +97,7 @@ def test_bad_arguments_are_answered_and_bring_nobody_down(
     assert "result" in good
 
 
-def test_requests_that_kill_a_plain_container_do_not_kill_ours(
-    real: System, broker: RabbitServer
-) -> None:
+def test_malformed_rpc_requests_do_not_crash_services(real: System, broker: RabbitServer) -> None:
     poison = Path(__file__).parent / "rpc_poison.py"
     subprocess.run([sys.executable, str(poison), broker.uri], check=True, timeout=TIMEOUT_SECONDS)
     token = real.token()
@@ -108,10 +111,10 @@ def test_requests_that_kill_a_plain_container_do_not_kill_ours(
     assert "rpc_disconnected" not in log
 
 
-def test_embedded_a_method_is_called_directly(tmp_path: Path) -> None:
+def test_embedded_mode_calls_rpc_methods_directly(tmp_path: Path) -> None:
     script = Path(__file__).parent / "direct_call.py"
-    done = fork_server.samtal([str(script), str(tmp_path)], tmp_path, {})
-    answers = json.loads(done.stdout.strip().splitlines()[-1])
+    result = fork_server.samtal([str(script), str(tmp_path)], tmp_path, {})
+    answers = json.loads(result.stdout.strip().splitlines()[-1])
     assert answers["unit"] == "1280"
     assert answers["board"] == len(GOALS)
     assert answers["created"] == 1

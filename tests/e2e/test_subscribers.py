@@ -1,4 +1,4 @@
-"""Other systems subscribe with the client of their choice, and nothing of ours."""
+"""Other systems can subscribe with standard AMQP clients, without importing Samtal."""
 
 import json
 import subprocess
@@ -20,7 +20,7 @@ SCRIPTS = Path(__file__).parent / "subscribers"
 
 
 class Subscriber:
-    """A script that says `ready`, and then prints each event it receives."""
+    """Runs a subscriber script, which prints `ready` and then each event it receives."""
 
     def __init__(self, script: str, uri: str, log: Path) -> None:
         self._log = log.open("wb")
@@ -59,15 +59,13 @@ class Subscriber:
 def subscriber(
     request: pytest.FixtureRequest, broker: RabbitServer, tmp_path: Path
 ) -> Iterator[Subscriber]:
-    found = Subscriber(request.param, broker.uri, tmp_path / "subscriber.log")
-    assert found.next_line() == "ready"
-    yield found
-    found.stop()
+    client = Subscriber(request.param, broker.uri, tmp_path / "subscriber.log")
+    assert client.next_line() == "ready"
+    yield client
+    client.stop()
 
 
-def test_a_subscriber_with_nothing_of_ours_receives_the_events(
-    real: System, subscriber: Subscriber
-) -> None:
+def test_third_party_subscriber_receives_events(real: System, subscriber: Subscriber) -> None:
     report = {"id": str(uuid4()), "unit": "1280", "arena": "door", "held_on": "2026-05-04"}
     assert real.call("POST", "campaign", "/conversations", report).status_code == 201
     event: dict[str, Any] = json.loads(subscriber.next_line())

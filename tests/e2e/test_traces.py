@@ -1,4 +1,4 @@
-"""One POST is one trace, through all services."""
+"""One POST request produces a single trace across all services."""
 
 import json
 import sys
@@ -27,13 +27,13 @@ TRACE, CALLER = "4bf92f3577b34da6a3ce929d0e0e4736", "00f067aa0ba902b7"
 
 @dataclass
 class Traced:
-    """Services that keep their spans, and the files in which they leave them."""
+    """Running services that record spans, and the files they write the spans to on exit."""
 
     system: System
     files: list[Path]
 
     def stop(self) -> list[dict[str, Any]]:
-        """End the services; their spans of the one trace."""
+        """Stop the services and return the spans that belong to the test's trace."""
         for running in {id(each): each for each in self.system.running.values()}.values():
             assert running.stop() == 0
         spans = [span for file in self.files for span in json.loads(file.read_text("utf-8"))]
@@ -72,14 +72,14 @@ def real_traced(
 
 
 def register_club(system: System) -> None:
-    """A unit that all services hear of, by a caller who is traced himself."""
+    """Register a unit in a traced request and wait until all services have stored it."""
     membership = system.running["membership"]
     if system.mode == "real":
         organisation = ["import", "units", str(process.ORGANISATION)]
         process.samtal(organisation, membership.log.parent, membership.env)
     system.settle()
     before = units(system, "membership")
-    answer = requests.post(
+    response = requests.post(
         f"{system.url('membership')}/units",
         json={"code": "1280-traced", "name": "Klubb", "kind": "club", "parent": "1280"},
         headers={
@@ -88,20 +88,20 @@ def register_club(system: System) -> None:
         },
         timeout=60,
     )
-    assert answer.status_code == 201, answer.text
-    assert answer.headers["X-Request-Id"] == TRACE
+    assert response.status_code == 201, response.text
+    assert response.headers["X-Request-Id"] == TRACE
     for name in SERVICES:
         eventually(lambda at=name: units(system, at) == before + 1, f"{name} has heard of it")
 
 
 def units(system: System, service: str) -> int:
-    """How many units a service knows."""
+    """Return the number of units that a service has stored."""
     return int(requests.get(f"{system.url(service)}/health/ready", timeout=30).json()["units"])
 
 
 @pytest.mark.parametrize("mode", ["embedded", "real"])
 @pytest.mark.long
-def test_one_post_is_one_trace_over_the_four_services(
+def test_one_post_produces_one_trace_across_all_services(
     request: pytest.FixtureRequest, mode: str
 ) -> None:
     traced: Traced = request.getfixturevalue(f"{mode}_traced")
@@ -112,14 +112,14 @@ def test_one_post_is_one_trace_over_the_four_services(
     assert (first["name"], first["kind"]) == ("POST /units", "SERVER")
     assert first["attributes"] == {"http.response.status_code": 201}
     below = {(span["service"], span["name"]) for span in spans if span["parent"] == first["id"]}
-    heard = {(f"samtal-{n}", "handle membership.unit_registered.v1") for n in SERVICES[1:]}
+    handled = {(f"samtal-{n}", "handle membership.unit_registered.v1") for n in SERVICES[1:]}
     published = {("samtal-membership", "publish unit_registered")} if mode == "real" else set()
-    assert below == heard | published
+    assert below == handled | published
 
 
 @pytest.fixture
 def collector() -> Iterator[tuple[str, list[bytes]]]:
-    """Where one listens, and what it is sent."""
+    """Run a fake trace collector, and yield its URL and the request bodies it receives."""
     sent: list[bytes] = []
 
     class Handler(BaseHTTPRequestHandler):
@@ -129,7 +129,7 @@ def collector() -> Iterator[tuple[str, list[bytes]]]:
             self.end_headers()
 
         def log_message(self, *_: Any) -> None:
-            """Nothing of it is of interest."""
+            """Suppress the request log."""
 
     with ThreadingHTTPServer(("127.0.0.1", 0), Handler) as server:
         Thread(target=server.serve_forever, daemon=True).start()
@@ -138,7 +138,7 @@ def collector() -> Iterator[tuple[str, list[bytes]]]:
 
 
 @pytest.mark.long
-def test_spans_are_sent_to_a_collector_with_what_the_lock_installs(
+def test_spans_are_exported_to_otlp_collector(
     tmp_path: Path, collector: tuple[str, list[bytes]]
 ) -> None:
     url, sent = collector
@@ -148,16 +148,18 @@ def test_spans_are_sent_to_a_collector_with_what_the_lock_installs(
         assert running.stop() == 0
     finally:
         running.close()
-    told = [
+    resource_spans = [
         one for body in sent for one in ExportTraceServiceRequest.FromString(body).resource_spans
     ]
-    about = {one.value.string_value for each in told for one in each.resource.attributes}
+    about = {one.value.string_value for each in resource_spans for one in each.resource.attributes}
     assert "samtal-membership" in about
-    spans = [span for each in told for scope in each.scope_spans for span in scope.spans]
+    spans = [span for each in resource_spans for scope in each.scope_spans for span in scope.spans]
     assert "GET /units" in {span.name for span in spans}
 
 
-def test_without_the_extra_a_start_says_what_is_missing(monkeypatch: pytest.MonkeyPatch) -> None:
+def test_tracing_without_exporter_installed_raises_config_error(
+    monkeypatch: pytest.MonkeyPatch,
+) -> None:
     missing = "opentelemetry.exporter.otlp.proto.http.trace_exporter"
     monkeypatch.setitem(sys.modules, missing, None)
     with pytest.raises(ConfigError, match="SAMTAL_TRACES needs an extra"):

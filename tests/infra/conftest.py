@@ -1,4 +1,4 @@
-"""The plumbing on both databases; nothing of it knows members or goals."""
+"""Fixtures for testing the infrastructure on both SQLite and PostgreSQL."""
 
 from collections.abc import Iterator
 from pathlib import Path
@@ -11,12 +11,12 @@ from tests.infra.takes import Takes
 from tests.servers import PostgresServer
 
 PLUMBING = "campaign"
-"""Whose migrations are run: the plumbing's tables come with every service's."""
+"""The service whose migrations these tests run. Every service includes the infra tables."""
 
 
 @pytest.fixture(params=["sqlite", "postgresql"])
 def database(request: pytest.FixtureRequest, tmp_path: Path) -> Iterator[Database]:
-    """An empty, migrated database, once of each kind."""
+    """An empty, migrated database. Each test runs on both SQLite and PostgreSQL."""
     if request.param == "sqlite":
         url = f"sqlite:///{tmp_path}/plumbing.db"
     else:
@@ -30,5 +30,5 @@ def database(request: pytest.FixtureRequest, tmp_path: Path) -> Iterator[Databas
 
 @pytest.fixture
 def takes(database: Database) -> Takes:
-    """A subscription that fails when it is told to."""
+    """A subscription whose handler can be made to fail."""
     return Takes(database)

@@ -1,4 +1,4 @@
-"""A fact of a made-up service, and the events that it becomes."""
+"""Sample events of a fictional service, and helpers to publish them."""
 
 from dataclasses import dataclass
 from typing import Any
@@ -10,12 +10,12 @@ from infra.events.event import Event, Fact, decode
 
 
 class SampleFact(Fact, source="sample"):
-    """Anything that happened in the made-up service."""
+    """The base class for the sample service's events."""
 
 
 @dataclass(frozen=True)
 class ThingHappened(SampleFact, subject="thing/{number}"):
-    """Something happened, `number` of it."""
+    """A sample event, identified by `number`."""
 
     number: int
     note: str | None = None
@@ -23,19 +23,19 @@ class ThingHappened(SampleFact, subject="thing/{number}"):
 
 @dataclass(frozen=True)
 class ThingUntold(SampleFact, subject="thing/{number}", anonymous=True):
-    """Something happened that nobody is to be tied to."""
+    """A sample anonymous event."""
 
     number: int
 
 
 def event(position: int, number: int = 1, *, epoch: str = "e", **data: Any) -> Event:
-    """An event as it comes in."""
+    """Build a sample event as a consumer would receive it."""
     found = {"number": number, **data}
     return Event(uuid4(), "sample", "sample.thing_happened.v1", "", found, position, epoch)
 
 
 def published(database: Database, *numbers: int) -> list[Event]:
-    """Publish a fact a number, and read the feed back from its beginning."""
+    """Publish one sample event per number, and return all events in the feed."""
     for number in numbers:
         with database.transaction() as session:
             outbox.append(session, ThingHappened(number))

@@ -1,4 +1,4 @@
-"""A subscription whose handler fails when it is told to, and what is kept of it."""
+"""A test subscription whose handler fails on demand, and dead letter helpers."""
 
 from datetime import timedelta
 
@@ -23,7 +23,7 @@ class ThingData(Data):
 
 
 class Takes:
-    """A handler that remembers what it took, and fails for the numbers it is told to."""
+    """A handler that records each event's number, and fails for the numbers in `poison`."""
 
     def __init__(self, database: Database) -> None:
         self.taken: list[int] = []
@@ -55,7 +55,7 @@ def bodies(database: Database, *numbers: int) -> list[bytes]:
 
 
 def make_due(database: Database) -> None:
-    """As if the delays were over."""
+    """Make all scheduled retries due now."""
     with database.transaction() as session:
         session.execute(
             update(DeadLetter)

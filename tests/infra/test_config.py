@@ -1,4 +1,4 @@
-"""A wrong setting is refused with its name; an embedded installation keeps its keys."""
+"""Tests for loading and validating settings, and for the keys of embedded mode."""
 
 import json
 import os
@@ -36,7 +36,7 @@ def nothing_set(monkeypatch: pytest.MonkeyPatch, tmp_path: Path) -> None:
     monkeypatch.setenv("SAMTAL_HOME", str(tmp_path))
 
 
-def test_without_variables_everything_is_embedded_and_the_keys_are_made_once(
+def test_default_config_is_embedded_and_creates_keys_once(
     tmp_path: Path,
 ) -> None:
     first, second = config.load(), config.load()
@@ -49,7 +49,7 @@ def test_without_variables_everything_is_embedded_and_the_keys_are_made_once(
     assert json.loads(file.read_text(encoding="utf-8"))["token_key"] == first.secrets.token_key
 
 
-def test_for_real_each_service_has_a_database_of_its_own(monkeypatch: pytest.MonkeyPatch) -> None:
+def test_each_service_has_own_database_in_real_mode(monkeypatch: pytest.MonkeyPatch) -> None:
     for name, value in REAL.items():
         monkeypatch.setenv(name, value)
     settings = config.load()
@@ -57,11 +57,12 @@ def test_for_real_each_service_has_a_database_of_its_own(monkeypatch: pytest.Mon
     assert settings.database("metrics") == "postgresql+psycopg2://postgres@127.0.0.1/metrics"
 
 
-def test_a_secret_may_come_from_a_file(monkeypatch: pytest.MonkeyPatch, tmp_path: Path) -> None:
+def test_secret_can_be_read_from_a_file(monkeypatch: pytest.MonkeyPatch, tmp_path: Path) -> None:
     (tmp_path / "key").write_text(TOKEN_KEY + "\n", encoding="utf-8")
     monkeypatch.setenv("SAMTAL_TOKEN_KEY_FILE", str(tmp_path / "key"))
     assert config.load().secrets.token_key == TOKEN_KEY
-    # Where a file is named for all, one can have the variable instead.
+    # An empty _FILE variable falls back to the plain one, so one service can override a shared
+    # file.
     monkeypatch.setenv("SAMTAL_TOKEN_KEY_FILE", "")
     monkeypatch.setenv("SAMTAL_TOKEN_KEY", TOKEN_KEY * 2)
     assert config.load().secrets.token_key == TOKEN_KEY * 2
@@ -97,7 +98,7 @@ def test_a_secret_may_come_from_a_file(monkeypatch: pytest.MonkeyPatch, tmp_path
         ({"SAMTAL_MAP_ATTRIBUTION": "© Partiet"}, "SAMTAL_MAP_TILES"),
     ],
 )
-def test_what_is_missing_or_wrong_is_named(
+def test_config_error_names_the_missing_or_invalid_variable(
     monkeypatch: pytest.MonkeyPatch, changes: dict[str, str | None], named: str
 ) -> None:
     for name, value in {**REAL, **changes}.items():
@@ -107,7 +108,7 @@ def test_what_is_missing_or_wrong_is_named(
         config.load(decrypts=True)
 
 
-def test_only_a_process_that_decrypts_needs_a_data_key(monkeypatch: pytest.MonkeyPatch) -> None:
+def test_data_key_is_required_only_for_decrypting(monkeypatch: pytest.MonkeyPatch) -> None:
     for name, value in REAL.items():
         monkeypatch.setenv(name, value)
     monkeypatch.delenv("SAMTAL_DATA_KEY")
@@ -116,7 +117,7 @@ def test_only_a_process_that_decrypts_needs_a_data_key(monkeypatch: pytest.Monke
         config.load(decrypts=True)
 
 
-def test_party_accounts_need_all_their_settings(monkeypatch: pytest.MonkeyPatch) -> None:
+def test_openid_client_is_loaded_from_its_settings(monkeypatch: pytest.MonkeyPatch) -> None:
     assert config.load().openid_client is None
     for name, value in PARTY_ACCOUNTS.items():
         monkeypatch.setenv(name, value)
@@ -135,7 +136,7 @@ def test_party_accounts_need_all_their_settings(monkeypatch: pytest.MonkeyPatch)
         ("http://127.0.0.1:9000/{z}/{x}/{y}.png", "http://127.0.0.1:9000"),
     ],
 )
-def test_a_map_needs_one_server_with_tiles(address: str, origin: str) -> None:
+def test_valid_tile_url_is_accepted_with_its_origin(address: str, origin: str) -> None:
     tiles = read_map_tiles(address, "© Partiet")
     assert tiles is not None
     assert (tiles.address, tiles.origin) == (address, origin)
@@ -155,11 +156,11 @@ def test_a_map_needs_one_server_with_tiles(address: str, origin: str) -> None:
         "/{z}/{x}/{y}.png",
     ],
 )
-def test_other_addresses_of_tiles_are_refused_with_an_example(address: str) -> None:
+def test_invalid_tile_url_is_rejected_with_an_example(address: str) -> None:
     with pytest.raises(ConfigError, match="such as https://tiles"):
         read_map_tiles(address, "© Partiet")
 
 
-def test_without_tiles_there_is_no_map() -> None:
-    # Compose passes settings that are not set as empty ones.
+def test_unset_tile_settings_disable_the_map() -> None:
+    # Docker Compose passes unset variables as empty strings.
     assert read_map_tiles(None, None) is read_map_tiles("", "") is None

@@ -1,4 +1,4 @@
-"""The servers that other tests stand on do what those tests take for granted."""
+"""Tests for the PostgreSQL and RabbitMQ test servers that other tests rely on."""
 
 import os
 import signal
@@ -28,7 +28,7 @@ def broker() -> Iterator[RabbitServer]:
         yield server
 
 
-def test_a_row_survives_a_restart_of_postgres(database: PostgresServer) -> None:
+def test_row_survives_postgres_restart(database: PostgresServer) -> None:
     database.execute(
         "CREATE TABLE kept (n int)", "INSERT INTO kept VALUES (1)", database="campaign"
     )
@@ -36,7 +36,7 @@ def test_a_row_survives_a_restart_of_postgres(database: PostgresServer) -> None:
     assert database.execute("SELECT n FROM kept", database="campaign") == "1"
 
 
-def test_a_committed_row_survives_a_kill_of_postgres(database: PostgresServer) -> None:
+def test_committed_row_survives_postgres_kill(database: PostgresServer) -> None:
     database.execute(
         "CREATE TABLE saved (n int)", "INSERT INTO saved VALUES (2)", database="membership"
     )
@@ -45,14 +45,14 @@ def test_a_committed_row_survives_a_kill_of_postgres(database: PostgresServer) -
     assert database.execute("SELECT n FROM saved", database="membership") == "2"
 
 
-def test_the_url_template_is_filled_in_by_service(database: PostgresServer) -> None:
+def test_url_template_expands_to_service_database_url(database: PostgresServer) -> None:
     assert database.url_template.format(service="campaign") == database.url("campaign")
     with pytest.raises(ServerFailed, match="does not exist"):
         database.execute("SELECT 1", database="unheard_of")
 
 
 def publish(uri: str, queue: str, body: bytes) -> None:
-    """Return when the broker has confirmed the message."""
+    """Publish a message and wait for the broker to confirm it."""
     with pika.BlockingConnection(pika.URLParameters(uri)) as connection:
         channel = connection.channel()
         channel.queue_declare(queue, durable=True, arguments={"x-queue-type": "quorum"})
@@ -68,7 +68,7 @@ def receive(uri: str, queue: str) -> bytes | None:
         return body
 
 
-def test_a_confirmed_message_survives_a_kill_of_the_broker(broker: RabbitServer) -> None:
+def test_confirmed_message_survives_broker_kill(broker: RabbitServer) -> None:
     publish(broker.uri, "kept", b"still here")
     broker.settle()
     broker.kill()
@@ -76,14 +76,14 @@ def test_a_confirmed_message_survives_a_kill_of_the_broker(broker: RabbitServer)
     assert receive(broker.uri, "kept") == b"still here"
 
 
-def test_ctl_speaks_to_the_broker_of_the_test(broker: RabbitServer) -> None:
+def test_ctl_runs_against_the_test_broker(broker: RabbitServer) -> None:
     publish(broker.uri, "listed", b"")
     assert "listed" in broker.ctl("list_queues", "name").split()
     with pytest.raises(ServerFailed, match="no_such_command"):
         broker.ctl("no_such_command")
 
 
-# What a test process killed outright leaves running, and in its temporary folder.
+# This script starts the servers and then waits, so that the test can kill it.
 HOLDER = """
 import time
 from tests.servers import postgres, rabbitmq
@@ -95,15 +95,15 @@ with postgres() as database, rabbitmq() as broker:
 
 
 def running(pid: int) -> bool:
-    """Whether it runs; a process that has ended but not been asked after does not."""
+    """Whether the process is alive. A zombie does not count."""
     stat = Path(f"/proc/{pid}/stat")
     return stat.exists() and stat.read_text().rpartition(")")[2].split()[0] not in "ZX"
 
 
-def test_a_test_process_that_is_killed_leaves_nothing_behind(tmp_path: Path) -> None:
+def test_killed_test_process_leaves_no_servers_or_files(tmp_path: Path) -> None:
     temporary = tmp_path
     if os.getuid() == 0:
-        # The user postgres has to get in.
+        # The postgres user needs access to the temporary folder.
         for folder in [tmp_path, *tmp_path.parents[:3]]:
             folder.chmod(0o711)
     environment = {**os.environ, "TMPDIR": str(temporary), "PYTHONPATH": str(Path.cwd())}

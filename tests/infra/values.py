@@ -1,4 +1,4 @@
-"""JSON values of every kind, and texts that are nearly an id, a day or a code."""
+"""Hypothesis strategies for JSON values and for almost valid ids, dates and codes."""
 
 from hypothesis import strategies as st
 

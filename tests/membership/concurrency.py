@@ -1,4 +1,4 @@
-"""Two at once on PostgreSQL: a database for them, and one who waits for the other."""
+"""Helpers for testing two concurrent transactions on PostgreSQL."""
 
 import threading
 from collections.abc import Callable, Iterator
@@ -21,14 +21,14 @@ from tests.servers import PostgresServer
 
 @contextmanager
 def migrated(server: PostgresServer, name: str) -> Iterator[Database]:
-    """A migrated database of membership of that name."""
-    made = new_database(copied(server, name, "membership"), "membership")
-    yield made
-    made.close()
+    """Yield a migrated membership database with the given name."""
+    database = new_database(copied(server, name, "membership"), "membership")
+    yield database
+    database.close()
 
 
 def emptied(database: Database, *tables: str) -> Database:
-    """The database with the small edition and nobody in it; `tables` are emptied as well."""
+    """Reset the database to the small edition with no members, and truncate `tables`."""
     with database.transaction() as session:
         session.execute(
             text(f"TRUNCATE {', '.join(('member', 'unit', 'outbox', *tables))} CASCADE")
@@ -41,7 +41,10 @@ def emptied(database: Database, *tables: str) -> Database:
 def during(
     database: Database, first: Callable[[Session], Any], second: Callable[[Session], Any]
 ) -> Future[Any]:
-    """Do `first`, start `second` before the first commits, commit once the second waits for it."""
+    """Run `first`, and commit it only once `second` is blocked waiting for it.
+
+    Returns the completed future of `second`.
+    """
     with ThreadPoolExecutor(1) as pool:
         with database.transaction() as session:
             first(session)
@@ -61,11 +64,11 @@ def _in_its_own(database: Database, work: Callable[[Session], Any], begun: threa
 
 
 def _waits(database: Database) -> bool:
-    asked = text("SELECT count(*) FROM pg_locks WHERE NOT granted")
+    query = text("SELECT count(*) FROM pg_locks WHERE NOT granted")
     with database.read_only() as session:
-        return bool(session.scalar(asked))
+        return bool(session.scalar(query))
 
 
 def locked_tree(session: Session) -> Tree:
-    """The organisation, which nobody else changes before the commit."""
+    """Return the unit tree, locked until the commit."""
     return VersionCache(load_tree).get(session, lock=True)

@@ -1,4 +1,4 @@
-"""Membership's rules are tested with a plain session, without a broker."""
+"""Fixtures for testing membership with a plain database session and no broker."""
 
 import shutil
 from collections.abc import Iterator
@@ -22,61 +22,64 @@ from tests.servers import PostgresServer
 
 @pytest.fixture
 def empty(tmp_path: Path) -> Iterator[Database]:
-    """A migrated database of membership with nothing in it."""
-    made = new_database(f"sqlite:///{tmp_path}/membership.db", "membership")
-    yield made
-    made.close()
+    """An empty, migrated membership database."""
+    db = new_database(f"sqlite:///{tmp_path}/membership.db", "membership")
+    yield db
+    db.close()
 
 
 @pytest.fixture(scope="session")
 def national(tmp_path_factory: pytest.TempPathFactory) -> Path:
-    """The file of a database with the national edition, whose events are gone; to be copied."""
+    """A template SQLite file with the national unit tree and an empty outbox."""
     file = tmp_path_factory.mktemp("national") / "membership.db"
-    made = new_database(f"sqlite:///{file}", "membership")
-    with made.transaction() as session:
+    db = new_database(f"sqlite:///{file}", "membership")
+    with db.transaction() as session:
         load_edition(session, reference_units(), national=True)
         clear_published(session)
-    made.close()
+    db.close()
     return file
 
 
 @pytest.fixture
 def database(national: Path, tmp_path: Path) -> Iterator[Database]:
-    """A database with the national edition, whose events are gone."""
-    made = Database(f"sqlite:///{shutil.copy(national, tmp_path)}", "membership")
-    yield made
-    made.close()
+    """A database with the national unit tree and an empty outbox."""
+    db = Database(f"sqlite:///{shutil.copy(national, tmp_path)}", "membership")
+    yield db
+    db.close()
 
 
 @pytest.fixture(scope="module")
 def postgresql(databases: PostgresServer) -> Iterator[Database]:
-    """Like `database`, on PostgreSQL. The tests of one file share it."""
+    """Like the `database` fixture, but on PostgreSQL and shared by a file's tests."""
     url = copied(databases, f"membership_{uuid4().hex}", "membership")
-    made = new_database(url, "membership")
-    with made.transaction() as session:
+    db = new_database(url, "membership")
+    with db.transaction() as session:
         load_edition(session, reference_units(), national=True)
         clear_published(session)
-    yield made
-    made.close()
+    yield db
+    db.close()
 
 
 @pytest.fixture(params=["sqlite", "postgresql"])
 def either(request: pytest.FixtureRequest) -> Database:
-    """A database with the national edition, on each of both; others have members in it too."""
+    """A database with the national unit tree, parametrized over SQLite and PostgreSQL.
+
+    The PostgreSQL database may contain members from other tests.
+    """
     name = "database" if request.param == "sqlite" else "postgresql"
-    found: Database = request.getfixturevalue(name)
-    return found
+    db: Database = request.getfixturevalue(name)
+    return db
 
 
 @pytest.fixture
 def vault() -> Vault:
-    """Keeps personal data with keys of its own."""
+    """A vault for personal data, with a newly generated encryption key."""
     return Vault(Cipher([Fernet.generate_key().decode()]), BlindIndex(b"a key for tests"))
 
 
 @pytest.fixture(scope="module")
 def membership(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Running]:
-    """The service in its own process. Each file gets a new one, without other files' members."""
+    """The membership service in its own process. Each test file gets a fresh one."""
     running = fork_server.start(["membership"], tmp_path_factory.mktemp("membership"))
     yield running
     running.close()

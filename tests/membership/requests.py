@@ -1,4 +1,4 @@
-"""How callers ask the service over HTTP, and what they do not yet have before they do."""
+"""HTTP request helpers for the membership tests."""
 
 from typing import Any
 
@@ -11,26 +11,26 @@ WRITING = "membership:read membership:write"
 
 
 def token_of(subject: str, unit: str = "1280", scopes: str = WRITING) -> str:
-    """The token of a caller with that name."""
+    """Return a signed token for the given subject."""
     return Tokens(Secrets(token_key=TOKEN_KEY)).sign(subject, scopes, unit, 3600)
 
 
 def post(membership: Running, path: str, body: Any, **kwargs: Any) -> tuple[int, Row]:
-    """The status and the answer."""
+    """Send the request and return the status code and JSON body."""
     response = membership.call("POST", "membership", path, body, **kwargs)
     return response.status_code, response.json()
 
 
 def get(membership: Running, path: str, **kwargs: Any) -> Row:
-    """The answer to a good question."""
+    """Send a GET request, assert status 200, and return the JSON body."""
     response = membership.call("GET", "membership", path, **kwargs)
     assert response.status_code == 200, response.text
-    found: Row = response.json()
-    return found
+    body: Row = response.json()
+    return body
 
 
 def joined(membership: Running, **changes: Any) -> Row:
-    """A new member."""
+    """Create a member."""
     body = {"unit": "1280", "joined_on": "2024-05-06", "source": "digital", "name": "Åsa Öberg"}
     status, member = post(membership, "/members", {**body, **changes})
     assert status == 201
@@ -38,6 +38,6 @@ def joined(membership: Running, **changes: Any) -> Row:
 
 
 def head(membership: Running) -> int:
-    """How many events there are, with those that have no position yet."""
+    """Return the number of events, including those not yet assigned a feed position."""
     feed = get(membership, "/events?limit=1")
     return int(feed["head"] + feed["pending"])

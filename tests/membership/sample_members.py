@@ -1,4 +1,4 @@
-"""What the tests of membership begin with, and how they see what was published."""
+"""Sample members and units for the membership tests, and helpers to inspect events."""
 
 import json
 from datetime import date
@@ -20,19 +20,19 @@ Row = dict[str, Any]
 
 
 def published(database: Database) -> list[tuple[str, Row]]:
-    """The facts that wait for their position: names and data, in order."""
+    """Return the events in the outbox as (name, data) pairs, in order."""
     with database.read_only() as session:
         rows = session.scalars(select(OutboxRow).order_by(OutboxRow.id)).all()
         return [(row.name, json.loads(row.body)["data"]) for row in rows]
 
 
 def clear_published(session: Session) -> None:
-    """What follows is seen alone."""
+    """Empty the outbox, so that the test sees only later events."""
     session.execute(delete(OutboxRow))
 
 
 def joining(**changes: Any) -> MemberRequest:
-    """A request to join, of somebody else each time."""
+    """Build a join request for a different person on each call."""
     person = people.somebody()
     request = {
         "id": uuid4(),
@@ -60,25 +60,28 @@ def joining(**changes: Any) -> MemberRequest:
 
 
 def number_of(day: str) -> str:
-    """A personal number of somebody born that day, YYYYMMDD, with its right check digit."""
+    """Return a valid personal number for the birth date `day` (YYYYMMDD)."""
     digits = f"{day}123"
     return digits + luhn.calc_check_digit(digits[2:])
 
 
 def unit(code: str, kind: str, parent: str | None, name: str = "") -> EditionUnit:
-    """A unit of an edition."""
+    """Build an EditionUnit."""
     return EditionUnit(
         code=code, name=name or code.title(), kind=kind, parent=parent, population=None
     )
 
 
 def new_unit(code: str, kind: str, parent: str, on: date | None = None) -> UnitRequest:
-    """A request to register a unit."""
+    """Build a request to register a unit."""
     return UnitRequest(code=code, name=code, kind=kind, parent=parent, population=None, on=on)
 
 
 def small_edition() -> list[EditionUnit]:
-    """An organisation of one party, two districts, three branches, an association, a side one."""
+    """Return a small unit tree for tests.
+
+    It has the party, two districts, three branches, an association and a side organisation.
+    """
     return [
         unit("SE", "party", None),
         unit("norr", "district", "SE"),

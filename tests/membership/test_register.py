@@ -1,7 +1,7 @@
-"""Whatever happens to members and units, every counter of metrics is what a plain count says.
+"""Checks the metrics counters against a reference model after random member changes.
 
-The count knows nothing of Samtal: it keeps who was where from which day on, and begins from
-nothing each time.
+The model is independent of Samtal. It records each member's unit over time and recounts from
+scratch at every step.
 """
 
 import json
@@ -63,10 +63,10 @@ from tests.membership.sample_members import joining, unit
 from tests.metrics.feeds import Metrics
 
 STEPS, RUNS, PARTS = 50, 50, 4
-"""Ten thousand steps in `make test-all`, in parts that none takes long."""
+"""`make test-all` runs ten thousand steps, split into parts to keep each test short."""
 
 DAYS = 1000
-"""How many days back anything happens: three calendar years or four."""
+"""How far back generated dates go, in days. This spans three or four calendar years."""
 
 BEGINNING = date(1900, 1, 1)
 VAULT = Vault(Cipher([Fernet.generate_key().decode()]), BlindIndex(b"a key for tests"))
@@ -75,7 +75,7 @@ SERVICES = ("membership", "metrics")
 
 @dataclass
 class Membership:
-    """One membership: where since when, and how it ended."""
+    """One period of membership in the model, with its units over time and its end."""
 
     source: str
     places: list[tuple[date, str]]
@@ -84,7 +84,7 @@ class Membership:
     previous_left_on: date | None = None
 
     def unit_on(self, day: date) -> str | None:
-        """Where the member was at the end of a day."""
+        """Return the member's unit at the end of `day`, or None if they were not a member."""
         if self.left_on is not None and self.left_on <= day:
             return None
         return next((unit for since, unit in reversed(self.places) if since <= day), None)
@@ -92,7 +92,7 @@ class Membership:
 
 @dataclass
 class Task:
-    """An assignment, by the days from joining to its start."""
+    """An assignment in the model. `days` is the time from the join to its start."""
 
     id: UUID
     home: str
@@ -103,7 +103,7 @@ class Task:
 
 @dataclass
 class Person:
-    """A member as the plain count knows one."""
+    """A member in the reference model."""
 
     id: UUID
     memberships: list[Membership]
@@ -116,19 +116,19 @@ class Person:
 
     @property
     def since(self) -> date:
-        """Nothing may happen to the member before this day."""
+        """The earliest date allowed for the member's next change."""
         return self.last.left_on or self.last.places[-1][0]
 
 
 @dataclass
 class Count:
-    """The plain count."""
+    """The reference model, which computes the expected counters."""
 
     people: list[Person] = field(default_factory=list)
     parents: dict[str, list[tuple[date, str]]] = field(default_factory=dict)
 
     def path(self, code: str, day: date) -> Iterator[str]:
-        """The unit and all that it stood below on a day."""
+        """Yield the unit and its ancestors as of `day`."""
         yield code
         for since, parent in reversed(self.parents.get(code, [])):
             if since <= day:
@@ -139,7 +139,7 @@ class Count:
         return [person for person in self.people if person.status in statuses]
 
     def values(self, years: list[int], today: date) -> Counter[tuple[str, int, str]]:
-        """By unit, year and what: everything that is not nothing."""
+        """Return the expected non-zero counters, keyed by (unit, year, measure)."""
         found: Counter[tuple[str, int, str]] = Counter()
         for one in (each for person in self.people for each in person.memberships):
             joined_on, home = one.places[0]
@@ -162,7 +162,7 @@ class Count:
 
 
 class Register(RuleBasedStateMachine):
-    """Membership and metrics beside the plain count."""
+    """A state machine that runs membership and metrics alongside the reference model."""
 
     empty: dict[str, Path]
 
@@ -188,7 +188,7 @@ class Register(RuleBasedStateMachine):
         associations=st.lists(st.integers(0, 3), max_size=2),
     )
     def organise(self, branches: list[int], associations: list[int]) -> None:
-        """A random tree: three districts, branches in some, associations and clubs below."""
+        """Load a random tree of three districts, with branches, associations and clubs."""
         edition = [unit("SE", "party", None)]
         edition += [unit(f"d{n}", "district", "SE") for n in range(3)]
         edition += [unit(f"b{n}", "branch", f"d{of}") for n, of in enumerate(branches)]
@@ -228,7 +228,7 @@ class Register(RuleBasedStateMachine):
         person = self.someone(data, "member")
         since, before = person.since, person.last.previous_left_on
         if before is not None:
-            # Nobody leaves twice on one day.
+            # A member cannot leave twice on the same day.
             since = max(since, before + timedelta(days=1))
         if since > self.today:
             return
@@ -244,9 +244,10 @@ class Register(RuleBasedStateMachine):
     def transfer(self, data: st.DataObject) -> None:
         person = self.someone(data, "member")
         day, home = self.some_day(data, person.since), self.some_home(data)
-        # What was done before, in an earlier membership too, is not done again.
-        done = [place for each in person.memberships for place in each.places[1:]]
-        if home == person.last.places[-1][1] or (day, home) in done:
+        # Skip a transfer identical to an earlier one, even from a past membership, because it would
+        # be treated as a replay.
+        earlier_moves = [place for each in person.memberships for place in each.places[1:]]
+        if home == person.last.places[-1][1] or (day, home) in earlier_moves:
             return
         with self.transaction() as session:
             request = TransferRequest(unit=home, on=day)
@@ -298,7 +299,7 @@ class Register(RuleBasedStateMachine):
                 min(each.tasks, key=lambda task: (task.started_on, task.id)).first = True
 
     def reversible_merges(self) -> list[tuple[Person, Person, list[Task]]]:
-        """Those into somebody who has not been merged or erased since."""
+        """Return the merges whose target has not been merged or erased since."""
         there = [person.id for person in self.count.of_status("member", "left")]
         return [merge for merge in self.merges if merge[1].id in there]
 
@@ -368,7 +369,7 @@ class Register(RuleBasedStateMachine):
             void_leave(session, load_tree(session), member, left_on, lambda _: None)
 
     def count_days(self, person: Person) -> None:
-        """The days to each task since the last join, which has changed."""
+        """Recompute each task's days since the join, after the join date has changed."""
         joined_on = person.last.places[0][0]
         for task in person.tasks:
             if task.started_on >= joined_on:
@@ -395,7 +396,8 @@ class Register(RuleBasedStateMachine):
                 request = CorrectionRequest(**right)
                 correct_membership(session, load_tree(session), member, request)
         except Conflict:
-            # A task in the wrong unit, or too much on one day.
+            # The correction conflicts with a task in another unit, or with other changes on the
+            # same day.
             return
         last.places[0] = (day, right["unit"])
         if len(last.places) > 1 and last.places[1][1] == right["unit"]:
@@ -426,7 +428,7 @@ class Register(RuleBasedStateMachine):
 
     @rule()
     def hear_all_again(self) -> None:
-        """Every event comes once more, the last one first."""
+        """Redeliver every event, in reverse order."""
         self.metrics.handle(self.metrics.feeds["membership"].entries[::-1])
 
     @invariant()
@@ -436,7 +438,7 @@ class Register(RuleBasedStateMachine):
         assert self.counted(years) == self.count.values(years, self.today)
 
     def counted(self, years: list[int]) -> Counter[tuple[str, int, str]]:
-        """What metrics counts, stocks summed up to the end of each year."""
+        """Return the actual metrics counters. `members` is cumulative to each year's end."""
         found: Counter[tuple[str, int, str]] = Counter()
         with self.databases["metrics"].read_only() as session:
             for row in session.scalars(select(YearCounter)):
@@ -452,13 +454,13 @@ class Register(RuleBasedStateMachine):
         return data.draw(st.sampled_from(self.homes))
 
     def some_day(self, data: st.DataObject, since: date) -> date:
-        """A day on which something may happen that may not be before `since`."""
+        """Draw a date between `since` and today, at most DAYS days ago."""
         first = max(since, self.today - timedelta(days=DAYS))
         return first + timedelta(days=data.draw(st.integers(0, (self.today - first).days)))
 
     @contextmanager
     def transaction(self) -> Iterator[Session]:
-        """A transaction of membership, whose facts metrics has heard of once it is committed."""
+        """Open a membership transaction, and deliver its events to metrics after the commit."""
         with self.databases["membership"].transaction() as session:
             yield session
         with self.databases["membership"].transaction() as session:
@@ -472,12 +474,12 @@ class Register(RuleBasedStateMachine):
 
 @pytest.fixture(scope="module")
 def empty() -> Iterator[dict[str, Path]]:
-    """A migrated database of each service, made once, to be copied."""
+    """An empty, migrated database file for each service, for test runs to copy."""
     with tempfile.TemporaryDirectory(prefix="samtal-register-") as folder:
         for name in SERVICES:
-            made = Database(f"sqlite:///{folder}/{name}.db", name)
-            migrate.upgrade(made.engine, name)
-            made.close()
+            database = Database(f"sqlite:///{folder}/{name}.db", name)
+            migrate.upgrade(database.engine, name)
+            database.close()
         yield {name: Path(folder) / f"{name}.db" for name in SERVICES}
 
 
@@ -485,7 +487,7 @@ def empty() -> Iterator[dict[str, Path]]:
 @pytest.mark.parametrize(
     "part", [0, *(pytest.param(part, marks=pytest.mark.long) for part in range(1, PARTS))]
 )
-def test_every_counter_is_right_after_every_step(empty: dict[str, Path], part: int) -> None:
+def test_counters_match_reference_model_after_every_step(empty: dict[str, Path], part: int) -> None:
     Register.empty = empty
     run_state_machine_as_test(
         seed(part)(Register),
@@ -493,7 +495,7 @@ def test_every_counter_is_right_after_every_step(empty: dict[str, Path], part: i
             max_examples=examples(RUNS),
             stateful_step_count=STEPS,
             database=None,
-            # Explaining a failure traces every line of every step.
+            # Skip the explain phase, which is slow because it traces every line of every step.
             phases=(Phase.generate, Phase.shrink),
             suppress_health_check=list(HealthCheck),
         ),

@@ -1,4 +1,4 @@
-"""What callers of membership are answered over HTTP, and that bad input leaves nothing behind."""
+"""Tests the member and unit HTTP routes, and that invalid input stores nothing."""
 
 import re
 from collections.abc import Iterator
@@ -25,7 +25,7 @@ ID_OR_TIME = re.compile(r"[0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12}|T\d\d:\d\d
 
 
 def joining(**changes: Any) -> Row:
-    """A body to join with, of somebody else each time."""
+    """Return a join request body for a different person on each call."""
     person = people.somebody()
     body = {
         "unit": "1280",
@@ -38,20 +38,20 @@ def joining(**changes: Any) -> Row:
 
 
 def union(**changes: Any) -> Row:
-    """What somebody tells of their union."""
+    """Return the `union` part of a request body."""
     return {"organisation": "IF Metall", "consent_at": "2024-05-06T10:00:00Z", **changes}
 
 
 @pytest.fixture
 def nothing_happens(membership: Running) -> Iterator[None]:
-    """Inside, no member is stored and nothing published."""
+    """Assert that the test stores no member and publishes no event."""
     before = head(membership), count(membership)
     yield
     assert (head(membership), count(membership)) == before
 
 
 def count(membership: Running) -> int:
-    """How many members there are."""
+    """Return the number of members."""
     seen, cursor = 0, ""
     while True:
         page = membership.call("GET", "membership", f"/members?limit=500{cursor}").json()
@@ -62,13 +62,13 @@ def count(membership: Running) -> int:
 
 
 def joined(membership: Running, **changes: Any) -> Row:
-    """A new member."""
+    """Create a member."""
     status, member = post(membership, "/members", joining(**changes))
     assert status == 201
     return member
 
 
-def test_a_first_start_knows_the_whole_organisation(membership: Running) -> None:
+def test_first_start_loads_whole_organisation(membership: Running) -> None:
     seen: list[Row] = []
     cursor = ""
     while True:
@@ -92,7 +92,7 @@ def test_units_are_listed_by_kind_and_by_parent(membership: Running) -> None:
     assert len(skane["items"]) == 33
 
 
-def test_units_are_read_from_any_unit(membership: Running) -> None:
+def test_district_token_can_read_any_unit(membership: Running) -> None:
     token = membership.token("membership:read", "skane")
 
     answer = membership.call("GET", "membership", "/units/0114", token=token)
@@ -110,21 +110,21 @@ def test_units_are_read_from_any_unit(membership: Running) -> None:
 
 
 @pytest.mark.parametrize("code", ["nowhere", "%00", "%ff", "a%20b", "1280%0a"])
-def test_an_unknown_unit_is_not_found(membership: Running, code: str) -> None:
+def test_unknown_unit_returns_404(membership: Running, code: str) -> None:
     assert membership.call("GET", "membership", f"/units/{code}").status_code == 404
 
 
-def test_a_unit_is_registered_changed_and_closed(membership: Running) -> None:
+def test_unit_can_be_registered_changed_and_closed(membership: Running) -> None:
     body = {"code": "0180-soder", "name": "Söder", "kind": "association", "parent": "0180"}
     first = post(membership, "/units", body)
     again = post(membership, "/units", body)
-    taken = post(membership, "/units", {**body, "name": "Norr"})
+    conflict = post(membership, "/units", {**body, "name": "Norr"})
     patch = {"on": TODAY.isoformat(), "name": "Söders S-förening", "open": False}
     closed, repeated = (
         membership.call("PATCH", "membership", "/units/0180-soder", patch) for _ in range(2)
     )
 
-    assert (first[0], again[0], taken[0]) == (201, 200, 409)
+    assert (first[0], again[0], conflict[0]) == (201, 200, 409)
     assert first[1] == again[1]
     assert closed.json() == repeated.json()
     assert (closed.json()["open"], closed.json()["version"]) == (False, 2)
@@ -138,30 +138,30 @@ def test_branch_cannot_take_codes_of_other_units(membership: Running, code: str)
     assert (response.status_code, set(response.json()["errors"])) == (422, {"code"})
 
 
-def test_a_member_may_join_a_unit_as_soon_as_it_is_there(membership: Running) -> None:
+def test_member_can_join_newly_registered_unit_immediately(membership: Running) -> None:
     token = membership.token("membership:write membership:read", "skane")
     code = f"1281-{uuid4().hex[:8]}"
     body = {"code": code, "name": "Ny", "kind": "association", "parent": "1281"}
 
-    made = membership.call("POST", "membership", "/units", body, token)
+    created = membership.call("POST", "membership", "/units", body, token)
     member = membership.call("POST", "membership", "/members", joining(unit=code), token)
     closing = {"on": TODAY.isoformat(), "open": False}
     closed = membership.call("PATCH", "membership", f"/units/{code}", closing, token)
 
-    assert (made.status_code, member.status_code, closed.status_code) == (201, 201, 409)
+    assert (created.status_code, member.status_code, closed.status_code) == (201, 201, 409)
     assert "1 members" in closed.json()["detail"]
 
 
-def test_a_member_joins_moves_and_leaves(membership: Running) -> None:
+def test_member_can_join_transfer_and_leave(membership: Running) -> None:
     body = joining(id=str(uuid4()), union=union(), interests=["skola"], affiliations=["ssu"])
     first, again = (post(membership, "/members", body) for _ in range(2))
-    taken = post(membership, "/members", {**body, "name": "Other"})
+    conflict = post(membership, "/members", {**body, "name": "Other"})
     path = f"/members/{body['id']}"
     moved = [post(membership, f"{path}/transfer", {"unit": "0114", "on": "2024-08-01"})] * 2
     gone = [post(membership, f"{path}/leave", {"left_on": "2024-09-01", "reason": "unpaid"})] * 2
     other = post(membership, f"{path}/leave", {"left_on": "2024-09-02", "reason": "unpaid"})
 
-    assert (first[0], again[0], taken[0], other[0]) == (201, 200, 409, 409)
+    assert (first[0], again[0], conflict[0], other[0]) == (201, 200, 409, 409)
     assert [status for status, _ in moved + gone] == [200] * 4
     assert membership.call("GET", "membership", path).json() == {
         "id": body["id"],
@@ -181,7 +181,7 @@ def test_a_member_joins_moves_and_leaves(membership: Running) -> None:
     }
 
 
-def test_nothing_personal_is_shown_published_or_logged(membership: Running) -> None:
+def test_responses_events_and_logs_omit_personal_data(membership: Running) -> None:
     member = joined(
         membership,
         name="Sigbritt Hemlig",
@@ -198,9 +198,9 @@ def test_nothing_personal_is_shown_published_or_logged(membership: Running) -> N
         "POST", "membership", "/members", joining(name="Sigbritt Hemlig", email="hemlig")
     ).text
     events = membership.call("GET", "membership", "/events?limit=5000").text
-    said = shown + refused + events + membership.log.read_text(encoding="utf-8")
-    # Any digits may be in these.
-    seen = ID_OR_TIME.sub("", said)
+    output = shown + refused + events + membership.log.read_text(encoding="utf-8")
+    # Strip ids and timestamps, which could contain the secret digits by chance.
+    seen = ID_OR_TIME.sub("", output)
 
     for secret in ("Sigbritt", "emlig", "999 88", "99988", "19711231", "1971-12-31"):
         assert secret not in seen
@@ -221,7 +221,7 @@ def test_members_are_listed_by_unit_and_status(membership: Running) -> None:
     assert {row["id"] for row in first["items"] + rest["items"]} == ids | {gone}
 
 
-def test_who_may_act_in_a_district_acts_there_alone(membership: Running) -> None:
+def test_district_token_is_limited_to_its_district(membership: Running) -> None:
     token = membership.token("membership:write membership:read", "skane")
     here, there = joined(membership), joined(membership, unit="0114")
     leaving = {"left_on": "2024-09-01", "reason": "unpaid"}
@@ -262,7 +262,7 @@ def test_who_may_act_in_a_district_acts_there_alone(membership: Running) -> None
         ("POST", f"/members/{NOBODY}/transfer", "membership:read"),
     ],
 )
-def test_every_route_needs_its_scope(
+def test_every_route_requires_its_scope(
     membership: Running, method: str, path: str, scopes: str
 ) -> None:
     without = membership.http.request(method, membership.url("membership") + path, timeout=90)
@@ -342,7 +342,7 @@ BAD_MEMBERS: list[tuple[str, Any]] = [
 
 
 @pytest.mark.usefixtures("nothing_happens")
-def test_every_bad_field_of_a_join_is_named_alone_and_in_a_batch(membership: Running) -> None:
+def test_invalid_join_field_is_named_singly_and_in_batch(membership: Running) -> None:
     for field, value in BAD_MEMBERS:
         status, problem = post(membership, "/members", joining(**{field: value}))
         assert (field, status) == (field, 422)
@@ -356,7 +356,7 @@ def test_every_bad_field_of_a_join_is_named_alone_and_in_a_batch(membership: Run
 
 
 @pytest.mark.usefixtures("nothing_happens")
-def test_every_missing_field_of_a_join_is_named(membership: Running) -> None:
+def test_missing_join_fields_are_all_named(membership: Running) -> None:
     status, problem = post(membership, "/members", {})
 
     assert status == 422
@@ -379,7 +379,7 @@ def test_every_missing_field_of_a_join_is_named(membership: Running) -> None:
         ("transfer", {"unit": 1280, "on": "2024-09-01"}, {"unit"}),
     ],
 )
-def test_a_bad_leave_or_transfer_names_the_field(
+def test_invalid_leave_or_transfer_names_the_field(
     membership: Running, path: str, body: Row, fields: set[str]
 ) -> None:
     member = joined(membership)
@@ -391,7 +391,7 @@ def test_a_bad_leave_or_transfer_names_the_field(
     assert stored == member
 
 
-def test_who_is_not_there_is_not_found(membership: Running) -> None:
+def test_unknown_id_returns_404(membership: Running) -> None:
     path = f"/members/{uuid4()}"
 
     assert membership.call("GET", "membership", path).status_code == 404
@@ -421,7 +421,7 @@ BAD_UNITS: list[tuple[Row, set[str]]] = [
 
 @pytest.mark.parametrize(("changes", "fields"), BAD_UNITS)
 @pytest.mark.usefixtures("nothing_happens")
-def test_a_bad_unit_names_the_field(membership: Running, changes: Row, fields: set[str]) -> None:
+def test_invalid_unit_names_the_field(membership: Running, changes: Row, fields: set[str]) -> None:
     good = {"code": "1280-by", "name": "By", "kind": "association", "parent": "1280"}
 
     status, problem = post(membership, "/units", {**good, **changes} if changes else {})
@@ -444,7 +444,7 @@ def test_a_bad_unit_names_the_field(membership: Running, changes: Row, fields: s
     ],
 )
 @pytest.mark.usefixtures("nothing_happens")
-def test_a_bad_change_of_a_unit_names_the_field(
+def test_invalid_unit_change_names_the_field(
     membership: Running, body: Row, fields: set[str]
 ) -> None:
     answer = membership.call("PATCH", "membership", "/units/1280", body)
@@ -453,7 +453,7 @@ def test_a_bad_change_of_a_unit_names_the_field(
 
 
 @pytest.mark.usefixtures("nothing_happens")
-def test_a_bad_edition_is_refused_whole_over_http(membership: Running) -> None:
+def test_invalid_edition_is_rejected_entirely(membership: Running) -> None:
     units = [asdict(unit) for unit in reference_units()]
     without = [row for row in units if row["code"] != "1280"]
     many = [{"code": f"u{number}", "name": "U", "kind": "branch"} for number in range(5001)]
@@ -468,7 +468,7 @@ def test_a_bad_edition_is_refused_whole_over_http(membership: Running) -> None:
     assert set(refused[2][1]["errors"]) == {"units.0.name"}
 
 
-def test_a_batch_of_a_thousand_is_answered_and_again_as_there(membership: Running) -> None:
+def test_batch_of_1000_is_created_and_replay_reports_existing(membership: Running) -> None:
     items = [joining(id=str(uuid4()), interests=["skola"], union=union()) for _ in range(1000)]
     first = post(membership, "/members/batch", {"items": items})[1]
     again = post(membership, "/members/batch", {"items": items})[1]
@@ -478,7 +478,7 @@ def test_a_batch_of_a_thousand_is_answered_and_again_as_there(membership: Runnin
 
 
 @pytest.mark.usefixtures("nothing_happens")
-def test_a_batch_of_1001_or_of_none_objects_stores_nothing(membership: Running) -> None:
+def test_oversized_malformed_or_out_of_scope_batch_stores_nothing(membership: Running) -> None:
     too_many = post(membership, "/members/batch", {"items": [joining()] * 1001})
     odd = post(membership, "/members/batch", {"items": [7, None, [], "x"]})
     token = membership.token("membership:write", "skane")
@@ -501,19 +501,19 @@ def test_a_batch_of_1001_or_of_none_objects_stores_nothing(membership: Running) 
         "/members?cursor=WyJ4Il0",
     ],
 )
-def test_a_bad_query_is_refused(membership: Running, path: str) -> None:
+def test_invalid_query_is_rejected(membership: Running, path: str) -> None:
     assert membership.call("GET", "membership", path).status_code == 422
 
 
-def test_what_was_accepted_is_there_after_a_kill(tmp_path: Any) -> None:
+def test_accepted_member_survives_process_kill(tmp_path: Any) -> None:
     before = fork_server.start(["membership"], tmp_path)
     try:
         member = joined(before)
         before.kill()
         after = fork_server.start(["membership"], tmp_path, ports=before.ports)
         try:
-            found = after.call("GET", "membership", f"/members/{member['id']}").json()
-            assert found == member
+            stored = after.call("GET", "membership", f"/members/{member['id']}").json()
+            assert stored == member
             assert head(after) == 323
             assert after.stop() == 0
         finally:

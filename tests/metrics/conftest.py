@@ -1,4 +1,4 @@
-"""Metrics' rules are tested with a plain session, without a broker."""
+"""Fixtures for testing the metrics service against a database, without a broker."""
 
 from collections.abc import Iterator
 from pathlib import Path
@@ -14,7 +14,7 @@ from tests.servers import PostgresServer
 
 @pytest.fixture
 def database(tmp_path: Path) -> Iterator[Database]:
-    """An empty, migrated database of metrics."""
+    """An empty, migrated metrics database."""
     made = new_database(f"sqlite:///{tmp_path}/metrics.db", "metrics")
     yield made
     made.close()
@@ -22,14 +22,14 @@ def database(tmp_path: Path) -> Iterator[Database]:
 
 @pytest.fixture
 def metrics(tmp_path: Path) -> Iterator[Metrics]:
-    """Metrics that knows the units of `telling`."""
-    found = knowing(tmp_path)
-    yield found
-    found.database.close()
+    """A metrics service on SQLite with the test units registered."""
+    service = knowing(tmp_path)
+    yield service
+    service.database.close()
 
 
 @pytest.fixture
 def postgresql(databases: PostgresServer) -> Iterator[Metrics]:
-    """The same on a real server."""
-    with on_postgresql(databases) as found:
-        yield found
+    """A metrics service on PostgreSQL with the test units registered."""
+    with on_postgresql(databases) as service:
+        yield service

@@ -1,4 +1,4 @@
-"""Metrics' own handlers over feeds in memory: what is counted, without a service or a broker."""
+"""Runs the metrics handlers over in-memory feeds, without a running service or broker."""
 
 from collections.abc import Callable, Collection, Iterable, Sequence
 from typing import Any
@@ -21,7 +21,7 @@ from services.metrics.service import MetricsService
 
 
 class MemoryFeed:
-    """A producer's feed; `before_read` is called with the position that is asked for."""
+    """An in-memory event feed. Each read first calls `before_read` with its position."""
 
     def __init__(self, source: str) -> None:
         self.source = source
@@ -31,7 +31,7 @@ class MemoryFeed:
         self.before_read: Callable[[int], object] = lambda _: None
 
     def publish(self, name: str, data: dict[str, Any]) -> None:
-        """One more event of version 1."""
+        """Append a version 1 event to the feed."""
         position, event_id = len(self.entries) + 1, uuid4()
         body = orjson.dumps(
             {
@@ -47,15 +47,15 @@ class MemoryFeed:
         self.entries.append(Entry(position, event_id, name, body, self.epoch))
 
     def read(self, after: int, limit: int, names: Collection[str] | None = None) -> Page:
-        """As Feed.read."""
+        """Return a page of events after the given position, like `Feed.read`."""
         self.before_read(after)
         page = self.entries[after : after + limit]
-        wanted = [entry for entry in page if names is None or entry.name in names]
-        return Page(wanted, after + len(page), len(self.entries), self.epoch, 0)
+        matching = [entry for entry in page if names is None or entry.name in names]
+        return Page(matching, after + len(page), len(self.entries), self.epoch, 0)
 
 
 class Metrics:
-    """The live subscription of metrics on one database, and the feeds that it hears of."""
+    """The metrics event handlers, connected to one database and in-memory feeds."""
 
     def __init__(self, database: Database) -> None:
         self.database = database
@@ -67,7 +67,7 @@ class Metrics:
         self.delivered = dict.fromkeys(self.feeds, 0)
 
     def deliver(self, limit: int = 10**9) -> None:
-        """Handle live what is published and was not delivered yet, at most `limit` of each."""
+        """Handle the undelivered events, at most `limit` from each feed."""
         for name, feed in self.feeds.items():
             after = self.delivered[name]
             news = feed.entries[after : after + limit]
@@ -75,16 +75,16 @@ class Metrics:
             self.delivered[name] = after + len(news)
 
     def handle(self, entries: Sequence[Entry]) -> None:
-        """Handle live, in batches."""
+        """Pass the entries to the subscription in batches of 500."""
         for start in range(0, len(entries), 500):
             self.subscription.process([entry.body for entry in entries[start : start + 500]])
 
     def plan(self) -> Plan:
-        """What a rebuild of all that is counted takes."""
+        """Return the plan for rebuilding all counter tables."""
         return Plan(self.subscription, self.feeds, REBUILT_TABLES)
 
     def failing_once(self, event_type: str, error: Exception) -> Handler:
-        """From now on the handler of a type fails; what it was before is answered."""
+        """Replace an event type's handler with one that raises `error`. Returns the original."""
         before = self.subscription.handlers[event_type]
 
         def fail(_session: Session, _events: list[Event]) -> None:
@@ -95,7 +95,7 @@ class Metrics:
 
 
 def subscriptions(service: MetricsService) -> Iterable[tuple[Handle, Subscribe]]:
-    """The service's handlers, as methods of `service`, with the types that they are for."""
+    """Yield each event handler method of `service` with its `Subscribe` entrypoint."""
     for name in dir(type(service)):
         function = getattr(type(service), name)
         for entrypoint in getattr(function, ENTRYPOINT_EXTENSIONS_ATTR, ()):
@@ -104,11 +104,11 @@ def subscriptions(service: MetricsService) -> Iterable[tuple[Handle, Subscribe]]
 
 
 def rows(database: Database, *models: type[Base]) -> dict[str, list[tuple[Any, ...]]]:
-    """Every row of what is counted and marked, sorted.
+    """Return the sorted rows of each table, by default all counters and handled marks.
 
-    Without rows of zeros: they tell nothing, and depend on what came together in a batch.
+    Rows of zeros are omitted, because their presence depends on how events were batched.
     """
-    found = {}
+    rows_by_table = {}
     with database.read_only() as session:
         for model in models or (*REBUILT_TABLES, Handled):
             table = model.__table__
@@ -118,5 +118,5 @@ def rows(database: Database, *models: type[Base]) -> dict[str, list[tuple[Any, .
                 query = query.where(
                     or_(*(table.c[n] != 0 for n in ("value", "own") if n in table.c))
                 )
-            found[model.__tablename__] = [tuple(row) for row in session.execute(query)]
-    return found
+            rows_by_table[model.__tablename__] = [tuple(row) for row in session.execute(query)]
+    return rows_by_table

@@ -1,6 +1,6 @@
-"""Draws the README's picture of the goal board: `python -m tests.metrics.picture ADDRESS`.
+"""Takes the README's goal board screenshot: `python -m tests.metrics.picture ADDRESS`.
 
-The address is that of a running board with its token, as `samtal demo` prints it.
+ADDRESS is the URL of a running board including its token, as printed by `samtal demo`.
 """
 
 import struct
@@ -18,23 +18,23 @@ PICTURE = PROJECT / "docs" / "images" / "board.png"
 SIZE = ViewportSize(width=1100, height=760)
 
 NOTE = b"tEXtVersion\0"
-"""What begins a PNG's note of the version that it shows."""
+"""The prefix of the PNG text chunk that records the Samtal version."""
 
 
 def draw(browser: Browser, board: str, file: Path) -> None:
-    """Save the board as an English browser shows it, with a note of the version."""
+    """Save a screenshot of the board in English, with the version in the PNG metadata."""
     context = browser.new_context(viewport=SIZE, locale="en-GB", color_scheme="light")
     page = context.new_page()
     page.goto(board)
     expect(page.locator("#trend svg").first).to_be_visible(timeout=90_000)
     expect(page.locator("#map svg path").first).to_be_visible(timeout=90_000)
-    # The small lines beside the goals come last.
+    # The sparklines next to the goals load last.
     page.wait_for_load_state("networkidle", timeout=90_000)
     png = page.screenshot(animations="disabled")
     context.close()
     note = NOTE + metadata.version("samtal").encode()
     chunk = struct.pack(">I", len(note) - 4) + note + struct.pack(">I", zlib.crc32(note))
-    # Before the last chunk, which is 12 bytes long.
+    # Insert the version chunk before the final IEND chunk, which is 12 bytes long.
     file.write_bytes(png[:-12] + chunk + png[-12:])
 
 

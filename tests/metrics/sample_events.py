@@ -1,4 +1,4 @@
-"""A few units of each kind, and membership telling metrics of what happens there."""
+"""A small test organisation, and helpers that publish events to the metrics service."""
 
 from collections import defaultdict
 from collections.abc import Callable, Iterator, Mapping, Sequence
@@ -38,41 +38,41 @@ ELSEWHERE = {
     "policy": "campaign",
     "year": "campaign",
 }
-"""By the first word of what is told who tells it; the rest is membership's."""
+"""Maps an event name's first word to its source service. The default is membership."""
 
 Told = tuple[str, dict[str, Any]]
 
 
 def made(folder: str | Path) -> Metrics:
-    """Metrics on a database of its own, that knows no unit yet."""
+    """Create a metrics service with its own database and no units."""
     database = new_database(f"sqlite:///{folder}/metrics.db", "metrics")
     return Metrics(database)
 
 
 def knowing(folder: str | Path) -> Metrics:
-    """Metrics on a database of its own, that knows the units."""
-    found = made(folder)
-    tell(found, *(registered(code) for code in UNITS))
-    return found
+    """Create a metrics service with its own database and the test units registered."""
+    result = made(folder)
+    tell(result, *(registered(code) for code in UNITS))
+    return result
 
 
 def registered(code: str, version: int = 1, **changes: Any) -> Told:
-    """A unit, as membership tells of it."""
+    """Publish a `unit_registered` event."""
     kind, parent = UNITS[code]
-    known = {"code": code, "name": code, "kind": kind, "parent": parent, "population": None}
+    base = {"code": code, "name": code, "kind": kind, "parent": parent, "population": None}
     place = {"open": True, "version": version, "valid_from": "1900-01-01"}
-    return "unit_registered" if version == 1 else "unit_changed", {**known, **place, **changes}
+    return "unit_registered" if version == 1 else "unit_changed", {**base, **place, **changes}
 
 
 def published(metrics: Metrics, told: Told) -> Entry:
-    """What is told, in the feed of the service that tells it."""
+    """Publish the event to its source service's feed and return the feed entry."""
     feed = metrics.feeds[ELSEWHERE.get(told[0].split("_")[0], "membership")]
     feed.publish(*told)
     return feed.entries[-1]
 
 
 def tell(metrics: Metrics, *told: Told) -> None:
-    """Publish these and handle them, each in a batch of its own."""
+    """Publish and handle the events, each in its own batch."""
     for each in told:
         metrics.handle([published(metrics, each)])
 
@@ -80,7 +80,7 @@ def tell(metrics: Metrics, *told: Told) -> None:
 def board(
     metrics: Metrics, unit: str, year: int = 2026, today: date = TODAY
 ) -> dict[str, GoalResponse]:
-    """The goals of a unit by key."""
+    """Return the unit's goals by key."""
     with metrics.database.read_only() as session:
         reader = GoalReader(session, units.load_tree(session), Period(year, today))
         return {goal.key: goal for goal in reader.board(unit).goals}
@@ -88,19 +88,22 @@ def board(
 
 @st.composite
 def organisations(draw: st.DrawFn, *, closing: bool = True) -> list[Told]:
-    """The units, one of which may move, and one with `closing` be closed."""
-    told = [registered(code) for code in UNITS]
+    """Generate the unit events, possibly with a move.
+
+    If `closing` is set, one unit may also be closed.
+    """
+    events = [registered(code) for code in UNITS]
     if draw(st.booleans()):
         on = str(draw(st.sampled_from(DAYS)))
-        told.append(registered("1001", 2, parent="south", valid_from=on))
+        events.append(registered("1001", 2, parent="south", valid_from=on))
     if closing and draw(st.booleans()):
         on = str(draw(st.sampled_from(DAYS)))
-        told.append(registered("1002", 2, open=False, valid_from=on))
-    return told
+        events.append(registered("1002", 2, open=False, valid_from=on))
+    return events
 
 
 def hear(metrics: Metrics, told: Sequence[Told], again: Sequence[int], batch: int) -> None:
-    """Handle these in batches, and then some of them, by their places, once more."""
+    """Handle the events in batches, then redeliver those at the indexes in `again`."""
     entries = [published(metrics, each) for each in told]
     entries += [entries[at] for at in again]
     for start in range(0, len(entries), batch):
@@ -110,9 +113,9 @@ def hear(metrics: Metrics, told: Sequence[Told], again: Sequence[int], batch: in
 def summed(
     told: Sequence[Told], own: Mapping[tuple[str, str], int], day: date
 ) -> dict[tuple[str, str], int]:
-    """By unit and measure what they and all below them have on a day, straight from the rule.
+    """Return the expected subtree totals on `day`, by unit and measure.
 
-    `own` is what units would have by themselves, were none of them ever closed.
+    `own` holds each unit's own amounts. The amounts of units closed by `day` are dropped.
     """
     changes = [
         data
@@ -122,23 +125,23 @@ def summed(
     parents = {code: parent for code, (_, parent) in UNITS.items()}
     parents |= {data["code"]: data["parent"] for data in changes}
     closed = {data["code"] for data in changes if not data["open"]}
-    found: dict[tuple[str, str], int] = defaultdict(int)
+    result: dict[tuple[str, str], int] = defaultdict(int)
     for (unit, measure), amount in own.items():
         at: str | None = None if unit in closed else unit
         while at is not None:
-            found[at, measure] += amount
+            result[at, measure] += amount
             at = parents[at]
-    return {key: amount for key, amount in found.items() if amount}
+    return {key: amount for key, amount in result.items() if amount}
 
 
 def counted(metrics: Metrics, prefixes: tuple[str, ...], day: date) -> dict[tuple[str, str], int]:
-    """By unit and measure what is counted on a day, of the measures that begin so."""
+    """Return the non-zero counters on `day` whose measure starts with one of `prefixes`."""
     with metrics.database.read_only() as session:
         reader = GoalReader(session, units.load_tree(session), Period(day.year, day))
-        found = reader.measures(list(UNITS))
+        result = reader.measures(list(UNITS))
     return {
         (unit, measure): amount
-        for unit, measures in found.items()
+        for unit, measures in result.items()
         for measure, amount in measures.items()
         if measure.startswith(prefixes) and amount
     }
@@ -146,17 +149,17 @@ def counted(metrics: Metrics, prefixes: tuple[str, ...], day: date) -> dict[tupl
 
 @contextmanager
 def on_postgresql(server: PostgresServer) -> Iterator[Metrics]:
-    """Metrics that knows the units, on a real server."""
+    """Yield a metrics service on PostgreSQL with the test units registered."""
     name = f"told_{uuid4().hex[:12]}"
     database = new_database(copied(server, name, "metrics"), "metrics")
-    found = Metrics(database)
-    tell(found, *(registered(code) for code in UNITS))
-    yield found
+    result = Metrics(database)
+    tell(result, *(registered(code) for code in UNITS))
+    yield result
     database.close()
 
 
 def handling(metrics: Metrics, told: Told) -> Callable[[Session], Any]:
-    """The work of handling one event, in a transaction of one's own."""
+    """Publish the event and return a function that handles it in a given session."""
     message = metrics.subscription.read(published(metrics, told).body)
     assert isinstance(message, Event)
     handler = metrics.subscription.handlers[message.type]

@@ -1,4 +1,4 @@
-"""Finds names in PromQL expressions that no service exports."""
+"""Finds metric and label names in PromQL expressions that no service exports."""
 
 import re
 from collections.abc import Iterator
@@ -18,7 +18,7 @@ LABEL = re.compile(r'(\w+)\s*(?:=~|!~|!=|=)\s*"')
 
 
 def unknown_names(expression: str) -> Iterator[str]:
-    """The series and labels that do not exist."""
+    """Yield the series and labels in the expression that are not exported."""
     labels_of = EXTERNAL_LABELS | {
         name: set(metric.labels) for metric in metrics() for name in metric.series
     }

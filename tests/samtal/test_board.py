@@ -1,4 +1,4 @@
-"""The goal board in the terminal: 80 columns, colours for eyes alone, numbers for programs."""
+"""Tests the terminal goal board: layout, colours, CSV output and watch mode."""
 
 import csv
 import io
@@ -37,7 +37,7 @@ ANSWER = {"unit": "SE", "name": "Partiet", "year": 2027, "as_of": "2027-11-24"}
 
 @pytest.fixture
 def running(embedded: System) -> Running:
-    """What the board is made of."""
+    """The running metrics service."""
     return embedded.running["metrics"]
 
 
@@ -47,14 +47,14 @@ def printed(width: int, goals: list[dict[str, Any]]) -> list[str]:
     return file.getvalue().splitlines()
 
 
-def test_a_goal_is_one_line_of_80_columns() -> None:
+def test_each_goal_fits_on_one_80_column_line() -> None:
     longest = [{**GOAL, "key": key} for key in GOALS]
     lines = printed(80, longest)
     assert len([line for line in lines if "162" in line and "▼ behind" in line]) == len(GOALS)
     assert max(map(len, lines)) <= 80
 
 
-def test_a_wide_terminal_tells_the_pace_too() -> None:
+def test_wide_terminal_also_shows_pace() -> None:
     (line,) = [line for line in printed(140, [GOAL]) if "Conversations" in line]
     assert re.search(r"▼ behind +by 17.655, needs 1.004 a day", line)
     assert "heads for 190" in line
@@ -68,19 +68,19 @@ def test_a_wide_terminal_tells_the_pace_too() -> None:
         ({"status": "missed", "kind": "ceiling", "value": 2, "target": 1, "gap": -1.01}, "by 1"),
     ],
 )
-def test_met_and_missed_are_measured_from_the_target(change: dict[str, Any], ending: str) -> None:
+def test_met_and_missed_goals_show_gap_to_target(change: dict[str, Any], ending: str) -> None:
     goal = {**GOAL, "rate_needed": None, "forecast": None, **change}
     (line,) = [line for line in printed(140, [goal]) if "Conversations" in line]
     assert line.rstrip().endswith(ending)
 
 
 @pytest.mark.parametrize(("status", "shown"), [("behind", "30 / over 30"), ("met", "30 / 30")])
-def test_a_target_that_must_be_exceeded_says_so_at_a_tie(status: str, shown: str) -> None:
+def test_unmet_goal_equal_to_target_is_labelled_over(status: str, shown: str) -> None:
     goal = {**GOAL, "value": 30, "target": 30, "status": status}
     assert shown in "".join(printed(80, [goal]))
 
 
-def test_every_goal_has_a_name() -> None:
+def test_every_goal_has_display_name() -> None:
     assert set(GOALS) <= set(GOAL_NAMES)
 
 
@@ -97,7 +97,7 @@ def test_every_goal_has_a_name() -> None:
         ({"target": 0}, ""),
     ],
 )
-def test_a_bar_ends_at_the_target(change: dict[str, Any], expected: str) -> None:
+def test_bar_is_scaled_to_target(change: dict[str, Any], expected: str) -> None:
     assert bar({**GOAL, **change}) == expected
 
 
@@ -105,23 +105,23 @@ def samtal(running: Running, *arguments: str, ok: bool = True) -> subprocess.Com
     return fork_server.samtal(arguments, Path(running.env["SAMTAL_HOME"]), running.env, ok=ok)
 
 
-def test_as_csv_the_numbers_are_the_servers_own(running: Running) -> None:
+def test_csv_output_matches_api_response(running: Running) -> None:
     rows = list(csv.DictReader(io.StringIO(samtal(running, "goals", "--csv").stdout)))
-    answer = running.call("GET", "metrics", "/goals").json()
-    assert [row["key"] for row in rows] == [goal["key"] for goal in answer["goals"]]
-    assert {row["as_of"] for row in rows} == {answer["as_of"]}
+    response = running.call("GET", "metrics", "/goals").json()
+    assert [row["key"] for row in rows] == [goal["key"] for goal in response["goals"]]
+    assert {row["as_of"] for row in rows} == {response["as_of"]}
     recruited = next(row for row in rows if row["key"] == "members_recruited")
     assert (recruited["target"], recruited["local_target"]) == ("10000", "")
 
 
-def test_without_a_terminal_there_are_no_colours_and_nothing_to_watch(running: Running) -> None:
+def test_non_terminal_output_has_no_colours_or_watch_mode(running: Running) -> None:
     assert "\x1b" not in samtal(running, "goals").stdout
     assert "needs a terminal" in samtal(running, "goals", "--watch", ok=False).stderr
 
 
-def test_what_is_watched_follows_the_events(running: Running) -> None:
+def test_watch_mode_shows_new_conversations(running: Running) -> None:
     ours, theirs = pty.openpty()
-    # Tests that run in the background of a shell inherit that SIGINT is ignored.
+    # Restore the default SIGINT handler, because a shell's background jobs ignore the signal.
     command = ["env", "--default-signal=INT", sys.executable]
     command += ["-m", "samtal", "goals", "--watch", "--unit", "2523"]
     env = {**running.env, "TERM": "xterm", "COLUMNS": "80"}
@@ -141,10 +141,10 @@ def test_what_is_watched_follows_the_events(running: Running) -> None:
         before = running.call("GET", "metrics", "/goals?unit=2523").json()
         held = next(goal["value"] for goal in before["goals"] if goal["key"] == "conversations")
         report = {"id": str(uuid4()), "unit": "2523", "arena": "door", "count": 437 - held}
-        answer = running.call(
+        response = running.call(
             "POST", "campaign", "/conversations", {**report, "held_on": before["as_of"]}
         )
-        assert answer.status_code == 201
+        assert response.status_code == 201
         eventually(lambda: shows("437"), "the new number is shown")
         watching.send_signal(signal.SIGINT)
         eventually(lambda: not shows("\0") and watching.poll() is not None, "the command ends")

@@ -1,4 +1,4 @@
-"""How long the commands wait for a service that does not answer."""
+"""Tests how the CLI's HTTP client retries an unreachable service."""
 
 import time
 from collections.abc import Iterator
@@ -17,7 +17,7 @@ from tests.servers import free_ports
 
 
 class Answering(BaseHTTPRequestHandler):
-    """Answers whatever it is asked."""
+    """Responds to every GET request with an empty JSON object."""
 
     def do_GET(self) -> None:
         self.send_response(200)
@@ -25,11 +25,14 @@ class Answering(BaseHTTPRequestHandler):
         self.wfile.write(b"{}")
 
     def log_message(self, *_: object) -> None:
-        """Nothing."""
+        """Suppress request logging."""
 
 
 class Metrics:
-    """Up or down, while a command pauses `slept` seconds at a time; no pause is really made."""
+    """A fake metrics service that records the client's retry delays instead of sleeping.
+
+    The service starts after `back_after` delays.
+    """
 
     def __init__(self, port: int) -> None:
         self.port, self.slept, self.back_after = port, list[float](), 0
@@ -66,15 +69,13 @@ def client(metrics: Metrics) -> Client:
     return Client(config.load(), ["metrics:read"])
 
 
-def test_a_service_that_never_answered_is_reported_at_once(
-    client: Client, metrics: Metrics
-) -> None:
+def test_never_reached_service_fails_fast(client: Client, metrics: Metrics) -> None:
     with pytest.raises(Unreachable, match="Start it with: samtal run metrics"):
         client.get("metrics", "/goals")
     assert sum(metrics.slept) < 0.5
 
 
-def test_a_service_that_answered_before_is_retried(client: Client, metrics: Metrics) -> None:
+def test_previously_reached_service_is_retried(client: Client, metrics: Metrics) -> None:
     with metrics.up():
         client.get("metrics", "/goals")
     metrics.back_after = 4
@@ -82,9 +83,7 @@ def test_a_service_that_answered_before_is_retried(client: Client, metrics: Metr
     assert metrics.slept == list(RETRY_DELAYS_SECONDS[:4])
 
 
-def test_a_service_that_stays_away_is_reported_after_the_last_retry(
-    client: Client, metrics: Metrics
-) -> None:
+def test_unreachable_is_raised_after_last_retry(client: Client, metrics: Metrics) -> None:
     with metrics.up():
         client.get("metrics", "/goals")
     with pytest.raises(Unreachable):

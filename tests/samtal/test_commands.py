@@ -1,4 +1,4 @@
-"""The other commands, as their users run them."""
+"""End-to-end tests of the `samtal` commands that have no test module of their own."""
 
 import csv
 import json
@@ -27,7 +27,7 @@ from tests.servers import free_ports
 
 @pytest.fixture(scope="module")
 def running(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Running]:
-    """All services, embedded."""
+    """All services, running in embedded mode."""
     running = fork_server.start(SERVICES, tmp_path_factory.mktemp("commands"))
     yield running
     running.close()
@@ -40,9 +40,9 @@ def samtal(
     return fork_server.samtal(arguments, home, running.env, ok=ok)
 
 
-def test_an_invitation_works_until_it_is_withdrawn(running: Running) -> None:
-    done = samtal(running, "invite", "--unit", "1280", "--address", "https://samtal.example/")
-    address, key = done.stdout.strip().split("/#k=")
+def test_invitation_works_until_revoked(running: Running) -> None:
+    result = samtal(running, "invite", "--unit", "1280", "--address", "https://samtal.example/")
+    address, key = result.stdout.strip().split("/#k=")
 
     device_id = str(uuid4())
 
@@ -53,11 +53,11 @@ def test_an_invitation_works_until_it_is_withdrawn(running: Running) -> None:
         return f"{preview['unit_name']} {preview['state']}"
 
     assert (address, state()) == ("https://samtal.example", "Malmö open")
-    samtal(running, "invite", "--revoke", done.stderr.split()[-1])
+    samtal(running, "invite", "--revoke", result.stderr.split()[-1])
     assert state() == "Malmö revoked"
 
 
-def test_every_member_who_is_asked_gets_a_link(running: Running) -> None:
+def test_consultation_links_cover_all_members_except_protected_identities(running: Running) -> None:
     common = {"unit": "0126", "joined_on": "2026-01-02", "source": "digital"}
     for changes in (
         {"name": "Åsa Öberg", "email": "asa@example.se"},
@@ -69,22 +69,22 @@ def test_every_member_who_is_asked_gets_a_link(running: Running) -> None:
     times = {"opens_at": now, "closes_at": now + timedelta(days=1)}
     question = {"unit": "0126", "question": "Vilket?", "options": ["A", "B"]}
     question |= {name: clock.rfc3339(time) for name, time in times.items()}
-    asked = running.call("POST", "campaign", "/consultations", question).json()["id"]
+    consultation_id = running.call("POST", "campaign", "/consultations", question).json()["id"]
 
-    command = ("consultation-links", asked)
-    done = samtal(running, *command, "--address", "https://samtal.example/")
-    rows = list(csv.DictReader(done.stdout.splitlines()))
+    command = ("consultation-links", consultation_id)
+    result = samtal(running, *command, "--address", "https://samtal.example/")
+    rows = list(csv.DictReader(result.stdout.splitlines()))
     assert {(row["name"], row["email"]) for row in rows} == {
         ("Åsa Öberg", "asa@example.se"),
         ("Bo Ek", ""),
     }
-    assert "protected identity, who got no link: 1" in done.stderr
+    assert "protected identity, who got no link: 1" in result.stderr
     assert len({row["link"] for row in rows}) == 2
     page, key = rows[0]["link"].split("#r=")
     assert page == "https://samtal.example/svara"
     assert running.call("POST", "access", "/consultation-links/token", {"key": key}).ok
 
-    withdrawal = f"/consultations/{asked}/withdraw"
+    withdrawal = f"/consultations/{consultation_id}/withdraw"
     assert running.call("POST", "campaign", withdrawal, {"reason": "Fel fråga."}).ok
     assert "is withdrawn" in samtal(running, *command, ok=False).stderr
 
@@ -101,8 +101,8 @@ def count(running: Running, unit: str, goal: str = "conversations") -> int:
     return int(board["value"])
 
 
-def test_the_help_lists_every_command_and_loads_none(tmp_path: Path) -> None:
-    done = subprocess.run(
+def test_help_lists_all_commands_without_importing_them(tmp_path: Path) -> None:
+    result = subprocess.run(
         [sys.executable, "-X", "importtime", "-m", "samtal", "--help"],
         env=process.environment(tmp_path, {}, {}),
         cwd=process.PROJECT,
@@ -111,56 +111,58 @@ def test_the_help_lists_every_command_and_loads_none(tmp_path: Path) -> None:
         check=True,
     )
     for name, sentence in COMMANDS.items():
-        assert re.search(rf"^  {name} +{sentence}$", done.stdout, re.MULTILINE), name
+        assert re.search(rf"^  {name} +{sentence}$", result.stdout, re.MULTILINE), name
         assert cli.get_command(click.Context(cli), name)
-    assert "samtal.main" in done.stderr
-    assert "samtal.doctor" not in done.stderr
+    assert "samtal.main" in result.stderr
+    assert "samtal.doctor" not in result.stderr
 
 
 @pytest.mark.parametrize("old", RENAMED)
-def test_an_old_name_still_works_and_names_the_new_one(old: str) -> None:
+def test_deprecated_command_name_works_and_prints_warning(old: str) -> None:
     result = CliRunner().invoke(cli, [old, "--help"])
     assert result.exit_code == 0
     assert result.stderr == f"samtal {old} is deprecated. Use: samtal {RENAMED[old]}\n"
     assert f"\n  {old} " not in CliRunner().invoke(cli, ["--help"]).stdout
 
 
-def test_every_row_is_answered_and_again_changes_nothing(running: Running, tmp_path: Path) -> None:
+def test_conversation_import_reports_rejects_and_is_idempotent(
+    running: Running, tmp_path: Path
+) -> None:
     rows = [f"{uuid4()};0114;door;2026-03-0{n % 9 + 1};2;vård|skola" for n in range(1500)]
     rows[700] = f"{uuid4()};0114;door;2026-02-30;2;"
     rows[1200] = "=1;0114;door;2026-03-01;two;"
     file, rejects = conversations(tmp_path, *rows), tmp_path / "rejects.csv"
     for summary in ("1498 created, 0 exists", "0 created, 1498 exists"):
         arguments = ("import", "conversations", file, "--rejects", str(rejects))
-        done = samtal(running, *arguments, ok=False)
-        assert f"{summary}, 2 rejected" in done.stdout
-        with rejects.open(encoding="utf-8-sig", newline="") as kept:
-            found = list(csv.DictReader(kept))
-        assert [row["id"] for row in found] == [rows[700].split(";")[0], "'=1"]
-        assert found[0]["problem"] == "held_on: There is no such day."
-        assert found[1]["problem"] == "count: Not a whole number."
+        result = samtal(running, *arguments, ok=False)
+        assert f"{summary}, 2 rejected" in result.stdout
+        with rejects.open(encoding="utf-8-sig", newline="") as rejects_csv:
+            parsed = list(csv.DictReader(rejects_csv))
+        assert [row["id"] for row in parsed] == [rows[700].split(";")[0], "'=1"]
+        assert parsed[0]["problem"] == "held_on: There is no such day."
+        assert parsed[1]["problem"] == "count: Not a whole number."
     eventually(lambda: count(running, "0114") == 2996, "all are counted, once")
 
 
-def test_the_rejects_never_overwrite_what_is_imported(running: Running, tmp_path: Path) -> None:
+def test_rejects_file_cannot_overwrite_imported_file(running: Running, tmp_path: Path) -> None:
     file = conversations(tmp_path, f"{uuid4()};0115;door;2026-03-01;2;")
     before = Path(file).read_bytes()
-    done = samtal(running, "import", "conversations", file, "--rejects", file, ok=False)
-    assert "would overwrite" in done.stderr
+    result = samtal(running, "import", "conversations", file, "--rejects", file, ok=False)
+    assert "would overwrite" in result.stderr
     assert Path(file).read_bytes() == before
 
 
-def test_an_unknown_column_is_refused_before_anything_is_sent(
+def test_unknown_column_is_refused_before_any_row_is_imported(
     running: Running, tmp_path: Path
 ) -> None:
     path = tmp_path / "conversations.csv"
     path.write_text(f"id,unit,arena,held_on,name\n{uuid4()},0115,door,2026-03-01,Åsa\n")
-    done = samtal(running, "import", "conversations", str(path), ok=False)
-    assert "columns that are not known: name" in done.stderr
+    result = samtal(running, "import", "conversations", str(path), ok=False)
+    assert "columns that are not known: name" in result.stderr
     assert count(running, "0115") == 0
 
 
-def test_members_without_an_id_are_known_by_their_personal_number(
+def test_members_without_id_are_matched_by_personal_number(
     running: Running, tmp_path: Path
 ) -> None:
     path = tmp_path / "members.csv"
@@ -177,28 +179,28 @@ def test_members_without_an_id_are_known_by_their_personal_number(
     assert "19800101" not in events
 
 
-def test_the_reference_organisation_again_changes_nothing(running: Running) -> None:
-    done = samtal(running, "import", "units", str(process.ORGANISATION))
-    assert "unchanged 322" in done.stdout
+def test_reimporting_reference_units_changes_nothing(running: Running) -> None:
+    result = samtal(running, "import", "units", str(process.ORGANISATION))
+    assert "unchanged 322" in result.stdout
 
 
-def test_an_edition_that_is_not_whole_is_refused(running: Running, tmp_path: Path) -> None:
+def test_units_file_with_missing_branch_is_refused(running: Running, tmp_path: Path) -> None:
     lines = process.ORGANISATION.read_text(encoding="utf-8").splitlines()
     path = tmp_path / "units.csv"
     path.write_text("\n".join(lines[:-1]), encoding="utf-8")
-    done = samtal(running, "import", "units", str(path), ok=False)
-    assert "289" in done.stderr
+    result = samtal(running, "import", "units", str(path), ok=False)
+    assert "289" in result.stderr
     assert running.call("GET", "membership", "/health/ready").json()["units"] == 322
 
 
-def test_the_board_is_of_any_unit_and_year(running: Running) -> None:
-    done = samtal(running, "goals", "--unit", "skane", "--year", "2025")
-    assert "Skåne 2025" in done.stdout
-    assert "Members recruited" in done.stdout
+def test_goals_command_accepts_unit_and_year(running: Running) -> None:
+    result = samtal(running, "goals", "--unit", "skane", "--year", "2025")
+    assert "Skåne 2025" in result.stdout
+    assert "Members recruited" in result.stdout
     assert "no such unit" in samtal(running, "goals", "--unit", "nowhere", ok=False).stderr
 
 
-def test_events_are_followed_one_json_line_each(running: Running, tmp_path: Path) -> None:
+def test_events_tail_prints_one_json_line_per_event(running: Running, tmp_path: Path) -> None:
     output = tmp_path / "events"
     with output.open("wb") as file:
         tail = fork_server.fork(
@@ -222,48 +224,48 @@ def test_events_are_followed_one_json_line_each(running: Running, tmp_path: Path
     assert set(event) == {"position", "type", "subject", "data"}
 
 
-def test_a_type_that_nobody_publishes_is_refused(running: Running) -> None:
-    done = samtal(running, "events", "tail", "--type", "nothing_happened", ok=False)
-    assert "no such type" in done.stderr
+def test_events_tail_refuses_unknown_type(running: Running) -> None:
+    result = samtal(running, "events", "tail", "--type", "nothing_happened", ok=False)
+    assert "no such type" in result.stderr
 
 
-def test_the_catalogue_lists_what_is_published(tmp_path: Path) -> None:
-    done = fork_server.samtal(["events", "catalogue", "--json"], tmp_path, {})
-    found = {event["type"]: event for event in json.loads(done.stdout)}
-    logged = found["campaign.conversation_logged.v1"]
+def test_catalogue_lists_published_event_types(tmp_path: Path) -> None:
+    result = fork_server.samtal(["events", "catalogue", "--json"], tmp_path, {})
+    parsed = {event["type"]: event for event in json.loads(result.stdout)}
+    logged = parsed["campaign.conversation_logged.v1"]
     assert logged["exchange"] == "campaign.events"
     assert logged["routing_key"] == "conversation_logged"
     assert logged["fields"]["count"] == "whole number"
     assert logged["fields"]["campaign_id"] == "uuid?"
-    assert "membership.member_joined.v1" in found
+    assert "membership.member_joined.v1" in parsed
 
 
-def test_the_doctor_finds_nothing_where_nothing_is_wrong(running: Running) -> None:
+def test_doctor_passes_on_healthy_installation(running: Running) -> None:
     def well() -> bool:
-        done = samtal(running, "doctor", ok=None)
-        return done.returncode == 0 and "not ok" not in done.stdout
+        result = samtal(running, "doctor", ok=None)
+        return result.returncode == 0 and "not ok" not in result.stdout
 
     eventually(well, "all is well")
 
 
-def test_the_doctor_says_what_to_do(tmp_path: Path) -> None:
+def test_doctor_gives_advice_for_failed_checks(tmp_path: Path) -> None:
     ports = dict(zip(SERVICES, free_ports(len(SERVICES)), strict=True))
     env = {f"SAMTAL_{name.upper()}_ADDRESS": f"127.0.0.1:{ports[name]}" for name in ports}
-    done = fork_server.samtal(["doctor"], tmp_path, env, ok=False)
-    assert "Start it with: samtal run campaign" in done.stdout
+    result = fork_server.samtal(["doctor"], tmp_path, env, ok=False)
+    assert "Start it with: samtal run campaign" in result.stdout
     wrong = {"SAMTAL_AMQP_URI": "amqp://localhost"}
-    done = fork_server.samtal(["doctor"], tmp_path, wrong, ok=False)
-    assert "SAMTAL_DATABASE_URL go together" in done.stdout
+    result = fork_server.samtal(["doctor"], tmp_path, wrong, ok=False)
+    assert "SAMTAL_DATABASE_URL go together" in result.stdout
 
 
-def test_databases_are_migrated_once(tmp_path: Path) -> None:
+def test_migrate_is_idempotent(tmp_path: Path) -> None:
     assert fork_server.samtal(["migrate"], tmp_path, {}).stdout.count("migrated") == len(SERVICES)
     again = fork_server.samtal(["migrate", "--service", "campaign"], tmp_path, {})
     assert again.stdout == "campaign: is current\n"
 
 
 @pytest.mark.long
-def test_a_migration_waits_for_a_database_that_does_not_answer(tmp_path: Path) -> None:
+def test_migrate_waits_for_unavailable_database(tmp_path: Path) -> None:
     lock = sqlite3.connect(tmp_path / "campaign.db")
     lock.execute("BEGIN EXCLUSIVE")
     command = [sys.executable, "-m", "samtal", "migrate", "--service", "campaign", "--wait", "300"]

@@ -1,4 +1,4 @@
-"""The log: every line whole, known, and to be followed by a request's id."""
+"""Tests the format of log lines and following a request through the logs by its id."""
 
 import json
 import socket
@@ -18,27 +18,30 @@ from tests.process import PROJECT, eventually
 
 
 def logs(system: System) -> list[str]:
-    """The files that the services log to."""
+    """Return the paths of the services' log files."""
     return sorted({str(running.log) for running in system.running.values()})
 
 
 def register_club(system: System) -> tuple[str, str]:
-    """A unit more, which all services hear of: its code, and the id of the request."""
+    """Register a new club and return its code and the request id.
+
+    The resulting event reaches all services.
+    """
     code = f"1280-{uuid4().hex[:8]}"
     body = {"code": code, "name": "Klubb", "kind": "club", "parent": "1280"}
-    answer = system.call("POST", "membership", "/units", body)
-    assert answer.status_code == 201, answer.text
-    return code, answer.headers["X-Request-Id"]
+    response = system.call("POST", "membership", "/units", body)
+    assert response.status_code == 201, response.text
+    return code, response.headers["X-Request-Id"]
 
 
 def followed(system: System, correlation: str) -> list[dict[str, Any]]:
-    """What `samtal logs follow` shows of a request, if anything."""
-    done = samtal(["logs", "follow", correlation, *logs(system)], Path(), {}, ok=None)
-    return [json.loads(line) for line in done.stdout.splitlines()]
+    """Return the parsed lines that `samtal logs follow` prints for a request."""
+    result = samtal(["logs", "follow", correlation, *logs(system)], Path(), {}, ok=None)
+    return [json.loads(line) for line in result.stdout.splitlines()]
 
 
 @IN_BOTH_MODES
-def test_one_post_is_followed_through_all_four_services(system: System) -> None:
+def test_request_is_traced_through_all_services(system: System) -> None:
     _, correlation = register_club(system)
     eventually(
         lambda: {line["service"] for line in followed(system, correlation)} == set(SERVICES),
@@ -52,33 +55,33 @@ def test_one_post_is_followed_through_all_four_services(system: System) -> None:
     assert [line["timestamp"] for line in others] == sorted(line["timestamp"] for line in others)
 
 
-def test_a_request_is_followed_as_its_lines_come(system: System) -> None:
+def test_follow_streams_matching_lines_from_stdin(system: System) -> None:
     _, correlation = register_club(system)
     command = [sys.executable, "-m", "samtal", "logs", "follow", correlation]
-    wanted = {"event": "request_answered", "service": "campaign", "correlation_id": correlation}
-    lines = ["no JSON", f"{{{correlation}", json.dumps({**wanted, "correlation_id": "another"})]
-    lines += [f"campaign-1  | {json.dumps(wanted)}"]
+    expected = {"event": "request_answered", "service": "campaign", "correlation_id": correlation}
+    lines = ["no JSON", f"{{{correlation}", json.dumps({**expected, "correlation_id": "another"})]
+    lines += [f"campaign-1  | {json.dumps(expected)}"]
     with subprocess.Popen(
         command, cwd=PROJECT, stdin=subprocess.PIPE, stdout=subprocess.PIPE, text=True
-    ) as done:
-        assert done.stdin is not None
-        assert done.stdout is not None
-        done.stdin.write("\n".join(lines) + "\n")
-        done.stdin.flush()
-        # While the input is still open.
-        assert json.loads(done.stdout.readline()) == wanted
-        done.stdin.close()
-        assert done.wait(90) == 0
+    ) as result:
+        assert result.stdin is not None
+        assert result.stdout is not None
+        result.stdin.write("\n".join(lines) + "\n")
+        result.stdin.flush()
+        # The line must be printed while stdin is still open.
+        assert json.loads(result.stdout.readline()) == expected
+        result.stdin.close()
+        assert result.wait(90) == 0
 
 
-def test_an_id_that_no_line_tells_of_is_an_error(tmp_path: Path) -> None:
+def test_request_id_without_log_lines_is_an_error(tmp_path: Path) -> None:
     (tmp_path / "log").write_text("{}\n", encoding="utf-8")
-    done = samtal(["logs", "follow", "nobody", str(tmp_path / "log")], tmp_path, {}, ok=False)
-    assert "No log line belongs to nobody" in done.stderr
+    result = samtal(["logs", "follow", "nobody", str(tmp_path / "log")], tmp_path, {}, ok=False)
+    assert "No log line belongs to nobody" in result.stderr
 
 
 def speak_no_http(system: System) -> None:
-    """As whoever looks for open ports."""
+    """Send non-HTTP bytes to the membership port, as a port scanner would."""
     address = ("127.0.0.1", system.running["membership"].ports["membership"])
     with socket.create_connection(address, timeout=90) as connection:
         connection.sendall(b"\x00\x01\x02 nonsense\r\n\r\n")
@@ -87,7 +90,7 @@ def speak_no_http(system: System) -> None:
 
 @IN_BOTH_MODES
 @pytest.mark.parametrize("path", ["/nothing", "/units/nowhere", "/health/live"])
-def test_every_line_is_whole_and_of_a_known_event(system: System, path: str) -> None:
+def test_every_log_line_is_json_with_documented_event(system: System, path: str) -> None:
     system.call("GET", "membership", path)
     speak_no_http(system)
     for name in logs(system):

@@ -1,4 +1,4 @@
-"""samtal training open-obligations, as operators use it."""
+"""End-to-end tests of `samtal training open-obligations`."""
 
 from collections.abc import Iterator
 from datetime import date
@@ -14,7 +14,7 @@ from tests.training.sample_events import deliver, joined, made
 
 @pytest.fixture(scope="module")
 def running(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Running]:
-    """Training alone, with five members who were imported."""
+    """The training service on its own, with five imported members."""
     home = tmp_path_factory.mktemp("opening")
     database = made(home)
     with database.transaction() as session:
@@ -26,23 +26,23 @@ def running(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Running]:
 
 
 def opened(running: Running, *more: str, ok: bool = True) -> str:
-    """What the command says."""
+    """Run `samtal training open-obligations` and return its output."""
     kind = ["--kind", "digital_introduction", "--joined-before", "2021-01-01"]
     home = Path(running.env["SAMTAL_HOME"])
-    done = fork_server.samtal(
+    result = fork_server.samtal(
         ["training", "open-obligations", *kind, *more], home, running.env, ok=ok
     )
-    return done.stdout + done.stderr
+    return result.stdout + result.stderr
 
 
-def test_members_from_before_get_the_introduction_on_request_once(running: Running) -> None:
-    asked = {"unit": "1280", "kind": "digital_introduction", "joined_before": "2021-01-01"}
-    two = running.call("POST", "training", "/obligations/open", {**asked, "most": 2})
+def test_introduction_is_opened_once_for_existing_members(running: Running) -> None:
+    body = {"unit": "1280", "kind": "digital_introduction", "joined_before": "2021-01-01"}
+    two = running.call("POST", "training", "/obligations/open", {**body, "most": 2})
 
     assert two.json() == {"opened": 2}
     assert "Opened obligations for 3 members." in opened(running)
     assert "Opened obligations for 0 members." in opened(running)
 
 
-def test_a_unit_that_there_is_not_is_said_so(running: Running) -> None:
+def test_unknown_unit_is_reported(running: Running) -> None:
     assert "unit: There is no such unit." in opened(running, "--unit", "nowhere", ok=False)

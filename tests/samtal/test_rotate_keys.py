@@ -1,4 +1,4 @@
-"""samtal rotate-keys, killed half-way and run again, and the old key gone afterwards."""
+"""Tests `samtal rotate-keys`, including resuming an interrupted rotation."""
 
 import sqlite3
 from contextlib import closing
@@ -22,7 +22,7 @@ ALONE = {"SAMTAL_DATA_KEY": NEW}
 
 
 def joining(number: int) -> dict[str, Any]:
-    """Somebody who joins."""
+    """Return the request body for a new member."""
     return {
         "id": str(uuid4()),
         "unit": "1280",
@@ -33,24 +33,24 @@ def joining(number: int) -> dict[str, Any]:
 
 
 def join(running: Running, bodies: list[dict[str, Any]]) -> dict[str, Any]:
-    """Let them join; the batch's answer."""
-    answer = running.call("POST", "membership", "/members/batch", {"items": bodies})
-    found: dict[str, Any] = answer.json()
-    return found
+    """Create the members in one batch and return the response body."""
+    response = running.call("POST", "membership", "/members/batch", {"items": bodies})
+    body: dict[str, Any] = response.json()
+    return body
 
 
 def name_of(running: Running, member_id: str) -> str:
-    """What a member is called."""
-    answer = running.http.get(
+    """Return the member's decrypted name from the API."""
+    response = running.http.get(
         f"{running.url('membership')}/members/{member_id}",
         headers={"Authorization": f"Bearer {running.token()}", "X-Purpose": "test"},
         timeout=90,
     )
-    return str(answer.json()["personal"]["name"])
+    return str(response.json()["personal"]["name"])
 
 
 def sealed_anew(home: Path) -> int:
-    """How many members only the new key opens."""
+    """Return how many members are encrypted with the new key."""
     fernet = Fernet(NEW)
 
     def opens(sealed: bytes) -> bool:
@@ -65,7 +65,7 @@ def sealed_anew(home: Path) -> int:
 
 
 def people(home: Path, count: int) -> list[dict[str, Any]]:
-    """Some who joined while the old key was the only one; the service is stopped."""
+    """Create members under the old key, stop the service and return the request bodies."""
     bodies = [joining(number) for number in range(count)]
     running = fork_server.start(["membership"], home)
     try:
@@ -79,7 +79,7 @@ def people(home: Path, count: int) -> list[dict[str, Any]]:
 
 
 def killed_half_way(home: Path) -> None:
-    """Run the command until it has sealed something, and end it there and then."""
+    """Start `samtal rotate-keys` and kill it once it has re-encrypted the first member."""
     with closing(sqlite3.connect(home / "membership.db", timeout=90)) as database:
         first = "SELECT personal FROM member ORDER BY id LIMIT 1"
         before = database.execute(first).fetchone()
@@ -92,29 +92,29 @@ def killed_half_way(home: Path) -> None:
 
 
 @pytest.mark.long
-def test_killed_half_way_and_run_again_it_seals_all_and_the_old_key_may_go(tmp_path: Path) -> None:
+def test_killed_rotation_resumes_and_reencrypts_all_members(tmp_path: Path) -> None:
     bodies = people(tmp_path, MANY)
     killed_half_way(tmp_path)
     assert 0 < sealed_anew(tmp_path) < MANY
 
     running = fork_server.start(["membership"], tmp_path, BOTH)
     try:
-        # The service goes on meanwhile, and reads both kinds.
+        # The service keeps running during the rotation and decrypts with either key.
         assert {name_of(running, bodies[n]["id"]) for n in (0, 1)} == {"Person 0", "Person 1"}
         late = joining(MANY)
         assert join(running, [late])["created"] == 1
-        done = fork_server.samtal(["rotate-keys"], tmp_path, BOTH)
+        result = fork_server.samtal(["rotate-keys"], tmp_path, BOTH)
         assert running.stop() == 0
     finally:
         running.close()
-    assert "All use the first key" in done.stdout
+    assert "All use the first key" in result.stdout
     assert sealed_anew(tmp_path) == MANY + 1
 
     running = fork_server.start(["membership"], tmp_path, ALONE)
     try:
         assert name_of(running, bodies[-1]["id"]) == f"Person {MANY - 1}"
         assert name_of(running, late["id"]) == f"Person {MANY}"
-        # The key of the indexes is what it was, so the same request is known again.
+        # The blind index key is unchanged, so the replayed requests are still recognised.
         assert join(running, bodies[:1000])["exists"] == 1000
     finally:
         running.close()
@@ -122,44 +122,47 @@ def test_killed_half_way_and_run_again_it_seals_all_and_the_old_key_may_go(tmp_p
     assert again.stdout.startswith("0 values encrypted again.")
 
 
-def test_without_the_old_key_it_says_that_none_may_go(tmp_path: Path) -> None:
+def test_rotation_without_old_key_reports_undecryptable_rows(tmp_path: Path) -> None:
     bodies = people(tmp_path, 3)
-    done = fork_server.samtal(["rotate-keys"], tmp_path, ALONE, ok=False)
+    result = fork_server.samtal(["rotate-keys"], tmp_path, ALONE, ok=False)
 
-    # The members, and the key of the indexes.
-    assert f"No key decrypts {len(bodies) + 1} rows" in done.stderr
+    # One row per member, plus one for the blind index key.
+    assert f"No key decrypts {len(bodies) + 1} rows" in result.stderr
     assert sealed_anew(tmp_path) == 0
 
 
 def with_webhook(home: Path, key: str, *, ok: bool) -> tuple[str, bytes]:
-    """What the command says where there is a webhook of that key, and its secret afterwards."""
+    """Add a webhook encrypted with `key` and rotate the keys.
+
+    Returns the command's output and the webhook's encrypted secret.
+    """
     database = with_atlas(f"sqlite:///{home}/webhooks.db", Cipher([key]))
-    done = fork_server.samtal(["rotate-keys"], home, BOTH, ok=ok)
+    result = fork_server.samtal(["rotate-keys"], home, BOTH, ok=ok)
     with database.read_only() as session:
-        sealed = session.get_one(Webhook, "atlas").secret
+        encrypted = session.get_one(Webhook, "atlas").secret
     database.close()
-    return done.stdout + done.stderr, sealed
+    return result.stdout + result.stderr, encrypted
 
 
-def test_webhooks_secrets_are_sealed_anew_too(tmp_path: Path) -> None:
+def test_webhook_secrets_are_reencrypted(tmp_path: Path) -> None:
     fork_server.samtal(["migrate"], tmp_path, BOTH)
     before = fork_server.samtal(["rotate-keys"], tmp_path, BOTH)
     assert before.stdout.startswith("0 values encrypted again.")
     assert not (tmp_path / "webhooks.db").exists()
 
-    said, sealed = with_webhook(tmp_path, DATA_KEY, ok=True)
-    assert said.startswith("1 values encrypted again.")
-    assert Cipher([NEW]).decrypt(sealed) == {"secret": SECRET}
+    output, encrypted = with_webhook(tmp_path, DATA_KEY, ok=True)
+    assert output.startswith("1 values encrypted again.")
+    assert Cipher([NEW]).decrypt(encrypted) == {"secret": SECRET}
 
 
-def test_a_webhook_whose_secret_no_key_opens_is_named(tmp_path: Path) -> None:
+def test_error_names_webhook_with_undecryptable_secret(tmp_path: Path) -> None:
     fork_server.samtal(["migrate"], tmp_path, BOTH)
-    said, _ = with_webhook(tmp_path, Fernet.generate_key().decode(), ok=False)
-    assert "No key decrypts the secrets of these webhooks: atlas. Do not" in said
+    output, _ = with_webhook(tmp_path, Fernet.generate_key().decode(), ok=False)
+    assert "No key decrypts the secrets of these webhooks: atlas. Do not" in output
 
 
-def test_a_database_that_is_not_there_is_one_sentence(tmp_path: Path) -> None:
-    done = fork_server.samtal(["rotate-keys"], tmp_path, BOTH, ok=False)
+def test_missing_database_gives_error_without_traceback(tmp_path: Path) -> None:
+    result = fork_server.samtal(["rotate-keys"], tmp_path, BOTH, ok=False)
 
-    assert done.stderr.startswith("Error: membership: ")
-    assert "Traceback" not in done.stderr
+    assert result.stderr.startswith("Error: membership: ")
+    assert "Traceback" not in result.stderr

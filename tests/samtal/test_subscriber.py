@@ -1,4 +1,4 @@
-"""samtal subscriber: another system has its queue, its limit, and nothing else of the broker."""
+"""Tests `samtal subscriber`: queues, limits, tokens and broker permissions."""
 
 import re
 from collections.abc import Iterator
@@ -29,7 +29,7 @@ def addresses_of(system: System) -> dict[str, str]:
 
 
 class Operator:
-    """Who adds subscribers, in a virtual host without services."""
+    """Runs `samtal subscriber` commands against a virtual host without services."""
 
     def __init__(self, home: Path, broker: RabbitServer, feeds: System) -> None:
         self.uri = f"{broker.uri}{VHOST}"
@@ -44,17 +44,17 @@ class Operator:
         }
 
     def says(self, *arguments: str, ok: bool = True, **env: str) -> Result:
-        said = CliRunner().invoke(command, arguments, env={**self._env, **env})
-        assert (said.exit_code == 0) == ok, said.output
-        return said
+        result = CliRunner().invoke(command, arguments, env={**self._env, **env})
+        assert (result.exit_code == 0) == ok, result.output
+        return result
 
     def add(self, name: str, *options: str, events: str = LOGGED) -> dict[str, str]:
-        """What the subscriber is given."""
-        said = self.says("add", name, "--events", events, *options).stdout
-        return dict(line.split("=", 1) for line in said.splitlines())
+        """Add a subscriber and return the settings that the command prints."""
+        result = self.says("add", name, "--events", events, *options).stdout
+        return dict(line.split("=", 1) for line in result.splitlines())
 
     def publish(self, key: str, count: int) -> None:
-        """Each is confirmed, or this raises."""
+        """Publish `count` messages with publisher confirms. Raises if one is not confirmed."""
         with pika.BlockingConnection(pika.URLParameters(self.uri)) as connection:
             channel = connection.channel()
             channel.confirm_delivery()
@@ -73,21 +73,21 @@ def operator(
 def taken(uri: str, queue: str, count: int) -> list[bytes]:
     with pika.BlockingConnection(pika.URLParameters(uri)) as connection:
         channel = connection.channel()
-        found = []
+        bodies = []
         for delivery, _, body in channel.consume(queue, inactivity_timeout=90):
-            assert delivery is not None, found
+            assert delivery is not None, bodies
             channel.basic_ack(delivery.delivery_tag)
-            found.append(body)
-            if len(found) == count:
-                return found
-    raise AssertionError(found)
+            bodies.append(body)
+            if len(bodies) == count:
+                return bodies
+    raise AssertionError(bodies)
 
 
-def test_a_subscriber_reads_its_queue_and_can_do_nothing_else(operator: Operator) -> None:
-    given = operator.add("atlas")
-    assert set(given) == {"AMQP_URI", "AMQP_QUEUE", "CAMPAIGN_URL", "FEED_TOKEN"}
+def test_subscriber_can_only_consume_its_own_queue(operator: Operator) -> None:
+    settings = operator.add("atlas")
+    assert set(settings) == {"AMQP_URI", "AMQP_QUEUE", "CAMPAIGN_URL", "FEED_TOKEN"}
     operator.publish("conversation_logged", 2)
-    assert taken(given["AMQP_URI"], given["AMQP_QUEUE"], 2) == [b"0", b"1"]
+    assert taken(settings["AMQP_URI"], settings["AMQP_QUEUE"], 2) == [b"0", b"1"]
     refused: list[tuple[str, dict[str, Any]]] = [
         ("queue_declare", {"queue": "atlas.more", "durable": True}),
         ("basic_publish", {"exchange": "campaign.events", "routing_key": "x", "body": b""}),
@@ -95,7 +95,7 @@ def test_a_subscriber_reads_its_queue_and_can_do_nothing_else(operator: Operator
         ("queue_delete", {"queue": "atlas"}),
         ("queue_bind", {"queue": "atlas", "exchange": "campaign.events", "routing_key": "#"}),
     ]
-    with pika.BlockingConnection(pika.URLParameters(given["AMQP_URI"])) as connection:
+    with pika.BlockingConnection(pika.URLParameters(settings["AMQP_URI"])) as connection:
         for method, arguments in refused:
             channel = connection.channel()
             channel.confirm_delivery()
@@ -103,40 +103,40 @@ def test_a_subscriber_reads_its_queue_and_can_do_nothing_else(operator: Operator
                 getattr(channel, method)(**arguments)
 
 
-def test_one_that_does_not_read_keeps_the_newest_and_stops_no_publisher(
+def test_full_queue_drops_oldest_events_without_blocking_publisher(
     operator: Operator,
 ) -> None:
-    given = operator.add("sleeper", "--most", "3", events=f"{LOGGED},campaign.area_assigned")
+    settings = operator.add("sleeper", "--most", "3", events=f"{LOGGED},campaign.area_assigned")
     operator.publish("area_assigned", 5)
     eventually(lambda: "full, drops the oldest" in operator.says("list").stdout, "told of", 90)
-    assert taken(given["AMQP_URI"], "sleeper", 3) == [b"2", b"3", b"4"]
+    assert taken(settings["AMQP_URI"], "sleeper", 3) == [b"2", b"3", b"4"]
 
 
-def test_added_again_it_gets_more_events_and_keeps_its_password(operator: Operator) -> None:
-    given = operator.add("beacon")
+def test_adding_subscriber_again_binds_more_events_and_keeps_password(operator: Operator) -> None:
+    settings = operator.add("beacon")
     again = operator.says("add", "beacon", "--events", "campaign.area_assigned")
     assert again.stdout == ""
     assert "--new-password" in again.stderr
     operator.publish("area_assigned", 1)
-    assert taken(given["AMQP_URI"], "beacon", 1) == [b"0"]
+    assert taken(settings["AMQP_URI"], "beacon", 1) == [b"0"]
     renewed = operator.add("beacon", "--new-password")
-    assert renewed["AMQP_URI"] != given["AMQP_URI"]
-    said = operator.says("add", "beacon", "--events", LOGGED, "--most", "9", ok=False).stderr
-    assert "has another limit" in said
+    assert renewed["AMQP_URI"] != settings["AMQP_URI"]
+    result = operator.says("add", "beacon", "--events", LOGGED, "--most", "9", ok=False).stderr
+    assert "has another limit" in result
 
 
-def test_it_is_told_where_it_reaches_us_from_outside(operator: Operator, real: System) -> None:
+def test_broker_and_gateway_options_set_printed_addresses(operator: Operator, real: System) -> None:
     ours = operator.add("delta")
     assert ours["CAMPAIGN_URL"] == real.url("campaign")
     outside = ["--broker", "amqps://broker.example", "--gateway", "https://samtal.example/"]
-    given = operator.add("delta", "--new-password", *outside)
-    assert re.fullmatch(rf"amqps://delta:[\w-]+@broker\.example/{VHOST}", given["AMQP_URI"])
-    assert given["CAMPAIGN_URL"] == "https://samtal.example/campaign"
+    settings = operator.add("delta", "--new-password", *outside)
+    assert re.fullmatch(rf"amqps://delta:[\w-]+@broker\.example/{VHOST}", settings["AMQP_URI"])
+    assert settings["CAMPAIGN_URL"] == "https://samtal.example/campaign"
     wrong = ["--events", LOGGED, "--gateway", "samtal.example:8080"]
     assert "is not a URL" in operator.says("add", "delta", *wrong, ok=False).stderr
 
 
-def test_its_token_opens_the_feeds_of_its_events_alone(operator: Operator) -> None:
+def test_feed_token_is_limited_to_subscribed_services(operator: Operator) -> None:
     operator.add("ember", events="training")
     header = f"Bearer {operator.add('ember', '--new-password')['FEED_TOKEN']}"
     secrets = Secrets(token_key=TOKEN_KEY)
@@ -146,7 +146,7 @@ def test_its_token_opens_the_feeds_of_its_events_alone(operator: Operator) -> No
         Tokens(secrets, "membership").caller(header)
 
 
-def test_a_token_for_more_than_a_year_or_for_a_revoked_name_is_refused(operator: Operator) -> None:
+def test_add_refuses_overlong_ttl_and_revoked_name(operator: Operator) -> None:
     add = ("add", "flare", "--events", LOGGED)
     assert "at most 366d" in operator.says(*add, "--ttl", "367d", ok=False).stderr
     revoked = operator.says(*add, ok=False, SAMTAL_REVOKED_SUBJECTS="ember, flare")
@@ -156,7 +156,7 @@ def test_a_token_for_more_than_a_year_or_for_a_revoked_name_is_refused(operator:
 @pytest.mark.parametrize(
     "system", [pytest.param("embedded", marks=pytest.mark.long), "real"], indirect=True
 )
-def test_a_token_ends_when_it_is_replaced_or_its_subscriber_is_removed(
+def test_token_is_revoked_when_replaced_or_subscriber_is_removed(
     operator: Operator, system: System, broker: RabbitServer, tmp_path: Path
 ) -> None:
     def status(settings: dict[str, str], path: str = "/events?limit=1") -> int:
@@ -172,7 +172,7 @@ def test_a_token_ends_when_it_is_replaced_or_its_subscriber_is_removed(
     assert (status(operator.add(name)), status(second)) == (200, 401)
 
 
-def test_a_token_of_an_earlier_release_ends_for_every_feed(
+def test_remove_revokes_legacy_token_for_unsubscribed_feeds_too(
     operator: Operator, real: System
 ) -> None:
     operator.add("iris")
@@ -182,7 +182,7 @@ def test_a_token_of_an_earlier_release_ends_for_every_feed(
     assert real.call("GET", "membership", "/events?limit=1", token=token).status_code == 401
 
 
-def test_a_subscriber_stays_until_its_token_can_be_revoked(operator: Operator) -> None:
+def test_remove_keeps_subscriber_if_token_revocation_fails(operator: Operator) -> None:
     operator.add("haze")
     closed = f"127.0.0.1:{free_ports(1)[0]}"
     refusal = operator.says("remove", "haze", ok=False, SAMTAL_CAMPAIGN_ADDRESS=closed)
@@ -190,7 +190,7 @@ def test_a_subscriber_stays_until_its_token_can_be_revoked(operator: Operator) -
     operator.says("remove", "haze")
 
 
-def test_one_that_is_removed_leaves_nothing(operator: Operator, broker: RabbitServer) -> None:
+def test_remove_deletes_user_and_queue(operator: Operator, broker: RabbitServer) -> None:
     operator.add("comet")
     assert operator.says("remove", "comet").stdout == "comet was removed.\n"
     assert "comet" not in operator.says("list").stdout
@@ -207,7 +207,7 @@ def test_one_that_is_removed_leaves_nothing(operator: Operator, broker: RabbitSe
         ("outsider", LOGGED, "with other permissions"),
     ],
 )
-def test_what_cannot_be_added_is_refused(
+def test_add_refuses_invalid_name_or_unknown_event(
     operator: Operator, broker: RabbitServer, name: str, events: str, says: str
 ) -> None:
     if name == "outsider":
@@ -217,7 +217,7 @@ def test_what_cannot_be_added_is_refused(
     assert says in operator.says("add", name, "--events", events, ok=False).stderr
 
 
-def test_without_a_broker_or_its_management_api_it_says_so(operator: Operator) -> None:
+def test_missing_broker_or_management_api_is_reported(operator: Operator) -> None:
     assert "SAMTAL_BROKER_API" in operator.says("list", ok=False, SAMTAL_BROKER_API="").stderr
     embedded = {"SAMTAL_AMQP_URI": "", "SAMTAL_DATABASE_URL": ""}
     assert "Embedded mode has no broker" in operator.says("list", ok=False, **embedded).stderr

@@ -18,7 +18,7 @@ KILL_TIMEOUT_SECONDS = 30.0
 
 
 def parents() -> dict[int, int]:
-    """The parent of every running process, from /proc."""
+    """Map the id of each running process to its parent's id, using /proc."""
     parent_of = {}
     for stat in Path("/proc").glob("[0-9]*/stat"):
         with suppress(OSError):
@@ -29,7 +29,7 @@ def parents() -> dict[int, int]:
 
 
 def tree(root: int) -> list[int]:
-    """The process and its descendants, itself first; empty if it has ended."""
+    """Return the ids of a process and its descendants, root first, or [] if it exited."""
     parent_of = parents()
     members = [root] if root in parent_of else []
     for member in members:
@@ -44,7 +44,7 @@ def send(pids: list[int], number: signal.Signals) -> None:
 
 
 def gone(pids: list[int], timeout: float) -> bool:
-    """Whether all the processes end within `timeout` seconds."""
+    """Wait up to `timeout` seconds and return whether all the processes have exited."""
     deadline = time.monotonic() + timeout
     while not parents().keys().isdisjoint(pids):
         if time.monotonic() > deadline:
@@ -67,7 +67,7 @@ def kill_tree(root: int) -> None:
 
 
 def discard_tree(root: int, how: signal.Signals) -> None:
-    """End a process with the signal `how`. Kill it and its descendants if they remain."""
+    """Send the signal `how` to a process, then kill it and its descendants if they remain."""
     pids = tree(root)
     if how != signal.SIGKILL:
         send(pids[:1], how)
@@ -78,7 +78,10 @@ def discard_tree(root: int, how: signal.Signals) -> None:
 
 
 class Guard:
-    """The test process's end of the pipe. The first note starts the guard process."""
+    """Tells the guard process which processes and folders to clean up.
+
+    The guard process is started on first use.
+    """
 
     def __init__(self) -> None:
         self._process: subprocess.Popen[str] | None = None
@@ -110,7 +113,7 @@ def _start_guard() -> subprocess.Popen[str]:
         [sys.executable, "-I", "-S", __file__],
         cwd="/",
         stdin=subprocess.PIPE,
-        # A guard that held our standard output would keep `pytest | tee` from ending.
+        # If the guard inherited our stdout, `pytest | tee` would never exit.
         stdout=subprocess.DEVNULL,
         text=True,
         start_new_session=True,
@@ -118,7 +121,7 @@ def _start_guard() -> subprocess.Popen[str]:
 
 
 def main() -> None:
-    """Read notes until the pipe closes, then remove the remaining processes and folders."""
+    """Track processes and folders until stdin closes, then remove the ones that remain."""
     left: list[str] = []
     for line in sys.stdin:
         sign, what = line[0], line[1:].rstrip("\n")
@@ -126,7 +129,7 @@ def main() -> None:
             left.append(what)
         else:
             left.remove(what)
-    # The latest first: a folder is created before the processes that use it.
+    # Clean up in reverse order, so that processes end before their folder is removed.
     for kind, _, what in (item.partition(" ") for item in reversed(left)):
         with suppress(TimeoutError):
             if kind == "folder":

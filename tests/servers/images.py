@@ -1,7 +1,8 @@
-"""Servers from the images that the Compose files name, instead of those installed here.
+"""Runs servers from the Compose files' images instead of the local installations.
 
-SERVERS is the folder where `scripts/current-servers` has put them. Their programs see their own
-file system, but this machine's processes, network and temporary folders. That takes root.
+The SERVERS variable names the folder where `scripts/current-servers` put the images. Their programs
+see the image's file system, but share this machine's processes, network and temporary folders. This
+requires root.
 """
 
 import os
@@ -17,13 +18,13 @@ def image_of(server: str) -> Path | None:
 
 
 def command_in(image: Path, user: str, program: str) -> list[str]:
-    """The command that runs a program of the image as one of its users."""
+    """Return the command that runs a program from the image as the given user."""
     shared = tempfile.gettempdir()
     return ["unshare", "--mount", str(ENTER), str(image), shared, user, program]
 
 
 def ids_of(image: Path, user: str) -> tuple[int, int]:
-    """The numbers of a user and their group in the image."""
+    """Return the uid and gid of a user in the image."""
     for line in (image / "etc/passwd").read_text().splitlines():
         name, _, uid, gid, *_ = line.split(":")
         if name == user:

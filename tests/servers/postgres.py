@@ -27,9 +27,10 @@ SETTINGS = {
     "synchronous_commit": "on",
     "max_connections": 200,
     "shared_buffers": "32MB",
-    # In the data folder, not in the machine's shared memory, where a killed server leaves it.
+    # Use the data folder, because a killed server would leak system shared memory.
     "dynamic_shared_memory_type": "mmap",
-    # A socket's whole path must be under 108 characters, which a temporary folder can exceed.
+    # Disable Unix sockets: their paths must be under 108 characters, which a temporary folder can
+    # exceed.
     "unix_socket_directories": "",
     "timezone": "UTC",
     "log_checkpoints": "off",
@@ -37,7 +38,7 @@ SETTINGS = {
 
 
 USER = "postgres"
-"""PostgreSQL refuses to run as root; its package, and its image, have this user for it."""
+"""The system user that runs PostgreSQL, which refuses to run as root."""
 
 
 def command(name: str) -> list[str]:
@@ -47,7 +48,10 @@ def command(name: str) -> list[str]:
 
 
 def program(name: str) -> str:
-    """The full path: Debian keeps the server's programs off PATH, a folder for each version."""
+    """Return the full path of a PostgreSQL program.
+
+    Debian installs these programs outside PATH, in one folder per version.
+    """
     versions = Path("/usr/lib/postgresql").glob(f"*/bin/{name}")
     newest = max(versions, key=lambda path: float(path.parts[-3]), default=shutil.which(name))
     if newest is None:
@@ -56,11 +60,11 @@ def program(name: str) -> str:
 
 
 class PostgresServer(Process):
-    """One server, with any number of databases and one superuser who needs no password."""
+    """A PostgreSQL server with one superuser, who needs no password."""
 
     def __init__(self, folder: Path, settings: Mapping[str, str]) -> None:
         [self.port] = free_ports(1)
-        # The command of an image changes the user itself.
+        # When running from an image, the command switches user by itself.
         self._as = USER if os.getuid() == 0 and not image_of("postgres") else None
         every = SETTINGS | settings | {"port": self.port}
         options = [part for name, value in every.items() for part in ("-c", f"{name}={value}")]
@@ -70,8 +74,8 @@ class PostgresServer(Process):
             folder,
             self._is_ready,
             env=clean_env(),
-            gently=signal.SIGINT,  # "fast": ends open transactions, then a clean shutdown
-            discard=signal.SIGQUIT,  # "immediate": no checkpoint, but shared memory is given back
+            gently=signal.SIGINT,  # Fast shutdown: aborts transactions, then exits cleanly.
+            discard=signal.SIGQUIT,  # Immediate shutdown: frees shared memory, no checkpoint.
             user=self._as,
         )
 
@@ -115,7 +119,7 @@ class PostgresServer(Process):
         return subprocess.run(probe, env=clean_env(), check=False).returncode == 0
 
     def _run(self, name: str, *arguments: str) -> str:
-        done: subprocess.CompletedProcess[str] = subprocess.run(
+        result: subprocess.CompletedProcess[str] = subprocess.run(
             [*command(name), *arguments],
             cwd=self._folder,
             env=clean_env(),
@@ -124,21 +128,21 @@ class PostgresServer(Process):
             check=False,
             **as_user(self._as),
         )
-        if done.returncode:
-            raise ServerFailed(f"{name}: {done.stderr}")
-        return done.stdout.strip()
+        if result.returncode:
+            raise ServerFailed(f"{name}: {result.stderr}")
+        return result.stdout.strip()
 
 
 @contextmanager
 def postgres(
     folder: Path | None = None, settings: Mapping[str, str] | None = None
 ) -> Iterator[PostgresServer]:
-    """A running server in `folder`, or in a temporary one that is removed with it.
+    """Run a server in `folder`, or in a temporary folder that is removed afterwards.
 
-    `settings` override SETTINGS.
+    `settings` overrides SETTINGS.
 
-    As root, the user postgres needs access to every folder above `folder`. It has none to pytest's
-    own temporary folders.
+    When tests run as root, the postgres user needs access to every parent of `folder`. That user
+    cannot access pytest's temporary folders.
     """
     with folder_for("postgres", folder) as place:
         server = PostgresServer(place, settings or {})

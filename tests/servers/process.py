@@ -16,7 +16,7 @@ from typing import Any
 from tests.servers.guard import Guard, discard_tree, kill_tree, send, tree
 
 LOCALHOST = "127.0.0.1"
-TIMEOUT_SECONDS = 180.0  # three broker nodes on a busy machine take a minute
+TIMEOUT_SECONDS = 180.0  # Three broker nodes take a minute to start on a busy machine.
 
 _guard = Guard()
 
@@ -37,11 +37,11 @@ def wait_until(
 
 
 def free_ports(count: int) -> list[int]:
-    """Unused ports, below the range of ephemeral ports.
+    """Return `count` unused ports below the ephemeral range.
 
-    In that range, a client that reconnects to a stopped server may connect to itself. Each port is
-    left in TIME_WAIT, so no other call returns it for a minute. Servers can still listen on it,
-    since they set SO_REUSEADDR.
+    In the ephemeral range, a client that reconnects to a stopped server may connect to itself. Each
+    port is left in TIME_WAIT, so no other call returns it for a minute. Servers can still listen on
+    it, because they set SO_REUSEADDR.
     """
     free: list[int] = []
     for port in random.sample(range(12_000, 32_000), 2_000):
@@ -58,7 +58,7 @@ def free_ports(count: int) -> list[int]:
 
 
 def as_user(name: str | None) -> dict[str, Any]:
-    """Popen's arguments to run as the user `name`; none for the current user."""
+    """Return the Popen arguments for running as the user `name`, or {} if `name` is None."""
     return {"user": name, "group": name, "extra_groups": []} if name else {}
 
 
@@ -70,7 +70,7 @@ def clean_env(**extra: object) -> dict[str, str]:
 
 @contextmanager
 def folder_for(name: str, folder: Path | None) -> Iterator[Path]:
-    """Yields `folder`, created if it is missing, or a temporary folder that is removed after."""
+    """Yield `folder`, creating it if needed. If it is None, yield a temporary folder."""
     if folder is not None:
         folder.mkdir(parents=True, exist_ok=True)
         yield folder
@@ -85,7 +85,7 @@ def folder_for(name: str, folder: Path | None) -> Iterator[Path]:
 
 
 class Process:
-    """A server process. Every method but `launch`, `freeze` and `thaw` waits for its effect."""
+    """A server process. All methods except `launch`, `freeze` and `thaw` block until done."""
 
     def __init__(
         self,
@@ -117,7 +117,7 @@ class Process:
         self.await_answer()
 
     def launch(self) -> None:
-        """Start without waiting, so that several start in parallel. Call `await_answer` next."""
+        """Start the server without waiting, to allow parallel starts. Call `await_answer` next."""
         if self.running:
             raise ServerFailed(f"{self.name} is started already")
         with self.log.open("ab") as log:
@@ -128,14 +128,14 @@ class Process:
                 stdin=subprocess.DEVNULL,
                 stdout=log,
                 stderr=log,
-                # Not in our terminal's process group: Ctrl-C is for the tests, not for the servers.
+                # Use a separate process group, so that Ctrl-C reaches only the tests.
                 start_new_session=True,
                 **as_user(self._user),
             )
         _guard.process_started(self.pid, self._discard)
 
     def await_answer(self) -> None:
-        """Return once it answers; raise ServerFailed if it ends first or takes too long."""
+        """Wait until the server responds. Raise ServerFailed if it exits or times out."""
         with suppress(TimeoutError):
             wait_until(lambda: not self.running or self._answers())
             if self.running:

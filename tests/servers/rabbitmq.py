@@ -19,9 +19,9 @@ from tests.servers.process import (
     free_ports,
 )
 
-# A broker responds to this with its first frame (channel 0, method 10.10, connection.start).
+# The AMQP protocol header. A broker replies with connection.start (channel 0, method 10.10).
 GREETING = b"AMQP\x00\x00\x09\x01"
-# Idle Erlang schedulers spin for a while, and other processes need the cores.
+# Stop idle Erlang schedulers from busy-waiting, because other processes need the cores.
 NO_BUSY_WAIT = "+sbwt none +sbwtdcpu none +sbwtdio none"
 CONFIG = """\
 disk_free_limit.absolute = 50MB
@@ -38,7 +38,10 @@ def command(name: str) -> list[str]:
 
 
 def scripts() -> Path:
-    """RabbitMQ's own scripts; those on PATH change the user and read the system's files."""
+    """Return the folder with RabbitMQ's own scripts.
+
+    The wrappers on PATH are unsuitable, because they switch user and read system configuration.
+    """
     for place in ["/usr/lib/rabbitmq/lib/rabbitmq_server-*/sbin", "/opt/rabbitmq/sbin"]:
         for folder in sorted(Path("/").glob(place.lstrip("/")), reverse=True):
             return folder
@@ -64,7 +67,10 @@ def speaks_amqp(port: int) -> bool:
 
 
 class RabbitNode(Process):
-    """One node. Confirmed messages survive a `kill` in queues declared before `settle`."""
+    """A RabbitMQ node.
+
+    Confirmed messages survive `kill` only if their queue was declared before the last `settle`.
+    """
 
     def __init__(
         self,
@@ -80,7 +86,7 @@ class RabbitNode(Process):
         (folder / "conf.d").mkdir()
         (folder / "rabbitmq.conf").write_text(config)
         (folder / "enabled_plugins").write_text(f"[{','.join(plugins)}].\n")
-        # Everything that would otherwise be read from /etc or written to /var is named here.
+        # Override every path that would otherwise point to /etc or /var.
         env = clean_env(
             HOME=folder.parent,
             ERL_EPMD_PORT=mapper_port,
@@ -110,16 +116,16 @@ class RabbitNode(Process):
         return f"amqp://guest:guest@{LOCALHOST}:{self.port}/"
 
     def settle(self) -> None:
-        """Make every quorum queue declared so far survive a kill.
+        """Flush the quorum queue metadata to disk, so that existing queues survive a kill.
 
-        RabbitMQ writes a new queue's place on disk up to half a second late. Killed before that, it
-        comes back with an empty member that never elects a leader, and the queue hangs for ever.
+        RabbitMQ persists a new queue up to half a second late. If the node is killed before that,
+        the queue restarts with an empty member, never elects a leader, and hangs.
         """
         self.ctl("eval", "dets:sync(ra_directory_reverse).")
 
     def ctl(self, *arguments: str) -> str:
-        """Run rabbitmqctl on this node; returns its output. It takes a third of a second."""
-        done = subprocess.run(
+        """Run rabbitmqctl on this node and return its output. A call takes a third of a second."""
+        result = subprocess.run(
             [*command("rabbitmqctl"), "--quiet", "--node", self.node, *arguments],
             env=self._env,
             cwd=self._folder,
@@ -128,16 +134,16 @@ class RabbitNode(Process):
             check=False,
             timeout=TIMEOUT_SECONDS,
         )
-        if done.returncode:
-            raise ServerFailed(f"rabbitmqctl {' '.join(arguments)}: {done.stdout}{done.stderr}")
-        return done.stdout
+        if result.returncode:
+            raise ServerFailed(f"rabbitmqctl {' '.join(arguments)}: {result.stdout}{result.stderr}")
+        return result.stdout
 
 
 class RabbitServer:
     """All nodes of a broker. `uri` and `ctl` use `nodes[0]`."""
 
     api = ""
-    """The URL of the management API, with a user. Only `managed` sets it."""
+    """The URL of the management API, including credentials. Only `managed` sets it."""
 
     def __init__(
         self, folder: Path, count: int, config: str, plugins: Sequence[str], advanced: str
@@ -145,7 +151,8 @@ class RabbitServer:
         cookie = folder / ".erlang.cookie"
         cookie.write_text("SAMTALTESTS")
         cookie.chmod(0o400)
-        # A port mapper of our own: the usual one would outlive the tests, or be somebody else's.
+        # Run a private epmd, because the default one would outlive the tests or be shared with
+        # others.
         mapper_port, *ports = free_ports(1 + 2 * count)
         self.mapper = Process(
             "epmd",
@@ -159,7 +166,7 @@ class RabbitServer:
             f"cluster_formation.classic_config.nodes.{number} = {name}\n"
             for number, name in enumerate(names, start=1)
         )
-        # A configuration that names the nodes itself is tested unchanged.
+        # Do not add peers if the configuration under test already lists the nodes.
         lines = CONFIG + ("" if "classic_config.nodes" in config else peers) + config
         self.nodes = [
             RabbitNode(name, folder / name, (ports.pop(), ports.pop(), mapper_port), lines, plugins)
@@ -180,7 +187,10 @@ class RabbitServer:
         return self.nodes[0].ctl(*arguments)
 
     def counted(self, what: str) -> int:
-        """How many messages the running nodes `delivered`, `redelivered`, … since each started."""
+        """Return the sum of a message counter, such as `redelivered`, over all running nodes.
+
+        A node's counters are reset when it restarts.
+        """
         running = [node for node in self.nodes if node.running]
         counters = "".join(n.ctl("eval", "rabbit_global_counters:overview().") for n in running)
         return sum(map(int, re.findall(rf"messages_{what}_total => (\d+)", counters)))
@@ -191,7 +201,7 @@ class RabbitServer:
                 node.settle()
 
     def start(self) -> None:
-        """Start all nodes in parallel: after a full stop, they wait for the last one that ran."""
+        """Start all nodes in parallel, because each may wait for the node that stopped last."""
         for node in self.nodes:
             node.launch()
         for node in self.nodes:
@@ -223,9 +233,10 @@ def rabbitmq(
     plugins: Sequence[str] = (),
     advanced: str = "[].",
 ) -> Iterator[RabbitServer]:
-    """A running broker in `folder`, or in a temporary one; `config` is added to rabbitmq.conf.
+    """Run a broker in `folder`, or in a temporary folder.
 
-    Plugins are on only if they are named; `advanced` is the content of advanced.config.
+    `config` is appended to rabbitmq.conf, and `advanced` is the content of advanced.config. Only
+    the listed `plugins` are enabled.
     """
     with folder_for("rabbitmq", folder) as place:
         server = RabbitServer(place, nodes, config, plugins, advanced)
@@ -242,11 +253,11 @@ def rabbitmq(
 
 @contextmanager
 def managed() -> Iterator[RabbitServer]:
-    """One node with the management API."""
+    """Run a single broker node with the management API enabled."""
     [port] = free_ports(1)
     config = (
         f"management.tcp.ip = {LOCALHOST}\nmanagement.tcp.port = {port}\n"
-        # Otherwise the statistics of a queue are five seconds old.
+        # By default, queue statistics can be five seconds old.
         "collect_statistics_interval = 500\n"
     )
     with rabbitmq(config=config, plugins=["rabbitmq_management"]) as server:

@@ -1,4 +1,4 @@
-"""The rules of training are tested with a plain session, without a broker."""
+"""Fixtures for testing the training service with a database session and no broker."""
 
 from collections.abc import Iterator
 from pathlib import Path

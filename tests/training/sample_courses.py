@@ -35,12 +35,12 @@ def people(number: int) -> list[UUID]:
 
 
 def join(session: Session, *members: UUID) -> None:
-    """Handle joins of these members from long ago."""
+    """Deliver a join event dated `LONG_AGO` for each member."""
     deliver(session, [joined(LONG_AGO, each) for each in members])
 
 
 def course(session: Session, tree: Tree, *required: UUID, **changes: Any) -> Course:
-    """Create a course, by default a member education of the party."""
+    """Create a course. The default is a party-wide member education course."""
     fields = {"id": None, "kind": EDUCATION, "title": "Grundkurs", "unit": "SE"}
     request = request_of(CourseRequest, {**fields, "required": list(required), **changes})
     return get_row(session, Course, create_course(session, tree, request)[0].id)
@@ -68,19 +68,19 @@ def plan(session: Session, tree: Tree, of: Course, **changes: Any) -> CourseSess
 
 
 def plan_day(session: Session, tree: Tree, of: Course, day: date, **changes: Any) -> CourseSession:
-    """Plan a session on a day, without hours."""
+    """Plan a session that has a date but no start or end time."""
     return plan(session, tree, of, starts_on=day, starts_at=None, ends_at=None, **changes)
 
 
 def enrol(session: Session, held: CourseSession, *members: UUID) -> list[str]:
-    """Enrol members as the route does; returns their states."""
-    who = lock_known_members(session, members)
-    found = enrol_members(session, held, [who[each] for each in members])
-    return [each.state for each in found]
+    """Enrol members as the route does, and return their enrolment states."""
+    current_ids = lock_known_members(session, members)
+    enrolments = enrol_members(session, held, [current_ids[each] for each in members])
+    return [each.state for each in enrolments]
 
 
 def states(session: Session, held: CourseSession) -> dict[UUID | None, str]:
-    """The state of every enrolment in a session, in order."""
+    """Return each member's enrolment state in a session, in enrolment order."""
     query = select(Enrolment).where(Enrolment.session_id == held.id).order_by(Enrolment.number)
     return {each.member_id: each.state for each in session.scalars(query)}
 
@@ -97,6 +97,6 @@ def done(
 
 
 def completions(session: Session) -> Iterator[tuple[UUID, UUID]]:
-    """The members and the courses that they completed."""
+    """Yield (member id, course id) for every stored completion."""
     for each in session.scalars(select(Completion)):
         yield each.member_id, each.course_id

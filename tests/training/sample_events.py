@@ -1,4 +1,4 @@
-"""Membership's events for the tests, and the events that training publishes."""
+"""Test helpers that build membership events and read the training service's events."""
 
 from collections.abc import Callable, Iterator, Sequence
 from datetime import date
@@ -99,7 +99,7 @@ def erased(member_id: UUID = MEMBER) -> Event:
 
 
 def transferred(on: date, to_unit: str, member_id: UUID = MEMBER, *, number: int = 1) -> Event:
-    """A transfer. Of two, the one with the higher number is later."""
+    """Build a transfer event. A higher `number` makes it later within the same day."""
     data = {"member_id": member_id, "to_unit": to_unit, "on": on}
     event_id = UUID(int=(number << 64) + member_id.int % 2**64)
     return membership_event("member_transferred", data, event_id=event_id)
@@ -130,7 +130,7 @@ def resigned(
 
 
 def deliver(session: Session, events: Sequence[Event]) -> None:
-    """Handle a batch of events as the subscription does: each handler gets its own types."""
+    """Pass each event in a batch to the handler for its type, as the subscription does."""
     for handler, names in HANDLERS:
         batch = [event for event in events if event.type.split(".")[1] in names]
         if batch:
@@ -150,20 +150,20 @@ HANDLERS: list[tuple[Callable[[Session, list[Event]], None], tuple[str, ...]]] =
 
 
 def offered(session: Session, on: date, kind: str = EDUCATION, member_id: UUID = MEMBER) -> UUID:
-    """Record an offer; returns its id."""
-    given = {"id": uuid4(), "member_id": member_id, "kind": kind, "offered_on": on, "via": None}
-    offer, _ = record_offer(session, lambda unit: True, request_of(OfferRequest, given))
+    """Record an offer, and return its id."""
+    fields = {"id": uuid4(), "member_id": member_id, "kind": kind, "offered_on": on, "via": None}
+    offer, _ = record_offer(session, lambda unit: True, request_of(OfferRequest, fields))
     return offer.id
 
 
 def states(session: Session, member_id: UUID = MEMBER) -> dict[str, str]:
-    """The status of a member's obligation of each kind."""
+    """Return the status of the member's obligations, keyed by kind."""
     query = select(Obligation).where(Obligation.member_id == member_id)
     return {each.kind: each.status for each in session.scalars(query.order_by("opened_on"))}
 
 
 def one(session: Session, kind: str, member_id: UUID = MEMBER) -> Obligation:
-    """The member's only obligation of the kind."""
+    """Return the member's only obligation of this kind."""
     query = select(Obligation).where(Obligation.member_id == member_id, Obligation.kind == kind)
     return session.scalars(query).one()
 
@@ -175,7 +175,7 @@ def envelopes(session: Session) -> Iterator[dict[str, Any]]:
 
 
 def published(session: Session, kind: str | None = None) -> list[tuple[str, dict[str, Any]]]:
-    """The names and data of the events in the outbox, about one kind of training or all."""
+    """Return (name, data) for each event in the outbox, optionally filtered by kind."""
     return [
         (envelope["type"].split(".")[1], envelope["data"])
         for envelope in envelopes(session)

@@ -1,4 +1,4 @@
-"""Training over HTTP."""
+"""HTTP tests for the training service."""
 
 from collections.abc import Iterator
 from datetime import timedelta
@@ -31,7 +31,7 @@ def members() -> dict[str, UUID]:
 def training(
     tmp_path_factory: pytest.TempPathFactory, members: dict[str, UUID]
 ) -> Iterator[Running]:
-    """The service alone, after some events."""
+    """Run the training service with sample members in several units."""
     home = tmp_path_factory.mktemp("training")
     database = made(home)
     with database.transaction() as session:
@@ -50,7 +50,7 @@ def training(
 
 @pytest.fixture
 def call(training: Running) -> Any:
-    """Sends a request; returns the status and the JSON."""
+    """Return a function that sends a request and returns the status code and JSON body."""
 
     def send(
         method: str, path: str, body: Any = None, unit: str = "SE", scopes: str | None = None
@@ -62,7 +62,7 @@ def call(training: Running) -> Any:
     return send
 
 
-def test_an_offer_is_created_then_exists_and_another_under_its_id_is_refused(
+def test_offer_creation_is_idempotent_and_rejects_different_values(
     call: Any, members: dict[str, UUID]
 ) -> None:
     offer = {
@@ -97,7 +97,7 @@ def test_an_offer_is_created_then_exists_and_another_under_its_id_is_refused(
         ({"name": "Bertil"}, 422, "name"),
     ],
 )
-def test_a_bad_offer_is_refused_by_field(
+def test_invalid_offer_returns_field_error(
     call: Any, members: dict[str, UUID], change: Answer, status: int, field: str
 ) -> None:
     offer = {
@@ -105,16 +105,16 @@ def test_a_bad_offer_is_refused_by_field(
         "kind": INTRODUCTION,
         "offered_on": str(TODAY),
     }
-    found, answer = call("POST", "/offers", {**offer, **change})
-    assert (found, list(answer["errors"])) == (status, [field])
+    result, answer = call("POST", "/offers", {**offer, **change})
+    assert (result, list(answer["errors"])) == (status, [field])
 
 
-def test_who_has_left_is_offered_nothing(call: Any, members: dict[str, UUID]) -> None:
+def test_offer_to_former_member_returns_409(call: Any, members: dict[str, UUID]) -> None:
     offer = {"member_id": str(members["gone"]), "kind": EDUCATION, "offered_on": str(TODAY)}
     assert call("POST", "/offers", offer)[0] == 409
 
 
-def test_a_caller_of_another_district_offers_and_sees_nothing(
+def test_other_districts_token_cannot_offer_or_read_obligations(
     call: Any, members: dict[str, UUID]
 ) -> None:
     offer = {"member_id": str(members["bertil"]), "kind": EDUCATION, "offered_on": str(TODAY)}
@@ -129,13 +129,13 @@ def test_a_caller_of_another_district_offers_and_sees_nothing(
     assert list(answer["results"][0]["errors"]) == ["unit"]
 
 
-def test_writing_needs_the_scope(call: Any, members: dict[str, UUID]) -> None:
+def test_routes_require_matching_scope(call: Any, members: dict[str, UUID]) -> None:
     offer = {"member_id": str(members["bertil"]), "kind": EDUCATION, "offered_on": str(TODAY)}
     assert call("POST", "/offers", offer, scopes="training:read")[0] == 403
     assert call("GET", "/obligations", scopes="training:write")[0] == 403
 
 
-def test_every_item_of_a_batch_is_answered(call: Any, members: dict[str, UUID]) -> None:
+def test_batch_returns_one_result_per_item(call: Any, members: dict[str, UUID]) -> None:
     good = {"member_id": str(members["cecilia"]), "kind": EDUCATION, "offered_on": str(TODAY)}
     key = str(uuid4())
     items = [None, {**good, "kind": "yoga"}, {**good, "id": key}, {**good, "id": key}]
@@ -146,31 +146,29 @@ def test_every_item_of_a_batch_is_answered(call: Any, members: dict[str, UUID]) 
     assert (answer["created"], answer["exists"], answer["rejected"]) == (1, 1, 2)
 
 
-def test_a_batch_of_1001_is_refused(call: Any) -> None:
+def test_batch_over_1000_items_is_rejected(call: Any) -> None:
     assert call("POST", "/offers/batch", {"items": [{}] * 1001})[0] == 422
 
 
-def test_an_offer_to_a_unit_says_how_many_it_reached(call: Any) -> None:
+def test_unit_offer_returns_number_of_members_offered(call: Any) -> None:
     offer = {"unit": "1281", "kind": EDUCATION, "offered_on": str(TODAY), "via": "möte"}
     assert call("POST", "/offers/unit", offer) == (200, {"offered": 2})
     assert call("POST", "/offers/unit", offer) == (200, {"offered": 0})
     assert call("POST", "/offers/unit", {**offer, "unit": "9999"})[0] == 422
 
 
-def test_what_fell_due_while_the_service_was_down_is_overdue_soon_after_its_start(
+def test_missed_deadlines_are_marked_overdue_after_startup(
     call: Any, members: dict[str, UUID]
 ) -> None:
     def overdue() -> list[str]:
         _, answer = call("GET", "/obligations?unit=0180&status=overdue")
         return [item["kind"] for item in answer["items"]]
 
-    found = eventually(overdue, "the run marks what is overdue")
-    assert found == [INTRODUCTION, EDUCATION]
+    result = eventually(overdue, "the run marks what is overdue")
+    assert result == [INTRODUCTION, EDUCATION]
 
 
-def test_an_obligation_has_the_fields_of_its_event_with_id_and_status(
-    call: Any, members: dict[str, UUID]
-) -> None:
+def test_obligation_response_has_expected_fields(call: Any, members: dict[str, UUID]) -> None:
     _, answer = call("GET", "/obligations?unit=0180&status=open&limit=1")
     (item,) = answer["items"]
     assert answer["next"] is not None
@@ -204,12 +202,12 @@ def test_an_obligation_has_the_fields_of_its_event_with_id_and_status(
         ("unit=SE&unit=skane", "unit"),
     ],
 )
-def test_a_bad_query_is_refused_by_field(call: Any, query: str, field: str) -> None:
+def test_invalid_query_returns_field_error(call: Any, query: str, field: str) -> None:
     status, answer = call("GET", f"/obligations?{query}")
     assert (status, list(answer["errors"])) == (422, [field])
 
 
-def test_the_summary_adds_up(call: Any) -> None:
+def test_summary_counts_all_obligations_in_district(call: Any) -> None:
     status, answer = call("GET", "/obligations/summary?unit=skane", unit="skane")
     assert status == 200
     assert answer["unit"] == "skane"
@@ -218,10 +216,12 @@ def test_the_summary_adds_up(call: Any) -> None:
     assert counted == 12
 
 
-def test_a_course_is_held_and_completed(call: Any, members: dict[str, UUID]) -> None:
+def test_course_flow_from_creation_to_completion_meets_obligation(
+    call: Any, members: dict[str, UUID]
+) -> None:
     course = {"id": str(uuid4()), "kind": INTRODUCTION, "title": "Välkommen"}
-    status, made_course = call("POST", "/courses", course)
-    assert (status, made_course["unit"]) == (201, "SE")
+    status, created = call("POST", "/courses", course)
+    assert (status, created["unit"]) == (201, "SE")
     assert call("POST", "/courses", course)[0] == 200
     held = {
         "id": str(uuid4()),
@@ -236,22 +236,20 @@ def test_a_course_is_held_and_completed(call: Any, members: dict[str, UUID]) -> 
     path = f"/sessions/{held['id']}/enrolments"
     assert call("POST", path, {"member_ids": [str(members["cecilia"])]})[0] == 200
     path = f"/sessions/{held['id']}/completions"
-    done = {"member_id": str(members["cecilia"]), "completed_on": str(TODAY)}
-    assert call("POST", path, done, unit="1281")[0] == 403
-    status, completion = call("POST", path, done)
+    completion_body = {"member_id": str(members["cecilia"]), "completed_on": str(TODAY)}
+    assert call("POST", path, completion_body, unit="1281")[0] == 403
+    status, completion = call("POST", path, completion_body)
     assert status == 201
     assert completion["course_id"] == course["id"]
-    assert call("POST", path, done) == (200, completion)
-    assert call("POST", path, {**done, "completed_on": str(TOMORROW)})[0] == 422
+    assert call("POST", path, completion_body) == (200, completion)
+    assert call("POST", path, {**completion_body, "completed_on": str(TOMORROW)})[0] == 422
     _, met = call("GET", f"/obligations?unit=1280&kind={INTRODUCTION}&status=met")
     assert str(members["cecilia"]) in [item["member_id"] for item in met["items"]]
 
 
-def test_there_is_no_completion_in_a_session_that_is_not_there(
-    call: Any, members: dict[str, UUID]
-) -> None:
-    done = {"member_id": str(members["anna"]), "completed_on": str(TODAY)}
-    assert call("POST", f"/sessions/{uuid4()}/completions", done)[0] == 404
+def test_completion_in_unknown_session_returns_404(call: Any, members: dict[str, UUID]) -> None:
+    completion_body = {"member_id": str(members["anna"]), "completed_on": str(TODAY)}
+    assert call("POST", f"/sessions/{uuid4()}/completions", completion_body)[0] == 404
 
 
 @pytest.mark.parametrize(
@@ -264,19 +262,17 @@ def test_there_is_no_completion_in_a_session_that_is_not_there(
         ("/courses", {"kind": "academy"}, "title"),
     ],
 )
-def test_a_bad_course_is_refused_by_field(call: Any, path: str, body: Answer, field: str) -> None:
+def test_invalid_course_returns_field_error(call: Any, path: str, body: Answer, field: str) -> None:
     status, answer = call("POST", path, body)
     assert (status, list(answer["errors"])) == (422, [field])
 
 
-def test_the_routes_are_documented(training: Running) -> None:
+def test_openapi_document_lists_routes(training: Running) -> None:
     document = requests.get(training.url("training") + "/openapi.json", timeout=90).json()
     assert {"/offers", "/offers/unit", "/obligations/summary"} <= set(document["paths"])
 
 
-def test_a_withdrawn_offer_makes_what_it_met_owed_again(
-    call: Any, members: dict[str, UUID]
-) -> None:
+def test_withdrawing_offer_reopens_obligation(call: Any, members: dict[str, UUID]) -> None:
     offer = {
         "id": str(uuid4()),
         "member_id": str(members["ingrid"]),
@@ -296,7 +292,7 @@ def test_a_withdrawn_offer_makes_what_it_met_owed_again(
     assert offer["member_id"] in {each["member_id"] for each in owed}
 
 
-def test_the_parts_of_the_party_are_summed_up(call: Any) -> None:
+def test_party_summaries_list_each_district(call: Any) -> None:
     status, answer = call("GET", "/obligations/summaries?unit=SE")
     assert status == 200
     assert [part["unit"] for part in answer["items"]] == ["skane", "stockholms-lan"]
@@ -304,9 +300,9 @@ def test_the_parts_of_the_party_are_summed_up(call: Any) -> None:
     assert call("GET", "/obligations/summaries?unit=9999")[0] == 422
 
 
-def test_introductions_are_opened_on_request_in_ones_own_part_alone(call: Any) -> None:
-    asked = {"unit": "0180", "kind": INTRODUCTION, "joined_before": str(LONG_AGO)}
-    assert call("POST", "/obligations/open", asked) == (200, {"opened": 0})
-    assert call("POST", "/obligations/open", asked, unit="skane")[0] == 403
-    assert call("POST", "/obligations/open", {**asked, "kind": EDUCATION})[0] == 422
-    assert call("POST", "/obligations/open", {**asked, "joined_before": "i fjol"})[0] == 422
+def test_open_introductions_checks_unit_scope_and_input(call: Any) -> None:
+    body = {"unit": "0180", "kind": INTRODUCTION, "joined_before": str(LONG_AGO)}
+    assert call("POST", "/obligations/open", body) == (200, {"opened": 0})
+    assert call("POST", "/obligations/open", body, unit="skane")[0] == 403
+    assert call("POST", "/obligations/open", {**body, "kind": EDUCATION})[0] == 422
+    assert call("POST", "/obligations/open", {**body, "joined_before": "i fjol"})[0] == 422

@@ -1,4 +1,4 @@
-"""RPC and the jobs, called on the service class."""
+"""Tests that call RPC methods and jobs directly on the service class."""
 
 from collections.abc import Iterator
 from contextlib import contextmanager
@@ -24,16 +24,16 @@ TODAY = date(2026, 3, 10)
 @pytest.fixture
 def service(database: Database, monkeypatch: pytest.MonkeyPatch) -> TrainingService:
     monkeypatch.setattr(clock, "today", lambda: TODAY)
-    made: Any = TrainingService()
-    made.database, made.units = database, Units()
-    return made
+    instance: Any = TrainingService()
+    instance.database, instance.units = database, Units()
+    return instance
 
 
 def caller(unit: str) -> Caller:
     return Caller("somebody", frozenset(["training:read"]), unit, 2**40)
 
 
-def test_rpc_leaves_out_the_obligations_out_of_reach(service: Any, database: Database) -> None:
+def test_rpc_returns_only_obligations_in_callers_units(service: Any, database: Database) -> None:
     moved = date(2026, 2, 1)
     with database.transaction() as session:
         deliver(
@@ -44,19 +44,19 @@ def test_rpc_leaves_out_the_obligations_out_of_reach(service: Any, database: Dat
                 joined(moved, unit="0180", previous_left_on=moved),
             ],
         )
-    found = {}
+    by_unit = {}
     for unit in ("SE", "skane", "0180"):
         service.caller = caller(unit)
-        answer = service.get_obligations(str(MEMBER))
-        found[unit] = [(item["unit"], item["status"]) for item in answer["items"]]
+        response = service.get_obligations(str(MEMBER))
+        by_unit[unit] = [(item["unit"], item["status"]) for item in response["items"]]
     cancelled, still_open = [("1280", "cancelled")] * 2, [("0180", "open")] * 2
-    assert found["skane"] == cancelled
-    assert found["0180"] == still_open
-    assert sorted(found["SE"]) == sorted(cancelled + still_open)
+    assert by_unit["skane"] == cancelled
+    assert by_unit["0180"] == still_open
+    assert sorted(by_unit["SE"]) == sorted(cancelled + still_open)
 
 
 @pytest.mark.parametrize("member_id", [None, 1, "nobody", {}, "\ud800"])
-def test_rpc_refuses_what_is_no_member_id(service: Any, member_id: Any) -> None:
+def test_rpc_rejects_invalid_member_id(service: Any, member_id: Any) -> None:
     service.caller = caller("SE")
     with pytest.raises(Invalid) as refused:
         service.get_obligations(member_id)
@@ -68,7 +68,7 @@ def watch_deadlines(service: Any) -> None:
     service.announce_deadlines()
 
 
-def test_the_overdue_run_goes_on_until_nothing_is_left(
+def test_overdue_job_processes_all_batches(
     service: Any, database: Database, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setattr("services.training.obligations.jobs.SQLITE_BATCH_SIZE", 2)
@@ -89,7 +89,7 @@ def test_the_overdue_run_goes_on_until_nothing_is_left(
         (date(2026, 9, 25), "2026-10-25T23:30:00+00:00", "overdue"),
     ],
 )
-def test_the_last_day_ends_at_midnight_in_stockholm_also_when_the_clocks_change(
+def test_deadline_ends_at_stockholm_midnight_across_daylight_saving_changes(
     service: Any,
     database: Database,
     monkeypatch: pytest.MonkeyPatch,
@@ -106,9 +106,7 @@ def test_the_last_day_ends_at_midnight_in_stockholm_also_when_the_clocks_change(
         assert states(session)[INTRODUCTION] == status
 
 
-def test_a_database_that_is_away_does_not_end_the_overdue_run_for_good(
-    service: Any, database: Database
-) -> None:
+def test_overdue_job_recovers_after_database_outage(service: Any, database: Database) -> None:
     class Away:
         is_sqlite = True
 

@@ -1,4 +1,4 @@
-"""Rebuilds the tables that a subscription writes from the feeds, while it goes on."""
+"""Rebuilds a subscription's tables from the feeds, while it keeps handling events."""
 
 from infra.events.rebuild.rebuilds import Rebuilds
 

@@ -1,8 +1,8 @@
-"""One rebuild: handles all events of the feeds in a shadow database, then swaps the tables.
+"""One rebuild: replays all feed events into a shadow database, then swaps the tables.
 
-The shadow database has its own handled marks. Before the swap, the rebuild blocks live batches, and
-reads on until it has every event that was handled live. Then it replaces the live tables and merges
-the marks, in one transaction.
+The shadow database has its own handled marks. Before the swap, the rebuild blocks live batches and
+catches up on every event that was handled live. It then replaces the live tables and merges the
+marks in one transaction.
 """
 
 import time
@@ -34,13 +34,13 @@ BATCH_PAUSE_SECONDS = 0.02
 
 BACKOFF_SECONDS = (0.5, 1.0, 2.0, 4.0, 8.0, 15.0, 30.0)
 MAX_ROUNDS = 20
-"""Rounds of reading all feeds to their head before live batches are blocked for the rest."""
+"""The maximum number of catch-up rounds before live batches are blocked for the swap."""
 
 END_OF_FEED = 2**53 - 1
 
 
 class RebuildFailed(Exception):
-    """The live tables can't be replaced. The text says why, and what to do."""
+    """The live tables cannot be replaced. The message says why and what to do."""
 
 
 @dataclass
@@ -55,7 +55,7 @@ class Source:
         return {"source": self.name, "position": self.position, "head": self.head}
 
     def check(self, page: Page) -> None:
-        """Note the feed's head; raises RebuildFailed if the feed has begun a new epoch."""
+        """Record the feed's head. Raises RebuildFailed if the feed has begun a new epoch."""
         if page.epoch != self.epoch:
             raise _new_epoch(self.name)
         self.head = page.head
@@ -63,7 +63,10 @@ class Source:
 
 @dataclass(frozen=True)
 class Plan:
-    """The `models` to rebuild, the subscription that writes them, and its feeds in order."""
+    """The input of a rebuild: the live subscription, its feeds and the models to rebuild.
+
+    The feeds are read in the given order.
+    """
 
     live: Subscription
     feeds: Mapping[str, Feed]
@@ -71,7 +74,7 @@ class Plan:
 
 
 class RebuildJob:
-    """`check` is called now and then, and raises when the job must stop."""
+    """Runs one rebuild. It calls `check` periodically, which raises to cancel the job."""
 
     def __init__(self, rebuild_id: UUID, plan: Plan, check: Callable[[], None]) -> None:
         self._id = rebuild_id
@@ -96,7 +99,10 @@ class RebuildJob:
             self._swap(shadow, subscription, known_feeds)
 
     def _read_feeds(self, subscription: Subscription) -> bool:
-        """Read every feed to its current head; returns whether another round is worthwhile."""
+        """Read every feed to its current head.
+
+        Returns True if any feed was more than one batch behind, so another round is needed.
+        """
         is_far_behind = False
         for source in self._sources:
             source.check(self._read(source.feed, END_OF_FEED))
@@ -111,7 +117,7 @@ class RebuildJob:
         return is_far_behind
 
     def _process(self, subscription: Subscription, source: Source, page: Page, goal: int) -> None:
-        """Handle one page of the events up to the position `goal`."""
+        """Handle one page of events while catching up to position `goal`."""
         source.check(page)
         if not page.entries:
             raise RebuildFailed(
@@ -162,7 +168,7 @@ class RebuildJob:
             model.finish(rebuild, "done")
 
     def _check_dead_letters(self, session: Session, shadow: ShadowDatabase) -> None:
-        """Raise RebuildFailed if an event failed in the rebuild that was handled live."""
+        """Raise RebuildFailed if an event that was handled live failed during the rebuild."""
         with shadow.database.read_only() as rebuilt:
             letters = rebuilt.scalars(select(DeadLetter).execution_options(yield_per=BATCH_SIZE))
             for batch in letters.partitions():

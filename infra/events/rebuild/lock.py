@@ -1,6 +1,6 @@
-"""A lock that one rebuild holds, of all processes on one database. It ends with its process.
+"""A cross-process lock that allows one rebuild per database at a time.
 
-On PostgreSQL it is an advisory lock of a connection, on SQLite a lock on a file.
+It is an advisory lock on PostgreSQL and a file lock on SQLite. It is released if the process exits.
 """
 
 import fcntl
@@ -19,7 +19,7 @@ Release = Callable[[], None]
 
 
 def acquire(database: Database) -> Release | None:
-    """Take the lock; returns the function that releases it, or None if it is taken."""
+    """Try to take the lock. Returns a release function, or None if it is already held."""
     return _lock_file(database) if database.is_sqlite else _lock_connection(database)
 
 
@@ -32,7 +32,7 @@ def is_held(database: Database) -> bool:
 
 def _lock_connection(database: Database) -> Release | None:
     connection = database.engine.connect()
-    # Closing it releases the lock; back in the pool it would keep the lock.
+    # Detach from the pool, because a pooled connection would keep the lock after closing.
     connection.detach()
     is_acquired = connection.scalar(select(func.pg_try_advisory_lock(LOCK_ID)))
     connection.commit()
@@ -43,7 +43,8 @@ def _lock_connection(database: Database) -> Release | None:
 
 
 def _unlock(connection: Connection) -> None:
-    # Closing alone would release the lock a moment later, and the next rebuild could be refused.
+    # Unlock explicitly. Closing releases the lock slightly later, which could block the next
+    # rebuild.
     with connection, suppress(*DATABASE_ERRORS):
         connection.execute(select(func.pg_advisory_unlock(LOCK_ID)))
 

@@ -1,4 +1,4 @@
-"""The table of rebuilds, of which at most one is running."""
+"""The table that records rebuilds. At most one rebuild runs at a time."""
 
 from collections.abc import Sequence
 from datetime import datetime
@@ -33,7 +33,10 @@ class Rebuild(Base):
 
 
 def begin(session: Session, rebuild_id: UUID) -> Rebuild:
-    """Add a running rebuild. The caller holds the lock, so no other one is still running."""
+    """Insert a running rebuild, and mark any others still listed as running as failed.
+
+    The caller must hold the rebuild lock.
+    """
     session.execute(
         update(Rebuild)
         .where(Rebuild.state == "running")
@@ -50,7 +53,7 @@ def latest(session: Session) -> Rebuild | None:
 
 
 def running(session: Session, rebuild_id: UUID) -> Rebuild | None:
-    """The rebuild, locked until the commit; None if it has ended."""
+    """Lock and return the rebuild, or None if it is no longer running."""
     query = select(Rebuild).where(Rebuild.id == rebuild_id, Rebuild.state == "running")
     return session.scalars(for_update(session, query)).one_or_none()
 

@@ -1,4 +1,4 @@
-"""Begins, reports and stops the rebuilds of a service."""
+"""Starts and stops a service's rebuilds, and reports their status."""
 
 from collections.abc import Callable
 from functools import partial
@@ -19,7 +19,7 @@ log = structlog.get_logger(__name__)
 
 
 class Rebuilds:
-    """The rebuilds of one database. `spawn` runs a job in a thread of its own."""
+    """Manages the rebuilds of one database. `spawn` runs a job in a new thread."""
 
     def __init__(
         self,
@@ -34,9 +34,10 @@ class Rebuilds:
         self._thread: Any = None
 
     def begin(self, rebuild_id: UUID) -> tuple[Rebuild, bool]:
-        """Begin a rebuild once; returns it, and whether it is new.
+        """Start a rebuild, and return it with a flag that says whether it is new.
 
-        Raises Conflict while another one runs, in any process.
+        The call is idempotent for the same id. Raises Conflict if another rebuild is running in any
+        process.
         """
         release = lock.acquire(self._database)
         is_started = False
@@ -59,7 +60,7 @@ class Rebuilds:
         if rebuild is None:
             return Rebuild(state="idle", sources=[])
         if rebuild.state == "running" and not lock.is_held(self._database):
-            # It has ended since, or its process was killed.
+            # Read again: the rebuild has either just finished, or its process was killed.
             latest = self._latest() or rebuild
             if latest.id == rebuild.id and latest.state == "running":
                 latest.state, latest.error = "failed", model.PROCESS_GONE
@@ -67,13 +68,13 @@ class Rebuilds:
         return rebuild
 
     def stop(self) -> None:
-        """Stop the rebuild of this process; it changes nothing."""
+        """Cancel this process's rebuild, leaving the live tables unchanged."""
         self._stopping = True
         if self._thread is not None:
             self._thread.wait()
 
     def run(self, rebuild_id: UUID, release: Release) -> None:
-        """Do the rebuild and record its end; never raises."""
+        """Run the rebuild and record its outcome. Never raises."""
         log.info("rebuild_started", rebuild=str(rebuild_id))
         try:
             RebuildJob(rebuild_id, self._plan(), self._check).do()
@@ -101,5 +102,5 @@ class Rebuilds:
                 if rebuild is not None:
                     model.finish(rebuild, "failed", reason[:1000])
         except DATABASE_ERRORS:
-            # `status` reports it as failed, since its lock is released.
+            # `status` will still report the rebuild as failed, because its lock is released.
             log.warning("rebuild_status_lost", rebuild=str(rebuild_id))

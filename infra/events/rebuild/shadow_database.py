@@ -18,7 +18,7 @@ from infra.database.psycopg_eventlet import statement_timeout
 PREFIX = "rebuild_"
 
 TABLE_TIMEOUT_SECONDS = 600.0
-"""Limit for one table, since years of counters have millions of rows."""
+"""The statement timeout for replacing a table, which may have millions of rows."""
 
 
 class ShadowDatabase:
@@ -28,7 +28,7 @@ class ShadowDatabase:
         self.database = Database(self._url(), live.service)
 
     def create(self) -> None:
-        """Create and migrate it, after dropping those of processes that were killed."""
+        """Create and migrate the shadow database, after dropping any left by killed processes."""
         self._drop_all(PREFIX)
         if not self._live.is_sqlite:
             with self._live.engine.begin() as connection:
@@ -36,7 +36,7 @@ class ShadowDatabase:
         migrate.upgrade(self.database.engine, self.database.service)
 
     def drop(self) -> None:
-        """Drop it. If the database is away, the next rebuild does."""
+        """Drop the shadow database. If the server is unreachable, the next rebuild drops it."""
         self.database.close()
         with suppress(*DATABASE_ERRORS):
             self._drop_all(self._name)
@@ -48,7 +48,7 @@ class ShadowDatabase:
         """
         if self._live.is_sqlite:
             connection = session.connection()
-            # Kept out of the pool, since the file stays attached to it.
+            # Keep this connection out of the pool, because the shadow file stays attached to it.
             connection.detach()
             path = {"path": self._file(self._name)}
             connection.execute(text(f"ATTACH :path AS {self._name}"), path)
@@ -57,7 +57,7 @@ class ShadowDatabase:
                 self._replace_live_table(session, cast("Table", inspect(model).local_table))
 
     def _replace_live_table(self, session: Session, live: Table) -> None:
-        # Joining by key takes a sixth of the time that comparing the rows as sets does.
+        # Joining on the primary key is six times faster than comparing the rows as sets.
         if not self._live.is_sqlite:
             session.execute(text(f"ANALYZE {self._name}.{live.name}"))
         rebuilt, current = live.to_metadata(MetaData(), schema=self._name), live.alias("there")
@@ -103,7 +103,7 @@ class ShadowDatabase:
 
 @contextmanager
 def shadow_database(live: Database, number: str) -> Iterator[ShadowDatabase]:
-    """An empty copy of `live` that exists for the block."""
+    """Create an empty copy of `live`, and drop it when the `with` block ends."""
     shadow = ShadowDatabase(live, number)
     try:
         shadow.create()

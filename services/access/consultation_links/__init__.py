@@ -1,1 +1,1 @@
-"""Links with which members answer a consultation."""
+"""Personal links that let members answer a consultation."""

@@ -8,10 +8,10 @@ from infra.database import Base, Instant
 
 
 class ConsultationLink(Base):
-    """Lets one member answer a consultation.
+    """A link that lets one member answer a consultation.
 
-    Only the hash of its key is stored. `member_id` is None once the member was erased or merged.
-    Campaign refuses members who have left.
+    Only the hash of its key is stored. `member_id` is None after the member is erased or merged.
+    The campaign service rejects answers from members who have left.
     """
 
     __tablename__ = "consultation_link"

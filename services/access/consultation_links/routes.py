@@ -12,10 +12,11 @@ class ConsultationLinkRoutes(Service):
     def create_consultation_links(
         self, body: schemas.ConsultationLinksRequest
     ) -> schemas.ConsultationLinksResponse:
-        """Create a link for each member who is asked. Its holder can answer for the member.
+        """Create a personal consultation link for each listed member.
 
-        The token also needs `campaign:answer` for the whole party, which only the operator has.
-        Only this response has the keys. A repeated request creates other links.
+        Anyone who has a link can answer for its member. The caller also needs a party-wide token
+        with `campaign:answer`, which only the operator has. The keys are returned only in this
+        response. Repeating the request creates new links.
         """
         require_scopes(self.caller, RESPONDENT)
         if self.caller.unit != ROOT:
@@ -26,7 +27,10 @@ class ConsultationLinkRoutes(Service):
 
     @route("POST", "/consultation-links/token", None)
     def issue_answer_token(self, body: schemas.KeyRequest) -> schemas.AnswerTokenResponse:
-        """Sign a token for the member of a link. This does not use the link, and sets no cookie."""
+        """Exchange a consultation link's key for a token for its member.
+
+        The link stays valid, and no cookie is set.
+        """
         check_can_sign(self.settings.secrets)
         with self.database.read_only() as session:
             link, member_id = use_cases.find_link(session, body.key)

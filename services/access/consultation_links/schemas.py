@@ -12,7 +12,7 @@ MAX_LINKS = 1000
 
 @dataclass(frozen=True, kw_only=True)
 class ConsultationLinksRequest:
-    """The members who are asked, up to 1,000 at a time."""
+    """The members to create consultation links for, up to 1,000 per request."""
 
     consultation_id: Annotated[UUID, Id(required=True)]
     member_ids: Annotated[list[UUID], Items(Id(), MAX_LINKS, 1, distinct=True, required=True)]
@@ -20,7 +20,7 @@ class ConsultationLinksRequest:
 
 @dataclass(frozen=True, kw_only=True)
 class MemberKey:
-    """The link is the address of the pages with `/svara#r=` and the key."""
+    """A member's link key. The link is the site's URL plus `/svara#r=` and the key."""
 
     member_id: Annotated[UUID, Id()]
     key: Annotated[str, Text()]
@@ -28,7 +28,7 @@ class MemberKey:
 
 @dataclass(frozen=True, kw_only=True)
 class ConsultationLinksResponse:
-    """The keys are in this response only."""
+    """The new links. Their keys cannot be retrieved again later."""
 
     links: Annotated[list[MemberKey], fields.List(nested(MemberKey))]
 
@@ -40,7 +40,7 @@ class KeyRequest:
 
 @dataclass(frozen=True, kw_only=True)
 class AnswerTokenResponse:
-    """A token for ten minutes, with which the member reads and answers this consultation."""
+    """A ten-minute token that lets the member read and answer this consultation."""
 
     consultation_id: Annotated[UUID, Id()]
     token: Annotated[str, Text(high=8000)]

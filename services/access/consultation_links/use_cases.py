@@ -12,11 +12,14 @@ from services.access.consultation_links.models import ConsultationLink
 from services.access.consultation_links.schemas import ConsultationLinksRequest, MemberKey
 
 LIFETIME = timedelta(days=366)
-"""Long enough to answer, and to read the results."""
+"""A link stays valid long enough for the member to answer and read the results."""
 
 
 def create_links(session: Session, request: ConsultationLinksRequest) -> list[MemberKey]:
-    """A new link for each member. Earlier links keep working, and ended ones are deleted."""
+    """Create a link for each member, and delete expired links.
+
+    The members' earlier links keep working.
+    """
     now = clock.now()
     session.execute(delete(ConsultationLink).where(ConsultationLink.created_at <= now - LIFETIME))
     links = [MemberKey(member_id=member_id, key=new_key()) for member_id in request.member_ids]
@@ -27,7 +30,11 @@ def create_links(session: Session, request: ConsultationLinksRequest) -> list[Me
 
 
 def find_link(session: Session, key: str) -> tuple[ConsultationLink, UUID]:
-    """The link with this key, and its member; NotFound or Forbidden if it does not work."""
+    """Return the link with this key and its member's id.
+
+    Raises NotFound if the link is unknown or expired, and Forbidden if the member was erased or
+    merged.
+    """
     link = session.get(ConsultationLink, digest(key))
     if link is None or link.created_at + LIFETIME <= clock.now():
         raise NotFound("The link is incomplete, or older than a year. Copy all of it.")
@@ -37,6 +44,6 @@ def find_link(session: Session, key: str) -> tuple[ConsultationLink, UUID]:
 
 
 def withdraw_links(session: Session, member_ids: Collection[UUID]) -> None:
-    """Withdraw the links of erased or merged members, and remove their member ids."""
+    """Revoke the links of erased or merged members by clearing their member ids."""
     links = update(ConsultationLink).where(ConsultationLink.member_id.in_(member_ids))
     session.execute(links.values(member_id=None))

@@ -1,1 +1,1 @@
-"""Access for everyone who tries the demo on their own computer."""
+"""Lets users try each role when they run the demo on their own computer."""

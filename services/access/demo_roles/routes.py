@@ -14,7 +14,7 @@ DURATION = timedelta(hours=12)
 class TrialRoutes(Service):
     @route("GET", "/trials", None)
     def list_trials(self, headers: schemas.HostHeader) -> Page[schemas.Trial]:
-        """List the roles that can be tried: none unless this computer plays the demo."""
+        """List the demo roles. The list is empty unless the demo runs on this computer."""
         if not self._can_try(headers):
             return Page([], None)
         with self.database.read_only() as session:
@@ -29,7 +29,7 @@ class TrialRoutes(Service):
     def begin_trial(
         self, headers: schemas.HostHeader, body: schemas.TrialRequest
     ) -> schemas.TrialResponse:
-        """Create the key of a link with which to try a role."""
+        """Create an access link for trying a demo role, and return its key."""
         if not self._can_try(headers):
             raise NotFound("Roles can be tried on the computer that plays the demo only.")
         if (body.role, body.unit) not in schemas.TRIALS:

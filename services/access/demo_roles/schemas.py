@@ -15,7 +15,7 @@ TRIALS = (
     ("leader", "skane"),
     ("leader", "SE"),
 )
-"""Roles with their units: in Malmö, in the district Skåne, and in the party."""
+"""The (role, unit) pairs that the demo offers. Unit `1280` is the Malmö branch."""
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -30,7 +30,7 @@ class HostHeader:
 
     @property
     def is_loopback(self) -> bool:
-        """Whether the address in the browser is this computer's own, and no proxy is between."""
+        """Whether the request was sent to a loopback host without passing through a proxy."""
         if any(value for name, value in vars(self).items() if name != "host"):
             return False
         try:
@@ -41,7 +41,7 @@ class HostHeader:
 
 @dataclass(frozen=True, kw_only=True)
 class Trial:
-    """A role in a unit that can be tried."""
+    """A role and unit that users can try in the demo."""
 
     role: Annotated[str, Text()]
     unit: Annotated[str, Text()]

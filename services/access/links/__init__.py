@@ -1,1 +1,1 @@
-"""Links with which people get access."""
+"""Invitation links that grant a role in a unit."""

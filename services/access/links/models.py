@@ -18,12 +18,14 @@ REFUSALS = {
 
 
 class Link(Replayable):
-    """Gives a role in a unit until an instant, on a number of devices.
+    """A link that grants a role in a unit, for a limited time and number of devices.
 
     Only the hash of its key is stored. `opened` counts the devices that have used it. An officer's
-    link names the assignment that is their post, and works while they hold it. `activity_id` is
-    the evening whose areas its volunteers get. `creator` is the subject of its creator's token,
-    and `creator_session_id` the session of that token, if a device had it.
+    link works only while the officer holds the post in `assignment_id`. Volunteers get the areas of
+    the activity in `activity_id`.
+
+    `creator` is the subject of the token that created the link. `creator_session_id` is that
+    token's device session, if it had one.
     """
 
     __tablename__ = "link"
@@ -48,13 +50,13 @@ class Link(Replayable):
 
     @property
     def is_revoked(self) -> bool:
-        """Whether the link was withdrawn, or its officer has lost the post."""
+        """Whether the link was revoked or its officer no longer holds the post."""
         has_lost_post = self.assignment_id is not None and not (self.post and self.post.is_held)
         return self.revoked_at is not None or has_lost_post
 
     @property
     def state(self) -> str:
-        """`open`, or why the link opens no more devices."""
+        """The link's state: `open`, `used` (device limit reached), `ended` or `revoked`."""
         if self.is_revoked:
             return "revoked"
         if self.until <= clock.now():
@@ -62,12 +64,12 @@ class Link(Replayable):
         return "open" if self.opened < self.devices else "used"
 
     def check_valid(self) -> None:
-        """Raise Conflict if nobody has access by this link any more."""
+        """Raise Conflict if the link has expired or been revoked."""
         if self.state in ("ended", "revoked"):
             raise Conflict(REFUSALS[self.state])
 
     def open(self) -> None:
-        """Use the link on one more device, or raise Conflict."""
+        """Count one more device as using the link. Raises Conflict unless the link is open."""
         if self.state != "open":
             raise Conflict(REFUSALS[self.state])
         self.opened += 1

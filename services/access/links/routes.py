@@ -14,9 +14,9 @@ from services.access.sessions.use_cases import check_caller
 class LinkRoutes(Service):
     @route("POST", "/links", "access:invite")
     def create_link(self, body: schemas.LinkRequest) -> Created[schemas.LinkResponse]:
-        """Create a link that gives access. Only the first response has its key.
+        """Create an access link. Its key is returned only in the first response.
 
-        The caller needs all scopes that the role has. A leader's link also needs `ops`.
+        The caller needs all scopes of the link's role. Creating a leader link also requires `ops`.
         """
         if body.role == "leader" and "ops" not in self.caller.scopes:
             raise Forbidden(
@@ -24,7 +24,8 @@ class LinkRoutes(Service):
             )
         require_role(self.caller, body.role)
         if body.assignment_id is not None:
-            # The caller could use the link in the name of that officer.
+            # This needs an extra scope because the caller could use the link to impersonate the
+            # officer.
             self.caller.require("membership:appoint")
         with self.transaction_in(body.unit) as (session, tree):
             check_caller(session, self.caller, lock=True)
@@ -35,7 +36,7 @@ class LinkRoutes(Service):
 
     @route("GET", "/links", "access:invite")
     def list_links(self, query: schemas.LinksQuery) -> Page[schemas.LinkResponse]:
-        """List the links of a unit and all below it, the latest first."""
+        """List the links of a unit and its descendants, newest first."""
         with self.read_only_in(query.unit) as (session, tree):
             check_caller(session, self.caller)
             links = use_cases.list_links(session, tree, query)
@@ -44,9 +45,10 @@ class LinkRoutes(Service):
 
     @route("POST", "/links/<uuid:link_id>/revoke", "access:invite")
     def revoke_link(self, link_id: UUID, body: schemas.RevokeRequest) -> schemas.LinkResponse:
-        """Withdraw a link, the access of every device that used it, and the links they created.
+        """Revoke a link, the devices that used it, and the links those devices created.
 
-        The links that they created for volunteers end instead, so waiting reports still arrive.
+        Volunteer links created by those devices expire instead, so that queued reports can still be
+        sent.
         """
         with self.database.transaction() as session:
             check_caller(session, self.caller)

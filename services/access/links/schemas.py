@@ -13,11 +13,13 @@ MAX_DEVICES = 500
 
 @dataclass(frozen=True, kw_only=True)
 class LinkRequest:
-    """A role in a unit until an instant, on a number of devices.
+    """A request for a link that grants a role in a unit, limited in time and devices.
 
-    Volunteers get it for at most 90 days, and all others for a year. The link of an officer names
-    the assignment that is their post, and ends with it, or with its creator's link. Volunteers with
-    an `activity_id` get the areas of that activity. The `label` is for those who manage links.
+    Volunteer links last at most 90 days, and other links at most a year. An officer's link names
+    their post in `assignment_id`. It ends when that post ends or the creator's link ends.
+
+    Volunteers get the areas of the activity in `activity_id`. The `label` is a note for the people
+    who manage links.
     """
 
     id: Annotated[UUID, NewId()]
@@ -32,9 +34,10 @@ class LinkRequest:
 
 @dataclass(frozen=True, kw_only=True)
 class LinkResponse(LinkRequest):
-    """`opened` devices have used the link. Only the response that creates it has its `key`.
+    """An access link. `opened` is the number of devices that have used it.
 
-    The link is the address of the pages with `#k=` and the key.
+    The `key` is returned only when the link is created. The link is the site's URL plus `#k=` and
+    the key.
     """
 
     opened: Annotated[int, Count()]
@@ -45,14 +48,14 @@ class LinkResponse(LinkRequest):
 
 @dataclass(frozen=True, kw_only=True)
 class LinksQuery(UnitPageQuery):
-    """With `open`, the links that still give access, or those that do not."""
+    """Filters for listing links. `open` filters by whether a link still grants access."""
 
     open: Annotated[bool | None, QueryFlag(load_default=None)]
 
 
 @dataclass(frozen=True, kw_only=True)
 class DeviceRequest:
-    """The key of a link, and the random `id` by which the device is known."""
+    """A link's key and the random `id` that identifies the device."""
 
     key: Annotated[str, Text(high=100, required=True)]
     id: Annotated[UUID, Id(required=True)]
@@ -60,7 +63,10 @@ class DeviceRequest:
 
 @dataclass(frozen=True, kw_only=True)
 class LinkPreview:
-    """A link's access and state: `open`, `used` by other devices, `ended` or `revoked`."""
+    """The access that a link grants, and the link's state.
+
+    The state is `open`, `used` (by other devices), `ended` or `revoked`.
+    """
 
     role: Annotated[str, Text()]
     unit: Annotated[str, Text()]

@@ -34,7 +34,10 @@ def create_link(
     creator_session: LinkSession | None = None,
     needs_post: bool = True,
 ) -> tuple[Link, str | None]:
-    """Returns the link with its key, None if it existed before."""
+    """Create a link idempotently, and return it with its key.
+
+    The key is None if the link already existed.
+    """
     key, now = new_key(), clock.now()
     # SQLite stores no time zone.
     request = replace(request, until=request.until.astimezone(UTC))
@@ -58,7 +61,10 @@ def create_link(
 
 
 def new_request(role: str, unit: str, until: datetime, post: UUID | None = None) -> LinkRequest:
-    """A request by access itself: a role on one device, tied to the assignment `post` if any."""
+    """Build a request for a single-device link that the access service creates itself.
+
+    `post` is the id of the assignment that the link is tied to, if any.
+    """
     return LinkRequest(
         id=new_id(),
         role=role,
@@ -72,7 +78,10 @@ def new_request(role: str, unit: str, until: datetime, post: UUID | None = None)
 
 
 def _check_post(session: Session, request: LinkRequest) -> None:
-    """Officers need their post: without it, nothing would end their access."""
+    """Check that an officer's link names a matching current post, and other links none.
+
+    The end of the post is what ends an officer's access.
+    """
     if request.role not in POSTS:
         if request.assignment_id is not None:
             raise invalid("assignment_id", "Only links of officers name a post.")
@@ -83,15 +92,16 @@ def _check_post(session: Session, request: LinkRequest) -> None:
 
 
 def revoke_link(session: Session, link: Link) -> None:
-    """Withdraw a link, and close the links that its devices created."""
+    """Revoke a link, and close the links that its devices created."""
     link.revoked_at = link.revoked_at or clock.now()
     close_created_links(session, DeviceSession.link_id == link.id)
 
 
 def close_created_links(session: Session, is_creator: ColumnElement[bool]) -> None:
-    """Close the links that these sessions created, and those that their devices created in turn.
+    """Recursively close the links created by the sessions that match `is_creator`.
 
-    Officers' links are withdrawn. Volunteers' links end now, so their phones still send reports.
+    Officer links are revoked. Volunteer links expire instead, so that the phones can still send
+    queued reports.
     """
     is_created = Link.creator_session_id.in_(select(DeviceSession.id).where(is_creator))
     now = clock.now()
@@ -103,7 +113,11 @@ def close_created_links(session: Session, is_creator: ColumnElement[bool]) -> No
 
 
 def gives_access() -> ColumnElement[bool]:
-    """The condition that a link has not ended or been withdrawn, and its officer has the post."""
+    """Return the SQL condition for links that still grant access.
+
+    The link must not be expired or revoked. For an officer's link, the officer must still hold the
+    post.
+    """
     has_post = exists().where(
         Post.assignment_id == Link.assignment_id,
         Post.started_on.is_not(None),
@@ -114,14 +128,14 @@ def gives_access() -> ColumnElement[bool]:
 
 
 def list_links(session: Session, tree: Tree, query: LinksQuery) -> Page[Link]:
-    """The links of a unit and all below it, the latest first."""
+    """Return a page of the links of a unit and its descendants, newest first."""
     statement = select(Link).where(is_within(Link.unit, tree, query.unit))
     statement = statement.where(agrees(gives_access(), query.open))
     return page(session, statement, (Link.created_at, Link.id), query)
 
 
 def find_link(session: Session, key: str, *, lock: bool = False) -> Link:
-    """The link with this key, or NotFound."""
+    """Return the link with this key, or raise NotFound."""
     query = select(Link).where(Link.digest == digest(key))
     link = session.scalars(for_update(session, query) if lock else query).one_or_none()
     if link is None:

@@ -1,4 +1,4 @@
-"""Serves the pages. They need no token; the data that they show do."""
+"""Serves the web pages. The pages are public, but loading their data needs a token."""
 
 import hashlib
 import re
@@ -24,17 +24,20 @@ POLICY = (
 FILES = files.read(Path(__file__).resolve().parent.parent / "web", POLICY)
 WORKER = "doors/worker.js"
 UNIT_CODE = re.compile("[A-Za-z0-9-]{1,64}")
-"""The page asks for the municipality if there is no unit with the code."""
+"""Only the code's format is checked.
+
+For an unknown unit, the page asks the visitor to choose a municipality.
+"""
 
 
 def _worker() -> Raw:
-    """The service worker of `/ute`, which changes with every file that it caches."""
+    """Build the service worker for `/ute`. Its version changes when any web file changes."""
     tags = " ".join(str(file.tag) for file in FILES.values())
     version = hashlib.sha256(tags.encode()).hexdigest()[:16]
     file = FILES[WORKER]
     body = bytes(file.body).replace(b"{version}", version.encode())  # type: ignore[arg-type]
     headers = {**file.headers, "Service-Worker-Allowed": "/ute"}
-    # Not compressed: it is small, and its tag is the version.
+    # The worker is small, so it is not compressed. Its ETag is the version.
     return replace(file, body=body, tag=version, headers=headers, compressed=None)
 
 
@@ -42,7 +45,7 @@ FILES[WORKER] = _worker()
 
 
 def _page(name: str) -> Raw:
-    """The page that runs `web/{name}/page.js`."""
+    """Build the HTML page that loads `web/{name}/page.js`."""
     frame = FILES["office/page.html"]
     body = bytes(frame.body).replace(b"{page}", name.encode())  # type: ignore[arg-type]
     return Raw.tagged(body, frame.content_type, frame.headers, compress=True)
@@ -55,7 +58,10 @@ CURIOUS, ANSWER = _page("curious"), _page("answer")
 
 @cache
 def _areas_with_map(tiles: MapTiles) -> Raw:
-    """The page for areas with a map, whose tiles are all that it may load from elsewhere."""
+    """Build the areas page with a map.
+
+    Its content security policy allows the map tiles as the only external content.
+    """
     values = {"map-tiles": tiles.address, "map-attribution": tiles.attribution}
     metas = "".join(f'<meta name="{name}" content="{escape(values[name])}">\n' for name in values)
     body = bytes(AREAS.body).replace(b"</head>", f"{metas}</head>".encode())  # type: ignore[arg-type]
@@ -69,48 +75,48 @@ def _areas_with_map(tiles: MapTiles) -> Raw:
 class PageRoutes(Service):
     @route("GET", "/", None)
     def start_page(self) -> Raw:
-        """The start page, where people use a link."""
+        """The start page, where users open their access link."""
         return FILES["start/page.html"]
 
     @route("GET", "/ute", None)
     def doors_page(self) -> Raw:
-        """The page with which volunteers report conversations."""
+        """The page where volunteers report conversations."""
         return FILES["doors/page.html"]
 
     @route("GET", "/folk", None)
     def people_page(self) -> Raw:
-        """The page of welcome officers: whom to call."""
+        """The page that shows welcome officers the people they should call."""
         return PEOPLE
 
     @route("GET", "/plan", None)
     def plan_page(self) -> Raw:
-        """The page of programme officers: the activities of the year."""
+        """The page where programme officers plan the year's activities."""
         return PLAN
 
     @route("GET", "/omraden", None)
     def areas_page(self) -> Raw:
-        """The page for areas, and for evenings at the doors."""
+        """The page for managing areas and door-knocking evenings."""
         tiles = self.settings.map_tiles
         return _areas_with_map(tiles) if tiles else AREAS
 
     @route("GET", "/behorighet", None)
     def devices_page(self) -> Raw:
-        """The page where access is given and withdrawn."""
+        """The page for granting and revoking access."""
         return DEVICES
 
     @route("GET", "/distrikt", None)
     def support_page(self) -> Raw:
-        """The page for districts and the party: which units need support."""
+        """The page that shows district and party leaders which units need support."""
         return SUPPORT
 
     @route("GET", "/mot-oss", None)
     def curious_page(self) -> Raw:
-        """The page for curious people, who choose their unit first."""
+        """The public page for prospects. It first asks the visitor to choose a unit."""
         return CURIOUS
 
     @route("GET", "/mot-oss/<unit>", None)
     def curious_page_of_unit(self, unit: str) -> Raw:
-        """The page for curious people in a unit."""
+        """The public page for prospects, with the unit already chosen."""
         if not UNIT_CODE.fullmatch(unit):
             raise NotFound("No unit has such a code. Choose your municipality at /mot-oss.")
         return CURIOUS
@@ -122,7 +128,7 @@ class PageRoutes(Service):
 
     @route("GET", "/branches", None)
     def list_branches(self) -> Page[Branch]:
-        """List the party's branches by name, for people who have no token."""
+        """List the party's branches, sorted by name. No token is needed."""
         with self.database.read_only() as session:
             branches = [
                 Branch(code=unit.code, name=unit.name)
@@ -133,5 +139,5 @@ class PageRoutes(Service):
 
     @route("GET", "/web/<path:name>", None)
     def page_file(self, name: str) -> Raw:
-        """A file of the pages."""
+        """A static file used by the web pages."""
         return files.find(FILES, name)

@@ -1,1 +1,1 @@
-"""Signing in with the account that people have at the party, by OpenID Connect."""
+"""Sign-in with a party account, using OpenID Connect."""

@@ -1,4 +1,4 @@
-"""Asks the party's OpenID Connect provider who somebody is. Authlib checks the protocol."""
+"""Client for the party's OpenID Connect provider. Authlib validates the protocol."""
 
 from collections.abc import Iterator, Mapping
 from contextlib import contextmanager
@@ -25,20 +25,29 @@ from services.access.party_accounts.models import SignIn
 
 CALLBACK = "/access/sign-in/callback"
 TIMEOUT_SECONDS = 10.0
-"""Time for all requests of one step together."""
+"""The total time allowed for all provider requests in one sign-in step."""
 
 MAX_RESPONSE_BYTES = 500_000
 MAX_CALLERS = 20
-"""People who wait for the provider at the same time, so that it never holds up the service."""
+"""The limit on concurrent calls to the provider.
+
+It stops a slow provider from blocking the service.
+"""
 
 CLOCK_LEEWAY_SECONDS = 300
-"""Difference between the provider's clock and ours. The nonce already prevents replays."""
+"""The allowed clock skew between the provider and this service.
+
+It can be generous because the nonce prevents replays.
+"""
 
 _callers = Semaphore(MAX_CALLERS)
 
 
 class SignInFailed(Exception):
-    """`problem` names the sentence on the start page, and `reason` is for the operator's log."""
+    """Raised when a sign-in fails.
+
+    `problem` selects the error message on the start page. `reason` is logged for the operator.
+    """
 
     def __init__(self, problem: str, reason: str | None = None) -> None:
         super().__init__(problem)
@@ -47,27 +56,32 @@ class SignInFailed(Exception):
 
 
 class IdentityProvider:
-    """Its methods raise SignInFailed: `unavailable`, or `refused` if a check fails."""
+    """A client for the OpenID Connect provider.
+
+    Its methods raise SignInFailed with `unavailable` if a request fails, or with `refused` if
+    validation fails.
+    """
 
     def __init__(self, client: OpenIdClient, public_address: str) -> None:
         self._client = client
         self._redirect_uri = public_address + CALLBACK
 
     def authorization_url(self, sign_in: SignIn) -> str:
-        """The provider's page on which people sign in."""
+        """Return the URL of the provider's sign-in page."""
         with self._connect() as (session, metadata):
             url, _ = session.create_authorization_url(
                 metadata["authorization_endpoint"],
                 state=sign_in.state,
                 nonce=sign_in.nonce,
                 code_verifier=sign_in.verifier,
-                # A lost phone or a shared computer must not be enough.
+                # Always ask for credentials, so that a lost phone or a shared computer does not
+                # give access.
                 prompt="login",
             )
         return str(url)
 
     def fetch_claims(self, code: str, sign_in: SignIn) -> Mapping[str, Any]:
-        """The claims of the ID token that the provider gives for the code."""
+        """Exchange the authorization code for an ID token, and return its validated claims."""
         with self._connect() as (session, metadata):
             keys = KeySet.import_key_set(_get(session, metadata["jwks_uri"]))  # type: ignore[arg-type]
             response = session.fetch_token(
@@ -83,7 +97,8 @@ class IdentityProvider:
             nonce = {"nonce": sign_in.nonce, "client_id": self._client.client_id}
             claims = CodeIDToken(token.claims, token.header, expected, nonce)
             claims.validate(leeway=CLOCK_LEEWAY_SECONDS)
-            # Who has the browser can remove `prompt` from the URL. Not every provider says when.
+            # The user can remove `prompt` from the URL, so check that the login is recent. Some
+            # providers omit `auth_time`.
             earliest = sign_in.began_at.timestamp() - CLOCK_LEEWAY_SECONDS
             if claims.get("auth_time", earliest) < earliest:
                 raise SignInFailed("refused", "auth_time")
@@ -91,7 +106,10 @@ class IdentityProvider:
 
     @contextmanager
     def _connect(self) -> Iterator[tuple[OAuth2Session, Mapping[str, Any]]]:
-        """A session with the provider, limited in time and size, and the provider's metadata."""
+        """Yield an HTTP session for the provider, and the provider's metadata.
+
+        The session has a timeout and a limit on response size.
+        """
         if not _callers.acquire(blocking=False):
             raise SignInFailed("unavailable", "too_many_callers")
         try:
@@ -137,7 +155,7 @@ def _get(session: OAuth2Session, url: str) -> Mapping[str, Any]:
 
 
 def _limit_size(response: Response, **_: Any) -> None:
-    """Read the body here, since `requests` would read any number of bytes."""
+    """Read the response body with a size limit, because `requests` has none."""
     body = response.raw.read(MAX_RESPONSE_BYTES + 1, decode_content=True)
     if len(body) > MAX_RESPONSE_BYTES:
         raise ValueError("The response is too large.")

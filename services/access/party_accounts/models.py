@@ -7,14 +7,14 @@ from sqlalchemy.orm import Mapped, mapped_column
 from infra.database import Base, Instant
 
 MAX_DURATION = timedelta(minutes=10)
-"""Time that people have on the provider's page."""
+"""The time that a user has to sign in on the provider's page."""
 
 
 class SignIn(Base):
-    """A sign-in of one browser. Only the hash of its cookie is stored.
+    """One browser's sign-in attempt. Only the hash of its cookie is stored.
 
-    `state` is what the provider returns with the browser, and None once it has. `member_id` is who
-    the provider says it is.
+    `state` is the OAuth state, and is cleared when the browser returns from the provider.
+    `member_id` is the member that the provider authenticated.
     """
 
     __tablename__ = "sign_in"

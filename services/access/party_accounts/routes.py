@@ -23,7 +23,7 @@ log = structlog.get_logger("access")
 class PartyAccountRoutes(Service):
     @route("GET", "/sign-in", None)
     def read_sign_in(self, headers: BrowserHeaders) -> schemas.SignInResponse:
-        """Show whether people can sign in with their party account, and who has just done so."""
+        """Show whether party account sign-in is available, and the signed-in user's posts."""
         if self.settings.openid_client is None:
             return schemas.SignInResponse(address=None, posts=[])
         with self.database.read_only() as session:
@@ -38,7 +38,7 @@ class PartyAccountRoutes(Service):
 
     @route("POST", "/sign-in/begin", None, response=schemas.ProviderResponse)
     def begin_sign_in(self, headers: BrowserHeaders, body: EmptyRequest) -> Raw:
-        """Begin to sign in with a party account, on the page of the party's provider."""
+        """Start signing in with a party account. Returns the URL of the provider's page."""
         headers.check_site()
         _, provider = self._provider()
         sign_in, secret = use_cases.new_sign_in()
@@ -49,7 +49,8 @@ class PartyAccountRoutes(Service):
             raise Unavailable("The provider of party accounts does not answer.") from error
         with self.database.transaction() as session:
             use_cases.store(session, sign_in)
-        # The browser returns from another site, so the cookie is not a strict one.
+        # The cookie cannot be SameSite=Strict, because the browser returns from the provider's
+        # site.
         cookie = set_cookie(
             self.settings, COOKIE, secret, sign_in.expires_at, path=COOKIE_PATH, samesite="Lax"
         )
@@ -57,7 +58,7 @@ class PartyAccountRoutes(Service):
 
     @route("GET", "/sign-in/callback", None)
     def end_sign_in(self, headers: BrowserHeaders, parameters: Mapping[str, str]) -> Raw:
-        """Take the browser back from the provider to the start page, which says what came of it."""
+        """Handle the provider's callback, and redirect to the start page with the result."""
         client, provider = self._provider()
         try:
             self._identify(client, provider, headers.cookie_value(COOKIE), parameters)
@@ -68,7 +69,7 @@ class PartyAccountRoutes(Service):
 
     @route("POST", "/sign-in/session", None, response=SessionResponse)
     def begin_post(self, headers: BrowserHeaders, body: schemas.PostRequest) -> Raw:
-        """Begin a session of 12 hours for one post: the response sets its cookie."""
+        """Start a 12-hour session for one of the user's posts, and set the session cookie."""
         headers.check_site()
         self._provider()
         with self.database.transaction() as session:
@@ -91,7 +92,10 @@ class PartyAccountRoutes(Service):
         secret: str | None,
         parameters: Mapping[str, str],
     ) -> None:
-        """Find out who has signed in. No transaction is open while the provider answers."""
+        """Ask the provider for the user's identity, and store it on the sign-in.
+
+        No transaction is open during the call to the provider.
+        """
         # Not every provider returns the state with an error.
         if parameters.get("error") == "access_denied":
             raise SignInFailed("cancelled")
@@ -109,6 +113,9 @@ def _start_page(fragment: str) -> Raw:
 
 
 def _log(error: SignInFailed) -> None:
-    """Log what the operator can mend, without a description, which could name the person."""
+    """Log a sign-in failure if it has a reason that the operator can act on.
+
+    The provider's error description is left out because it could identify the user.
+    """
     if error.reason is not None:
         log.warning("sign_in_failed", problem=error.problem, reason=error.reason)

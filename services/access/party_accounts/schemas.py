@@ -9,7 +9,7 @@ from infra.validation.schema import ListOf
 
 @dataclass(frozen=True, kw_only=True)
 class PostResponse:
-    """A post with which the person can begin."""
+    """A post that the signed-in user can start a session for."""
 
     assignment_id: Annotated[UUID, Id()]
     role: Annotated[str, Text()]
@@ -19,9 +19,9 @@ class PostResponse:
 
 @dataclass(frozen=True, kw_only=True)
 class SignInResponse:
-    """Where people sign in with their party account: at `address`, or nowhere.
+    """The site `address` for party account sign-in, or null if it is not configured.
 
-    `posts` are those of the person who has just signed in.
+    `posts` lists the posts of the user who has just signed in.
     """
 
     address: Annotated[str | None, Text(allow_none=True)]
@@ -30,14 +30,14 @@ class SignInResponse:
 
 @dataclass(frozen=True, kw_only=True)
 class ProviderResponse:
-    """The `url` of the provider's page, where the browser goes next."""
+    """The `url` of the provider's sign-in page, which the browser should open next."""
 
     url: Annotated[str, Text(high=8000)]
 
 
 @dataclass(frozen=True, kw_only=True)
 class PostRequest:
-    """The post with which to begin, and the random `id` by which the device is known."""
+    """The post to start a session for, and the random `id` that identifies the device."""
 
     assignment_id: Annotated[UUID, Id(required=True)]
     id: Annotated[UUID, Id(required=True)]

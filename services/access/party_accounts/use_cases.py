@@ -27,7 +27,7 @@ VERIFIER_BYTES = 48
 
 
 def new_sign_in() -> tuple[SignIn, str]:
-    """A sign-in that begins now, and the secret of its cookie."""
+    """Return a new sign-in and the secret for its cookie."""
     secret = new_key()
     sign_in = SignIn(
         digest=digest(secret),
@@ -40,13 +40,16 @@ def new_sign_in() -> tuple[SignIn, str]:
 
 
 def store(session: Session, sign_in: SignIn) -> None:
-    """Store the sign-in, and delete those that have expired."""
+    """Store the sign-in, and delete expired sign-ins."""
     session.execute(delete(SignIn).where(SignIn.expires_at <= clock.now()))
     session.add(sign_in)
 
 
 def use_state(session: Session, secret: str | None, state: str | None) -> SignIn:
-    """The sign-in of this browser, when it returns from the provider for the first time."""
+    """Consume the single-use OAuth state, and return this browser's sign-in.
+
+    Raises SignInFailed if the sign-in has expired, or the state is wrong or already used.
+    """
     sign_in = _find(session, secret, lock=True)
     if sign_in is None or sign_in.state is None or sign_in.state != state:
         raise SignInFailed("expired")
@@ -57,7 +60,10 @@ def use_state(session: Session, secret: str | None, state: str | None) -> SignIn
 def identify(
     session: Session, client: OpenIdClient, secret: str | None, claims: Mapping[str, Any]
 ) -> None:
-    """Store who the provider says it is. SignInFailed without a member who holds a post."""
+    """Store the member id from the provider's claims on the sign-in.
+
+    Raises SignInFailed unless the claims identify a member who holds a post.
+    """
     sign_in = _find(session, secret)
     if sign_in is None:
         raise SignInFailed("expired")
@@ -70,7 +76,7 @@ def identify(
 
 
 def list_posts(session: Session, secret: str | None) -> Sequence[Post]:
-    """The posts with which this browser can begin, after the provider said who it is."""
+    """Return the current posts of the member signed in with this cookie, if any."""
     sign_in = _find(session, secret)
     return _held_posts(session, sign_in.member_id) if sign_in and sign_in.member_id else []
 
@@ -78,7 +84,7 @@ def list_posts(session: Session, secret: str | None) -> Sequence[Post]:
 def begin_session(
     session: Session, tree: Tree, secret: str | None, request: PostRequest
 ) -> tuple[DeviceSession, Link, str]:
-    """A session for one of the posts: as if its officer had opened a link for 12 hours."""
+    """Start a session for the chosen post by creating and opening a 12-hour link."""
     posts = {post.assignment_id: post for post in list_posts(session, secret)}
     post = posts.get(request.assignment_id)
     if post is None:
@@ -92,7 +98,7 @@ def begin_session(
 
 
 def _delete_ended(session: Session, creator: str) -> None:
-    """Delete the links that earlier sign-ins of this member have created, with their sessions."""
+    """Delete the expired links from this member's earlier sign-ins, with their sessions."""
     is_ended = (
         (Link.creator == creator) & Link.assignment_id.is_not(None) & (Link.until <= clock.now())
     )

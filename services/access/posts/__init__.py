@@ -1,1 +1,1 @@
-"""Who holds the posts that give access, from the events of membership."""
+"""Tracks the holders of posts that grant access, using membership events."""

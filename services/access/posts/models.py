@@ -8,7 +8,7 @@ from infra.organisation.assignments import AssignmentTerm
 
 
 class Post(AssignmentTerm, Base):
-    """A post in the register that gives access to the pages."""
+    """A post from the membership register that grants access to the web pages."""
 
     __tablename__ = "post"
 

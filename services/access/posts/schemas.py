@@ -1,4 +1,4 @@
-"""The fields that access reads from membership's events."""
+"""The fields that the access service reads from membership events."""
 
 from infra.validation.fields import Code, Count, Data, Day, Id, Text
 

@@ -14,7 +14,7 @@ from services.access.roles import POSTS
 
 
 def follow_posts(session: Session, events: Sequence[Event]) -> None:
-    """Store who holds the posts."""
+    """Create or update officer posts from assignment events."""
     events = [event for event in events if event.data["role"] in POSTS]
     ids = {event.data["assignment_id"] for event in events}
     query = select(Post).where(Post.assignment_id.in_(ids)).order_by(Post.assignment_id)
@@ -31,9 +31,10 @@ def follow_posts(session: Session, events: Sequence[Event]) -> None:
 
 
 def withdraw_members(session: Session, member_ids: Collection[UUID]) -> None:
-    """Withdraw the links and sign-ins of members who were merged or erased.
+    """Revoke the links and delete the sign-ins of merged or erased members.
 
-    The member who remains may have left, or be in another unit.
+    Access does not carry over in a merge, because the target member may have left or belong to
+    another unit.
     """
     session.execute(delete(SignIn).where(SignIn.member_id.in_(member_ids)))
     posts = select(Post.assignment_id).where(Post.member_id.in_(member_ids))
@@ -42,6 +43,6 @@ def withdraw_members(session: Session, member_ids: Collection[UUID]) -> None:
 
 
 def reassign_posts(session: Session, member_id: UUID, into_id: UUID) -> None:
-    """Give a merged member's posts to the other one, as the register does."""
+    """Move a merged member's posts to the target member, as the membership service does."""
     of_member = update(Post).where(Post.member_id == member_id)
     session.execute(of_member.values(member_id=into_id))

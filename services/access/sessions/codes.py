@@ -1,6 +1,7 @@
-"""Codes that a person types to continue on another device: short, so they work for ten minutes.
+"""Short codes that a user types to continue a session on another device.
 
-There are 10^12 of them. Ten minutes of 1,000 guesses a second succeed once in two million times.
+The codes expire after ten minutes because they are short. With 10^12 possible codes, guessing 1,000
+times a second for ten minutes has about a one in two million chance.
 """
 
 import secrets
@@ -17,14 +18,14 @@ from infra.security.url_keys import digest
 from services.access.sessions.models import Code, DeviceSession
 
 ALPHABET = "ABCDEFGHJKLMNPQRSTUVWXYZ23456789"
-"""Without I, O, 0 and 1, which look alike."""
+"""The alphabet omits I, O, 0 and 1, which are easy to confuse."""
 
 LENGTH = 8
 LIFETIME = timedelta(minutes=10)
 
 
 def create_code(session: Session, device: DeviceSession) -> str:
-    """A new code with which another device continues this session."""
+    """Create a code that lets another device continue this session."""
     now = clock.now()
     session.execute(delete(Code).where(Code.expires_at <= now))
     text = "".join(secrets.choice(ALPHABET) for _ in range(LENGTH))
@@ -35,7 +36,10 @@ def create_code(session: Session, device: DeviceSession) -> str:
 
 
 def use_code(session: Session, text: str, device_id: UUID) -> Code:
-    """The code, which continues a session on this device; NotFound if it does not work."""
+    """Mark the code as used by this device, and return it.
+
+    Raises NotFound if the code is wrong, expired or used by another device.
+    """
     query = select(Code).where(Code.digest == digest(text), Code.expires_at > clock.now())
     code = session.scalars(for_update(session, query)).one_or_none()
     if code is None or code.used_by not in (None, device_id):

@@ -18,13 +18,13 @@ def set_cookie(
     path: str = "/access/",
     samesite: Literal["Strict", "Lax"] = "Strict",
 ) -> dict[str, str]:
-    """The header that sets a cookie for this service alone, which scripts cannot read."""
+    """Return a Set-Cookie header for an HttpOnly cookie limited to this service's path."""
     cookie = dump_cookie(
         name,
         secret,
         max_age=max(0, int((expires - clock.now()).total_seconds())),
         path=path,
-        # Embedded, the pages have no TLS, and some browsers refuse secure cookies there.
+        # Embedded mode has no TLS, and some browsers reject secure cookies without it.
         secure=not settings.embedded,
         httponly=True,
         samesite=samesite,

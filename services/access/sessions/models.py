@@ -8,10 +8,11 @@ from infra.database import Base, Instant
 
 
 class DeviceSession(Base):
-    """A device that used a link, with the link's role, unit and end.
+    """The session of a device that opened a link.
 
-    The device chose its `device_id`, which nobody else learns. `subject` names the device in
-    tokens: it is random, or the id of the officer. Only the hash of the cookie is stored.
+    The role, unit and expiry come from the link. The device chooses its `device_id`, which is never
+    disclosed. `subject` identifies the device in tokens, and is either random or the officer's
+    member id. Only the hash of the cookie is stored.
     """
 
     __tablename__ = "device_session"
@@ -27,7 +28,10 @@ class DeviceSession(Base):
 
 
 class Code(Base):
-    """Continues a session on one other device, `used_by`. Only its hash is stored."""
+    """A single-use code for continuing a session on another device.
+
+    `used_by` is the device that used the code. Only the code's hash is stored.
+    """
 
     __tablename__ = "code"
 

@@ -23,7 +23,7 @@ from services.access.tokens import TOKEN_SECONDS, check_can_sign
 class SessionRoutes(Service):
     @route("POST", "/sessions", None, response=schemas.SessionResponse)
     def open_session(self, headers: schemas.BrowserHeaders, body: schemas.SessionRequest) -> Raw:
-        """Use a link on this device: the response sets the cookie of a session."""
+        """Start a session on this device from a link or code, and set the session cookie."""
         headers.check_site()
         with self.database.transaction() as session:
             device, link, secret = use_cases.open_session(session, body.key, body.id)
@@ -34,7 +34,7 @@ class SessionRoutes(Service):
 
     @route("POST", "/links/preview", None)
     def preview_link(self, body: DeviceRequest) -> LinkPreview:
-        """Show what a link gives, without using it."""
+        """Show the access that a link grants, without opening the link."""
         with self.database.read_only() as session:
             link = find_link(session, body.key)
             is_known = session.get(DeviceSession, (body.id, link.id)) is not None
@@ -67,7 +67,7 @@ class SessionRoutes(Service):
     def create_code(
         self, headers: schemas.BrowserHeaders, body: schemas.EmptyRequest
     ) -> schemas.CodeResponse:
-        """Create a code with which another device continues this session, within ten minutes."""
+        """Create a ten-minute code that lets another device continue this session."""
         with self.database.transaction() as session:
             device, link = use_cases.get_session(session, headers.secret)
             link.check_valid()
@@ -83,9 +83,9 @@ class SessionRoutes(Service):
 
     @route("GET", "/sessions", "access:invite")
     def list_sessions(self, query: schemas.DevicesQuery) -> Page[schemas.DeviceResponse]:
-        """List the devices that have access in a unit and all below it.
+        """List the devices that have access in a unit and its descendants.
 
-        Volunteers' phones stay listed for seven days after their access ended or was withdrawn.
+        Volunteers' phones stay listed for seven days after their access expires or is revoked.
         """
         with self.read_only_in(query.unit) as (session, tree):
             use_cases.check_caller(session, self.caller)
@@ -93,7 +93,7 @@ class SessionRoutes(Service):
 
     @route("POST", "/sessions/<uuid:session_id>/revoke", "access:invite")
     def revoke_session(self, session_id: UUID, body: schemas.EmptyRequest) -> schemas.EmptyRequest:
-        """Withdraw the access of one device, with the browsers and links that it has added."""
+        """Revoke a device's access, including the browsers it added and links it created."""
         with self.database.transaction() as session:
             use_cases.check_caller(session, self.caller)
             query = select(DeviceSession).where(DeviceSession.id == session_id)

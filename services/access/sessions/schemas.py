@@ -25,27 +25,27 @@ class BrowserHeaders:
 
     @property
     def secret(self) -> str | None:
-        """The value of the session's cookie. Forbidden if another site sends the request."""
+        """The value of the session cookie. Raises Forbidden for a cross-site request."""
         self.check_site()
         return self.cookie_value(SESSION)
 
     def cookie_value(self, name: str) -> str | None:
-        """The value of a cookie of this service, if the browser has it."""
+        """Return the value of the named cookie, or None if it is missing or unreadable."""
         try:
             return parse_cookie(self.cookie).get(name)
         except UnicodeDecodeError:
-            # Another application on this address may set cookies, too.
+            # Another application on the same host may have set a cookie that cannot be decoded.
             return None
 
 
 @dataclass(frozen=True, kw_only=True)
 class SessionRequest(DeviceRequest):
-    """The `key` is that of a link, or a code from another device."""
+    """A request to start a session. `key` is a link's key or a code from another device."""
 
 
 @dataclass(frozen=True, kw_only=True)
 class SessionResponse:
-    """The user of a session. `subject` stays the same while the device is known."""
+    """A session's role, unit and expiry. `subject` is a stable id for the device."""
 
     role: Annotated[str, Text()]
     unit: Annotated[str, Text()]
@@ -58,9 +58,9 @@ class SessionResponse:
 
 @dataclass(frozen=True, kw_only=True)
 class TokenResponse(SessionResponse):
-    """A token for ten minutes, and the server's time.
+    """A ten-minute token and the server's current time.
 
-    After the session has `ended`, tokens are for reports from before its end.
+    If the session has `ended`, the token is only for sending reports made before the end.
     """
 
     token: Annotated[str, Text(high=8000)]
@@ -75,7 +75,10 @@ class DevicesQuery(UnitPageQuery):
 
 @dataclass(frozen=True, kw_only=True)
 class DeviceResponse:
-    """A device with access that is `open`, `ended` or `revoked`. Its reports name its `subject`."""
+    """A device and the state of its access: `open`, `ended` or `revoked`.
+
+    `subject` identifies the device in the reports that it sends.
+    """
 
     id: Annotated[UUID, Id()]
     link_id: Annotated[UUID, Id()]

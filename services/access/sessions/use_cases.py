@@ -22,23 +22,23 @@ from services.access.sessions.models import DeviceSession
 from services.access.sessions.schemas import DeviceResponse, DevicesQuery, SessionResponse
 
 LATE_REPORTS = timedelta(days=7)
-"""Time after the end of a session in which its device may send what it reported before."""
+"""How long a device may still send queued reports after its session ends."""
 
 MAX_IDLE = timedelta(days=7)
-"""Time without use after which officers need a new link or code."""
+"""The idle timeout after which an officer needs a new link or code."""
 
 MAX_BROWSERS = 3
-"""Browsers for each device of a link."""
+"""The maximum number of browsers that can share one device's access through codes."""
 
 SESSIONS = select(DeviceSession, Link).join(Link, Link.id == DeviceSession.link_id)
 WITHDRAWN = "The access of this device was withdrawn. Ask for a new link."
 
 
 def open_session(session: Session, key: str, device_id: UUID) -> tuple[DeviceSession, Link, str]:
-    """Use the key of a link, or a code, on a device.
+    """Start a session on a device, using a link's key or a code.
 
-    Returns the session, its link, and the secret of its cookie. Once more on the same device, that
-    is the same session with a new cookie: the device may have lost the last one.
+    Returns the session, its link and the cookie secret. Repeating the call on the same device
+    returns the same session with a new secret, because the device may have lost its cookie.
     """
     if len(key) == LENGTH:
         code = use_code(session, key, device_id)
@@ -67,7 +67,10 @@ def open_session(session: Session, key: str, device_id: UUID) -> tuple[DeviceSes
 
 
 def _check_browsers(session: Session, link: Link, subject: str) -> None:
-    """Codes are for another browser of the same person, not for any number of people."""
+    """Raise Conflict if the user's access was revoked or is open in too many browsers.
+
+    The limit stops one user from sharing access with many people through codes.
+    """
     query = select(DeviceSession).filter_by(link_id=link.id, subject=subject)
     browsers = session.scalars(query).all()
     if any(browser.revoked_at for browser in browsers):
@@ -77,7 +80,11 @@ def _check_browsers(session: Session, link: Link, subject: str) -> None:
 
 
 def _subject_of(session: Session, link: Link, device_id: UUID) -> str:
-    """An officer's id; for all others, what names the device since its first link."""
+    """Return the token subject for a device that opens this link.
+
+    For an officer, it is the member id. Other devices get a random id, which they keep across
+    links.
+    """
     if link.assignment_id is not None:
         return str(session.get_one(Post, link.assignment_id).member_id)
     query = (
@@ -89,7 +96,7 @@ def _subject_of(session: Session, link: Link, device_id: UUID) -> str:
 
 
 def describe(tree: Tree, device: DeviceSession, link: Link) -> SessionResponse:
-    """The user of the session."""
+    """Build the response that describes a session's role, unit and expiry."""
     unit = tree.check_known(link.unit)
     return SessionResponse(
         role=link.role,
@@ -103,9 +110,10 @@ def describe(tree: Tree, device: DeviceSession, link: Link) -> SessionResponse:
 
 
 def get_session(session: Session, secret: str | None) -> tuple[DeviceSession, Link]:
-    """The session of a cookie, while it gives access or may send reports.
+    """Return the session and link for a cookie secret.
 
-    Raises Unauthorized without one, and Forbidden if the access was withdrawn.
+    Raises Unauthorized if the session is unknown or expired, and Forbidden if it was revoked.
+    Volunteer sessions have a grace period for late reports.
     """
     query = SESSIONS.where(DeviceSession.digest == digest(secret or ""))
     row = session.execute(query).one_or_none()
@@ -120,9 +128,10 @@ def get_session(session: Session, secret: str | None) -> tuple[DeviceSession, Li
 
 
 def check_caller(session: Session, caller: Caller, *, lock: bool = False) -> None:
-    """Raise Forbidden if the token is that of a device whose access is over.
+    """Raise Forbidden if the caller's device session has expired or been revoked.
 
-    With `lock`, a withdrawal waits for the commit, and so finds what the caller created.
+    With `lock`, a concurrent revocation waits for this transaction, so it also sees the links that
+    the caller creates.
     """
     if caller.session is None:
         return
@@ -140,14 +149,14 @@ def _is_over(device: DeviceSession, link: Link) -> bool:
 
 
 def list_devices(session: Session, tree: Tree, query: DevicesQuery) -> Page[DeviceResponse]:
-    """The devices of a unit and all below it, latest sign-in first."""
+    """Return a page of the devices in a unit and its descendants, latest sign-in first."""
     device, now = DeviceSession, clock.now()
     columns = (device.id, device.subject, device.opened_at, device.used_at)
     of_link = (Link.id.label("link_id"), Link.role, Link.unit, Link.label, Link.until)
     revoked_at = func.coalesce(device.revoked_at, Link.revoked_at)
     state = case((revoked_at.is_not(None), "revoked"), (Link.until <= now, "ended"), else_="open")
     has_access = device.revoked_at.is_(None) & gives_access()
-    # An officer can still void the reports of these phones.
+    # List recently ended volunteer phones too, so that an officer can still void their reports.
     is_recent = func.coalesce(revoked_at, Link.until) > now - LATE_REPORTS
     statement = (
         select(*columns, *of_link, state.label("state"))
@@ -162,9 +171,10 @@ def list_devices(session: Session, tree: Tree, query: DevicesQuery) -> Page[Devi
 
 
 def revoke_device(session: Session, device: DeviceSession, link: Link) -> None:
-    """Withdraw a device's access, with the browsers that its codes opened and the links it created.
+    """Revoke a device's access, including the browsers it added and links it created.
 
-    The link opens no new devices after that: its holder could open it as another device.
+    The device's own link stops accepting new devices. Otherwise the user could open it again under
+    a new device id.
     """
     is_same = (DeviceSession.link_id == link.id) & (DeviceSession.subject == device.subject)
     browsers = update(DeviceSession).where(is_same, DeviceSession.revoked_at.is_(None))
@@ -174,7 +184,10 @@ def revoke_device(session: Session, device: DeviceSession, link: Link) -> None:
 
 
 def close_session(session: Session, secret: str | None) -> None:
-    """Invalidate the cookie. The session stays: the access log names its subject."""
+    """Invalidate the session cookie.
+
+    The session row is kept because the access log refers to its subject.
+    """
     if secret is not None:
         device = update(DeviceSession).where(DeviceSession.digest == digest(secret))
         session.execute(device.values(digest=digest(new_key())))

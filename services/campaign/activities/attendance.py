@@ -32,7 +32,11 @@ class ProspectAttendance(Base):
 
 
 def record_attendance(session: Session, activity: Activity, request: AttendanceRequest) -> None:
-    """Add members to a locked activity, replace its number of guests, and mark it as held."""
+    """Record attendees and the guest count, and mark the activity as held.
+
+    The caller must have locked the activity. Attendees are added to the earlier ones, but the guest
+    count is replaced.
+    """
     if request.signatures is not None:
         if activity.kind != "petition":
             raise invalid("signatures", "Only a petition has signatures. Leave the field out.")
@@ -69,14 +73,20 @@ def attended_ids(session: Session, activity: Activity) -> set[UUID]:
 
 
 def erase_attendance(session: Session, member_ids: Collection[UUID]) -> None:
-    """Delete the attendance of these members or prospects; the activities' counts stay."""
+    """Delete the attendance rows of these members or prospects.
+
+    The activities' attendance counts do not change.
+    """
     session.execute(delete(Attendance).where(Attendance.member_id.in_(member_ids)))
     of_prospects = ProspectAttendance.prospect_id.in_(member_ids)
     session.execute(delete(ProspectAttendance).where(of_prospects))
 
 
 def reassign_attendance(session: Session, member_id: UUID, into_id: UUID) -> None:
-    """Give a merged member's attendance to the other member, and count the two as one."""
+    """Move a merged member's attendance to the target member.
+
+    If both attended the same activity, they now count as one attendee.
+    """
     is_theirs = Attendance.member_id == member_id
     of_other = select(Attendance.activity_id).where(Attendance.member_id == into_id)
     of_both = select(Attendance.activity_id).where(is_theirs, Attendance.activity_id.in_(of_other))

@@ -41,12 +41,18 @@ class ActivityFact(CampaignFact):
 
 @dataclass(frozen=True)
 class ActivityPlanned(ActivityFact, subject="activity/{activity_id}"):
-    """An activity was planned or changed. The event with the highest version is valid."""
+    """An activity was planned or changed.
+
+    The event with the highest `version` is the current one.
+    """
 
 
 @dataclass(frozen=True)
 class ActivityHeld(ActivityFact, subject="activity/{activity_id}"):
-    """An activity was held, or its attendance has changed. The highest version is valid."""
+    """An activity was held, or its attendance changed.
+
+    The event with the highest `version` is the current one.
+    """
 
 
 @dataclass(frozen=True)

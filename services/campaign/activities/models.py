@@ -24,13 +24,17 @@ STATUSES = tuple(EVENT_OF_STATUS)
 
 
 class Activity(Replayable):
-    """An activity of a unit.
+    """An activity organised by a unit.
 
-    `held_on` is the first day, in Stockholm, until the attendance names another. `members` and
-    `guests` are how many attended, and `signatures` how many signed a petition. `entry_id` is the
-    wheel entry that it carries out. `areas` are handed out at a door-knocking activity, and their
-    doors count in the campaign `campaign_id`. `version` rises with each change. `grade`, `worked`
-    and `improve` are the unit's evaluation. `digest` identifies the request that created it.
+    `held_on` is the start date in Stockholm, unless the attendance report gives another date.
+    `members` and `guests` count attendees, and `signatures` counts the signatures on a petition.
+    `entry_id` links the activity to a wheel entry.
+
+    `areas` lists the areas to hand out at a door-knocking activity. Their visits count towards the
+    campaign `campaign_id`.
+
+    `version` increases with each change. `grade`, `worked` and `improve` hold the unit's
+    evaluation. `digest` is a hash of the create request, used to detect replays.
     """
 
     __tablename__ = "activity"
@@ -77,7 +81,10 @@ class Activity(Replayable):
             )
 
     def hold(self, held_on: date | None) -> bool:
-        """Mark the activity as held, on its planned day for None; returns whether that is new."""
+        """Mark the activity as held. Return False if it was already marked.
+
+        `held_on` defaults to the planned day.
+        """
         day = held_on or self.held_on
         if self.status == "cancelled":
             raise Conflict("The activity was cancelled. Plan a new one.")

@@ -44,14 +44,18 @@ EXPORT_COLUMNS = (
 
 
 def get_activity(session: Session, activity_id: UUID, *, lock: bool = False) -> Activity:
-    """The activity. With `lock`, other changes and merges of members wait for the commit."""
+    """Return the activity.
+
+    With `lock`, other updates to the activity and member merges block until this transaction
+    commits.
+    """
     if lock:
         lock_merges(session)
     return get_row(session, Activity, activity_id, lock=lock)
 
 
 def list_activities(session: Session, tree: Tree, query: ActivitiesQuery) -> Page[Activity]:
-    """The activities of a unit and all below it, the first day first."""
+    """Return the activities of a unit and its descendants, earliest first."""
     statement = select(Activity).where(
         is_within(Activity.unit, tree, query.unit),
         Activity.held_on.between(query.first_day or date.min, query.last_day or date.max),
@@ -63,8 +67,9 @@ def list_activities(session: Session, tree: Tree, query: ActivitiesQuery) -> Pag
 def list_open_activities(
     session: Session, tree: Tree, query: OpenActivitiesQuery
 ) -> Page[Activity]:
-    """Planned activities that are open to all: of the unit, of those below and above it, and of
-    the other units with the same parent. The next one comes first.
+    """Return upcoming activities that are open to the public, soonest first.
+
+    The result covers the unit, its descendants, its ancestors and its siblings.
     """
     path = tree.path(query.unit)
     siblings = tree.children(path[1]) if len(path) > 1 else []
@@ -78,7 +83,7 @@ def list_open_activities(
 
 
 def export_rows(session: Session, tree: Tree, query: ActivitiesQuery) -> Page[list[Any]]:
-    """The activities of `list_activities`, as rows of `EXPORT_COLUMNS`."""
+    """Return the same activities as `list_activities`, as rows of `EXPORT_COLUMNS`."""
     activities = list_activities(session, tree, query)
     rows = [[getattr(each, name) for name in EXPORT_COLUMNS] for each in activities.items]
     return Page(rows, activities.next)

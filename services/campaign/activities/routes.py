@@ -20,7 +20,7 @@ class ActivityRoutes(Service):
 
     @route("GET", "/activities", "campaign:read")
     def list_activities(self, query: schemas.ActivitiesQuery) -> Page[schemas.ListedActivity]:
-        """List the activities of a unit and all below it, the first day first."""
+        """List the activities of a unit and all units below it, earliest first."""
         with self.read_only_in(query.unit) as (session, tree):
             page = queries.list_activities(session, tree, query)
             counts = count_signups(session, [activity.id for activity in page.items])
@@ -40,7 +40,7 @@ class ActivityRoutes(Service):
     def list_open_activities(
         self, query: schemas.OpenActivitiesQuery
     ) -> Page[schemas.OpenActivity]:
-        """List what is planned and open to all in a unit, above it and in its neighbours."""
+        """List upcoming public activities in a unit, its sub-units, ancestors and siblings."""
         with self.database.read_only() as session:
             tree = self.unit_tree(session)
             tree.check_known(query.unit)
@@ -55,13 +55,13 @@ class ActivityRoutes(Service):
 
     @route("GET", "/activities.csv", "campaign:read")
     def export_activities(self, query: schemas.ActivitiesExportQuery) -> Raw:
-        """Export the activities of a unit and all below it as CSV."""
+        """Export the activities of a unit and all units below it as CSV."""
         read = self.whole_list(queries.export_rows, schemas.ActivitiesQuery, query)
         return exports.as_csv(queries.EXPORT_COLUMNS, read)
 
     @route("GET", "/activities.jsonl", "campaign:read")
     def export_activity_lines(self, query: schemas.ActivitiesExportQuery) -> Raw:
-        """Export the activities of a unit and all below it as JSON Lines."""
+        """Export the activities of a unit and all units below it as JSON Lines."""
         read = self.whole_list(queries.export_rows, schemas.ActivitiesQuery, query)
         return exports.as_json_lines(queries.EXPORT_COLUMNS, read)
 
@@ -69,7 +69,10 @@ class ActivityRoutes(Service):
         "GET", "/activities/<uuid:activity_id>", "campaign:read", response=schemas.ActivityResponse
     )
     def show_activity(self, activity_id: UUID) -> Activity:
-        """Show an activity. Everyone can read what is open and not yet held."""
+        """Show an activity.
+
+        Open activities that have not been held yet are visible to all units.
+        """
         with self.database.read_only() as session:
             activity = queries.get_activity(session, activity_id)
             if not activity.open or activity.status == "held":

@@ -65,7 +65,8 @@ class Areas(Items):
 class ActivityRequest:
     """An activity is open to all unless it is a decision meeting or has a `closed_reason`.
 
-    Over the `limit`, sign-ups wait. In a hybrid activity it counts only those who attend in person.
+    Sign-ups beyond `limit` go on a waiting list. For a hybrid activity, the limit applies only to
+    in-person participants.
     """
 
     id: Annotated[UUID, NewId()]
@@ -108,7 +109,7 @@ class ActivityResponse(ActivityRequest):
 
 @dataclass(frozen=True, kw_only=True)
 class ListedActivity(ActivityResponse):
-    """An activity, with how many members and prospects have signed up, without those who wait."""
+    """An activity with its member and prospect sign-up counts, excluding the waiting list."""
 
     signed_up_members: Annotated[int, Count()]
     signed_up_prospects: Annotated[int, Count()]
@@ -124,7 +125,8 @@ class Organiser:
 class OpenActivity:
     """The public details of an open activity. Participants get its link when they sign up.
 
-    `organiser` is the activity's unit; null if that is the unit of the query, or below it.
+    `organiser` is the unit that organises the activity. It is null for the queried unit and the
+    units below it.
     """
 
     id: Annotated[UUID, Id()]
@@ -182,10 +184,10 @@ class ActivityCancelRequest:
 
 @dataclass(frozen=True, kw_only=True)
 class AttendanceRequest:
-    """`members` and `prospects` are added to those recorded before.
+    """`members` and `prospects` are added to the attendees already recorded.
 
-    `guests` replaces the last number, and includes the prospects. `signatures` is how many people
-    signed a petition.
+    `guests` replaces the previous guest count and includes the prospects. `signatures` is the
+    number of people who signed a petition.
     """
 
     members: Annotated[list[UUID], Items(Id(), MAX_MEMBERS, load_default=list)]

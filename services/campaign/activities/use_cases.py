@@ -64,7 +64,10 @@ def plan_activity(session: Session, tree: Tree, request: ActivityRequest) -> tup
 def change_activity(
     session: Session, tree: Tree, activity: Activity, request: ActivityChange
 ) -> None:
-    """Change a locked activity while it is planned. Nobody who signed up loses their place."""
+    """Update a planned activity, which the caller must have locked.
+
+    Participants who have already signed up keep their seats.
+    """
     names = (*REQUEST_FIELDS, *NEW_FIELDS)
     changed = Activity(**{name: getattr(activity, name) for name in names})
     for name, value in _columns(request).items():
@@ -90,7 +93,7 @@ def change_activity(
 
 
 def _columns(request: ActivityChange | ActivityRequest) -> dict[str, Any]:
-    """The provided fields, as the columns of an Activity."""
+    """Convert the fields provided in the request to Activity column values."""
     columns = dict(provided_fields(request))
     for name in {"starts_at", "ends_at"} & columns.keys():
         columns[name] = columns[name].astimezone(UTC)
@@ -135,7 +138,7 @@ def _check_activity(session: Session, tree: Tree, activity: Activity) -> None:
 def _check_times(activity: Activity) -> None:
     if activity.ends_at <= activity.starts_at:
         raise invalid("ends_at", "The activity ends before it starts. Use a later end.")
-    # Calendar days, because a change to or from summer time adds or removes an hour.
+    # Compare calendar days, because a daylight saving change adds or removes an hour.
     if clock.day_of(activity.ends_at) - clock.day_of(activity.starts_at) > MAX_DAYS:
         raise invalid(
             "ends_at", f"The activity lasts more than {MAX_DAYS.days} days. Divide it into several."
@@ -184,13 +187,13 @@ def cancel_activity(session: Session, activity: Activity, reason: str) -> None:
 
 
 def publish_activity(session: Session, activity: Activity) -> None:
-    """Publish a change of a locked activity."""
+    """Increment the version of a locked activity and publish its event."""
     activity.version += 1
     append_event(session, activity)
 
 
 def append_event(session: Session, activity: Activity) -> None:
-    """Publish the activity as it is now."""
+    """Append an event with the activity's current state to the outbox."""
     if activity.kind == "conference":
         held_on = None if activity.status == "cancelled" else activity.held_on
         reserve_conference_year(session, activity.id, held_on)

@@ -1,1 +1,1 @@
-"""The party's list of kinds of activity."""
+"""The party-wide list of activity kinds."""

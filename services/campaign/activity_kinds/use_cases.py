@@ -1,4 +1,4 @@
-"""The party's list of kinds of activity."""
+"""The party-wide list of activity kinds."""
 
 from sqlalchemy import select
 from sqlalchemy.orm import Session

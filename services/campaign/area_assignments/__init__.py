@@ -1,1 +1,1 @@
-"""Assignments of areas to volunteers: how they begin, are released and expire."""
+"""Assigning areas to volunteers, and releasing or expiring those assignments."""

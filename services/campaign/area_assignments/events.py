@@ -31,7 +31,7 @@ class AreaAssigned(AssignmentFact, subject="area/{area_id}"):
 
 @dataclass(frozen=True)
 class AreaExpiring(AssignmentFact, subject="area/{area_id}"):
-    """An assignment ends in a day or less, at `until`. Published once per assignment."""
+    """An assignment expires within 24 hours, at `until`. Published once per assignment."""
 
     until: datetime
 

@@ -1,7 +1,7 @@
-"""Ends expired assignments, and publishes reminders before that.
+"""Ends expired assignments and publishes reminders before they expire.
 
-The area is free from the instant `until` (`queries.is_active`). The job here only records the end
-and publishes it, a little later.
+An area is free as soon as `until` passes (see `queries.is_active`). The job runs slightly later,
+and only records and publishes the expiry.
 """
 
 from datetime import datetime
@@ -17,14 +17,17 @@ from services.campaign.area_assignments.use_cases import end_assignments
 
 
 def expire_assignments(session: Session, now: datetime, limit: int) -> int:
-    """Returns how many assignments were ended."""
+    """End up to `limit` expired assignments and return how many were ended."""
     assignments = session.scalars(_due(AreaAssignment.until, now, limit)).all()
     end_assignments(session, assignments, "expired")
     return len(assignments)
 
 
 def send_reminders(session: Session, now: datetime, limit: int) -> int:
-    """Returns how many reminders were due. An expired assignment gets none."""
+    """Publish due reminders and return how many were due.
+
+    Assignments that have already expired get no reminder.
+    """
     assignments = session.scalars(_due(AreaAssignment.remind_at, now, limit)).all()
     events = []
     for assignment in assignments:

@@ -1,4 +1,4 @@
-"""The areas that a volunteer has, with all that a phone needs at the doors."""
+"""Lists a volunteer's assigned areas, with the data that the phone app needs."""
 
 from sqlalchemy import select
 from sqlalchemy.orm import Session
@@ -18,13 +18,16 @@ from services.campaign.households.use_cases import AreaSummary, list_next_doors
 from services.campaign.topics.models import Topic
 
 MAX_DOORS = 200
-"""The next doors of an area for tallies: more than anybody visits in an evening."""
+"""Maximum doors listed for an area in tally mode.
+
+It is more than a volunteer visits in one evening.
+"""
 
 
 def list_held_areas(
     session: Session, tree: Tree, unit: str, assignee: str
 ) -> list[HeldAreaResponse]:
-    """The areas of a unit and below it that the assignee has now, the last assigned first."""
+    """Return the assignee's current areas in the unit's subtree, last assigned first."""
     query = (
         select(AreaAssignment, Area.name, Area.households, Area.entrances)
         .join(Area, Area.id == AreaAssignment.area_id)
@@ -51,7 +54,7 @@ def list_held_areas(
                 name=name,
                 households=households,
                 entrances=entrances,
-                # Phones show all doors that they report.
+                # In `visits` mode the phone reports each door, so it needs the full list.
                 doors=_next_doors(
                     session, area, MAX_DOORS if assignment.mode == "tally" else MAX_HOUSEHOLDS
                 ),

@@ -1,4 +1,4 @@
-"""Finds the assignment that an area had at a certain time."""
+"""Finds the assignment that was active for an area at a given time."""
 
 from collections import defaultdict
 from collections.abc import Collection, Iterable
@@ -17,13 +17,13 @@ from services.campaign.campaigns.models import Campaign
 from services.campaign.conversations.schemas import DoorConversations
 
 CLOCK_TOLERANCE = timedelta(minutes=10)
-"""How much the clock of a phone may differ from ours."""
+"""The allowed clock skew between a phone and the server."""
 
 
 def assignments_of_areas(
     session: Session, area_ids: Collection[UUID]
 ) -> dict[UUID, list[AreaAssignment]]:
-    """All assignments by area, the oldest first."""
+    """Return all assignments grouped by area id, oldest first."""
     assignments: defaultdict[UUID, list[AreaAssignment]] = defaultdict(list)
     query = select(AreaAssignment).where(AreaAssignment.area_id.in_(area_ids))
     for assignment in session.scalars(query.order_by(AreaAssignment.assigned_at)):
@@ -34,10 +34,10 @@ def assignments_of_areas(
 def assignment_at(
     assignments: Iterable[AreaAssignment], instant: datetime
 ) -> AreaAssignment | None:
-    """The assignment that was active at `instant`.
+    """Return the assignment that was active at `instant`.
 
-    If there was none, it is one that began or ended within CLOCK_TOLERANCE. The clocks of two
-    replicas may differ, and assignments overlap: then it is the later one.
+    If none was, fall back to one that began or ended within CLOCK_TOLERANCE. Clock skew between
+    replicas can make assignments overlap. In that case the later one wins.
     """
     assignments = list(assignments)
     for tolerance in (timedelta(0), CLOCK_TOLERANCE):
@@ -48,7 +48,7 @@ def assignment_at(
 
 
 def assignment_on(assignments: Iterable[AreaAssignment], day: date) -> AreaAssignment | None:
-    """The last assignment that was active on a part of `day`."""
+    """Return the latest assignment that was active at any time on `day`."""
     active = []
     for assignment in assignments:
         last_instant = _end(assignment) - timedelta(microseconds=1)
@@ -72,7 +72,7 @@ def campaigns_of(
 def check_campaign_day(
     tree: Tree, assignment: AreaAssignment, campaign: Campaign | None, field: str, day: date
 ) -> None:
-    """Raise Invalid, naming `field`, unless the assignment's campaign is open on that day."""
+    """Raise Invalid for `field` if the assignment's campaign is not open on `day`."""
     if campaign is None or (campaign.includes(tree, assignment.unit) and campaign.is_open(day)):
         return
     last = f" to {campaign.last_day}" if campaign.last_day else ""
@@ -88,7 +88,7 @@ def door_report(
     topics: list[str],
     part: str = "conversation",
 ) -> DoorConversations:
-    """The `count` conversations that the assignee had at doors, by a visit or a tally."""
+    """Build the conversation report for a door visit or a tally."""
     return DoorConversations(
         id=uuid5(report_id, part),
         area_id=assignment.area_id,

@@ -4,7 +4,7 @@ from infra.service.job import job
 from services.campaign.area_assignments import expiry
 
 BATCH_SIZE = 500
-"""Assignments that one transaction changes; requests wait for its locks."""
+"""Maximum assignments updated per transaction. Requests have to wait for the row locks."""
 
 
 class AreaAssignmentJobs(Service):

@@ -11,21 +11,26 @@ from services.campaign.areas.models import Area
 MAX_DURATION = timedelta(days=90)
 MAX_BACKDATING = timedelta(days=7)
 REMINDER_BEFORE = timedelta(hours=24)
-"""How long before its end an assignment gets a reminder; a shorter one gets it immediately."""
+"""How long before expiry the reminder is sent.
+
+Shorter assignments get their reminder immediately.
+"""
 
 MIN_REMINDED_DURATION = timedelta(hours=1)
 
 RELEASE_REASONS = ("done", "unfinished", "mistake")
 ERASED_ASSIGNEE = "forgotten"
-"""Replaces the reference to an assignee who was erased."""
+"""The placeholder that replaces the id of an erased assignee."""
 
 
 class AreaAssignment(Replayable):
-    """One volunteer's area, from `assigned_at` to `until` or until it is released.
+    """The assignment of an area to one volunteer.
 
-    `assignee` is an opaque reference. A job sets `ended_at` of expired assignments a little later.
-    `activity_id` is the door-knocking activity at which the area was handed out. What happens at
-    the doors counts in the campaign `campaign_id`.
+    It lasts from `assigned_at` to `until`, unless it is released earlier. A job sets `ended_at`
+    shortly after it expires.
+
+    `assignee` is an opaque reference. `activity_id` is the door-knocking activity where the area
+    was handed out. Visits and tallies count towards the campaign `campaign_id`.
     """
 
     __tablename__ = "area_assignment"

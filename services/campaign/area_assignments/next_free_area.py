@@ -63,7 +63,10 @@ def _check_replay(stored: AreaAssignment, request: HandOutRequest) -> None:
 def _lock_next_area(
     session: Session, is_eligible: ColumnElement[bool], request: HandOutRequest
 ) -> Area:
-    """Earlier rounds come first, then areas that nobody has begun, then the oldest."""
+    """Lock and return the next free area. Raise Conflict if there is none.
+
+    Areas in earlier rounds come first, then areas not yet assigned in their round, then the oldest.
+    """
     in_round = exists().where(AreaAssignment.area_id == Area.id, AreaAssignment.round == Area.round)
     is_done = in_round.where(AreaAssignment.release_reason == "done")
     query = (

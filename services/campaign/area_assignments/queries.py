@@ -16,16 +16,16 @@ def current_assignment(session: Session, area_id: UUID) -> AreaAssignment | None
 
 
 def assigned_conflict(assignment: AreaAssignment) -> Conflict:
-    """The refusal while the area is assigned. It never names the assignee."""
+    """Build the Conflict error for an assigned area, without revealing the assignee."""
     return Conflict(f"The area is assigned until {clock.rfc3339(assignment.until)}.")
 
 
 def is_active(now: datetime) -> ColumnElement[bool]:
-    """The condition for assignments that have not ended."""
+    """Return the SQL condition for assignments that have not ended."""
     return AreaAssignment.ended_at.is_(None) & (AreaAssignment.until > now)
 
 
 def is_free(since: datetime) -> ColumnElement[bool]:
-    """The condition for areas that nobody has had since that instant."""
+    """Return the SQL condition for areas that have been unassigned since `since`."""
     end = func.coalesce(AreaAssignment.ended_at, AreaAssignment.until)
     return ~exists().where(AreaAssignment.area_id == Area.id, end > since)

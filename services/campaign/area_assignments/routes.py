@@ -24,7 +24,7 @@ from services.campaign.volunteers.permissions import check_own, check_reference
 class AreaAssignmentRoutes(Service):
     @route("GET", "/areas/held", "campaign:report")
     def list_held(self, query: HeldAreasQuery) -> Page[HeldAreaResponse]:
-        """List the areas that a volunteer has now, with all that a phone needs at the doors."""
+        """List a volunteer's current areas, with the data that the phone app needs."""
         check_reference(self.caller, "assignee", query.assignee)
         assignee = query.assignee or self.caller.subject
         with self.read_only_in(self.caller.unit) as (session, tree):
@@ -80,6 +80,6 @@ class AreaAssignmentRoutes(Service):
 
     @route("POST", "/areas/take-back", "campaign:write")
     def take_back_areas(self, body: schemas.TakeBackRequest) -> schemas.TakeBackResponse:
-        """Release all areas that one volunteer has."""
+        """Release all areas assigned to one volunteer."""
         with self.transaction_in(body.unit) as (session, tree):
             return take_back_areas(session, tree, body)

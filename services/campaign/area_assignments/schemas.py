@@ -13,9 +13,9 @@ from services.campaign.fields import ImpersonalText
 
 @dataclass(frozen=True, kw_only=True)
 class AreaAssignmentRequest:
-    """Without `assigned_at` the assignment begins now. It may begin up to seven days back.
+    """`assigned_at` defaults to now and can be backdated by up to seven days.
 
-    Without `mode`, it is that of the area.
+    `mode` defaults to the area's mode.
     """
 
     id: Annotated[UUID, NewId()]
@@ -52,7 +52,7 @@ class AreaAssignmentResponse(AreaAssignmentRequest):
 
 @dataclass(frozen=True, kw_only=True)
 class ReleaseRequest:
-    """Without `assignment_id`, the area's last assignment is released."""
+    """Without `assignment_id`, the area's latest assignment is released."""
 
     assignment_id: Annotated[UUID | None, Id(load_default=None)]
     reason: Annotated[str | None, Word(*RELEASE_REASONS, load_default=None)]
@@ -60,9 +60,10 @@ class ReleaseRequest:
 
 @dataclass(frozen=True, kw_only=True)
 class TakeBackRequest:
-    """The areas of an assignee in a unit and below it.
+    """Selects the areas to take back from an assignee, in a unit and all units below it.
 
-    Areas that the assignee has released as done since `done_since` are handed out again too.
+    With `done_since`, areas that the assignee released as done since that time are reopened, so
+    they can be handed out again.
     """
 
     unit: Annotated[str, Code(required=True)]
@@ -72,7 +73,10 @@ class TakeBackRequest:
 
 @dataclass(frozen=True, kw_only=True)
 class TakeBackResponse:
-    """How many areas were `released`, and how many are `reopened` and no longer done."""
+    """`released` counts the released areas.
+
+    `reopened` counts the areas that are no longer marked as done.
+    """
 
     released: Annotated[int, Count()]
     reopened: Annotated[int, Count()]

@@ -1,4 +1,4 @@
-"""Takes back all areas of one volunteer, such as a phone whose access was withdrawn."""
+"""Takes back all of a volunteer's areas, such as when a phone's access is revoked."""
 
 from datetime import UTC
 

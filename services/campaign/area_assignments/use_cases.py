@@ -38,7 +38,7 @@ def assign_area(
     request: AreaAssignmentRequest,
     activity: Activity | None = None,
 ) -> tuple[AreaAssignment, bool]:
-    """Assign a locked area; Conflict while another assignment is active."""
+    """Assign a locked area. Raise Conflict if another assignment is active."""
     assigned_at = (request.assigned_at or clock.now()).astimezone(UTC)
     assignment = AreaAssignment(
         id=request.id,
@@ -70,7 +70,10 @@ def assign_area(
 def _find_campaign(
     session: Session, area: Area, activity: Activity | None, day: date
 ) -> UUID | None:
-    """The campaign of the activity or else of the area, unless it is over."""
+    """Return the activity's campaign id, falling back to the area's.
+
+    Return None if that campaign has ended.
+    """
     campaign_id = (activity and activity.campaign_id) or area.campaign_id
     campaign = session.get(Campaign, campaign_id) if campaign_id else None
     return None if campaign is None or campaign.is_over(day) else campaign.id
@@ -101,7 +104,7 @@ def _prepare(
     assignment: AreaAssignment,
     backdated_to: datetime | None,
 ) -> None:
-    """Check a new assignment, and end the expired one before it."""
+    """Validate a new assignment, and end the area's previous one if it has expired."""
     check_assignment(tree, assignment.unit, backdated_to, assignment.until)
     if HEX_ID.match(assignment.assignee) and has_left(session, UUID(assignment.assignee)):
         raise invalid("assignee", "The member has left the party. Choose another volunteer.")
@@ -135,9 +138,10 @@ def _check_free_since(session: Session, area_id: UUID, instant: datetime) -> Non
 def release_area(
     session: Session, area: Area, request: ReleaseRequest
 ) -> tuple[AreaAssignment, bool]:
-    """End an assignment of a locked area early; returns it, and whether it was active.
+    """End an assignment early. Return the assignment and whether it was still active.
 
-    Without `assignment_id` the area's last assignment is released.
+    The caller must have locked the area. Without `assignment_id`, the area's latest assignment is
+    released.
     """
     now = clock.now()
     assignment = _find_assignment(session, area.id, request.assignment_id)
@@ -173,7 +177,10 @@ def end_assignments(
     reason: str,
     ended_at: datetime | None = None,
 ) -> None:
-    """End locked assignments, at their `until` without `ended_at`, and publish it."""
+    """End the locked assignments and publish AreaReleased for each.
+
+    `ended_at` defaults to each assignment's `until`.
+    """
     events = []
     for assignment in assignments:
         assignment.ended_at = ended_at or assignment.until
@@ -193,7 +200,7 @@ def release_areas_of(session: Session, member_ids: Collection[UUID]) -> None:
 
 
 def erase_assignees(session: Session, member_ids: Collection[UUID]) -> None:
-    """Release the areas of these members, and remove the references to them."""
+    """Release these members' areas and remove their ids from all assignments."""
     release_areas_of(session, member_ids)
     of_members = update(AreaAssignment).where(_of_members(member_ids))
     session.execute(of_members.values(assignee=ERASED_ASSIGNEE))

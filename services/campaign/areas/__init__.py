@@ -1,1 +1,1 @@
-"""Areas on the map, with doors to knock on. `area_assignments` says who has them."""
+"""Map areas for door-knocking. See `area_assignments` for their assignment to volunteers."""

@@ -1,4 +1,4 @@
-"""Areas that are lists of entrances: each door becomes a household."""
+"""Areas defined by a list of building entrances. Each door becomes a household."""
 
 from collections.abc import Sequence
 from dataclasses import asdict
@@ -22,7 +22,7 @@ DOORS_IN_USE = (
 
 
 def door_references(entrances: Sequence[Entrance]) -> list[str]:
-    """`2.3.1` is the first door on the third floor of the second entrance."""
+    """Return a reference for each door, such as `2.3.1` for entrance 2, floor 3, door 1."""
     return [
         f"{number}.{floor}.{door}"
         for number, entrance in enumerate(entrances, start=1)
@@ -32,7 +32,7 @@ def door_references(entrances: Sequence[Entrance]) -> list[str]:
 
 
 def count_households(entrances: Sequence[Entrance], households: int | None) -> int:
-    """The number of households of an area: as requested, or that of its doors."""
+    """Return the requested number of households, or the number of doors by default."""
     doors = sum(entrance.floors * entrance.doors for entrance in entrances)
     if doors > MAX_HOUSEHOLDS:
         message = f"Have {doors:,} doors. Create several areas of at most {MAX_HOUSEHOLDS:,}."
@@ -44,7 +44,7 @@ def count_households(entrances: Sequence[Entrance], households: int | None) -> i
 
 
 def add_doors(session: Session, area: Area, entrances: Sequence[Entrance]) -> None:
-    """Add each door of the entrances to the households of a locked area."""
+    """Create a household for each door of the entrances. The area must be locked."""
     summary = AreaSummary(area.id, area.unit, area.households, area.round)
     add_households(session, summary, door_references(entrances))
 
@@ -54,7 +54,7 @@ def change_entrances(
 ) -> None:
     """Replace the entrances of a locked area.
 
-    Conflict if this changes the doors while somebody has the area, or after the first visit.
+    Raises Conflict if the doors would change and the area is assigned or already has visits.
     """
     stored = [Entrance(**entrance) for entrance in area.entrances]
     if door_references(entrances) != door_references(stored):

@@ -13,12 +13,15 @@ MAX_ROUNDS = 100
 
 
 class Area(Replayable):
-    """A part of a unit's map, with its number of households and its current round (from 1).
+    """A door-knocking area of a unit, with its household count and current round.
 
-    `polygon` is GeoJSON, and `west` to `north` are its bounding box in degrees. An area without one
-    has an empty `polygon`, and a bounding box that overlaps nothing in Sweden. An `exclusive` area
-    overlaps no other exclusive area of its unit. Its doors count in the campaign `campaign_id`.
-    Its volunteers report as its `mode` says. `digest` identifies the request that created it.
+    Rounds start at 1. `polygon` is GeoJSON, and `west`, `south`, `east` and `north` are its
+    bounding box in degrees. If the area has no shape, `polygon` is empty and the bounding box lies
+    outside Sweden.
+
+    The `exclusive` areas of a unit cannot overlap each other. Visits count towards the campaign
+    `campaign_id`. `mode` sets how volunteers report. `digest` is a hash of the create request, used
+    to detect replays.
     """
 
     __tablename__ = "area"

@@ -11,17 +11,18 @@ from shapely.validation import explain_validity
 from infra.errors import invalid
 
 MAX_POINTS = 500
-"""Points in all rings of a polygon together."""
+"""Maximum number of points in a polygon, across all its rings."""
 
 BOUNDS = {"longitude": (10.0, 25.0), "latitude": (55.0, 69.5)}
-"""A box around Sweden."""
+"""A bounding box around Sweden."""
 
 MIN_SQUARE_METRES = 1.0
 
 MAX_OVERLAP_METRES = 1.0
-"""Two areas may share strips that are narrower.
+"""Overlaps narrower than this are allowed.
 
-A map draws a long border slightly bent, so a corner that snapped to it lies some centimetres off.
+Map projections bend long borders slightly, so a corner snapped to a border can be a few centimetres
+off.
 """
 
 METRES_PER_DEGREE_OF_LATITUDE = 111_320.0
@@ -30,7 +31,10 @@ SHAPELY_REASON = re.compile(r"(?P<reason>[^\[]+)\[(?P<x>\S+) (?P<y>\S+)\]\Z")
 
 
 def read_polygon(rings: list[list[Any]]) -> Polygon:
-    """The polygon of an outer ring and its holes; Invalid if it is malformed or not in Sweden."""
+    """Build a polygon from an outer ring and its holes.
+
+    Raises Invalid if the polygon is malformed or outside Sweden.
+    """
     point_count = sum(map(len, rings))
     if not 0 < point_count <= MAX_POINTS:
         raise invalid("polygon", f"Has {point_count} points. Send 1 to {MAX_POINTS}.")
@@ -75,7 +79,10 @@ def _explain_validity(polygon: Polygon) -> str:
 
 
 def find_overlap(one: Polygon, other: Polygon) -> str | None:
-    """A `longitude, latitude` where two polygons overlap by MAX_OVERLAP_METRES or more."""
+    """Return a point inside the overlap of two polygons, as `longitude, latitude`.
+
+    Return None if there is no overlap, or it is narrower than MAX_OVERLAP_METRES.
+    """
     if not one.intersects(other):
         return None
     overlap = one.intersection(other)
@@ -90,7 +97,7 @@ def square_metres(shape: Any) -> float:
 
 
 def _flat(shape: Any) -> Any:
-    """The shape in metres, on a flat map of its surroundings."""
+    """Convert the shape from degrees to metres, using a local flat projection."""
     height = METRES_PER_DEGREE_OF_LATITUDE
     width = height * math.cos(math.radians(shape.centroid.y))
     return scale(shape, width, height, origin=(0, 0))

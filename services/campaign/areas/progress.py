@@ -1,4 +1,4 @@
-"""Visited doors by area and round."""
+"""Counts the visited doors per area and round."""
 
 from collections import Counter, defaultdict
 from collections.abc import Iterable
@@ -19,10 +19,10 @@ COUNTS = ("doors", "reached", "conversations")
 
 
 class AreaRound(Base):
-    """Counts of one round: doors knocked on, doors where somebody answered, and conversations.
+    """The counts for one round: doors knocked on, doors answered, and conversations.
 
-    A tally does not identify doors, so it counts every knock as a door. With `outcomes_deleted`,
-    nobody knows any more what came of single doors, and the round takes no more visits.
+    A tally does not identify doors, so it counts every knock as a door. `outcomes_deleted` means
+    that the per-door outcomes have been deleted, and the round accepts no more visits.
     """
 
     __tablename__ = "area_round"
@@ -36,7 +36,7 @@ class AreaRound(Base):
 
 
 class RoundProgress(NamedTuple):
-    """An increment of an AreaRound."""
+    """The amounts to add to an AreaRound's counts."""
 
     area_id: UUID
     round: int
@@ -68,7 +68,7 @@ def area_progress(session: Session, area: AreaSummary) -> schemas.AreaProgressRe
 
 
 def rounds_of_area(session: Session, area_id: UUID, households: int) -> list[schemas.RoundResponse]:
-    """The rounds in which something was done, the first one first."""
+    """Return the area's rounds that have recorded progress, in round order."""
     query = select(AreaRound).where(AreaRound.area_id == area_id).order_by(AreaRound.round)
     return [
         _response(each.round, households, each.doors, each.reached, each.conversations)
@@ -77,7 +77,7 @@ def rounds_of_area(session: Session, area_id: UUID, households: int) -> list[sch
 
 
 def unit_progress(session: Session, tree: Tree, unit: str) -> schemas.UnitProgressResponse:
-    """The progress of all areas of a unit and below it together, by round."""
+    """Return the combined progress per round of all areas in the unit's subtree."""
     belongs = is_within(Area.unit, tree, unit)
     areas = select(func.count(), func.coalesce(func.sum(Area.households), 0)).where(belongs)
     sums = [func.sum(getattr(AreaRound, name)) for name in COUNTS]

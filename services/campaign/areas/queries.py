@@ -15,7 +15,7 @@ from services.campaign.areas.schemas import AreaResponse, AreasQuery
 
 
 def list_areas(session: Session, tree: Tree, query: AreasQuery) -> Page[AreaResponse]:
-    """The areas of a unit and all below it, the oldest first."""
+    """Return the areas of a unit and its descendants, oldest first."""
     statement = select(Area).where(
         is_within(Area.unit, tree, query.unit), agrees(is_free(clock.now()), query.free)
     )
@@ -24,7 +24,7 @@ def list_areas(session: Session, tree: Tree, query: AreasQuery) -> Page[AreaResp
 
 
 def with_assignments(session: Session, areas: Sequence[Area]) -> list[AreaResponse]:
-    """The areas, each with its active `assignment` or None."""
+    """Build the response for each area, including its active assignment if it has one."""
     query = select(AreaAssignment).where(
         AreaAssignment.area_id.in_([area.id for area in areas]), is_active(clock.now())
     )

@@ -21,7 +21,7 @@ class AreaRoutes(Service):
 
     @route("GET", "/areas", "campaign:read")
     def list_areas(self, query: schemas.AreasQuery) -> Page[schemas.AreaResponse]:
-        """List the areas of a unit and all below it, the oldest first."""
+        """List the areas of a unit and all units below it, oldest first."""
         return self.list_page(queries.list_areas, query)
 
     @route("GET", "/areas/<uuid:area_id>", "campaign:read")
@@ -38,7 +38,7 @@ class AreaRoutes(Service):
     def change_area(self, area_id: UUID, body: schemas.AreaChange) -> schemas.AreaResponse:
         """Change the name, the polygon, the doors or the campaign of an area."""
         with self.database.transaction() as session:
-            # In the order in which areas are handed out, so that the two cannot deadlock.
+            # Lock the unit before the area, as the hand-out route does, to avoid a deadlock.
             use_cases.lock_unit(session, self.get_reachable(session, Area, area_id).unit)
             area = self.get_reachable(session, Area, area_id, lock=True)
             use_cases.change_area(session, self.units.tree(session), area, body)
@@ -46,7 +46,7 @@ class AreaRoutes(Service):
 
     @route("POST", "/areas/<uuid:area_id>/rounds", "campaign:write")
     def begin_round(self, area_id: UUID, body: schemas.RoundRequest) -> schemas.AreaResponse:
-        """Begin the next round of a free area."""
+        """Begin the next round of an unassigned area."""
         with self.database.transaction() as session:
             area = self.get_reachable(session, Area, area_id, lock=True)
             use_cases.begin_round(session, area, body.round)

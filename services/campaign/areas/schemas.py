@@ -33,7 +33,7 @@ MAX_DOORS_PER_FLOOR = 50
 
 
 class Rings(fields.Field[list[list[Any]]]):
-    """Lists of points, which `read_polygon` checks."""
+    """A field for polygon rings (lists of points). `read_polygon` validates the points."""
 
     def __init__(self) -> None:
         about = f"Closed rings of [longitude, latitude], outer first. At most {MAX_POINTS} points."
@@ -55,7 +55,10 @@ class GeoPolygon:
 
 @dataclass(frozen=True, kw_only=True)
 class Entrance:
-    """An entrance with so many `doors` on each of its `floors`."""
+    """A building entrance.
+
+    `floors` is the number of floors, and `doors` is the number of doors per floor.
+    """
 
     label: Annotated[str, ImpersonalText(high=100, required=True)]
     floors: Annotated[int, Count(1, MAX_FLOORS, required=True)]
@@ -71,9 +74,10 @@ class Entrances(Items):
 
 @dataclass(frozen=True, kw_only=True)
 class AreaRequest:
-    """An area has a number of households, or entrances whose doors are its households.
+    """An area needs either a number of `households` or a list of `entrances`.
 
-    Its volunteers report each door (`visits`), or numbers only (`tally`).
+    Each door of an entrance becomes a household. `mode` sets whether volunteers report each door
+    (`visits`) or only totals (`tally`).
     """
 
     id: Annotated[UUID, NewId()]
@@ -93,10 +97,10 @@ class AreaRequest:
 
 @dataclass(frozen=True, kw_only=True)
 class AreaChange:
-    """Another campaign or mode counts from the next assignment on.
+    """A new campaign or mode takes effect from the next assignment.
 
-    Entrances can always get other labels. They can get other floors and doors while nobody has the
-    area, and until the first visit to a door.
+    Entrance labels can be changed at any time. Floors and doors can be changed only while the area
+    is unassigned and has no visits.
     """
 
     name: Annotated[str, ImpersonalText()] = UNSET
@@ -124,7 +128,7 @@ class AreaDoneResponse(AreaResponse):
 
 @dataclass(frozen=True, kw_only=True)
 class HeldCampaign:
-    """`text` is for those who knock."""
+    """The campaign of an assigned area. `text` is shown to the door-knocking volunteers."""
 
     id: Annotated[UUID, Id()]
     name: Annotated[str, Text()]
@@ -133,9 +137,10 @@ class HeldCampaign:
 
 @dataclass(frozen=True, kw_only=True)
 class HeldAreaResponse:
-    """An area that somebody has until `until`.
+    """An area that is currently assigned to a volunteer. The assignment expires at `until`.
 
-    `doors` are the next ones, and `topics` those that a conversation can have.
+    `doors` lists the next doors to visit. `topics` lists the topics allowed in a conversation
+    report.
     """
 
     area_id: Annotated[UUID, Id()]
@@ -154,7 +159,7 @@ class HeldAreaResponse:
 
 @dataclass(frozen=True, kw_only=True)
 class HeldAreasQuery:
-    """The `assignee` is by default the token's subject."""
+    """`assignee` defaults to the token's subject."""
 
     assignee: Annotated[str | None, ImpersonalText(high=64, load_default=None)]
 

@@ -38,7 +38,8 @@ def create_area(session: Session, tree: Tree, request: AreaRequest) -> tuple[Are
         round=1,
         created_at=clock.now(),
     )
-    # Requests of earlier releases had no mode.
+    # Earlier releases had no `mode`. Leave the default out of the digest, so that their requests
+    # still match as replays.
     later = ("campaign_id", "entrances", *(("mode",) if area.mode != "tally" else ()))
     area.digest = digest(area, REQUEST_FIELDS, later)
 
@@ -59,7 +60,7 @@ def create_area(session: Session, tree: Tree, request: AreaRequest) -> tuple[Are
 
 
 def _check_mode(mode: str, entrances: Sequence[object]) -> None:
-    """Phones show the doors of entrances only. They could not report any other door."""
+    """Refuse `visits` mode without entrances, as phones would have no doors to report."""
     if mode == "visits" and not entrances:
         raise invalid("mode", "The area has no entrances. Create it with them, or use `tally`.")
 
@@ -73,7 +74,10 @@ def _map_columns(geojson: GeoPolygon | None, polygon: Polygon | None) -> dict[st
 
 
 def _check_overlap(session: Session, area: Area, polygon: Polygon) -> None:
-    """Invalid if an exclusive area overlaps another; the problem has the `area_id` of that one."""
+    """Raise Invalid if an exclusive area overlaps another exclusive area of its unit.
+
+    The error includes the other area's `area_id`.
+    """
     if not area.exclusive:
         return
     west, south, east, north = polygon.bounds
@@ -100,12 +104,12 @@ def _check_overlap(session: Session, area: Area, polygon: Polygon) -> None:
 
 
 def lock_unit(session: Session, unit: str) -> None:
-    """Let other transactions that create or hand out areas of the unit wait for the commit."""
+    """Lock the unit's row, to serialise the creation and hand-out of its areas."""
     session.execute(for_update(session, select(Unit.code).where(Unit.code == unit)))
 
 
 def change_area(session: Session, tree: Tree, area: Area, request: AreaChange) -> None:
-    """Change a locked area of a locked unit."""
+    """Update an area. The caller must have locked both the unit and the area."""
     changes = dict(provided_fields(request))
     campaign_id = changes.get("campaign_id")
     if campaign_id not in (None, area.campaign_id):
@@ -123,7 +127,7 @@ def change_area(session: Session, tree: Tree, area: Area, request: AreaChange) -
 
 
 def begin_round(session: Session, area: Area, number: int) -> None:
-    """Begin the next round of a locked area; Conflict while the area is assigned."""
+    """Begin the next round of a locked area. Raise Conflict if the area is assigned."""
     if area.round == number:
         return
     if area.round != number - 1:

@@ -1,1 +1,1 @@
-"""Calendars of units, to subscribe to in a calendar program."""
+"""Calendar feeds of units, which calendar apps can subscribe to."""

@@ -16,7 +16,10 @@ from infra.validation.query_strings import UnitPageQuery
 
 
 class CalendarKey(Replayable):
-    """A key for a unit's calendar, stored as a hash. Calendar programs cannot send a token."""
+    """An access key for a unit's calendar feed, stored as a hash.
+
+    Feeds use keys because calendar apps cannot send a token.
+    """
 
     __tablename__ = "calendar_key"
 
@@ -30,7 +33,10 @@ class CalendarKey(Replayable):
 def create_key(
     session: Session, tree: Tree, unit: str, key_id: UUID
 ) -> tuple[CalendarKey, str | None]:
-    """Returns the key's row and its text. For a replay, the text is None: it is not stored."""
+    """Create a calendar key and return its row and the plaintext key.
+
+    On a replay the plaintext is None, because only the hash is stored.
+    """
     tree.check_active_on(unit, clock.today(), "code")
     key = new_key()
     calendar_key, is_new = create_one(
@@ -48,7 +54,7 @@ def revoke_key(session: Session, key_id: UUID) -> CalendarKey:
 
 
 def check_key(session: Session, key: str, unit: str) -> None:
-    """Check that the key opens the calendar of the unit."""
+    """Raise Unauthorized unless the key is valid for this unit's calendar."""
     query = select(CalendarKey.unit).where(
         CalendarKey.digest == digest(key), CalendarKey.revoked_at.is_(None)
     )
@@ -57,6 +63,6 @@ def check_key(session: Session, key: str, unit: str) -> None:
 
 
 def list_keys(session: Session, tree: Tree, query: UnitPageQuery) -> Page[CalendarKey]:
-    """The keys to the calendars of a unit and all below it, the newest first."""
+    """Return the calendar keys of a unit and its descendants, newest first."""
     statement = select(CalendarKey).where(is_within(CalendarKey.unit, tree, query.unit))
     return page(session, statement, (CalendarKey.made_at, CalendarKey.id), query)

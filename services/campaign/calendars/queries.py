@@ -13,11 +13,17 @@ from services.campaign.wheel.models import Wheel, WheelAdaptation, WheelEntry
 
 HISTORY_DAYS = 365
 MAX_ENTRIES = 500
-"""A calendar shows the latest wheel entries, and the latest activities, up to this number each."""
+"""The limit on wheel entries in a calendar, and separately on activities.
+
+The latest ones are kept.
+"""
 
 
 def calendar_entries(session: Session, tree: Tree, unit: str) -> tuple[Occasion, ...]:
-    """The wheel entries of a unit, then its activities and those of the units above it."""
+    """Return the unit's calendar: its wheel entries, followed by its open activities.
+
+    Entries and activities of the unit's ancestors are included.
+    """
     since = clock.today() - timedelta(days=HISTORY_DAYS)
     entries = [each for each in _wheel_entries(session, tree, unit, since) if each.ends > since]
     return (*entries, *_activities(session, tree, unit, since))
@@ -41,7 +47,7 @@ def _wheel_entries(session: Session, tree: Tree, unit: str, since: date) -> Iter
 
 
 def _omission(uid: str, what: str, day: date) -> Occasion:
-    """An entry that tells the reader where the calendar is cut."""
+    """Build a placeholder entry that says that older entries were left out."""
     title = f"Kalendern är full: {what} före denna dag visas inte"
     return Occasion(f"{day}-{uid}", title, day, day + timedelta(days=1), 0, False, None)
 
@@ -53,9 +59,9 @@ def _wheel_entry(entry: WheelEntry, adaptations: list[WheelAdaptation], unit: st
         uid=f"{entry.id}-{unit}@wheel.samtal",
         title=adapted.title,
         starts=adapted.from_on,
-        # In iCalendar, the end of a whole day is the next day.
+        # In iCalendar, the end date of an all-day event is exclusive.
         ends=adapted.to_on + timedelta(days=1),
-        # Calendar programs show a change only if the sequence has risen.
+        # Calendar apps only pick up a change if the sequence number has increased.
         sequence=sum(each.version for each in adaptations) + is_withdrawn,
         cancelled=adapted.dropped or is_withdrawn,
         about=entry.phase,

@@ -20,7 +20,7 @@ from services.campaign.calendars.keys import (
 class CalendarRoutes(Service):
     @route("GET", "/units/<code>/calendar.ics", "campaign:read", keyed=True)
     def read_calendar(self, code: str, query: schemas.CalendarQuery) -> Raw:
-        """Show the calendar of a unit as iCalendar."""
+        """Get a unit's calendar in iCalendar format."""
         with self.database.read_only() as session:
             tree = self.units.tree(session)
             if query.key is None:
@@ -36,7 +36,7 @@ class CalendarRoutes(Service):
     def make_calendar_key(
         self, code: str, body: schemas.CalendarKeyRequest
     ) -> Created[schemas.CalendarKeyMade]:
-        """Create a key for a unit's calendar. Only this response has the address with the key."""
+        """Create a key for a unit's calendar. The URL with the key is returned only once."""
         with self.database.transaction() as session:
             tree = self.units.tree(session)
             self.caller.must_reach(tree, code)
@@ -48,7 +48,7 @@ class CalendarRoutes(Service):
 
     @route("GET", "/calendars", "campaign:read", response=schemas.CalendarKeyResponse)
     def list_calendar_keys(self, query: UnitPageQuery) -> Page[CalendarKey]:
-        """List the keys for the calendars of a unit and all below it."""
+        """List the calendar keys of a unit and all units below it."""
         return self.list_page(list_keys, query)
 
     @route(

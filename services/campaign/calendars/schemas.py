@@ -25,7 +25,7 @@ class CalendarKeyResponse(CalendarKeyRequest):
 
 @dataclass(frozen=True, kw_only=True)
 class CalendarKeyMade(CalendarKeyResponse):
-    """`address` includes the key. It is null in the response to a replay."""
+    """`address` is the calendar URL, including the key. It is null if the request is a replay."""
 
     address: Annotated[str | None, Text(high=500, allow_none=True)]
 

@@ -14,7 +14,7 @@ from services.campaign.campaigns.schemas import CampaignGoalResponse
 
 
 class CampaignGoal(Base):
-    """The number of conversations that a unit, with all below it, plans to have in a campaign."""
+    """A unit's target number of conversations in a campaign, including its descendants."""
 
     __tablename__ = "campaign_goal"
 

@@ -18,10 +18,11 @@ from services.campaign.conversations.models import Conversation
 def list_inactive_branches(
     session: Session, tree: Tree, campaign: Campaign, unit: str, days: int
 ) -> list[SilentResponse]:
-    """The open branches of a unit without conversations for `days` days, the longest first.
+    """Return the open branches under a unit with no conversation in the last `days` days.
 
-    The days count from the last conversation, or from the campaign's start. After the campaign
-    they count to its last day.
+    The longest inactive branch comes first. Inactivity is counted from the last conversation, or
+    from the campaign's start if there was none. For an ended campaign, counting stops at its last
+    day.
     """
     check_unit_in_campaign(tree, campaign, unit)
     today = min(clock.today(), campaign.last_day or date.max)
@@ -44,8 +45,8 @@ def list_inactive_branches(
 def _last_conversations(
     session: Session, tree: Tree, campaign: Campaign, unit: str
 ) -> dict[str, date]:
-    """By unit the day of the last conversation in it or below it."""
-    # For each unit the database reads one entry of the index, however many conversations it has.
+    """Return the date of the latest conversation per unit, including its descendants."""
+    # This subquery reads one index entry per unit, regardless of the number of conversations.
     last_day = (
         select(Conversation.held_on)
         .where(

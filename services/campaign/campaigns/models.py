@@ -16,11 +16,11 @@ MAX_TEXT_LENGTH = 2000
 
 
 class Campaign(Replayable):
-    """A period in which a unit and all below it set out to have conversations.
+    """A period in which a unit and its descendants aim to have voter conversations.
 
-    `ends_on` is planned, and `ended_on` is the real last day. With `topics`, conversations in the
-    campaign can have no others. `text` is for those who knock on doors. `digest` identifies the
-    request that created it.
+    `ends_on` is the planned last day, and `ended_on` is the actual one. If `topics` is set, the
+    campaign's conversations are limited to those topics. `text` is shown to door-knocking
+    volunteers. `digest` is a hash of the create request, used to detect replays.
     """
 
     __tablename__ = "campaign"
@@ -50,7 +50,10 @@ class Campaign(Replayable):
         return tree.within(unit, self.unit)
 
     def end(self, last_day: date) -> None:
-        """End the campaign. Conversations that were reported of later days stay in it."""
+        """End the campaign on `last_day`.
+
+        Conversations already reported for later days still count towards the campaign.
+        """
         if self.ended_on == last_day:
             return
         if self.ended_on is not None:

@@ -1,4 +1,4 @@
-"""The progress of a campaign in a unit and the units one level down."""
+"""Computes the progress of a campaign for a unit and its direct children."""
 
 from collections import Counter
 from typing import Any
@@ -49,7 +49,7 @@ def campaign_progress(
 
 
 def _sum_conversations(session: Session, tree: Tree, campaign: Campaign, unit: str) -> Counter[str]:
-    """The conversations of each unit, with all below it."""
+    """Return the conversation count per unit, including its descendants."""
     query = select(Participation.unit, func.sum(Participation.conversations)).where(
         Participation.campaign_id == campaign.id, is_within(Participation.unit, tree, unit)
     )
@@ -81,5 +81,5 @@ def _unit_response(node: Node, conversations: int, target: int | None) -> Campai
 
 
 def _count_distinct(session: Session, query: Select[Any]) -> int:
-    # PostgreSQL sorts for count(DISTINCT …), which is slower than a subquery.
+    # PostgreSQL sorts the rows for count(DISTINCT …), so counting a DISTINCT subquery is faster.
     return session.scalar(select(func.count()).select_from(query.distinct().subquery())) or 0

@@ -15,7 +15,7 @@ from services.campaign.campaigns.progress import campaign_progress
 class CampaignRoutes(Service):
     @route("POST", "/campaigns", "campaign:write", response=schemas.CampaignResponse)
     def create_campaign(self, body: schemas.CampaignRequest) -> Created[Campaign]:
-        """Create a campaign of a unit and all below it."""
+        """Create a campaign for a unit and all units below it."""
         return self.create(use_cases.create_campaign, body)
 
     @route("GET", "/campaigns", "campaign:read", response=schemas.CampaignResponse)
@@ -75,7 +75,7 @@ class CampaignRoutes(Service):
     def show_campaign_progress(
         self, campaign_id: UUID, query: UnitQuery
     ) -> schemas.CampaignProgressResponse:
-        """Show the progress of a unit, and of those one level down, in a campaign."""
+        """Show the campaign progress of a unit and its direct children."""
         with self.read_only_in(query.unit) as (session, tree):
             campaign = get_row(session, Campaign, campaign_id)
             return campaign_progress(session, tree, campaign, query.unit)
@@ -84,7 +84,7 @@ class CampaignRoutes(Service):
     def list_silent(
         self, campaign_id: UUID, query: schemas.SilentQuery
     ) -> Page[schemas.SilentResponse]:
-        """List the branches of a unit without recent conversations in a campaign."""
+        """List a unit's branches that have no recent conversations in a campaign."""
         with self.read_only_in(query.unit) as (session, tree):
             campaign = get_row(session, Campaign, campaign_id)
             branches = list_inactive_branches(session, tree, campaign, query.unit, query.days)

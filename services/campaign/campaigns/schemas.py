@@ -16,7 +16,7 @@ MAX_INACTIVE_DAYS = 3660
 
 
 class OwnTopics(Items):
-    """The topics that the campaign's conversations can have; an empty list allows all."""
+    """The topics allowed in the campaign's conversations. An empty list allows all topics."""
 
     def __init__(self, **kwargs: Any) -> None:
         super().__init__(TopicWord(), MAX_TOPICS, **kwargs)
@@ -70,7 +70,7 @@ class CampaignGoalResponse(CampaignGoalRequest):
 
 @dataclass(frozen=True, kw_only=True)
 class CampaignChildResponse:
-    """`share` is the part of the target that is reached; it can be above 1."""
+    """`share` is `conversations` divided by `target`. It can exceed 1."""
 
     unit: Annotated[str, Code()]
     name: Annotated[str, Text()]

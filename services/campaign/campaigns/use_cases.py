@@ -52,7 +52,7 @@ def _check_period(tree: Tree, unit: str, starts_on: date, ends_on: date | None) 
 
 
 def check_unit_in_campaign(tree: Tree, campaign: Campaign, unit: str) -> None:
-    """Check that the unit, or one below it, is in the campaign."""
+    """Raise Invalid unless the unit or one of its descendants takes part in the campaign."""
     tree.check_known(unit)
     if not (campaign.includes(tree, unit) or tree.within(campaign.unit, unit)):
         raise invalid(
@@ -61,7 +61,7 @@ def check_unit_in_campaign(tree: Tree, campaign: Campaign, unit: str) -> None:
 
 
 def check_campaign(session: Session, tree: Tree, campaign_id: UUID, unit: str) -> None:
-    """Check that what the unit plans can be for the campaign."""
+    """Raise Invalid unless the campaign exists, includes the unit and has not ended."""
     campaign = session.get(Campaign, campaign_id)
     if campaign is None:
         raise invalid("campaign_id", "There is no such campaign.")

@@ -9,7 +9,7 @@ from infra.errors import Conflict
 
 
 class ConferenceYear(Base):
-    """The one conference of a calendar year."""
+    """Maps a calendar year to its conference. There is at most one per year."""
 
     __tablename__ = "conference_year"
 
@@ -27,7 +27,11 @@ class UnitPresent(Base):
 
 
 def reserve_conference_year(session: Session, activity_id: UUID, held_on: date | None) -> None:
-    """Reserve the year of a conference, and free the one it had; None frees it only."""
+    """Reserve the year of `held_on` for a conference, and release its previous year.
+
+    If `held_on` is None, only release the previous year. Raises Conflict if another conference has
+    that year.
+    """
     query = select(ConferenceYear.year).where(ConferenceYear.activity_id == activity_id)
     reserved_year = session.scalar(query)
     year = None if held_on is None else held_on.year

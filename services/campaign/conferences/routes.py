@@ -26,6 +26,6 @@ class ConferenceRoutes(Service):
 
     @route("GET", "/conferences/<int:year>", "campaign:read")
     def show_conference(self, year: int, query: UnitQuery) -> schemas.ConferenceReply:
-        """Show a year's conference, with the attendance of a unit and all below it."""
+        """Show a year's conference, with attendance for a unit and all units below it."""
         with self.read_only_in(query.unit) as (session, tree):
             return use_cases.conference_of_year(session, tree, year, query.unit)

@@ -24,7 +24,7 @@ class ConferenceAttendanceReply(ConferenceRequest):
 
 @dataclass(frozen=True, kw_only=True)
 class ConferenceReply:
-    """`wheels` are the ids of the wheels that name the conference."""
+    """`wheels` lists the ids of the wheels that refer to this conference."""
 
     year: Annotated[int, Count()]
     activity_id: Annotated[UUID, Id()]

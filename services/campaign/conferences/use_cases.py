@@ -26,7 +26,8 @@ def attend_conference(
 ) -> Activity:
     """Record that units attended a conference.
 
-    That marks it as held: when the party does it, or when the conference is over.
+    The conference is also marked as held if the caller has a party-wide token or the conference has
+    ended.
     """
     activity = get_activity(session, activity_id, lock=True)
     if activity.kind != "conference":
@@ -42,7 +43,8 @@ def attend_conference(
         if tree.check_known(unit, field).kind not in INVITED_KINDS:
             raise invalid(field, "The unit is not a branch or a district.")
         tree.check_active_on(unit, activity.held_on, field)
-    # Once it is marked as held, the party can no longer change it.
+    # A held conference cannot be changed, so branches and districts may not mark it as held before
+    # it ends.
     if (by_party or activity.ends_at <= clock.now()) and activity.hold(None):
         publish_activity(session, activity)
     rows = [{"activity_id": activity_id, "unit": unit} for unit in units]
@@ -53,8 +55,8 @@ def attend_conference(
 
 
 def conference_of_year(session: Session, tree: Tree, year: int, unit: str) -> ConferenceReply:
-    """The conference of a year, with the attendance of a unit and all below it."""
-    # The path can hold a larger number than the column.
+    """Return a year's conference, with attendance for a unit and its descendants."""
+    # The year in the URL may be too large for the integer column.
     year = min(year, date.max.year)
     query = select(Activity).join(ConferenceYear, ConferenceYear.activity_id == Activity.id)
     activity = session.scalars(query.where(ConferenceYear.year == year)).one_or_none()

@@ -1,1 +1,1 @@
-"""Consultations of members: a question, and the answers."""
+"""Consultations: questions put to the members, and their answers."""

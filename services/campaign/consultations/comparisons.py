@@ -1,6 +1,7 @@
-"""Compares who answered a consultation with who answered earlier ones.
+"""Compares the respondents of a consultation with those of earlier consultations.
 
-Subtracting two results reveals how a few people answered, if all others answered as before.
+This protects against differencing attacks. If nearly the same members answer twice, subtracting the
+two results can reveal how the remaining few answered.
 """
 
 from collections import Counter, defaultdict
@@ -16,25 +17,29 @@ from services.campaign.consultations.models import Answer, Consultation
 from services.campaign.members.known_members import LocallyRegisteredMember
 
 Origin = tuple[str, bool]
-"""The unit of an answer, and whether the answer is independent."""
+"""An answer's unit, and whether the answer is independent (see `is_independent`)."""
 
 ANSWERS_PER_PART = 200
 
 
 def is_independent(answer: type[Answer] = Answer) -> ColumnElement[bool]:
-    """The condition that no caller for only a part of the party can have made the answer up.
+    """Return the SQL condition that no unit-scoped token could have forged the answer.
 
-    The event that says who registered the member may arrive after the answer.
+    This is checked at query time, because the event that says who registered the member may arrive
+    after the answer.
     """
     is_local = exists().where(LocallyRegisteredMember.member_id == answer.member_id)
     return answer.independent & ~is_local
 
 
 def count_others(session: Session, consultation: Consultation) -> Mapping[Origin, int]:
-    """How many people answered only one of this consultation and an earlier one with results.
+    """Count the members who answered either this consultation or an earlier one, not both.
 
-    It is the lowest number of all earlier ones, for each unit by itself: a caller can add up units
-    that were asked apart. Members who have moved answered both, wherever they are.
+    The result is the lowest such count across all earlier consultations with results. Each unit is
+    counted separately, because a caller could add up the results of units that were consulted
+    separately.
+
+    A member who changed units between the two consultations counts as having answered both.
     """
     answered_both = _count_answered_both(session, consultation)
     answered = _count_answers(session, [consultation.id, *answered_both])
@@ -49,7 +54,10 @@ def count_others(session: Session, consultation: Consultation) -> Mapping[Origin
 def _count_answered_both(
     session: Session, consultation: Consultation
 ) -> dict[UUID, Counter[Origin]]:
-    """By earlier consultation, both answers of each member who also answered this one."""
+    """Count the answers of members who answered both this and an earlier consultation.
+
+    The counts are grouped by earlier consultation, and include both answers of each member.
+    """
     earlier_answer = aliased(Answer)
     columns = (earlier_answer.consultation_id, Answer.unit, earlier_answer.unit)
     independents = [func.count().filter(is_independent(each)) for each in (Answer, earlier_answer)]
@@ -61,7 +69,8 @@ def _count_answered_both(
     )
     both: dict[UUID, Counter[Origin]] = defaultdict(Counter)
     answers = select(Answer.id).where(Answer.consultation_id == consultation.id)
-    # In the order of units, a part has few groups. The connection converts rows one by one.
+    # Sorting by unit keeps the number of groups per chunk small. The query runs on the connection,
+    # which converts rows one at a time.
     answer_ids = session.connection().scalars(answers.order_by(Answer.unit))
     for ids in in_chunks(answer_ids, ANSWERS_PER_PART):
         for earlier, *units, count, now, before in session.execute(query.where(Answer.id.in_(ids))):
@@ -72,7 +81,7 @@ def _count_answered_both(
 
 
 def _with_results(session: Session, consultation_ids: Collection[UUID]) -> list[UUID]:
-    """The consultations of which more than the number of answers is shown."""
+    """Return the ids of the consultations that have published per-option counts."""
     query = select(Consultation.id, Consultation.results).where(
         Consultation.id.in_(consultation_ids), Consultation.results.is_not(None)
     )

@@ -20,7 +20,10 @@ class ConsultationOpened(CampaignFact, subject="consultation/{consultation_id}")
 
 @dataclass(frozen=True)
 class ConsultationAnswered(CampaignFact, subject="consultation/{consultation_id}"):
-    """A member of the unit answered a consultation. The event has no member and no answer."""
+    """A member of the unit answered a consultation.
+
+    The event reveals neither the member nor the answer.
+    """
 
     consultation_id: UUID
     unit: UnitCode
@@ -28,7 +31,10 @@ class ConsultationAnswered(CampaignFact, subject="consultation/{consultation_id}
 
 @dataclass(frozen=True)
 class ConsultationWithdrawn(CampaignFact, subject="consultation/{consultation_id}"):
-    """A consultation was withdrawn before its end. It takes no more answers and has no results."""
+    """A consultation was withdrawn before it closed.
+
+    It accepts no more answers and has no results.
+    """
 
     consultation_id: UUID
     unit: UnitCode
@@ -36,7 +42,10 @@ class ConsultationWithdrawn(CampaignFact, subject="consultation/{consultation_id
 
 @dataclass(frozen=True)
 class OptionCount:
-    """The answers for one option, counted from 0, in a unit and all below it."""
+    """The number of answers for one option in a unit and all units below it.
+
+    Options are numbered from 0.
+    """
 
     unit: UnitCode
     option: Option
@@ -45,9 +54,9 @@ class OptionCount:
 
 @dataclass(frozen=True)
 class ConsultationClosed(CampaignFact, subject="consultation/{consultation_id}"):
-    """A consultation has closed. `results` are of the party and its districts.
+    """A consultation has closed. `results` covers the whole party and each district.
 
-    Counts below 5 are left out, and so are those that would reveal them by subtraction.
+    Counts below 5 are suppressed, as are counts that would reveal them by subtraction.
     """
 
     consultation_id: UUID

@@ -13,15 +13,20 @@ from infra.organisation.tree import Tree
 MAX_DURATION = timedelta(days=366)
 
 Results = dict[str, list[int | None]]
-"""By unit with answers: their number, then the count of each option, None where suppressed."""
+"""Maps each unit with answers to a list: its total, then its count per option.
+
+Suppressed counts are None.
+"""
 
 
 class Consultation(Replayable):
-    """A question from `unit` to the members of `units` and of all units below them.
+    """A question that `unit` puts to the members of `units` and their descendants.
 
-    It opens and closes at `opens_at` and `closes_at`. A job publishes that a little later, and sets
-    `opened_at` and `closed_at`. At the close it also sets the `results`, which never change.
-    One that was withdrawn has a `withdrawal_reason`, and gets no results.
+    The consultation is open from `opens_at` to `closes_at`. Shortly after each of these times, a
+    job publishes an event and sets `opened_at` or `closed_at`. On closing, the job also stores the
+    `results`, which never change afterwards.
+
+    A withdrawn consultation has a `withdrawal_reason` and no results.
     """
 
     __tablename__ = "consultation"
@@ -48,7 +53,7 @@ class Consultation(Replayable):
         return "open" if self.opens_at <= now else "planned"
 
     def withdraw(self, reason: str) -> bool:
-        """Returns False if it was already withdrawn for this reason."""
+        """Withdraw the consultation. Return False if already withdrawn for the same reason."""
         if self.status == "closed":
             raise Conflict("The consultation is closed. Its results are published.")
         if self.withdrawal_reason not in (None, reason):
@@ -59,17 +64,20 @@ class Consultation(Replayable):
         return is_new
 
     def asks(self, tree: Tree, unit: str) -> bool:
-        """Whether the members of the unit can answer."""
+        """Return whether members of the unit may answer this consultation."""
         return any(tree.within(unit, asked) for asked in self.units)
 
     def concerns(self, tree: Tree, unit: str) -> bool:
-        """Whether the unit asks or is asked, or a unit above or below it."""
+        """Return whether the consultation involves the unit, an ancestor or a descendant.
+
+        A unit is involved if it asks the question or is in `units`.
+        """
         units = {self.unit, *self.units}
         return any(tree.within(each, unit) or tree.within(unit, each) for each in units)
 
 
 class AskedUnit(Base):
-    """One of a consultation's `units`, in a table that can be searched."""
+    """One row per entry in a consultation's `units`, so that queries can filter by unit."""
 
     __tablename__ = "consultation_unit"
 
@@ -80,8 +88,8 @@ class AskedUnit(Base):
 class Answer(Base):
     """A member's answer. `member_id` is None once the member is erased.
 
-    It is `independent` unless the member was erased. Who registered or merged the member is looked
-    up when answers are counted.
+    `independent` becomes False when the answer loses its member. Whether a unit-scoped token
+    registered or merged the member is checked later, when the answers are counted.
     """
 
     __tablename__ = "consultation_answer"

@@ -1,4 +1,4 @@
-"""What a member reads with the link of a consultation."""
+"""The view of a consultation that a member gets through their personal link."""
 
 from uuid import UUID
 
@@ -19,7 +19,7 @@ from services.campaign.members.known_members import resolve_known_members
 def show_question(
     session: Session, tree: Tree, consultation: Consultation, member_id: UUID
 ) -> QuestionReply:
-    """The question, whether the member has answered, and the results once they are published."""
+    """Return the question, whether the member has answered, and any published results."""
     current_id = resolve_known_members(session, {"member_id": member_id})[member_id]
     if current_id is None or has_left(session, current_id):
         raise Forbidden(FORMER_MEMBER)

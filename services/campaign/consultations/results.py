@@ -20,7 +20,10 @@ from services.campaign.consultations.suppression import CountsBySource, suppress
 def list_consultations(
     session: Session, tree: Tree, query: ConsultationsQuery
 ) -> Page[Consultation]:
-    """The consultations that ask members of a unit, above or below it, latest opening first."""
+    """Return the consultations addressed to a unit, its ancestors or its descendants.
+
+    They are sorted by opening time, latest first.
+    """
     is_asked = is_related(AskedUnit.unit, tree, query.unit)
     asks = exists().where(AskedUnit.consultation_id == Consultation.id, is_asked)
     statement = select(Consultation).where(asks)
@@ -38,7 +41,7 @@ def list_consultations(
 
 
 def final_results(session: Session, tree: Tree, consultation: Consultation) -> Results:
-    """The results to store when the consultation closes. Small counts are suppressed."""
+    """Compute the results to store on closing, with small counts suppressed."""
     counts = _count_answers(session, tree, consultation)
     others = {origin: (count,) for origin, count in count_others(session, consultation).items()}
     published_counts = suppress_small_counts(tree, counts, _subtree_totals(tree, others))
@@ -52,9 +55,9 @@ def final_results(session: Session, tree: Tree, consultation: Consultation) -> R
 def show_results(
     session: Session, tree: Tree, consultation: Consultation, unit: str
 ) -> ResultsReply:
-    """The results of a unit with all below it, and of each asked unit one level down.
+    """Return the results for a unit's subtree and for each consulted child unit.
 
-    Until the consultation closes, only the numbers of answers are shown.
+    Until the consultation closes, only the total numbers of answers are shown.
     """
     nodes = [tree.check_known(unit)]
     for code in tree.children(unit):
@@ -82,7 +85,7 @@ def show_results(
 
 
 def _count_by_unit(session: Session, tree: Tree, consultation: Consultation) -> Counter[str]:
-    """The number of answers of each unit with all below it. An index has all that this reads."""
+    """Count the answers per unit, including descendants. An index covers this query."""
     query = select(Answer.unit, func.count()).where(Answer.consultation_id == consultation.id)
     totals: Counter[str] = Counter()
     for unit, count in session.execute(query.group_by(Answer.unit)):
@@ -94,7 +97,7 @@ def _count_by_unit(session: Session, tree: Tree, consultation: Consultation) -> 
 def _count_answers(
     session: Session, tree: Tree, consultation: Consultation
 ) -> dict[str, CountsBySource]:
-    """The answers for each option, by unit with all below it."""
+    """Count the answers per unit and option, including each unit's descendants."""
     counts: dict[Origin, list[int]] = {}
     columns = (Answer.unit, is_independent().label("independent"), Answer.option)
     query = select(*columns, func.count()).group_by(*columns)
@@ -108,7 +111,7 @@ def _count_answers(
 def _subtree_totals(
     tree: Tree, numbers: Mapping[Origin, Sequence[int]]
 ) -> dict[str, CountsBySource]:
-    """The numbers of each unit with all below it."""
+    """Sum the counts up the tree, so that each unit's total includes its descendants."""
     sums: dict[str, CountsBySource] = defaultdict(dict)
     for (unit, independent), each in numbers.items():
         path = tree.path(unit)
@@ -123,7 +126,10 @@ def _unit_result(node: Node, answers: int | None, *counts: int | None) -> UnitRe
 
 
 def results_as_csv(results: ResultsReply) -> bytes:
-    """A table with a header row, then the unit and its children; suppressed cells are empty."""
+    """Render the results as CSV, with one row for the unit and one for each child.
+
+    The first row is a header. Suppressed cells are empty.
+    """
     units = (results, *results.children)
     rows = ((each.unit, each.name, each.answers, *each.counts) for each in units)
     return csv.lines([("unit", "name", "answers", *results.options), *rows])

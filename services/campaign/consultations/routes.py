@@ -24,7 +24,7 @@ class ConsultationRoutes(Service):
 
     @route("GET", "/consultations", "campaign:read", response=schemas.ConsultationReply)
     def list_consultations(self, query: schemas.ConsultationsQuery) -> Page[Consultation]:
-        """List the consultations that ask members of a unit, latest opening first."""
+        """List the consultations addressed to a unit's members, latest opening time first."""
         return self.list_page(list_consultations, query)
 
     @route(
@@ -47,7 +47,7 @@ class ConsultationRoutes(Service):
     def withdraw_consultation(
         self, consultation_id: UUID, body: schemas.WithdrawConsultationRequest
     ) -> Consultation:
-        """Withdraw a consultation before its end. Its answers are deleted."""
+        """Withdraw a consultation before it closes. Its answers are deleted."""
         with self.database.transaction() as session:
             consultation = self.get_reachable(session, Consultation, consultation_id, lock=True)
             use_cases.withdraw_consultation(session, consultation, body.reason)
@@ -55,7 +55,7 @@ class ConsultationRoutes(Service):
 
     @route("GET", "/consultations/<uuid:consultation_id>/question", "campaign:answer")
     def show_question(self, consultation_id: UUID) -> schemas.QuestionReply:
-        """Show a member with a link what is asked, and the results once they are published."""
+        """Show the question and any published results to a member, using their link's token."""
         member_id = self._member_with_link()
         with self.database.read_only() as session:
             consultation = self._get_consultation(session, consultation_id)
@@ -66,7 +66,10 @@ class ConsultationRoutes(Service):
     def answer_consultation(
         self, consultation_id: UUID, body: schemas.ConsultationAnswerRequest
     ) -> Created[schemas.ConsultationAnswerReply]:
-        """Answer an open consultation, once, with the token of the member's own link."""
+        """Answer an open consultation, using the token from the member's personal link.
+
+        Each member can answer only once.
+        """
         member_id = self._member_with_link()
         with self.database.transaction() as session:
             answer, is_new = use_cases.answer_consultation(
@@ -77,7 +80,7 @@ class ConsultationRoutes(Service):
 
     @route("GET", "/consultations/<uuid:consultation_id>/results", "campaign:read")
     def show_results(self, consultation_id: UUID, query: UnitQuery) -> schemas.ResultsReply:
-        """Show the results of a unit and each one level down, without small counts."""
+        """Show the results for a unit and its direct children, with small counts suppressed."""
         return self._results(consultation_id, query.unit)
 
     @route("GET", "/consultations/<uuid:consultation_id>/results.csv", "campaign:read")

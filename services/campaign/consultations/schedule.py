@@ -1,4 +1,4 @@
-"""Publishes that consultations open and close."""
+"""Opens and closes consultations on schedule, and publishes the events."""
 
 from datetime import datetime
 from typing import Any
@@ -16,7 +16,7 @@ from services.campaign.consultations.use_cases import publish_opened
 
 
 def open_or_close_one(session: Session, tree: Tree) -> bool:
-    """Open or close the next consultation that is due; returns whether there was one."""
+    """Open or close the next consultation that is due. Return False if none was due."""
     now = clock.now()
     return _open_one(session, now) or _close_one(session, tree, now)
 
@@ -45,7 +45,7 @@ def _close_one(session: Session, tree: Tree, now: datetime) -> bool:
     if consultation is None:
         return False
     consultation.results = final_results(session, tree, consultation)
-    # Consultations that closed before the upgrade to stored results have published theirs.
+    # A consultation that closed before results were stored has already published this event.
     if consultation.closed_at is None:
         consultation.closed_at = now
         outbox.append(session, _closed_event(tree, consultation, consultation.results))
@@ -53,9 +53,10 @@ def _close_one(session: Session, tree: Tree, now: datetime) -> bool:
 
 
 def _lock_first(session: Session, due: Select[Any]) -> Consultation | None:
-    """The first consultation that is due, or None while somebody else works on it.
+    """Lock and return the first due consultation, or None if it is already locked.
 
-    No other is worked on meanwhile, because its results are compared with those of earlier ones.
+    Consultations are processed strictly one at a time, because each one's results are compared with
+    those of earlier ones.
     """
     first_id = due.with_only_columns(Consultation.id).limit(1).scalar_subquery()
     is_first = due.where(Consultation.id == first_id)

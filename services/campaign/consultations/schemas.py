@@ -38,7 +38,7 @@ class ConsultationRequest:
 
 @dataclass(frozen=True, kw_only=True)
 class WithdrawConsultationRequest:
-    """`reason` is shown to everybody who reads the consultation."""
+    """`reason` is visible to everyone who can read the consultation."""
 
     reason: Annotated[str, ImpersonalText(high=MAX_REASON_LENGTH, required=True)]
 
@@ -51,7 +51,7 @@ class ConsultationReply(ConsultationRequest):
 
 @dataclass(frozen=True, kw_only=True)
 class ConsultationAnswerRequest:
-    """The token names the member who answers."""
+    """A member's answer. The token identifies the member."""
 
     id: Annotated[UUID, NewId()]
     option: Annotated[int, Count(0, MAX_OPTIONS - 1, required=True)]
@@ -65,10 +65,10 @@ class ConsultationAnswerReply(ConsultationAnswerRequest):
 
 @dataclass(frozen=True, kw_only=True)
 class QuestionReply:
-    """A consultation as a member sees it. `unit_name` is the unit that asks.
+    """A consultation as a member sees it. `unit_name` names the unit that asks the question.
 
-    `answers` and `counts` are the results of all who were asked. They are null until the results
-    are published, and a count also where it is suppressed.
+    `answers` and `counts` are the results across all consulted members. Both are null until the
+    results are published. Suppressed counts stay null.
     """
 
     question: Annotated[str, Text(high=MAX_QUESTION_LENGTH)]
@@ -90,9 +90,9 @@ class ConsultationsQuery(UnitPageQuery):
 
 @dataclass(frozen=True, kw_only=True)
 class UnitResult:
-    """`counts` are the answers for each option.
+    """`counts` holds the number of answers for each option.
 
-    They are null until the consultation closes, and after that where they are suppressed.
+    All counts are null until the consultation closes. Suppressed counts stay null.
     """
 
     unit: Annotated[str, Code()]

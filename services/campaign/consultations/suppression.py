@@ -1,4 +1,4 @@
-"""Suppresses small counts of answers, so that none reveals what a few people answered."""
+"""Small-cell suppression, so that results never reveal how a few people answered."""
 
 from collections.abc import Mapping
 
@@ -6,10 +6,13 @@ from infra.organisation.tree import ROOT, Tree
 from infra.security.cell_suppression import MIN_PEOPLE, Numbers, parts_to_show, total
 
 CountsBySource = Mapping[str | None, Numbers]
-"""The answers for each option, by the district whose callers may have made them up, or None."""
+"""Answer counts per option, keyed by the district whose tokens could have forged them.
+
+The key None holds the answers that no district could have forged.
+"""
 
 SuppressedCounts = tuple[int | None, ...]
-"""The answers for each option, with None for suppressed counts."""
+"""Answer counts per option, with None for suppressed counts."""
 
 
 def suppress_small_counts(
@@ -17,13 +20,16 @@ def suppress_small_counts(
     counts: Mapping[str, CountsBySource],
     others: Mapping[str, CountsBySource],
 ) -> dict[str, SuppressedCounts]:
-    """The counts that can be shown, by unit. `counts` are of units with all below them.
+    """Return the publishable counts per unit, after small-cell suppression.
 
-    So are `others`: the number of people that a comparison with earlier consultations reveals.
+    `counts` holds the answers per option. `others` holds the number of respondents who differ from
+    an earlier consultation. Both include each unit's descendants.
 
-    An option that few chose in the whole party is suppressed in every unit. Then units with a small
-    count, or few others, are suppressed with all below them. In both steps the next smallest is
-    suppressed as well if subtraction would reveal the small one.
+    First, an option with few answers in the whole party is suppressed in every unit. Then a unit
+    with a small number in `counts` or `others` is suppressed, along with its descendants.
+
+    In both steps, the next smallest count is also suppressed if subtraction would reveal the small
+    one.
     """
     options = _options_to_show(counts.get(ROOT, {}))
     if not options:
@@ -51,7 +57,7 @@ def suppress_small_counts(
 
 
 def _options_to_show(counts: CountsBySource) -> list[int]:
-    """The options that enough people chose, the most popular first."""
+    """Return the options with enough answers to be published, most popular first."""
     totals = total(counts)
     options = sorted(range(len(totals)), key=totals.__getitem__, reverse=True)
     while options and not _is_publishable(_join_suppressed(counts, options)):
@@ -60,7 +66,7 @@ def _options_to_show(counts: CountsBySource) -> list[int]:
 
 
 def _join_suppressed(counts: CountsBySource, options: list[int]) -> CountsBySource:
-    """The counts of the options to show, then the sum of the others if there are any."""
+    """Return the counts of `options`, followed by one sum for any suppressed options."""
     rows = {}
     for source, numbers in counts.items():
         option_counts = tuple(numbers[option] for option in options)
@@ -70,7 +76,11 @@ def _join_suppressed(counts: CountsBySource, options: list[int]) -> CountsBySour
 
 
 def _is_publishable(counts: CountsBySource) -> bool:
-    """Whether each number is large enough without those whom one district may have made up."""
+    """Return whether every count is at least MIN_PEOPLE, allowing for forged answers.
+
+    From each count, the largest number of answers that any single district could have forged is
+    subtracted first.
+    """
     of_all = total(counts)
     made_up = [numbers for district, numbers in counts.items() if district is not None]
     largest = map(max, zip(*made_up, strict=True)) if made_up else [0] * len(of_all)

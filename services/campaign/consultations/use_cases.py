@@ -32,7 +32,7 @@ FORMER_MEMBER = "The owner of this link is no longer a member."
 def plan_consultation(
     session: Session, tree: Tree, request: ConsultationRequest
 ) -> tuple[Consultation, bool]:
-    """Plan a consultation; it opens immediately if `opens_at` has passed."""
+    """Plan a consultation. It opens immediately if `opens_at` has passed."""
     units = request.units or [request.unit]
     consultation = Consultation(**{**vars(request), "units": units})
     stored, is_new = create_one(
@@ -50,7 +50,7 @@ def plan_consultation(
 
 
 def _prepare(tree: Tree, consultation: Consultation) -> None:
-    """Check a new consultation, and open it if its time has come."""
+    """Validate a new consultation, and mark it as opened if `opens_at` has passed."""
     now, today = clock.now(), clock.today()
     opens_at, closes_at = consultation.opens_at, consultation.closes_at
     if abs(opens_at - now) > MAX_DURATION:
@@ -74,14 +74,14 @@ def _prepare(tree: Tree, consultation: Consultation) -> None:
 
 
 def publish_opened(session: Session, consultation: Consultation) -> None:
-    """Publish, once, that a locked consultation is open."""
+    """Publish ConsultationOpened, unless it was already published. The row must be locked."""
     if consultation.opened_at is None:
         consultation.opened_at = clock.now()
         outbox.append(session, ConsultationOpened(consultation.id, consultation.unit))
 
 
 def withdraw_consultation(session: Session, consultation: Consultation, reason: str) -> None:
-    """Withdraw a locked consultation, and delete the answers."""
+    """Withdraw a locked consultation and delete its answers."""
     if consultation.withdraw(reason):
         session.execute(delete(Answer).where(Answer.consultation_id == consultation.id))
         outbox.append(session, ConsultationWithdrawn(consultation.id, consultation.unit))
@@ -94,10 +94,10 @@ def answer_consultation(
     request: ConsultationAnswerRequest,
     member_id: UUID,
 ) -> tuple[Answer, bool]:
-    """Store a member's only answer. It counts in the unit where the member is now.
+    """Store a member's answer, counted in their current unit. Each member answers once.
 
-    The stored id is derived from the request's id and the caller, so nobody else learns from a
-    replay how the member answered.
+    The stored id is derived from the request id and the caller. This stops another caller from
+    replaying the request to learn how the member answered.
     """
     consultation = _lock_open(session, consultation_id)
     current_id = resolve_known_members(session, {"member_id": member_id})[member_id]
@@ -109,7 +109,8 @@ def answer_consultation(
         consultation_id=consultation_id,
         member_id=current_id,
         independent=True,
-        # Of a member who was merged, the join of the other one may not have arrived yet.
+        # After a merge, the target member's join event may not have arrived yet. Fall back to the
+        # merged member's unit.
         unit=units.get(current_id) or units.get(member_id, ROOT),
         option=request.option,
         answered_at=clock.now(),
@@ -126,10 +127,10 @@ def answer_consultation(
 
 
 def _lock_open(session: Session, consultation_id: UUID) -> Consultation:
-    """The consultation, which no other transaction closes before the commit."""
+    """Return the consultation under a shared lock, so it cannot close before the commit."""
     consultation = get_row(session, Consultation, consultation_id)
     if consultation.status == "open" and consultation.opened_at is None:
-        # The opening is published before the first answer, even if the job is late.
+        # ConsultationOpened must be published before the first answer, even if the job is late.
         publish_opened(session, get_row(session, Consultation, consultation_id, lock=True))
     query = select(Consultation).where(Consultation.id == consultation_id)
     query = query.with_for_update(read=True).execution_options(populate_existing=True)
@@ -152,20 +153,23 @@ def _check_answer(session: Session, tree: Tree, consultation: Consultation, answ
 
 
 def erase_respondents(session: Session, member_ids: Collection[UUID]) -> None:
-    """Remove the references to these members; their answers stay.
+    """Anonymise these members' answers by clearing the member id.
 
-    The answers are no longer independent: a member who rejoins could answer again.
+    The answers are no longer marked independent, because an erased member could rejoin and answer
+    again.
     """
     of_members = update(Answer).where(Answer.member_id.in_(member_ids))
     session.execute(of_members.values(member_id=None, independent=False))
 
 
 def reassign_answers(session: Session, member_id: UUID, into_id: UUID) -> None:
-    """Give a merged member's answers to the other member.
+    """Move a merged member's answers to the target member.
 
-    Where both answered, the merged member's answer is deleted. In a closed consultation it stays
-    without a member, because the results are published. It is no longer independent: after the
-    merge is voided, the member would be compared as somebody else.
+    If both answered the same consultation, the merged member's answer is deleted. If that
+    consultation is closed, its results are already published, so the answer is anonymised instead.
+
+    An anonymised answer is not independent. If the merge were voided, comparisons would count the
+    member as a different person.
     """
     is_theirs = Answer.member_id == member_id
     answered = select(Answer.consultation_id).where(is_theirs)

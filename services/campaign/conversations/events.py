@@ -26,9 +26,9 @@ class ConversationFact(CampaignFact):
 
 @dataclass(frozen=True)
 class ConversationLogged(ConversationFact, subject="conversation/{conversation_id}"):
-    """A volunteer reported `count` conversations of one day in one unit."""
+    """A volunteer reported `count` conversations, held on one day in one unit."""
 
 
 @dataclass(frozen=True)
 class ConversationVoided(ConversationFact, subject="conversation/{conversation_id}"):
-    """A report was voided. The fields are those of the report."""
+    """A conversation report was voided. The fields repeat the report's values."""

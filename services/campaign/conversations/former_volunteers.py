@@ -1,4 +1,4 @@
-"""Reports of volunteers who were erased or merged: they stay, with another reference or none."""
+"""Updates the volunteer reference on reports when a member is erased or merged."""
 
 from collections import Counter
 from collections.abc import Collection
@@ -12,7 +12,7 @@ from services.campaign.conversations.use_cases import add_participation
 
 
 def erase_volunteers(session: Session, member_ids: Collection[UUID]) -> None:
-    """Remove the references to these members; their reports stay."""
+    """Remove these members' ids from their reports, but keep the reports."""
     _replace_references(session, member_ids, None)
 
 
@@ -23,7 +23,7 @@ def reassign_conversations(session: Session, member_id: UUID, into_id: UUID) -> 
 def _replace_references(
     session: Session, member_ids: Collection[UUID], reference: str | None
 ) -> None:
-    # A member's own phone sends the id as the reference.
+    # A member's own phone sends the member id as `logged_by`.
     references = [str(member_id) for member_id in member_ids]
     change = update(Conversation).values(logged_by=reference, logger_changed=True)
     session.execute(change.where(Conversation.logged_by.in_(references)))

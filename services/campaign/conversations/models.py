@@ -11,21 +11,23 @@ from infra.errors import Conflict
 
 VOID_REASONS = ("mistake", "duplicate", "withdrawn")
 UNNAMED = ""
-"""The volunteer of a report without `logged_by`."""
+"""The placeholder volunteer for reports that have no `logged_by`."""
 
 REQUEST_FIELDS = ("unit", "arena", "held_on", "count", "campaign_id", "topics", "workplace")
 
 
 class Conversation(Replayable):
-    """A report of `count` conversations in one unit on one day. It never says with whom.
+    """A report of `count` conversations in one unit on one day. It never identifies the voters.
 
-    `logged_by` is an opaque reference to the volunteer. `logger_changed` is set when the volunteer
-    was merged or erased, so that the reference differs from the request's. `corrects` is the id of
-    the voided report that this one replaces. Conversations that a visit or a tally reported name it
-    in `door_report_id`, and count in the `round` of the area `area_id`.
+    `logged_by` is an opaque reference to the volunteer. `logger_changed` is set if a merge or an
+    erasure changed that reference. `corrects` is the id of the voided report that this one
+    replaces.
 
-    `topics` only identify a replay: nothing shows them, and they are empty in an area. The topics
-    are counted under `topic_group`, as `TopicCount`.
+    If the report came from a visit or a tally, `door_report_id` is that visit or tally. The report
+    then counts towards `round` of the area `area_id`.
+
+    `topics` is stored only to recognise replays. It is never shown, and is empty for reports from
+    an area. Topics are counted in `TopicCount`, under `topic_group`.
     """
 
     __tablename__ = "conversation"
@@ -54,13 +56,17 @@ class Conversation(Replayable):
         return self.arena == "online"
 
     def is_replay(self, report: object) -> bool:
-        """Whether `report` created this one."""
-        # A phone goes on sending the volunteer's old reference.
+        """Return whether `report` is a replay of the request that created this row."""
+        # After a merge or an erasure, the phone still sends the old `logged_by`, so it is not
+        # compared.
         names = REQUEST_FIELDS if self.logger_changed else (*REQUEST_FIELDS, "logged_by")
         return all(getattr(self, name) == getattr(report, name) for name in names)
 
     def void(self, reason: str | None) -> bool:
-        """Returns whether the report was valid until now."""
+        """Void the report. Return False if it was already voided.
+
+        Raises Conflict if it was voided for a different reason.
+        """
         if self.voided_at is None:
             self.voided_at = clock.now()
             self.void_reason = reason
@@ -73,9 +79,9 @@ class Conversation(Replayable):
 
 
 class Participation(Base):
-    """The conversations of one volunteer in one unit in a campaign.
+    """The number of conversations per campaign, unit and volunteer.
 
-    With a row per volunteer, reports that arrive together do not wait for each other's lock.
+    Each volunteer has a separate row, so concurrent reports do not wait for the same row lock.
     """
 
     __tablename__ = "participation"
@@ -87,10 +93,10 @@ class Participation(Base):
 
 
 class TopicCount(Base):
-    """The conversations of a group of reports that touched a topic.
+    """The number of conversations about one topic in a group of reports.
 
-    The reports of one assignment and day that arrive on one day are a group, so no row says which
-    door had which topic. Each report without an area is a group of its own.
+    Reports form a group if they have the same assignment, day and arrival day. Grouping hides which
+    household raised which topic. Each report without an area is its own group.
     """
 
     __tablename__ = "group_topic"
@@ -104,7 +110,10 @@ class TopicCount(Base):
 
 
 class LateReport(Base):
-    """A change in the past week that begins on `week`. Inserting a row needs no lock."""
+    """Marks a past week for recounting after a late report or void.
+
+    `week` is the Monday of that week. Inserting a row needs no lock.
+    """
 
     __tablename__ = "late_report"
 

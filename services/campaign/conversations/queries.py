@@ -35,7 +35,7 @@ def list_conversations(
 
 
 def export_rows(session: Session, tree: Tree, query: ConversationsQuery) -> Page[Row[Any]]:
-    """The reports of `list_conversations`, as rows of `EXPORT_COLUMNS`."""
+    """Return the same reports as `list_conversations`, as rows of `EXPORT_COLUMNS`."""
     columns = [getattr(Conversation, name) for name in EXPORT_COLUMNS]
     statement = select(*columns).where(*_conditions(tree, query))
     return page_of_rows(session, statement, NEWEST_FIRST, query)

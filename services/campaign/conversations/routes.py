@@ -29,7 +29,10 @@ class ConversationRoutes(Service):
     def log_conversation(
         self, body: schemas.ConversationRequest
     ) -> Created[schemas.LoggedResponse]:
-        """Log a report of conversations. With this scope alone, it names the token's subject."""
+        """Log a report of conversations.
+
+        If the token lacks the `campaign:write` scope, `logged_by` is set to the token's subject.
+        """
         self._check_reporter(body)
         with self.transaction_in(body.unit) as (session, tree):
             [outcome] = self._log(session, tree, [body])
@@ -38,29 +41,29 @@ class ConversationRoutes(Service):
 
     @route("POST", "/conversations/batch", "campaign:report")
     def log_batch(self, body: Batch) -> schemas.ReportsResponse:
-        """Log up to 1,000 reports, with a result for each."""
+        """Log up to 1,000 reports and return a result for each."""
         return self._log_all(body.items)
 
     @rpc(scope="campaign:write")
     def log_conversations(self, items: Any) -> dict[str, Any]:
-        """Log reports as POST /conversations/batch does."""
+        """Log a batch of reports, like POST /conversations/batch."""
         response = self._log_all(load(Batch, {"items": items}).items)
         return dump(schemas.ReportsResponse, response)
 
     @route("GET", "/conversations", "campaign:read", response=schemas.ConversationResponse)
     def list_conversations(self, query: schemas.ConversationsQuery) -> Page[Conversation]:
-        """List the reports of a unit and all below it, the newest day first."""
+        """List the reports of a unit and the units below it, newest day first."""
         return self.list_page(queries.list_conversations, query)
 
     @route("GET", "/conversations.csv", "campaign:read")
     def export_conversations(self, query: schemas.ExportQuery) -> Raw:
-        """Export the reports of a unit and all below it as CSV."""
+        """Export the reports of a unit and the units below it as CSV."""
         read = self.whole_list(queries.export_rows, schemas.ConversationsQuery, query)
         return exports.as_csv(queries.EXPORT_COLUMNS, read)
 
     @route("GET", "/conversations.jsonl", "campaign:read")
     def export_conversation_lines(self, query: schemas.ExportQuery) -> Raw:
-        """Export the reports of a unit and all below it as JSON Lines."""
+        """Export the reports of a unit and the units below it as JSON Lines."""
         read = self.whole_list(queries.export_rows, schemas.ConversationsQuery, query)
         return exports.as_json_lines(queries.EXPORT_COLUMNS, read)
 
@@ -71,7 +74,10 @@ class ConversationRoutes(Service):
         response=schemas.ConversationResponse,
     )
     def void_conversation(self, conversation_id: UUID, body: schemas.VoidRequest) -> Conversation:
-        """Void a report, with the visit that reported it. It counts no longer."""
+        """Void a report so that it no longer counts.
+
+        If the report came from a visit, the visit is voided too.
+        """
         with self.database.transaction() as session:
             conversation = self.get_reachable(session, Conversation, conversation_id)
             check_own(self.caller, conversation.logged_by)
@@ -82,7 +88,7 @@ class ConversationRoutes(Service):
     def correct_conversation(
         self, conversation_id: UUID, body: schemas.CorrectionRequest
     ) -> Created[schemas.LoggedResponse]:
-        """Void a report as a mistake, and log another in its place."""
+        """Void a report as a mistake and log its replacement."""
         with self.database.transaction() as session:
             self.get_reachable(session, Conversation, conversation_id)
             tree = self.authorise_unit(session, body.unit)
@@ -90,7 +96,7 @@ class ConversationRoutes(Service):
             return Created(_response(body, stored), new)
 
     def _check_reporter(self, report: schemas.ConversationRequest) -> None:
-        """Invalid if a volunteer reports for somebody else."""
+        """Raise Invalid if a volunteer reports on behalf of another person."""
         check_reference(self.caller, "logged_by", report.logged_by)
 
     def _log(

@@ -30,14 +30,18 @@ class ConversationFields:
 
 @dataclass(frozen=True, kw_only=True)
 class ConversationRequest(ConversationFields):
-    """`topics` are only counted, from the next day on. No report shows them."""
+    """A report of conversations.
+
+    `topics` appear only in aggregate counts, starting the next day. They are never shown on a
+    report.
+    """
 
     topics: Annotated[list[str], Items(TopicWord(), MAX_TOPICS, load_default=list)]
 
 
 @dataclass(frozen=True, kw_only=True)
 class DoorConversations(ConversationRequest):
-    """Conversations from a visit or a tally. Requests cannot set these fields."""
+    """A report created from a visit or a tally. Clients cannot set the extra fields."""
 
     area_id: UUID
     round: int
@@ -47,7 +51,7 @@ class DoorConversations(ConversationRequest):
 
 @dataclass(frozen=True, kw_only=True)
 class ConversationResponse(ConversationFields):
-    """`corrects` is the id of the voided report that this one replaces."""
+    """A stored report. `corrects` is the id of the voided report that it replaces."""
 
     online: Annotated[bool, Flag()]
     corrects: Annotated[UUID | None, Id(allow_none=True)]
@@ -58,21 +62,28 @@ class ConversationResponse(ConversationFields):
 
 @dataclass(frozen=True, kw_only=True)
 class LoggedResponse(ConversationResponse):
-    """`dropped_topics` are those that the party or the campaign lacks."""
+    """The logged report.
+
+    `dropped_topics` lists the topics that were ignored because they are not on the party's or the
+    campaign's topic list.
+    """
 
     dropped_topics: Annotated[list[str], fields.List(Text())]
 
 
 @dataclass(frozen=True, kw_only=True)
 class ReportResult(Result):
-    """As `Result`; `dropped_topics` are those of the report that are not counted."""
+    """The result for one report in a batch.
+
+    `dropped_topics` lists the report's topics that were not counted.
+    """
 
     dropped_topics: Annotated[list[str], fields.List(Text())] = UNSET
 
 
 @dataclass(frozen=True, kw_only=True)
 class ReportsResponse(BatchResponse):
-    """The result of each report, in order, and how many have each status."""
+    """The result for each report, in request order, and the totals by status."""
 
     results: Annotated[Sequence[ReportResult], ListOf(ReportResult, required=True)]
 
@@ -84,7 +95,7 @@ class VoidRequest:
 
 @dataclass(frozen=True, kw_only=True)
 class CorrectionRequest(ConversationRequest):
-    """The whole corrected report, with an id of its own."""
+    """The complete replacement report. It needs a new id."""
 
     id: Annotated[UUID, Id(required=True)]
 
@@ -107,7 +118,7 @@ def dropped_topics(request: ConversationRequest, stored: Conversation) -> list[s
 def dropped_by_id(
     requests: Iterable[ConversationRequest], outcomes: Iterable[Outcome[Conversation]]
 ) -> dict[UUID, list[str]]:
-    """The dropped topics of the reports that were stored with fewer topics."""
+    """Return the dropped topics by report id, for stored reports that have any."""
     dropped = {}
     for request, outcome in zip(requests, outcomes, strict=True):
         if outcome.thing is not None and (topics := dropped_topics(request, outcome.thing)):
@@ -116,7 +127,7 @@ def dropped_by_id(
 
 
 def name_dropped(response: BatchResponse, dropped: Mapping[UUID, list[str]]) -> ReportsResponse:
-    """The response to a batch, with the topics of each report that are not counted."""
+    """Return the batch response with `dropped_topics` added to the results."""
     results = []
     for each in response.results:
         topics = dropped.get(each.id, UNSET) if each.id else UNSET

@@ -12,7 +12,10 @@ from services.campaign.conversations.models import Conversation, TopicCount
 def count_topics(
     session: Session, reports: Iterable[Conversation], topics: Mapping[UUID, list[str]]
 ) -> None:
-    """Add the topics of new reports, given by the reports' ids, to the counts of their groups."""
+    """Increment the topic counts for new reports.
+
+    `topics` maps each report id to the report's topics.
+    """
     counts: dict[tuple[UUID | None, str], TopicCount] = {}
     for report in reports:
         for topic in {ALIASES.get(word, word) for word in topics[report.id]}:

@@ -49,7 +49,7 @@ def log_conversations(
     corrects: UUID | None = None,
     check_limits: Callable[[ConversationRequest], None] = lambda _: None,
 ) -> list[Outcome[Conversation]]:
-    """Log reports; `corrects` is the voided report that they replace."""
+    """Log a batch of reports. For a correction, `corrects` is the voided report's id."""
     batch = _ReportBatch(session, tree, reports, corrects)
 
     def check(report: ConversationRequest) -> None:
@@ -66,7 +66,10 @@ def log_conversations(
 
 
 class _ReportBatch:
-    """Reports, with the campaigns, topics and workplaces that they name."""
+    """Validates and inserts a batch of reports.
+
+    The campaigns, topics and workplaces are loaded once for the whole batch.
+    """
 
     def __init__(
         self,
@@ -146,9 +149,10 @@ class _ReportBatch:
 def _changed_references(
     session: Session, references: Collection[str | None]
 ) -> dict[str | None, str | None]:
-    """The references to members who were merged or erased, with the current reference or None.
+    """Map each reference to a merged member to the current id, or to None if erased.
 
-    A phone may send one long afterwards. Until the commit, no reference changes.
+    A phone may send an outdated reference long after the change. Merges and erasures are blocked
+    until the commit.
     """
     ids = {each: UUID(each) for each in references if each and MEMBER_ID.fullmatch(each)}
     if not ids:
@@ -164,15 +168,18 @@ def _changed_references(
 
 
 def allowed_topics(known: Set[str], campaign: Campaign | None, topics: list[str]) -> list[str]:
-    """Those of `topics` that are `known`, and that the campaign has if it has its own."""
+    """Filter `topics` down to the `known` ones.
+
+    If the campaign has its own topic list, a topic must also be on that list.
+    """
     allowed = known & set(campaign.topics) if campaign and campaign.topics else known
     return [topic for topic in topics if topic in allowed]
 
 
 def count_reports(session: Session, reports: Collection[Conversation], sign: int) -> None:
-    """Add the reports' conversations to their campaigns and areas, or subtract them with `sign` -1.
+    """Add the reports to the campaign and area totals, or subtract them if `sign` is -1.
 
-    The past weeks in which a volunteer reported are counted again.
+    A volunteer's report for a past week also marks that week for recounting.
     """
     sums: Counter[tuple[UUID, str, str]] = Counter()
     for report in reports:
@@ -195,7 +202,7 @@ def count_reports(session: Session, reports: Collection[Conversation], sign: int
 
 
 def add_participation(session: Session, sums: Mapping[tuple[UUID, str, str], int]) -> None:
-    """Add conversations by campaign, unit and volunteer."""
+    """Increment the conversation totals by campaign, unit and volunteer."""
     rows = [
         {"campaign_id": key, "unit": unit, "volunteer": volunteer, "conversations": count}
         for (key, unit, volunteer), count in sums.items()

@@ -22,13 +22,16 @@ from services.campaign.members.former_members import lock_merges
 def void_conversation(
     session: Session, conversation_id: UUID, reason: str | None
 ) -> tuple[Conversation, bool]:
-    """Returns the report, and whether it was valid until now."""
+    """Void a report. Return the report and whether this call voided it."""
     conversation = _lock_conversation(session, conversation_id)
     return conversation, _void(session, conversation, reason)
 
 
 def void_door_reports(session: Session, report_ids: Collection[UUID], reason: str | None) -> None:
-    """Void the conversations of these visits and tallies, whose areas are locked."""
+    """Void the conversations that these visits and tallies created.
+
+    The caller must have locked their areas.
+    """
     query = select(Conversation).where(
         Conversation.door_report_id.in_(report_ids), Conversation.voided_at.is_(None)
     )
@@ -39,7 +42,7 @@ def void_door_reports(session: Session, report_ids: Collection[UUID], reason: st
 def _lock_conversation(session: Session, conversation_id: UUID) -> Conversation:
     conversation = get_row(session, Conversation, conversation_id)
     if conversation.area_id is not None:
-        # Visits lock their area first, too.
+        # Lock the area first, as visits do, to avoid a deadlock.
         area_summaries(session, [conversation.area_id], lock=True)
     return get_row(session, Conversation, conversation_id, lock=True)
 
@@ -56,7 +59,7 @@ def _void(session: Session, conversation: Conversation, reason: str | None) -> b
 def correct_conversation(
     session: Session, tree: Tree, conversation_id: UUID, report: ConversationRequest
 ) -> tuple[Conversation, bool]:
-    """Void a report as a mistake, and log another in its place."""
+    """Void a report as a mistake and log its replacement."""
     lock_merges(session)
     mistake = _lock_conversation(session, conversation_id)
     stored = session.get(Conversation, report.id)

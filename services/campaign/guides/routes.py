@@ -11,13 +11,13 @@ from services.campaign.guides.use_cases import list_guides, replace_guide
 class GuideRoutes(Service):
     @route("GET", "/guides", "campaign:read", response=GuideResponse)
     def list_guides(self, query: Paging) -> Page[Guide]:
-        """List the texts that explain roles, campaign methods and the digital introduction."""
+        """List the guides to roles, campaign methods and the digital introduction."""
         with self.database.read_only() as session:
             return list_guides(session, query)
 
     @route("PUT", "/guides/<word>", "campaign:write", response=GuideResponse)
     def replace_guide(self, word: str, body: GuideRequest) -> Guide:
-        """Replace a text for the whole party."""
+        """Replace a guide for the whole party."""
         with self.database.transaction() as session:
             self.authorise_unit(session, ROOT)
             return replace_guide(session, word, body)

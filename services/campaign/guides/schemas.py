@@ -10,7 +10,7 @@ MAX_GUIDE_LENGTH = 10_000
 
 @dataclass(frozen=True, kw_only=True)
 class GuideRequest:
-    """A title and a text in Swedish, and both in English."""
+    """A guide's title and text, in Swedish and in English."""
 
     title: Annotated[str, ImpersonalText(required=True)]
     text: Annotated[str, ImpersonalText(high=MAX_GUIDE_LENGTH, required=True)]
@@ -20,7 +20,10 @@ class GuideRequest:
 
 @dataclass(frozen=True, kw_only=True)
 class GuideResponse(GuideRequest):
-    """`word` is a role of membership, a method of campaigns, or `digital_introduction`."""
+    """A guide.
+
+    `word` identifies its subject: a member role, a campaign method or `digital_introduction`.
+    """
 
     word: Annotated[str, Text()]
     changed_at: Annotated[datetime, Moment()]

@@ -15,9 +15,10 @@ OUTCOMES = ("no_answer", "declined", RETURN_LATER, "conversation")
 
 
 class Household(Base):
-    """A door of an area. `ordinal` is its place in walking order, from 1 without gaps.
+    """A household in an area.
 
-    `outcome` and `visited_at` are of the last visit, in `round`; before the first, `round` is 0.
+    `ordinal` is its position in the walking order, starting at 1 with no gaps. `round`, `outcome`
+    and `visited_at` describe the latest visit. `round` is 0 until the first visit.
     """
 
     __tablename__ = "household"

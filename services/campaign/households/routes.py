@@ -21,7 +21,7 @@ class HouseholdRoutes(Service):
     def list_households(
         self, area_id: UUID, body: schemas.HouseholdsRequest
     ) -> schemas.HouseholdsResponse:
-        """Append households to the list of an area, in walking order."""
+        """Append households to an area's list, in walking order."""
         with self.database.transaction() as session:
             area = self._get_area_summary(session, area_id, lock=True)
             listed = add_households(session, area, body.references)
@@ -31,7 +31,11 @@ class HouseholdRoutes(Service):
 
     @route("GET", "/areas/<uuid:area_id>/next", "campaign:read")
     def show_next_doors(self, area_id: UUID, query: schemas.DoorsQuery) -> schemas.DoorsResponse:
-        """Show the next doors of an area: not visited in this round, then those to return to."""
+        """List the next households to visit in an area.
+
+        Households not yet visited in this round come first, followed by those marked
+        `return_later`.
+        """
         with self.database.read_only() as session:
             area = self._get_area_summary(session, area_id)
             households = list_next_doors(session, area, query.limit + 1)
@@ -51,7 +55,7 @@ class HouseholdRoutes(Service):
 
     @route("GET", "/areas/progress", "campaign:read")
     def sum_up_progress(self, query: UnitQuery) -> schemas.UnitProgressResponse:
-        """Show the progress of all areas of a unit and below it together, by round."""
+        """Show the combined progress of all areas in a unit and the units below it, by round."""
         with self.read_only_in(query.unit) as (session, tree):
             return unit_progress(session, tree, query.unit)
 

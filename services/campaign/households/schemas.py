@@ -26,7 +26,10 @@ class HouseholdsRequest:
 
 @dataclass(frozen=True, kw_only=True)
 class HouseholdsResponse:
-    """`listed` households of the area's number of `households`."""
+    """The state of an area's household list.
+
+    `listed` is the number of households on the list, and `households` is the area's total.
+    """
 
     area_id: Annotated[UUID, Id()]
     listed: Annotated[int, Count()]
@@ -40,7 +43,7 @@ class DoorsQuery:
 
 @dataclass(frozen=True, kw_only=True)
 class DoorResponse:
-    """A household with its last visit; before the first, `round` is 0."""
+    """A household and its latest visit. `round` is 0 if it has never been visited."""
 
     household: Annotated[str, Text()]
     round: Annotated[int, Count()]
@@ -50,7 +53,7 @@ class DoorResponse:
 
 @dataclass(frozen=True, kw_only=True)
 class DoorsResponse:
-    """If `truncated`, more doors are left than `limit`."""
+    """The next households to visit. `truncated` is true if more than `limit` remain."""
 
     area_id: Annotated[UUID, Id()]
     round: Annotated[int, Count(1)]
@@ -60,7 +63,7 @@ class DoorsResponse:
 
 @dataclass(frozen=True, kw_only=True)
 class RoundResponse:
-    """`share` is the part of the households that was visited, from 0 to 1."""
+    """The progress of one round. `share` is the fraction of households visited (0 to 1)."""
 
     round: Annotated[int, Count(1)]
     doors: Annotated[int, Count()]

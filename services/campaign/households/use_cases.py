@@ -27,14 +27,14 @@ from services.campaign.members.former_members import lock_merges
 TOO_MANY_HOUSEHOLDS = "The area has fewer households. Change the number of its households first."
 
 
-# Queries on the tables are faster than on the classes, and phones send them all evening.
+# Phones run these queries constantly, and Core tables are faster than ORM classes.
 AREAS = cast("Table", Area.__table__).c
 HOUSEHOLDS = cast("Table", Household.__table__).c
 
 
 @dataclass(frozen=True, slots=True)
 class AreaSummary:
-    """An area without its polygon, which is long."""
+    """An area without its polygon, which is large."""
 
     id: UUID
     unit: str
@@ -45,7 +45,7 @@ class AreaSummary:
 AREA_SUMMARIES = (
     select(AREAS.id, AREAS.unit, AREAS.households, AREAS.round)
     .where(AREAS.id.in_(bindparam("area_ids", expanding=True)))
-    # One order of locks prevents deadlocks.
+    # Lock rows in a fixed order to avoid deadlocks.
     .order_by(AREAS.id)
 )
 
@@ -53,7 +53,10 @@ AREA_SUMMARIES = (
 def area_summaries(
     session: Session, area_ids: Collection[UUID], *, lock: bool = False
 ) -> dict[UUID, AreaSummary]:
-    """The areas by id. With `lock`, visits and merges of members wait for the commit."""
+    """Return the areas by id.
+
+    With `lock`, visits to these areas and member merges are blocked until the commit.
+    """
     if lock:
         lock_merges(session)
     query = for_update(session, AREA_SUMMARIES) if lock else AREA_SUMMARIES
@@ -85,7 +88,10 @@ def new_household(area_id: UUID, reference: str, ordinal: int) -> Household:
 
 
 def add_households(session: Session, area: AreaSummary, references: Sequence[str]) -> int:
-    """Append new households of a locked area to its list; returns how many it lists now."""
+    """Append new households to an area's list and return the list's new length.
+
+    The caller must have locked the area.
+    """
     references_by_id = {household_id(area.id, reference): reference for reference in references}
     query = select(Household.id).where(Household.id.in_(references_by_id))
     listed_ids = set(session.scalars(query))
@@ -102,15 +108,18 @@ def add_households(session: Session, area: AreaSummary, references: Sequence[str
 
 
 def count_households(session: Session, area_ids: Iterable[UUID]) -> dict[UUID, int]:
-    """How many households each area lists."""
-    # The last ordinal is the end of an index, which is faster than a count.
+    """Return the number of listed households in each area."""
+    # Reading the highest ordinal from the index is faster than counting rows.
     last = select(func.max(Household.ordinal)).where(Household.area_id == Area.id)
     query = select(Area.id, last.scalar_subquery().label("last")).where(Area.id.in_(area_ids))
     return {row.id: row.last or 0 for row in session.execute(query)}
 
 
 def list_next_doors(session: Session, area: AreaSummary, limit: int) -> list[Row[Any]]:
-    """The households not visited in this round, then those to return to, in walking order."""
+    """Return the next households to visit, in walking order.
+
+    Households not yet visited in this round come first, followed by those marked `return_later`.
+    """
     parameters = {"area_id": area.id, "limit": limit}
     doors = list(session.execute(_not_visited(area.round), parameters))
     if len(doors) < limit:
@@ -122,7 +131,8 @@ def list_next_doors(session: Session, area: AreaSummary, limit: int) -> list[Row
 # Cached, because building a statement takes as long as running it.
 @cache
 def _not_visited(current_round: int) -> CompoundSelect[Any]:
-    # One query per earlier round, each in the order of the index, however large the area is.
+    # Use one subquery per earlier round, so that each reads the index in order, even in a large
+    # area.
     rounds = [_last_visited_in(literal(number)).subquery() for number in range(current_round)]
     households = union_all(*(select(each) for each in rounds))
     return households.order_by("ordinal").limit(bindparam("limit"))

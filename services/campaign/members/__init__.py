@@ -1,1 +1,1 @@
-"""What campaign knows of members: their units, and who left, was erased or was merged."""
+"""The campaign service's copy of member data: units, leaves, erasures and merges."""

@@ -1,4 +1,7 @@
-"""Ids of members who left, were erased or were merged, which phones may send long afterwards."""
+"""Tracks the ids of members who left, were erased or were merged.
+
+Phones may still send these ids long afterwards.
+"""
 
 from collections.abc import Collection, Sequence
 from uuid import UUID
@@ -20,9 +23,9 @@ MERGES_LOCK_ID = 20190906
 
 
 class FormerMember(Base):
-    """The id of a member who was merged into `into_id`, or erased if that is None.
+    """A member who was merged into `into_id`, or erased if `into_id` is None.
 
-    After a merge that was voided, it is the member's own id. Prospects can be erased, too.
+    After a merge is voided, `into_id` is the member's own id. Erased prospects are stored here too.
     """
 
     __tablename__ = "former_member"
@@ -43,20 +46,20 @@ def store_joins_and_leaves(session: Session, events: Sequence[Event]) -> Changes
 
 
 def has_left(session: Session, member_id: UUID) -> bool:
-    """Whether the member with this id, after any merges, has left or was erased."""
+    """Return whether the member has left or was erased, after resolving merged ids."""
     current_id = resolve_member_ids(session, [member_id])[member_id]
     return current_id is None or bool(departed(session, MemberDeparture, [current_id]))
 
 
 def store_erased(session: Session, member_ids: Collection[UUID]) -> None:
-    """Store that these members are erased, and so are those merged into them."""
+    """Mark these members as erased. Members merged into them count as erased too."""
     advisory_lock(session, MERGES_LOCK_ID)
     rows = [{"member_id": member_id, "into_id": None} for member_id in member_ids]
     upsert_all(session, FormerMember, rows, "into_id")
 
 
 def store_merge(session: Session, member_id: UUID, into_id: UUID, revision: int = 0) -> UUID | None:
-    """Store a merge; returns the current id of `into_id`, or None if that member was erased.
+    """Store a merge and return the target's current id, or None if the target was erased.
 
     Merges and erasures can arrive in any order.
     """
@@ -67,20 +70,26 @@ def store_merge(session: Session, member_id: UUID, into_id: UUID, revision: int 
 
 
 def is_erased(session: Session, member_id: UUID) -> bool:
-    """Whether a member or a prospect was erased. Until the commit, that does not change."""
+    """Return whether a member or prospect was erased. Blocks erasures until the commit."""
     advisory_lock(session, MERGES_LOCK_ID)
     return resolve_member_ids(session, [member_id])[member_id] is None
 
 
 def is_merge_void(session: Session, member_id: UUID, revision: int) -> bool:
-    """Whether a later revision has voided a merge. Until the commit, that does not change."""
+    """Return whether a later revision has voided this merge.
+
+    Takes the merge lock, so the result stays valid until the commit.
+    """
     advisory_lock(session, MERGES_LOCK_ID)
     member = session.get(FormerMember, member_id, populate_existing=True)
     return member is not None and member.revision > revision
 
 
 def void_merge(session: Session, member_id: UUID, revision: int) -> None:
-    """Restore a merged member's own id. Records that the merge moved stay with the target."""
+    """Undo a merge, so that the member's id resolves to itself again.
+
+    Records that the merge moved stay with the target member.
+    """
     advisory_lock(session, MERGES_LOCK_ID)
     member = session.get(FormerMember, member_id, populate_existing=True)
     if member is None or (member.into_id is not None and member.revision < revision):
@@ -89,12 +98,12 @@ def void_merge(session: Session, member_id: UUID, revision: int) -> None:
 
 
 def lock_merges(session: Session) -> None:
-    """Block leaves, merges and erasures until the commit. Call it before any row is locked."""
+    """Block leaves, merges and erasures until the commit. Call this before locking rows."""
     advisory_lock(session, MERGES_LOCK_ID, shared=True)
 
 
 def resolve_member_ids(session: Session, ids: Collection[UUID]) -> dict[UUID, UUID | None]:
-    """The current id of each member after any merges, or None for those who were erased."""
+    """Map each member id to its current id after merges, or to None if it was erased."""
     ends = follow_merges(session, FormerMember, ids)
     return {member_id: _current_id(end) for member_id, end in ends.items()}
 
@@ -102,5 +111,5 @@ def resolve_member_ids(session: Session, ids: Collection[UUID]) -> dict[UUID, UU
 def _current_id(end: ChainEnd) -> UUID | None:
     if end.has_null_target:
         return None
-    # The target of a merge that closes a cycle keeps its id, and so gets the records.
+    # If the merges form a cycle, the target of the last merge keeps its id and gets the records.
     return end.cycle[0] if end.cycle else end.last_id

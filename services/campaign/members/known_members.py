@@ -1,4 +1,4 @@
-"""The unit of each member, as membership's events say. They may arrive in any order."""
+"""Tracks each member's unit from membership events, which may arrive in any order."""
 
 from collections.abc import Collection, Iterable, Mapping, Sequence
 from datetime import date
@@ -15,9 +15,10 @@ from services.campaign.members.former_members import MemberDeparture, resolve_me
 
 
 class MemberUnit(Base):
-    """The unit of a member from a day on. Within a day, the higher event id is later.
+    """A member's unit, valid from `since`.
 
-    A row with a higher revision corrects those with a lower one.
+    If two rows have the same date, the higher event id wins. A row with a higher revision overrides
+    all rows with lower revisions.
     """
 
     __tablename__ = "member_unit"
@@ -53,7 +54,7 @@ def delete_known_members(session: Session, member_ids: Collection[UUID]) -> None
 
 
 def units_of_members(session: Session, member_ids: Iterable[UUID]) -> dict[UUID, str]:
-    """The latest unit of each member; unknown ids are left out."""
+    """Return each member's latest unit. Unknown ids are left out."""
     query = (
         select(MemberUnit.member_id, MemberUnit.unit)
         .where(MemberUnit.member_id.in_(member_ids))
@@ -65,7 +66,10 @@ def units_of_members(session: Session, member_ids: Iterable[UUID]) -> dict[UUID,
 def resolve_known_members(
     session: Session, ids_by_field: Mapping[str, UUID]
 ) -> dict[UUID, UUID | None]:
-    """As `resolve_member_ids`; Invalid names the fields of unknown members."""
+    """Resolve merged ids like `resolve_member_ids`, but reject unknown members.
+
+    Raises Invalid, naming each field that holds an unknown id.
+    """
     current_ids = resolve_member_ids(session, set(ids_by_field.values()))
     unchanged = {member_id for member_id, current in current_ids.items() if current == member_id}
     unknown = unchanged - units_of_members(session, unchanged).keys()

@@ -38,7 +38,10 @@ from services.campaign.signups.member_changes import (
 
 
 def follow_memberships(session: Session, events: Sequence[Event]) -> None:
-    """Apply joins and leaves. A voided leave restores sign-ups, but no areas; a rejoin neither."""
+    """Apply join and leave events.
+
+    Voiding a leave restores the member's sign-ups, but not their areas. Rejoining restores neither.
+    """
     changes = store_joins_and_leaves(session, events)
     if changes.left:
         _release(session, changes.left)
@@ -64,7 +67,7 @@ def _follow_prospect(session: Session, prospect_id: UUID, member_id: UUID) -> No
 
 
 def erase_members(session: Session, member_ids: Collection[UUID]) -> None:
-    """Remove all references to these members or prospects; counts stay."""
+    """Remove all references to these members or prospects, but keep the totals."""
     store_erased(session, member_ids)
     delete_known_members(session, member_ids)
     erase_assignees(session, member_ids)
@@ -75,7 +78,10 @@ def erase_members(session: Session, member_ids: Collection[UUID]) -> None:
 
 
 def merge_members(session: Session, member_id: UUID, into_id: UUID, revision: int = 0) -> None:
-    """Replace a merged member's id by the other's, or erase it if the other was erased."""
+    """Move a merged member's records to the target member.
+
+    If the target was erased, the merged member is erased too.
+    """
     if is_merge_void(session, member_id, revision):
         return
     current_id = store_merge(session, member_id, into_id, revision)

@@ -10,7 +10,7 @@ class WithdrawnData(Data):
 
 
 class VoidedMergeData(Data):
-    """Only a member's events with the highest revision count."""
+    """Event data for one member. Only events with the member's highest revision apply."""
 
     member_id = Id(required=True)
     revision = Count(load_default=0)

@@ -14,7 +14,7 @@ Origin = Annotated[str, one_of(ORIGINS)]
 
 @dataclass(frozen=True)
 class PolicyInputReceived(CampaignFact, subject="policy_input/{input_id}"):
-    """A unit sent a proposal or an opinion. The event does not have its text."""
+    """A unit submitted a proposal or an opinion. The event does not include the text."""
 
     input_id: UUID
     unit: UnitCode

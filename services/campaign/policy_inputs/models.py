@@ -38,7 +38,10 @@ class PolicyInput(Replayable):
         self.taken_up_at = self.taken_up_at or clock.now()
 
     def set_answer(self, answer: str, answered_on: date) -> bool:
-        """Returns whether the input had no answer until now."""
+        """Store the answer. Return False if the same answer was already stored.
+
+        Raises Conflict if the input already has a different answer.
+        """
         if self.answered_on is not None:
             if (self.answer, self.answered_on) != (answer, answered_on):
                 raise Conflict(

@@ -39,5 +39,5 @@ class PolicyInputRoutes(Service):
 
     @route("GET", "/policy-inputs", "campaign:read", response=schemas.PolicyInputReply)
     def list_inputs(self, query: schemas.PolicyInputsQuery) -> Page[PolicyInput]:
-        """List the inputs of a unit and all below it, the last received first."""
+        """List the policy inputs of a unit and the units below it, newest first."""
         return self.list_page(use_cases.list_inputs, query)

@@ -61,7 +61,7 @@ def check_topic(session: Session, topic: str) -> None:
 
 
 def list_inputs(session: Session, tree: Tree, query: PolicyInputsQuery) -> Page[PolicyInput]:
-    """The inputs of a unit and all below it, the last received first."""
+    """Return the policy inputs of a unit and the units below it, newest first."""
     statement = select(PolicyInput).where(is_within(PolicyInput.unit, tree, query.unit))
     if query.topic is not None:
         check_topic(session, query.topic)

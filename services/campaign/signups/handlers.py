@@ -9,7 +9,7 @@ from services.campaign.signups.use_cases import sign_up_prospect, withdraw_publi
 class SignupHandlers(Service):
     @subscribe("membership.prospect_signed_up.v1", SignedUpData)
     def sign_up_prospects(self, session: Session, events: list[Event]) -> None:
-        # In one order, so that two batches never wait for each other's activities.
+        # Lock activities in a fixed order, so that two batches cannot deadlock.
         for event in sorted(events, key=lambda event: event.data["activity_id"]):
             sign_up_prospect(session, **event.data)
 

@@ -16,7 +16,7 @@ IS_ACTIVE = Signup.status != "cancelled"
 
 
 def release_signups(session: Session, member_ids: Collection[UUID]) -> None:
-    """Cancel the sign-ups of former members or prospects to activities that are not over."""
+    """Cancel these members' or prospects' sign-ups for activities that have not ended."""
     is_theirs = Signup.member_id.in_(member_ids) | Signup.prospect_id.in_(member_ids)
     for activity, signups in _lock_upcoming(session, is_theirs & IS_ACTIVE):
         for signup in signups:
@@ -25,7 +25,10 @@ def release_signups(session: Session, member_ids: Collection[UUID]) -> None:
 
 
 def restore_signups(session: Session, member_ids: Collection[UUID]) -> None:
-    """Undo `release_signups` after a voided leave. A member whose place is taken waits for one."""
+    """Undo `release_signups` after a leave is voided.
+
+    If the activity has filled up in the meantime, the member joins the waiting list.
+    """
     is_released = Signup.member_id.in_(member_ids) & Signup.cancelled_by_leave
     for activity, signups in _lock_upcoming(session, is_released):
         for signup in signups:
@@ -40,16 +43,19 @@ def make_cancellations_final(session: Session, member_ids: Collection[UUID]) -> 
 
 
 def erase_signups(session: Session, member_ids: Collection[UUID]) -> None:
-    """Release the sign-ups of these members or prospects, and remove their ids from all."""
+    """Remove these members' or prospects' ids from all sign-ups.
+
+    Sign-ups for activities that have not ended are cancelled first.
+    """
     release_signups(session, member_ids)
     for column in (Signup.member_id, Signup.prospect_id):
         session.execute(update(Signup).where(column.in_(member_ids)).values({column: None}))
 
 
 def reassign_signups(session: Session, member_id: UUID, into_id: UUID) -> None:
-    """Give a merged member's sign-ups to the other member.
+    """Move a merged member's sign-ups to the target member.
 
-    Where both signed up, the later sign-up is cancelled.
+    If both signed up for the same activity, the later sign-up is cancelled.
     """
     of_both = Signup.member_id.in_((member_id, into_id)) & IS_ACTIVE
     shared_activities = (
@@ -89,7 +95,10 @@ def transfer_prospect_signups(session: Session, prospect_id: UUID, member_id: UU
 def _lock_upcoming(
     session: Session, condition: ColumnElement[bool]
 ) -> Iterator[tuple[Activity, list[Signup]]]:
-    """The planned activities that are not over, locked, each with its sign-ups that match."""
+    """Lock and yield each upcoming activity with its sign-ups that match `condition`.
+
+    An activity is upcoming if it is planned and has not ended.
+    """
     upcoming = select(Activity.id).where(
         Activity.id.in_(select(Signup.activity_id).where(condition)),
         Activity.status == "planned",

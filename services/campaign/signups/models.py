@@ -7,11 +7,15 @@ from infra.database.idempotent_create import Replayable
 
 
 class Signup(Replayable):
-    """A member or a prospect who signed up. `number` is their place in the order, from 1.
+    """A member's or prospect's sign-up for an activity.
 
-    `remote` participants of a hybrid activity do not count towards its limit. Neither do `public`
-    sign-ups: anybody can send them, so they must not fill an activity. An erased member's sign-up
-    stays, without the id. One that is `cancelled_by_leave` returns if the leave is voided.
+    `number` is its position in the sign-up order, starting at 1.
+
+    `remote` participants in a hybrid activity do not count towards the limit. `public` sign-ups do
+    not count either, because they are unauthenticated and must not fill an activity.
+
+    When a member is erased, the sign-up is kept without the member id. A sign-up that is
+    `cancelled_by_leave` is restored if the leave is voided.
     """
 
     __tablename__ = "signup"
@@ -27,5 +31,5 @@ class Signup(Replayable):
     cancelled_by_leave: Mapped[bool] = mapped_column(server_default=false())
 
     def needs_place(self, mode: str) -> bool:
-        """Whether it counts towards the limit of an activity in that mode."""
+        """Return whether a place is needed. Remote sign-ups to hybrid activities need none."""
         return mode != "hybrid" or not self.remote

@@ -24,9 +24,9 @@ class SignupRoutes(Service):
         response=schemas.SignupResponse,
     )
     def sign_up(self, activity_id: UUID, body: schemas.SignupRequest) -> Created[Signup]:
-        """Sign a member or a prospect up. Over the limit, they join the waiting list.
+        """Sign up a member or a prospect. If the activity is full, they join the waiting list.
 
-        For an open activity of another unit, callers sign up members of their own units.
+        Callers can also sign up members of their own units for another unit's open activity.
         """
         with self.database.transaction() as session:
             activity = queries.get_activity(session, activity_id, lock=True)
@@ -42,7 +42,7 @@ class SignupRoutes(Service):
     def list_signups(
         self, activity_id: UUID, query: schemas.SignupsQuery
     ) -> Page[schemas.ListedSignup]:
-        """List the sign-ups to an activity in their order, and who of them attended."""
+        """List an activity's sign-ups in sign-up order, with each person's attendance."""
         with self.database.read_only() as session:
             activity = self.get_reachable(session, Activity, activity_id)
             page = list_signups(session, activity, query)
@@ -62,7 +62,7 @@ class SignupRoutes(Service):
     def cancel_signup(
         self, activity_id: UUID, signup_id: UUID, body: schemas.SignupCancelRequest
     ) -> Signup:
-        """Cancel a sign-up. Its place goes to the first on the waiting list."""
+        """Cancel a sign-up. The place goes to the first person on the waiting list."""
         with self.database.transaction() as session:
             activity = queries.get_activity(session, activity_id, lock=True)
             signup = get_signup(session, activity, signup_id)
@@ -70,7 +70,10 @@ class SignupRoutes(Service):
             return cancel_signup(session, activity, signup_id)
 
     def _authorise(self, session: Session, activity: Activity, member_id: UUID | None) -> None:
-        """Callers reach the activity, or it is open and the member is of their own units."""
+        """Raise Forbidden unless the token covers the activity's unit.
+
+        For an open activity, a token that covers the member's unit is enough.
+        """
         tree = self.unit_tree(session)
         if activity.open and not self.caller.reaches(tree, activity.unit) and member_id is not None:
             unit = units_of_members(session, [member_id]).get(member_id)

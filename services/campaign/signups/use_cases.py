@@ -30,7 +30,10 @@ request_values = attrgetter("activity_id", "member_id", "prospect_id", "remote")
 
 
 def sign_up(session: Session, activity: Activity, request: SignupRequest) -> tuple[Signup, bool]:
-    """Sign up to a locked activity, or join the waiting list if it is full."""
+    """Create a sign-up, on the waiting list if the activity is full.
+
+    The caller must have locked the activity.
+    """
     if request.remote is not None and activity.mode != "hybrid":
         raise invalid("remote", "Only hybrid activities have a choice.")
     member_id = request.member_id
@@ -59,16 +62,17 @@ def sign_up(session: Session, activity: Activity, request: SignupRequest) -> tup
 def sign_up_prospect(
     session: Session, activity_id: UUID, prospect_id: UUID, signup_id: UUID
 ) -> None:
-    """Sign up a prospect who said on the public page that they come to an activity.
+    """Sign up a prospect who registered for an activity on the public page.
 
-    Anybody can send any ids there, so a sign-up that is not possible is ignored.
+    The page is unauthenticated and accepts any ids, so invalid sign-ups are ignored.
     """
     if is_erased(session, prospect_id) or session.get(Activity, activity_id) is None:
         return
     activity = get_activity(session, activity_id, lock=True)
     if session.get(Signup, signup_id) is not None:
         return
-    # A prospect gets a new sign-up only after a withdrawal, which may not have arrived yet.
+    # A new sign-up means that the prospect withdrew the earlier one. That withdrawal event may
+    # still be on its way.
     replaced = (Signup.prospect_id == prospect_id) & Signup.public & (Signup.id < signup_id)
     for earlier in session.scalars(_active_signups(activity).where(replaced)).all():
         earlier.status = "cancelled"
@@ -89,7 +93,7 @@ def sign_up_prospect(
 
 
 def withdraw_public_signup(session: Session, activity_id: UUID, signup_id: UUID) -> None:
-    """Cancel a sign-up from the public page, also one that has not arrived yet."""
+    """Cancel a public sign-up, even if its sign-up event has not arrived yet."""
     if session.get(Activity, activity_id) is None:
         return
     activity = get_activity(session, activity_id, lock=True)
@@ -127,7 +131,7 @@ def _active_signups(activity: Activity) -> Select[Signup]:
 
 
 def _free_places(session: Session, activity: Activity) -> int | None:
-    """None means that the activity has no limit."""
+    """Return the number of free places, or None if the activity has no limit."""
     if activity.limit is None:
         return None
     signed_up = select(func.count()).where(
@@ -146,7 +150,10 @@ def get_signup(session: Session, activity: Activity, signup_id: UUID) -> Signup:
 
 
 def cancel_signup(session: Session, activity: Activity, signup_id: UUID) -> Signup:
-    """Cancel a sign-up to a locked activity; its place goes to the first who waits."""
+    """Cancel a sign-up and give its place to the first person on the waiting list.
+
+    The caller must have locked the activity.
+    """
     signup = get_signup(session, activity, signup_id)
     if signup.status != "cancelled":
         activity.check_planned()
@@ -156,7 +163,10 @@ def cancel_signup(session: Session, activity: Activity, signup_id: UUID) -> Sign
 
 
 def fill_free_places(session: Session, activity: Activity) -> None:
-    """Give the free places of a locked activity to those who have waited longest."""
+    """Fill free places from the waiting list, in sign-up order.
+
+    The caller must have locked the activity.
+    """
     session.flush()
     waiting = _active_signups(activity).where(Signup.status == "waiting").order_by(Signup.number)
     for signup in session.scalars(waiting.limit(_free_places(session, activity))):
@@ -164,7 +174,10 @@ def fill_free_places(session: Session, activity: Activity) -> None:
 
 
 def update_signups(session: Session, activity: Activity) -> None:
-    """Adapt the sign-ups to a new mode or limit of a locked activity."""
+    """Update the sign-ups after the activity's mode or limit has changed.
+
+    The caller must have locked the activity.
+    """
     if activity.mode != "hybrid":
         is_remote = activity.mode == "remote"
         of_activity = update(Signup).where(Signup.activity_id == activity.id)
@@ -173,7 +186,7 @@ def update_signups(session: Session, activity: Activity) -> None:
 
 
 def count_signups(session: Session, activity_ids: Collection[UUID]) -> dict[UUID, SignupCounts]:
-    """How many have signed up to each of these activities, without those who wait."""
+    """Return the number of sign-ups for each activity, excluding the waiting list."""
     counts = dict.fromkeys(activity_ids, SignupCounts(0, 0))
     query = select(Signup.activity_id, func.count(Signup.member_id), func.count(Signup.prospect_id))
     signed_up = Signup.activity_id.in_(activity_ids) & (Signup.status == "signed_up")

@@ -1,1 +1,1 @@
-"""Templates of activities, with the units' reviews."""
+"""Activity templates and their reviews."""

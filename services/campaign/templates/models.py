@@ -14,9 +14,10 @@ MAX_VERSIONS = 200
 
 
 class Template(Replayable):
-    """A template of an activity. Its texts are in its versions, and `version` is the latest.
+    """An activity template.
 
-    Until it is shared, only its unit and those above and below it see it.
+    The content is stored in `TemplateVersion`, and `version` is the latest version number. Until
+    the template is shared, only its own unit and the units above and below that unit can see it.
     """
 
     __tablename__ = "template"
@@ -37,14 +38,14 @@ class Template(Replayable):
             raise Forbidden("The template is not shared with the unit. Ask its owner to share it.")
 
     def check_version(self, version: int | None) -> int:
-        """The version, or the latest for None."""
+        """Return `version`, or the latest version if None. Raises Invalid if it is too high."""
         if version is not None and version > self.version:
             raise invalid("version", f"The latest version of the template is {self.version}.")
         return version or self.version
 
 
 class TemplateVersion(Replayable):
-    """One version of a template. It never changes, and the first has the template's id."""
+    """An immutable version of a template. The first version has the template's id."""
 
     __tablename__ = "template_version"
 

@@ -23,14 +23,14 @@ def get_version(session: Session, template_id: UUID, version: int) -> TemplateVe
 
 
 def list_versions(session: Session, template_id: UUID) -> list[Any]:
-    """Rows of `version`, `title` and `created_at`, the latest version first."""
+    """Return `version`, `title` and `created_at` for each version, newest first."""
     columns = (TemplateVersion.version, TemplateVersion.title, TemplateVersion.created_at)
     query = select(*columns).where(TemplateVersion.template_id == template_id)
     return list(session.execute(query.order_by(TemplateVersion.version.desc())))
 
 
 def list_templates(session: Session, tree: Tree, query: TemplatesQuery) -> Page[Any]:
-    """The templates that a unit sees, with the title of their latest version, the newest first."""
+    """Return the templates visible to a unit, newest first, each with its latest title."""
     is_latest = (TemplateVersion.template_id == Template.id) & (
         TemplateVersion.version == Template.version
     )

@@ -1,4 +1,4 @@
-"""The units' reviews of templates, and the mean grades."""
+"""Template reviews and average grades."""
 
 from collections.abc import Collection, Sequence
 from datetime import date, datetime
@@ -20,7 +20,7 @@ from services.campaign.templates.models import Template
 
 
 class TemplateReview(Base):
-    """A unit's latest review of one version, with a grade from 1 to 5."""
+    """A unit's latest review of one template version, with a grade from 1 to 5."""
 
     __tablename__ = "template_review"
 
@@ -36,7 +36,7 @@ class TemplateReview(Base):
 def review_template(
     session: Session, tree: Tree, template: Template, request: schemas.ReviewRequest
 ) -> TemplateReview:
-    """Store a unit's review of a version, in place of its earlier one."""
+    """Store a unit's review of a template version, replacing any earlier review."""
     check_not_future("tried_on", request.tried_on)
     tree.check_active_on(request.unit, request.tried_on)
     template.must_be_visible_to(tree, request.unit)
@@ -51,7 +51,7 @@ def review_template(
 
 
 def list_reviews(session: Session, template_id: UUID, query: Paging) -> Page[TemplateReview]:
-    """The reviews of a template, those of the latest version first."""
+    """Return a template's reviews, latest version first."""
     statement: Select[TemplateReview] = select(TemplateReview)
     statement = statement.where(TemplateReview.template_id == template_id)
     key = (TemplateReview.version, TemplateReview.reviewed_at, TemplateReview.unit)
@@ -59,7 +59,7 @@ def list_reviews(session: Session, template_id: UUID, query: Paging) -> Page[Tem
 
 
 class Grade(TypedDict):
-    """The mean grade, and the number of reviews."""
+    """The average grade and the number of reviews."""
 
     grade: float | None
     reviews: int
@@ -69,7 +69,10 @@ NO_GRADE = Grade(grade=None, reviews=0)
 
 
 def grades_of_templates(session: Session, template_ids: Collection[UUID]) -> dict[UUID, Grade]:
-    """The grades of templates that have reviews, over all their versions."""
+    """Return each template's average grade across all versions.
+
+    Templates without reviews are left out.
+    """
     return _grades_by(session, TemplateReview.template_id, template_ids)
 
 
@@ -91,7 +94,7 @@ def with_grades(session: Session, rows: Sequence[Row[Any]]) -> list[schemas.Temp
 def describe_template(
     session: Session, template: Template, version: int | None = None
 ) -> schemas.TemplateResponse:
-    """A template with the texts of a version, the latest for None."""
+    """Build the response for one version of a template, by default the latest."""
     texts = queries.get_version(session, template.id, version or template.version)
     grade = grades_of_templates(session, [template.id]).get(template.id, NO_GRADE)
     return from_attributes(
@@ -108,7 +111,7 @@ def describe_template(
 def describe_with_versions(
     session: Session, template: Template, version: int | None
 ) -> schemas.TemplateWhole:
-    """The same, with a list of all versions and their grades."""
+    """Like `describe_template`, but also list all versions with their grades."""
     grades = _grades_by(session, TemplateReview.version, [template.id])
     versions = [
         from_attributes(schemas.TemplateEdition, row, **grades.get(row.version, NO_GRADE))

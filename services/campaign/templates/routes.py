@@ -56,14 +56,14 @@ class TemplateRoutes(Service):
 
     @route("POST", "/templates/<uuid:template_id>/unshare", "campaign:write")
     def unshare_template(self, template_id: UUID, body: ShareRequest) -> TemplateResponse:
-        """Hide a template from other units. Wheels that use it keep it."""
+        """Stop sharing a template. Wheels that already use the template are not affected."""
         with self.database.transaction() as session:
             self.get_reachable(session, Template, template_id, lock=True)
             return describe_template(session, use_cases.unshare_template(session, template_id))
 
     @route("GET", "/templates", "campaign:read")
     def list_templates(self, query: TemplatesQuery) -> Page[TemplateListed]:
-        """List the templates that a unit sees, the newest first."""
+        """List the templates visible to a unit, newest first."""
         with self.read_only_in(query.unit) as (session, tree):
             page = queries.list_templates(session, tree, query)
             items = with_grades(session, page.items)
@@ -81,14 +81,14 @@ class TemplateRoutes(Service):
         "POST", "/templates/<uuid:template_id>/reviews", "campaign:write", response=ReviewResponse
     )
     def review_template(self, template_id: UUID, body: ReviewRequest) -> TemplateReview:
-        """Store a unit's review of a template, in place of its earlier one."""
+        """Store a unit's review of a template version, replacing any earlier review."""
         with self.transaction_in(body.unit) as (session, tree):
             template = get_row(session, Template, template_id)
             return review_template(session, tree, template, body)
 
     @route("GET", "/templates/<uuid:template_id>/reviews", "campaign:read", response=ReviewResponse)
     def list_reviews(self, template_id: UUID, query: Paging) -> Page[TemplateReview]:
-        """List the reviews of a template, those of the latest version first."""
+        """List a template's reviews, latest version first."""
         with self.database.read_only() as session:
             template = get_row(session, Template, template_id)
             template.must_be_visible_to(self.units.tree(session), self.caller.unit)

@@ -60,7 +60,7 @@ class TemplateRequest(VersionRequest):
 
 @dataclass(frozen=True, kw_only=True)
 class TemplateResponse(TemplateRequest):
-    """`grade` is the mean of the units' reviews of all versions."""
+    """A template. `grade` is the average of all reviews, across all versions."""
 
     version: Annotated[int, Count()]
     created_at: Annotated[datetime, Moment()]

@@ -82,7 +82,7 @@ def share_template(session: Session, template_id: UUID) -> Template:
 
 
 def unshare_template(session: Session, template_id: UUID) -> Template:
-    """Hide a template from other units. Wheels that use it keep it."""
+    """Stop sharing a template. Wheels that already use the template are not affected."""
     template = get_row(session, Template, template_id, lock=True)
     template.shared_at = None
     return template

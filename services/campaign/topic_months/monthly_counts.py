@@ -1,4 +1,4 @@
-"""Conversations by topic and month, as they were at the last midnight in Stockholm."""
+"""Conversation counts by topic and month, as of the last midnight in Stockholm."""
 
 from datetime import UTC, datetime, time
 from typing import Any
@@ -15,10 +15,12 @@ from services.campaign.topic_months.schemas import TopicMonthsQuery
 
 
 def list_topic_months(session: Session, tree: Tree, query: TopicMonthsQuery) -> Page[Any]:
-    """Rows of `month`, `topic` and `conversations` of a unit and all below it, by topic.
+    """Return conversation counts by topic and month for a unit and the units below it.
 
-    Nothing that is logged or voided today changes them. A group counts until all its reports are
-    voided: subtracting the topics of one visit would reveal them.
+    Rows are sorted by topic. Reports logged or voided today take effect tomorrow.
+
+    A group of reports counts until all of them are voided. Subtracting a single visit would reveal
+    that household's topics.
     """
     today = clock.today()
     midnight = datetime.combine(today, time(), clock.STOCKHOLM).astimezone(UTC)

@@ -10,7 +10,7 @@ from services.campaign.topic_months.schemas import TopicMonthReply, TopicMonthsQ
 class TopicMonthRoutes(Service):
     @route("GET", "/conversations/topics", "campaign:read", response=TopicMonthReply)
     def list_topic_months(self, query: TopicMonthsQuery) -> Page[Any]:
-        """List how many conversations touched each topic in each month.
+        """List the number of conversations by topic and month.
 
         Reports that are logged or voided today change the counts tomorrow.
         """

@@ -14,7 +14,10 @@ def _eleven_months_ago() -> date:
 
 @dataclass(frozen=True, kw_only=True)
 class TopicMonthsQuery(DaysQuery, UnitPageQuery):
-    """The months from the one of `from` to the one of `to`; by default the last twelve."""
+    """Selects the months between `from` and `to`, inclusive.
+
+    The default is the last twelve months.
+    """
 
     first_day: Annotated[date, Day(FIRST_DAY, data_key="from", load_default=_eleven_months_ago)]
     last_day: Annotated[date, Day(FIRST_DAY, data_key="to", load_default=clock.today)]

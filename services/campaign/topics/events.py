@@ -8,6 +8,6 @@ from services.campaign.fields import MAX_TOPIC_LENGTH
 
 @dataclass(frozen=True)
 class TopicAdded(CampaignFact, subject="topic/{word}"):
-    """The party added a word to its vocabulary."""
+    """A topic was added to the party's topic list."""
 
     word: Annotated[str, characters(1, MAX_TOPIC_LENGTH, "skola")]

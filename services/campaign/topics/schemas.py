@@ -28,7 +28,11 @@ class TopicsRequest:
 
 @dataclass(frozen=True, kw_only=True)
 class TopicResponse:
-    """Show only topics without `alias_of`: it names the word that replaced an old one."""
+    """A topic.
+
+    If `alias_of` is set, the topic is outdated and `alias_of` is its replacement. Clients should
+    hide outdated topics.
+    """
 
     word: Annotated[str, Text()]
     alias_of: Annotated[str | None, Text(allow_none=True)]

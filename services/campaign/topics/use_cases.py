@@ -1,4 +1,4 @@
-"""The party's list of topics that conversations may be about."""
+"""The party's list of conversation topics."""
 
 from collections.abc import Collection, Iterable, Sequence, Set
 from weakref import WeakKeyDictionary
@@ -15,7 +15,7 @@ from infra.validation.query_strings import Paging
 from services.campaign.topics.events import TopicAdded
 from services.campaign.topics.models import Topic
 
-# Topics are never deleted, so those that were read once stay valid.
+# Topics are never deleted, so cached topics never become invalid.
 _cached_topics: WeakKeyDictionary[object, set[str]] = WeakKeyDictionary()
 
 
@@ -24,7 +24,7 @@ def list_topics(session: Session, query: Paging) -> Page[Topic]:
 
 
 def add_topics(session: Session, words: Collection[str]) -> Sequence[Topic]:
-    """Add the topics that are new; returns all of them as they are stored."""
+    """Add any new topics and return the stored rows for all `words`."""
     now = clock.now()
     rows = [{"word": word, "added_at": now} for word in set(words)]
     new_words = insert_ignore(session, Topic, rows, "word")
@@ -33,7 +33,7 @@ def add_topics(session: Session, words: Collection[str]) -> Sequence[Topic]:
 
 
 def known_topics(session: Session, words: Iterable[str]) -> Set[str]:
-    """The words that are topics."""
+    """Return the subset of `words` that is on the topic list."""
     topics = set(words)
     cached = _cached_topics.setdefault(session.get_bind(), set())
     if not topics <= cached:
@@ -46,7 +46,7 @@ def check_topics(session: Session, words: Sequence[str]) -> None:
 
 
 def check_known_topics(known: Set[str], words: Sequence[str]) -> None:
-    """Invalid, naming `topics.<index>`, for words that are not in `known`."""
+    """Raise Invalid for words that are not in `known`, naming each as `topics.<index>`."""
     unknown = [index for index, word in enumerate(words) if word not in known]
     if unknown:
         message = "The party's list has no such topic. `GET /topics` lists them."

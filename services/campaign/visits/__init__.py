@@ -1,1 +1,1 @@
-"""Visits to households, one by one or as tallies."""
+"""Household visits, reported individually or as daily tallies."""

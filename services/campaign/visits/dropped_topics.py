@@ -15,9 +15,10 @@ from services.campaign.visits.schemas import TallyRequest, VisitRequest
 def find_dropped_topics(
     session: Session, reports: Iterable[tuple[VisitRequest | TallyRequest, Visit | Tally | None]]
 ) -> dict[UUID, list[str]]:
-    """By id, the topics of the requests that do not count, where there are any.
+    """Return the topics that were not counted, by report id.
 
-    Each request comes with its stored report, or None if it was refused.
+    Each request is paired with its stored report, or with None if it was rejected. Reports without
+    dropped topics are left out.
     """
     with_topics = [
         (request.topics, stored) for request, stored in reports if stored and request.topics

@@ -22,9 +22,15 @@ class VisitsFact(CampaignFact):
 
 @dataclass(frozen=True)
 class VisitsLogged(VisitsFact, subject="area/{area_id}"):
-    """Visits or a tally were logged for one day in one area. The fields count the outcomes."""
+    """Visits or a tally were logged for one day in one area.
+
+    The event has a count for each outcome.
+    """
 
 
 @dataclass(frozen=True)
 class VisitsVoided(VisitsFact, subject="area/{area_id}"):
-    """Visits or a tally of one day in one area were voided. The fields count the outcomes."""
+    """Visits or a tally were voided for one day in one area.
+
+    The event has a count for each outcome.
+    """

@@ -4,7 +4,7 @@ from infra.service.job import job
 from services.campaign.visits.retention import delete_outcomes
 
 BATCH_SIZE = 10
-"""Rounds in one transaction; visits to their areas wait for it."""
+"""Rounds to delete per transaction. New visits to those areas wait for the commit."""
 
 
 class VisitJobs(Service):

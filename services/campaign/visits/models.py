@@ -12,7 +12,7 @@ from services.campaign.households.models import Household
 
 
 class Visit(Replayable):
-    """A visit to a household, in the round of the assignment that was active then."""
+    """A visit to a household. It belongs to the round of the area's assignment at the time."""
 
     __tablename__ = "visit"
 
@@ -27,7 +27,7 @@ class Visit(Replayable):
 
 
 class Tally(Replayable):
-    """How many doors of an area had which outcome on a day."""
+    """The number of doors with each outcome, for one area and day."""
 
     __tablename__ = "tally"
 

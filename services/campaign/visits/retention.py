@@ -1,4 +1,4 @@
-"""Deletes what came of single doors some time after a round. The counts of the round stay."""
+"""Deletes per-household outcomes after the retention period. Round totals are kept."""
 
 from collections.abc import Collection
 from datetime import datetime, timedelta
@@ -14,11 +14,11 @@ from services.campaign.households.use_cases import area_summaries
 from services.campaign.visits.models import Visit
 
 RETENTION = timedelta(days=30)
-"""From the end of the last assignment in a round."""
+"""How long outcomes are kept after the last assignment of a round ends."""
 
 
 def delete_outcomes(session: Session, now: datetime, limit: int) -> int:
-    """Delete the visits of up to `limit` rounds; returns of how many."""
+    """Delete the visits of up to `limit` expired rounds and return the number of rounds."""
     end = func.coalesce(AreaAssignment.ended_at, AreaAssignment.until)
     is_recent = exists().where(
         AreaAssignment.area_id == AreaRound.area_id,
@@ -28,7 +28,7 @@ def delete_outcomes(session: Session, now: datetime, limit: int) -> int:
     due = select(AreaRound).where(~AreaRound.outcomes_deleted, ~is_recent)
     area_ids = session.scalars(due.with_only_columns(AreaRound.area_id).limit(limit)).all()
     area_summaries(session, area_ids, lock=True)
-    # Until the lock, an area may have been assigned again.
+    # Query again, because an area may have been reassigned before it was locked.
     rounds = session.scalars(due.where(AreaRound.area_id.in_(area_ids))).all()
     for area_round in rounds:
         _delete_visits(session, area_round.area_id, area_round.round)
@@ -47,7 +47,10 @@ def _delete_visits(session: Session, area_id: UUID, round_number: int) -> None:
 
 
 def closed_rounds(session: Session, area_ids: Collection[UUID]) -> set[tuple[UUID, int]]:
-    """The areas and rounds whose visits are deleted, so that another one might count twice."""
+    """Return the (area id, round) pairs whose visits have been deleted.
+
+    These rounds cannot accept new visits, because duplicates can no longer be detected.
+    """
     query = select(AreaRound.area_id, AreaRound.round).where(
         AreaRound.area_id.in_(area_ids), AreaRound.outcomes_deleted
     )

@@ -27,7 +27,10 @@ from services.campaign.volunteers.permissions import check_day, check_own, is_vo
 class VisitRoutes(Service):
     @route("POST", "/visits", "campaign:report")
     def log_visit(self, body: schemas.VisitRequest) -> Created[schemas.LoggedVisitResponse]:
-        """Log a visit to a household. A conversation is reported with it."""
+        """Log a visit to a household.
+
+        If the outcome is `conversation`, a conversation report is logged too.
+        """
         with self.database.transaction() as session:
             tree = self.units.tree(session)
             limits = DailyLimits(session, self.caller, Visit, [body])
@@ -49,7 +52,7 @@ class VisitRoutes(Service):
 
     @route("POST", "/visits/batch", "campaign:report")
     def log_visits(self, body: Batch) -> ReportsResponse:
-        """Log up to 1,000 visits, with a result for each."""
+        """Log up to 1,000 visits and return a result for each."""
         dropped: dict[UUID, list[str]] = {}
 
         def store(part: LoadedItems[schemas.VisitRequest]) -> list[Outcome[Visit]]:
@@ -72,7 +75,7 @@ class VisitRoutes(Service):
     def log_tally(
         self, area_id: UUID, body: schemas.TallyRequest
     ) -> Created[schemas.LoggedTallyResponse]:
-        """Log a tally: how many doors of an area had which outcome on a day."""
+        """Log a tally: the number of doors with each outcome, for one area and day."""
         with self.database.transaction() as session:
             DailyLimits(session, self.caller, Tally, [body]).add_tally(body)
             area = get_area_summary(session, area_id, lock=True)
@@ -87,7 +90,7 @@ class VisitRoutes(Service):
 
     @route("POST", "/visits/<uuid:visit_id>/void", "campaign:report")
     def void_visit(self, visit_id: UUID, body: VoidRequest) -> schemas.VisitResponse:
-        """Void a visit, with its conversation. The household is offered again."""
+        """Void a visit and its conversation. The household can then be visited again."""
         with self.database.transaction() as session:
             visit, area = void.lock_report(session, Visit, visit_id)
             self.authorise_unit(session, area.unit)
@@ -101,7 +104,7 @@ class VisitRoutes(Service):
         "POST", "/tallies/<uuid:tally_id>/void", "campaign:report", response=schemas.TallyResponse
     )
     def void_tally(self, tally_id: UUID, body: VoidRequest) -> Tally:
-        """Void a tally, with its conversations."""
+        """Void a tally and its conversations."""
         with self.database.transaction() as session:
             tally, area = void.lock_report(session, Tally, tally_id)
             self.authorise_unit(session, area.unit)
@@ -112,7 +115,7 @@ class VisitRoutes(Service):
 
     @route("POST", "/conversations/void", "campaign:write")
     def void_reports(self, body: schemas.DeviceVoidRequest) -> schemas.DeviceVoidResponse:
-        """Void everything that one device reported on a day: visits, tallies and conversations."""
+        """Void all visits, tallies and conversations that one device reported on one day."""
         with self.read_only_in(body.unit) as (session, tree):
             area_ids = void.list_areas_of_device(session, tree, body)
         voided = Counter(visits=0, tallies=0, conversations=0)
@@ -133,13 +136,16 @@ class VisitRoutes(Service):
 
     @property
     def _reporter(self) -> str | None:
-        """The volunteer whose areas the caller can report of, or None for any."""
+        """The volunteer's reference, or None if the caller may report for any assignee."""
         return self.caller.subject if is_volunteer(self.caller) else None
 
     def _check(
         self, tree: Tree, areas: Mapping[UUID, AreaSummary], visit: schemas.VisitRequest
     ) -> None:
-        """An unknown area is refused later, with its field."""
+        """Check that the token covers the visit's area.
+
+        An unknown area passes here and is rejected later, with an error on `area_id`.
+        """
         area = areas.get(visit.area_id)
         if area is not None:
             self.caller.must_reach(tree, area.unit)

@@ -13,14 +13,18 @@ from services.campaign.fields import FIRST_DAY, FIRST_INSTANT, ImpersonalText, T
 from services.campaign.households.models import OUTCOMES
 from services.campaign.households.schemas import MAX_REFERENCE_LENGTH
 
-# Instants at the very end of the calendar cannot be converted to UTC.
+# Timestamps close to `datetime.max` cannot be converted to UTC.
 LAST_INSTANT = datetime(9000, 1, 1, tzinfo=UTC)
 
 MAX_DOORS_PER_OUTCOME = 10_000
 
 
 class ReportTopics(Items):
-    """Topics are counted by area and day, from the next day on. No report keeps or shows them."""
+    """The topics of a visit or a tally.
+
+    They are counted by area and day, starting the next day. They are never stored or shown on a
+    report.
+    """
 
     def __init__(self) -> None:
         super().__init__(TopicWord(), MAX_TOPICS, load_default=list)
@@ -55,9 +59,10 @@ class VisitResponse(VisitFields):
 
 @dataclass(frozen=True, kw_only=True)
 class LoggedVisitResponse(VisitResponse):
-    """`dropped_topics` are those that the party or the campaign lacks.
+    """The logged visit.
 
-    Without a conversation, all are dropped.
+    `dropped_topics` lists the topics that were ignored because they are not on the party's or the
+    campaign's topic list. If the visit had no conversation, all topics are dropped.
     """
 
     dropped_topics: Annotated[list[str], fields.List(Text())]
@@ -76,7 +81,7 @@ class TallyFields:
 
 @dataclass(frozen=True, kw_only=True)
 class TallyRequest(TallyFields):
-    """Without `assignment_id`, it belongs to the last assignment of that day."""
+    """A tally. If `assignment_id` is omitted, the last assignment of that day is used."""
 
     topics: Annotated[list[str], ReportTopics()]
 
@@ -91,16 +96,20 @@ class TallyResponse(TallyFields):
 
 @dataclass(frozen=True, kw_only=True)
 class LoggedTallyResponse(TallyResponse):
-    """`dropped_topics` are those that the party or the campaign lacks."""
+    """The logged report.
+
+    `dropped_topics` lists the topics that were ignored because they are not on the party's or the
+    campaign's topic list.
+    """
 
     dropped_topics: Annotated[list[str], fields.List(Text())]
 
 
 @dataclass(frozen=True, kw_only=True)
 class DeviceVoidRequest(VoidRequest):
-    """The reports of a device, by its reference `logged_by`, in a unit and below it.
+    """Selects one device's reports in a unit and the units below it.
 
-    The reference is also the `assignee` of its areas.
+    `logged_by` identifies the device. It also matches the `assignee` of the device's areas.
     """
 
     unit: Annotated[str, Code(required=True)]
@@ -116,7 +125,10 @@ class DeviceVoidRequest(VoidRequest):
 
 @dataclass(frozen=True, kw_only=True)
 class DeviceVoidResponse:
-    """How many reports were voided. `conversations` are those without a visit or a tally."""
+    """The number of voided reports of each kind.
+
+    `conversations` counts only the reports that did not come from a visit or a tally.
+    """
 
     visits: Annotated[int, Count()]
     tallies: Annotated[int, Count()]

@@ -1,4 +1,4 @@
-"""Logs tallies: how many doors of an area had which outcome on a day."""
+"""Logs tallies: the number of doors with each outcome, for one area and day."""
 
 from operator import attrgetter
 
@@ -34,7 +34,10 @@ request_values = attrgetter("area_id", "on", *OUTCOMES)
 def log_tally(
     session: Session, tree: Tree, area: AreaSummary, request: TallyRequest
 ) -> tuple[Tally, bool]:
-    """Log a tally of a locked area, with its conversations and progress."""
+    """Log a tally, report its conversations and update the round's progress.
+
+    The caller must have locked the area.
+    """
     values = {name: value for name, value in vars(request).items() if name != "topics"}
     tally = Tally(**values, area_id=area.id, logged_at=clock.now())
     stored, is_new = create_one(
@@ -47,7 +50,7 @@ def log_tally(
         _report_conversations(session, tree, tally, request.topics)
         reached = tally.declined + tally.return_later + tally.conversation
         doors = tally.no_answer + reached
-        # Conversations count with their reports.
+        # Conversations are counted from their own reports, so 0 is added here.
         add_progress(session, [RoundProgress(area.id, tally.round, doors, reached, 0)])
         event = from_attributes(VisitsLogged, tally, unit=area.unit, visited_on=tally.on)
         outbox.append(session, event)
@@ -55,7 +58,7 @@ def log_tally(
 
 
 def _prepare(session: Session, tree: Tree, area: AreaSummary, tally: Tally) -> None:
-    """Check a new tally, and add it to the assignment of its day."""
+    """Validate a new tally and link it to that day's assignment."""
     check_not_future("on", tally.on)
     tree.check_active_on(area.unit, tally.on, "on")
     assignments = assignments_of_areas(session, [area.id]).get(area.id, [])
@@ -77,7 +80,7 @@ def _prepare(session: Session, tree: Tree, area: AreaSummary, tally: Tally) -> N
 
 
 def _report_conversations(session: Session, tree: Tree, tally: Tally, topics: list[str]) -> None:
-    """Report the conversations, in parts of the largest count that a report may have."""
+    """Log the tally's conversations, split into reports of at most `MAX_COUNT` each."""
     assignment = session.get_one(AreaAssignment, tally.assignment_id)
     reports = []
     for part, start in enumerate(range(0, tally.conversation, MAX_COUNT)):

@@ -43,9 +43,10 @@ def log_visits(
     reporter: str | None = None,
     check_limits: Callable[[VisitRequest], None] = lambda _: None,
 ) -> list[Outcome[Visit]]:
-    """Log visits to locked areas, with their conversations and progress.
+    """Log visits, report their conversations and update the rounds' progress.
 
-    With a `reporter`, only of areas that were assigned to them.
+    The caller must have locked the areas. If `reporter` is set, only that volunteer's assignments
+    are accepted.
     """
     batch = _VisitBatch(session, tree, areas, requests, reporter)
 
@@ -63,7 +64,10 @@ def log_visits(
 
 
 def _is_replay(visit: Visit, request: VisitRequest) -> bool:
-    """Topics are not compared: no visit keeps them, so nobody can guess them by a replay."""
+    """Return whether the request is a replay of the stored visit.
+
+    Topics are not stored on a visit or compared, so a replay cannot be used to guess them.
+    """
     return (
         visit.household_id == household_id(request.area_id, request.household)
         and visit.visited_at == request.visited_at
@@ -108,7 +112,7 @@ class _VisitBatch:
         check_campaign_day(self._tree, assignment, campaign, "visited_at", self._day_of(request))
 
     def _day_of(self, request: VisitRequest) -> date:
-        # Just before midnight, a clock that is fast names tomorrow.
+        # Cap at the server time, because a fast phone clock can show tomorrow just before midnight.
         return clock.day_of(min(request.visited_at, self._now))
 
     def _assignment_of(self, request: VisitRequest) -> AreaAssignment:

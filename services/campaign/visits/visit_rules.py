@@ -1,4 +1,4 @@
-"""Works out what the visits to a household amount to, in whatever order they arrive."""
+"""Derives a household's state from its visits, regardless of their arrival order."""
 
 from collections import defaultdict
 from collections.abc import Collection, Iterable, Mapping
@@ -24,7 +24,10 @@ from services.campaign.visits.models import Visit
 from services.campaign.visits.schemas import VisitRequest
 
 FINAL_OUTCOMES = ("declined", "conversation")
-"""After these, nobody needs to return in the round, whatever a phone with another clock reports."""
+"""Outcomes that finish a household for the round.
+
+They outrank other outcomes even with an earlier timestamp, because phone clocks differ.
+"""
 
 
 class DoorVisit(NamedTuple):
@@ -34,11 +37,14 @@ class DoorVisit(NamedTuple):
 
 
 NEVER = (0, None, None)
-"""The round, instant and outcome of a household that was never visited."""
+"""The round, timestamp and outcome of a household that was never visited."""
 
 
 class Doors:
-    """Households of locked areas, with their valid visits. `save` stores how they are now."""
+    """Tracks households and their valid visits in memory until `save` is called.
+
+    The caller must have locked the areas.
+    """
 
     def __init__(
         self, session: Session, areas: Mapping[UUID, AreaSummary], ids: Collection[UUID]
@@ -54,9 +60,9 @@ class Doors:
         self._visits = _valid_visits(session, ids)
 
     def visit(self, request: VisitRequest, round_number: int) -> RoundProgress:
-        """Add a visit; returns the progress of the round.
+        """Add a visit and return the change in the round's progress.
 
-        A household counts once in a round, with at most one conversation.
+        A household counts once per round, with at most one conversation.
         """
         key = household_id(request.area_id, request.household)
         visit = DoorVisit(round_number, request.visited_at, request.outcome)
@@ -68,7 +74,7 @@ class Doors:
         return self._change(household, [*self._visits[key], visit], round_number)
 
     def remove(self, visit: Visit) -> RoundProgress:
-        """Remove a valid visit; returns the progress of the round, which is negative."""
+        """Remove a visit and return the change in the round's progress (zero or negative)."""
         visits = list(self._visits[visit.household_id])
         visits.remove(DoorVisit(visit.round, visit.visited_at, visit.outcome))
         return self._change(self._households[visit.household_id], visits, visit.round)
@@ -81,7 +87,7 @@ class Doors:
         self._visits[household.id] = visits
         last = max(visits, key=_rank, default=NEVER)
         household.round, household.visited_at, household.outcome = last
-        # Conversations count with their reports.
+        # Conversations are counted from their own reports, so 0 is added here.
         return RoundProgress(
             household.area_id, round_number, doors_now - doors, reached_now - reached, 0
         )
@@ -89,7 +95,8 @@ class Doors:
     def _add_household(self, request: VisitRequest) -> Household:
         ordinal = self._counts[request.area_id] + 1
         if ordinal > self._areas[request.area_id].households:
-            # Phones drop a report whose `household` is refused: it counts already.
+            # Put the error on `area_id`. Phones treat an error on `household` as a duplicate and
+            # discard the report.
             raise invalid("area_id", TOO_MANY_HOUSEHOLDS)
         self._counts[request.area_id] = ordinal
         household = new_household(request.area_id, request.household, ordinal)
@@ -113,11 +120,11 @@ def _valid_visits(session: Session, ids: Collection[UUID]) -> defaultdict[UUID, 
 
 
 def _count_door(visits: Iterable[DoorVisit], round_number: int) -> tuple[bool, bool]:
-    """Whether a door was visited in a round, and whether somebody answered."""
+    """Return whether the door was visited in the round, and whether it was answered."""
     outcomes = {each.outcome for each in visits if each.round == round_number}
     return bool(outcomes), bool(outcomes - {"no_answer"})
 
 
 def _rank(visit: DoorVisit) -> tuple[int, bool, datetime, str]:
-    """The visit of a household with the highest rank is the one that it shows."""
+    """Return the sort key for visits. A household shows its highest-ranked visit."""
     return visit.round, visit.outcome in FINAL_OUTCOMES, visit.visited_at, visit.outcome

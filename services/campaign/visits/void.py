@@ -1,4 +1,4 @@
-"""Voids visits and tallies, with the conversations that they reported."""
+"""Voids visits and tallies, along with their conversations."""
 
 from collections import Counter, defaultdict
 from collections.abc import Iterable, Mapping, Sequence
@@ -32,7 +32,7 @@ DoorReport = TypeVar("DoorReport", Visit, Tally)
 def lock_report(
     session: Session, model: type[DoorReport], report_id: UUID
 ) -> tuple[DoorReport, AreaSummary]:
-    """A visit or a tally with its area, both locked."""
+    """Lock and return a visit or tally, and its area."""
     report = get_row(session, model, report_id)
     assignment = session.get_one(AreaAssignment, report.assignment_id)
     areas = area_summaries(session, [assignment.area_id], lock=True)
@@ -42,7 +42,10 @@ def lock_report(
 def void_visits(
     session: Session, areas: Mapping[UUID, AreaSummary], visits: Sequence[Visit], reason: str | None
 ) -> None:
-    """Void visits to locked areas. Their households are as if nobody had come."""
+    """Void visits and undo their effect on the households and the rounds' progress.
+
+    The caller must have locked the areas.
+    """
     valid = [visit for visit in visits if visit.voided_at is None]
     doors = Doors(session, areas, {visit.household_id for visit in valid})
     progress = [doors.remove(visit) for visit in valid]
@@ -63,7 +66,7 @@ def void_visits(
 
 
 def void_tally(session: Session, area: AreaSummary, tally: Tally, reason: str | None) -> None:
-    """Void a tally of a locked area."""
+    """Void a tally. The caller must have locked the area."""
     if tally.voided_at is not None:
         return
     tally.voided_at = clock.now()
@@ -82,7 +85,10 @@ def void_tally(session: Session, area: AreaSummary, tally: Tally, reason: str | 
 def _link_conversations(
     session: Session, report: Visit | Tally, area_id: UUID, names: Iterable[str]
 ) -> None:
-    """Up to release 0.2, reports did not name their visit or tally."""
+    """Link old conversation reports to their visit or tally.
+
+    Releases up to 0.2 did not store this link.
+    """
     unlinked = update(Conversation).where(
         Conversation.id.in_([uuid5(report.id, name) for name in names]),
         Conversation.door_report_id.is_(None),
@@ -94,7 +100,7 @@ def _link_conversations(
 def void_conversation_at_door(
     session: Session, conversation_id: UUID, reason: str | None
 ) -> Conversation:
-    """Void a report of conversations, and the visit that reported it."""
+    """Void a conversation report and, if it came from a visit, the visit too."""
     conversation, was_valid = void_conversation(session, conversation_id, reason)
     if was_valid and conversation.door_report_id is not None:
         visit = session.get(Visit, conversation.door_report_id)
@@ -105,7 +111,7 @@ def void_conversation_at_door(
 
 
 def list_areas_of_device(session: Session, tree: Tree, request: DeviceVoidRequest) -> list[UUID]:
-    """The areas that a device had in a unit and below it."""
+    """Return the ids of the areas ever assigned to a device in a unit or below it."""
     query = select(AreaAssignment.area_id).where(
         AreaAssignment.assignee == request.logged_by,
         is_within(AreaAssignment.unit, tree, request.unit),
@@ -114,7 +120,7 @@ def list_areas_of_device(session: Session, tree: Tree, request: DeviceVoidReques
 
 
 def void_in_area(session: Session, area_id: UUID, request: DeviceVoidRequest) -> Counter[str]:
-    """Void what a device reported of an area on a day; returns how many reports, by kind."""
+    """Void a device's visits and tallies for one area and day, and count them by kind."""
     areas = area_summaries(session, [area_id], lock=True)
     visits = _reports_of_device(session, Visit, area_id, request)
     tallies = _reports_of_device(session, Tally, area_id, request)
@@ -141,14 +147,14 @@ def _reports_of_device(
 
 
 def void_conversations(session: Session, tree: Tree, request: DeviceVoidRequest, limit: int) -> int:
-    """Void up to `limit` other reports of the device; returns how many."""
+    """Void up to `limit` of the device's remaining reports and return the number voided."""
     query = select(Conversation.id).where(
         Conversation.logged_by == request.logged_by,
         Conversation.logged_at.between(*_day(request.reported_on)),
         Conversation.voided_at.is_(None),
         is_within(Conversation.unit, tree, request.unit),
     )
-    # One order of locks prevents deadlocks.
+    # Lock rows in a fixed order to avoid deadlocks.
     ids = session.scalars(query.order_by(Conversation.area_id, Conversation.id).limit(limit)).all()
     for conversation_id in ids:
         void_conversation(session, conversation_id, request.reason)
@@ -156,7 +162,7 @@ def void_conversations(session: Session, tree: Tree, request: DeviceVoidRequest,
 
 
 def _day(day: date) -> tuple[datetime, datetime]:
-    """The first and the last instant of a day in Stockholm."""
+    """Return the first and last instant of a day in Stockholm time."""
     start, end = (
         datetime.combine(each, time(), clock.STOCKHOLM).astimezone(UTC)
         for each in (day, day + timedelta(days=1))

@@ -1,1 +1,1 @@
-"""What volunteers may do, and their numbers by week and year."""
+"""Volunteer permissions and limits, and weekly and yearly volunteer counts."""

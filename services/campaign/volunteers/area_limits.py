@@ -1,4 +1,4 @@
-"""Limits the areas that a phone on an evening's link can take, and mark as done."""
+"""Limits how a phone that uses a volunteer link can take areas and mark them done."""
 
 from datetime import timedelta
 
@@ -22,7 +22,7 @@ MAX_HOURS_HELD = 24
 
 
 def check_hand_out(session: Session, caller: Caller, request: HandOutRequest) -> None:
-    """Raise a Problem if a phone may not get this area. Call it before any row is locked."""
+    """Raise a Problem if the phone may not take an area. Call this before locking rows."""
     link, now = phone_session(caller), clock.now()
     if link is None:
         return
@@ -56,7 +56,7 @@ def _check_count(session: Session, subject: str) -> None:
 
 
 def check_done(session: Session, caller: Caller, assignment: AreaAssignment) -> None:
-    """Raise Invalid if a phone has released an area as done, and its round has no door."""
+    """Raise Invalid if a phone marks an area done with no doors reported in the round."""
     if phone_session(caller) is None or assignment.release_reason != "done":
         return
     progress = session.get(AreaRound, (assignment.area_id, assignment.round))

@@ -9,10 +9,10 @@ Week = Annotated[str, SchemaHint({"pattern": "^[0-9]{4}-W[0-9]{2}$", "examples":
 
 @dataclass(frozen=True)
 class VolunteersCounted(CampaignFact, subject="unit/{unit}"):
-    """The number of people who logged conversations in a unit and all below it in an ISO week.
+    """The number of volunteers who logged conversations in an ISO week.
 
-    Published for the party, districts and branches after the week, and again when late reports or
-    voids change the number.
+    The count covers a unit and the units below it. It is published for the party, districts and
+    branches after the week ends, and again if late reports or voids change it.
     """
 
     unit: UnitCode
@@ -23,10 +23,10 @@ class VolunteersCounted(CampaignFact, subject="unit/{unit}"):
 
 @dataclass(frozen=True)
 class YearCounted(CampaignFact, subject="unit/{unit}"):
-    """The number of people who logged conversations in a unit and all below it in a year.
+    """The number of volunteers and workplaces in a year's conversations.
 
-    `workplaces` is the number of workplaces. Published for the party, districts and branches when a
-    number changes.
+    The counts cover a unit and the units below it. They are published for the party, districts and
+    branches whenever a count changes.
     """
 
     unit: UnitCode

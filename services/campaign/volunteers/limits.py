@@ -1,4 +1,7 @@
-"""Limits what a phone on an evening's link can report. Anybody may have seen the link's code."""
+"""Limits how much a phone that uses a volunteer link can report.
+
+The link is not secret, so these phones are not fully trusted.
+"""
 
 from collections import Counter
 from collections.abc import Iterable
@@ -24,21 +27,24 @@ from services.campaign.visits.schemas import TallyRequest, VisitRequest
 from services.campaign.volunteers.permissions import check_day, phone_session
 
 MAX_CONVERSATIONS_PER_DAY = 300
-"""A report that the volunteer undoes frees its part. One voided as `withdrawn` does not."""
+"""Voided reports do not count towards this limit, unless the reason is `withdrawn`."""
 
 MAX_REPORTS_PER_DAY = 1000
-"""Doors and other reports. Voided ones count, so a loop of reporting and voiding ends."""
+"""The daily limit on doors and other reports combined.
+
+Voided reports still count, so a phone cannot report and void in an endless loop.
+"""
 
 
 def lock_phone(session: Session, subject: str) -> None:
-    """Serialise the requests of one phone until the commit. Call it before any other lock."""
+    """Serialise one phone's requests until the commit. Take this lock before any other."""
     advisory_lock(session, int.from_bytes(sha256(subject.encode()).digest()[:8], signed=True))
 
 
 class DailyLimits:
-    """Counts the new reports of one transaction, and raises Invalid for those above a limit.
+    """Counts new reports in a transaction and raises Invalid above a daily limit.
 
-    Create it before any row is locked. Replays and callers other than phones are not limited.
+    Create it before locking any row. The limits apply only to phones, and replays are not counted.
     """
 
     def __init__(
@@ -105,7 +111,10 @@ class DailyLimits:
 
 
 def _read_usage(session: Session, subject: str, day: date) -> Counter[str]:
-    """The `conversations` and `reports` of a phone on a day. Each door is a report."""
+    """Return a phone's `conversations` and `reports` totals for a day.
+
+    Each door counts as one report.
+    """
     is_counted = Conversation.voided_at.is_(None) | (Conversation.void_reason == "withdrawn")
     query = select(
         func.coalesce(func.sum(Conversation.count).filter(is_counted), 0),

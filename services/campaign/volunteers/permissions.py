@@ -1,4 +1,4 @@
-"""Volunteers have tokens for their own areas and reports alone."""
+"""Restricts volunteer tokens to the volunteer's own areas and reports."""
 
 from datetime import date
 
@@ -8,12 +8,12 @@ from infra.security.auth import Caller, LinkSession
 
 
 def phone_session(caller: Caller) -> LinkSession | None:
-    """The caller's session, if the caller is a phone on a volunteer's link."""
+    """Return the caller's session if it is a phone using a volunteer link, otherwise None."""
     return caller.session if is_volunteer(caller) else None
 
 
 def check_day(caller: Caller, field: str, day: date) -> None:
-    """Invalid, naming `field`, if a phone did not have its link on that day."""
+    """Raise Invalid for `field` if the phone's link was not valid on `day`."""
     if (link := phone_session(caller)) is None:
         return
     first, last = clock.day_of(link.opened_at), clock.day_of(link.until)
@@ -23,13 +23,13 @@ def check_day(caller: Caller, field: str, day: date) -> None:
 
 
 def check_reference(caller: Caller, field: str, reference: str | None) -> None:
-    """Invalid, naming `field`, if a volunteer names somebody else."""
+    """Raise Invalid for `field` if a volunteer sends another person's reference."""
     if is_volunteer(caller) and reference not in (None, caller.subject):
         raise invalid(field, "Volunteers can only name themselves. Use your token's subject.")
 
 
 def check_own(caller: Caller, reference: str | None) -> None:
-    """Forbidden if a volunteer changes what has the reference of somebody else."""
+    """Raise Forbidden if a volunteer tries to change another person's area or report."""
     if is_volunteer(caller) and reference != caller.subject:
         raise Forbidden("The token is for your own areas and reports only.")
 

@@ -1,4 +1,4 @@
-"""Volunteers by unit and ISO week."""
+"""Counts volunteers by unit and ISO week."""
 
 from collections import defaultdict
 from datetime import date, datetime, timedelta
@@ -16,14 +16,14 @@ from services.campaign.volunteers.events import VolunteersCounted
 COUNTED_KINDS = ("party", "district", "branch")
 WEEK = timedelta(days=7)
 MAX_WEEKS = 52
-"""Weeks that one run of the job counts."""
+"""The maximum number of weeks to count in one run of the job."""
 
 COUNT_DELAY = timedelta(hours=1)
-"""From a week's end to its count. By then, requests that began in the week are committed."""
+"""The delay before a finished week is counted, so that in-flight requests can commit."""
 
 
 class VolunteerCount(Base):
-    """The published count of a unit, in the week that begins on `week`."""
+    """A unit's published volunteer count for the week that starts on `week`."""
 
     __tablename__ = "volunteer_count"
 
@@ -34,7 +34,7 @@ class VolunteerCount(Base):
 
 
 class VolunteerWeek(Base):
-    """One row with the next week to count. A replica locks it while it counts."""
+    """A single row that holds the next week to count. A replica locks it while counting."""
 
     __tablename__ = "volunteer_week"
 
@@ -43,7 +43,7 @@ class VolunteerWeek(Base):
 
 
 def weeks_to_count(session: Session, now: datetime) -> list[date]:
-    """The Mondays of the past weeks that are new or have late reports."""
+    """Return the Mondays of past weeks that are not yet counted or have late reports."""
     this_week = monday_of(clock.day_of(now - COUNT_DELAY))
     late_weeks = select(LateReport.week).where(LateReport.week < this_week).distinct()
     weeks = set(session.scalars(late_weeks))
@@ -63,14 +63,14 @@ def _first_week(session: Session) -> date | None:
 
 
 def count_week(session: Session, tree: Tree, week: date) -> int:
-    """Count a week, and publish the counts that changed; returns how many."""
+    """Count a week's volunteers, publish the changed counts and return how many changed."""
     next_week = session.scalars(for_update(session, select(VolunteerWeek))).one()
-    # Deleted before counting, so that a report that arrives meanwhile has the week counted again.
+    # Delete the markers before counting, so that a concurrent report triggers another recount.
     late_reports = session.scalars(
         delete(LateReport).where(LateReport.week == week).returning(LateReport.id)
     ).all()
     if next_week.next is not None and week < next_week.next and not late_reports:
-        # Another replica has counted the week.
+        # Another replica has already counted this week.
         return 0
     next_week.next = max(week + WEEK, next_week.next or date.min)
     events = _changed_counts(session, week, _count_volunteers(session, tree, week))

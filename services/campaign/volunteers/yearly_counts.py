@@ -1,4 +1,4 @@
-"""Volunteers and workplaces by unit and year."""
+"""Counts volunteers and workplaces by unit and year."""
 
 from datetime import date
 
@@ -16,7 +16,7 @@ YEAR_COUNTS_LOCK_ID = 20180909
 
 
 class YearCount(Base):
-    """The published counts of a unit and year."""
+    """The published counts for one unit and year."""
 
     __tablename__ = "year_count"
 
@@ -28,14 +28,18 @@ class YearCount(Base):
 
 
 def years_to_count(session: Session, today: date) -> list[int]:
-    """This year, and the last one in January or if it was never counted."""
+    """Return the years to count.
+
+    The current year is always included. The previous year is included in January, or if it was
+    never counted.
+    """
     last_year = today.year - 1
     is_counted = session.scalar(select(exists().where(YearCount.year == last_year)))
     return [today.year] if is_counted and today.month > 1 else [last_year, today.year]
 
 
 def count_year(session: Session, year: int) -> int:
-    """Count a year, and publish the counts that changed; returns how many."""
+    """Recount a year, publish the changed counts and return how many changed."""
     advisory_lock(session, YEAR_COUNTS_LOCK_ID)
     published_rows = session.scalars(select(YearCount).where(YearCount.year == year))
     published = {row.unit: row for row in published_rows}
@@ -57,9 +61,10 @@ def count_year(session: Session, year: int) -> int:
 def _count_distinct(
     session: Session, column: InstrumentedAttribute[str | None], year: int
 ) -> dict[str, int]:
-    """The distinct values in a year's conversations, by unit with all below it.
+    """Count the distinct values of `column` in a year's conversations, by unit.
 
-    The database counts them: they may be too many for this process.
+    Each count includes the units below. The database does the counting, because the values may not
+    fit in memory.
     """
     unit = select(Unit.code.label("unit"), Unit.code.label("ancestor")).cte("path", recursive=True)
     parent = select(unit.c.unit, Unit.parent).join(Unit, Unit.code == unit.c.ancestor)

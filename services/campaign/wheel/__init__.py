@@ -1,1 +1,1 @@
-"""The wheel: what units plan to do over a term."""
+"""The wheel: a plan of activities for units over a term."""

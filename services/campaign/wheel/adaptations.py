@@ -1,4 +1,4 @@
-"""A unit's own versions of entries."""
+"""Adaptations: a unit's own versions of wheel entries."""
 
 from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import asdict
@@ -17,7 +17,7 @@ from services.campaign.wheel.queries import get_entry
 from services.campaign.wheel.schemas import AdaptationRequest
 
 Adaptations = Mapping[UUID, list[WheelAdaptation]]
-"""By entry, the adaptation of the nearest unit first."""
+"""Maps each entry id to its adaptations, nearest unit first."""
 
 
 def adapt_entry(
@@ -56,7 +56,7 @@ def adapt_entry(
 def adaptations_for_unit(
     session: Session, tree: Tree, entries: Iterable[WheelEntry], unit: str
 ) -> Adaptations:
-    """The adaptations by a unit and those above it."""
+    """Return the adaptations made by a unit and its ancestors, by entry id."""
     path = tree.path(unit)
     by_entry: dict[UUID, list[WheelAdaptation]] = {entry.id: [] for entry in entries}
     query = select(WheelAdaptation).where(
@@ -68,7 +68,10 @@ def adaptations_for_unit(
 
 
 class AdaptedEntry(NamedTuple):
-    """The values of an entry for one unit; `adapted_by` is the unit that adapted it."""
+    """An entry's effective values for one unit.
+
+    `adapted_by` is the unit whose adaptation applies, if any.
+    """
 
     title: str
     from_on: date
@@ -78,7 +81,7 @@ class AdaptedEntry(NamedTuple):
 
 
 def apply_adaptations(entry: WheelEntry, adaptations: Sequence[WheelAdaptation]) -> AdaptedEntry:
-    """Only the nearest adaptation applies."""
+    """Apply the nearest unit's adaptation to the entry, and ignore the others."""
     if not adaptations:
         return AdaptedEntry(entry.title, entry.from_on, entry.to_on, False, None)
     nearest = adaptations[0]

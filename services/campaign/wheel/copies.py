@@ -22,9 +22,12 @@ from services.campaign.wheel.use_cases import create_wheel
 def copy_wheel(
     session: Session, tree: Tree, wheel_id: UUID, request: NextWheelRequest
 ) -> tuple[Wheel, bool]:
-    """Copy a wheel and its entries, `years` later, with the latest versions of the templates."""
+    """Copy a wheel and its entries, with all dates moved forward by `years`.
+
+    The copied entries use the latest template versions.
+    """
     wheel = get_row(session, Wheel, wheel_id, lock=True)
-    # Without the wheel's own values, which may change before a replay.
+    # The digest excludes the source wheel's fields, because they may change before a replay.
     source = {
         "previous_id": wheel.id,
         "title": request.title,

@@ -1,4 +1,4 @@
-"""Adds entries to a wheel, and withdraws them."""
+"""Adds and withdraws wheel entries."""
 
 from operator import attrgetter
 from uuid import UUID
@@ -26,7 +26,10 @@ request_values = attrgetter(
 def add_entry(
     session: Session, tree: Tree, wheel_id: UUID, request: EntryRequest
 ) -> tuple[WheelEntry, bool]:
-    """Add an entry to a wheel, published or not, by the latest version of its template."""
+    """Add an entry to a draft or published wheel.
+
+    The entry uses the latest template version unless the request specifies one.
+    """
     wheel = get_row(session, Wheel, wheel_id, lock=True)
     entry = WheelEntry(**vars(request), wheel_id=wheel_id, created_at=clock.now())
 
@@ -47,7 +50,7 @@ def add_entry(
 
 
 def _check_template(session: Session, tree: Tree, wheel: Wheel, entry: WheelEntry) -> None:
-    """Check the template, and set the entry's version of it."""
+    """Validate the template and set the template version on the entry."""
     template = session.get(Template, entry.template_id)
     if template is None or not template.is_visible_to(tree, wheel.unit):
         raise invalid(
@@ -75,7 +78,7 @@ def _check_entry(session: Session, tree: Tree, wheel: Wheel, entry: WheelEntry) 
 
 
 def withdraw_entry(session: Session, wheel_id: UUID, entry_id: UUID) -> WheelEntry:
-    """Withdraw an entry. It stays in the wheel, shown as withdrawn."""
+    """Withdraw an entry. It remains in the wheel, marked as withdrawn."""
     entry = get_entry(session, wheel_id, entry_id, lock=True)
     entry.withdrawn_at = entry.withdrawn_at or clock.now()
     return entry

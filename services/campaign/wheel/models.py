@@ -11,10 +11,12 @@ from infra.organisation.tree import Tree
 
 
 class Wheel(Replayable):
-    """A plan for a unit and all below it, over a term. They see it once it is published.
+    """A plan over one term for a unit and the units below it.
 
-    `phases` are ordered and do not overlap: `{"name", "from_on", "to_on"}`, with days as text.
-    `digest` identifies the request that created it.
+    Those units can see the wheel once it is published.
+
+    `phases` is an ordered list of non-overlapping `{"name", "from_on", "to_on"}` objects, with ISO
+    dates. `digest` identifies the request that created the wheel.
     """
 
     __tablename__ = "wheel"
@@ -32,7 +34,7 @@ class Wheel(Replayable):
     digest: Mapped[bytes] = mapped_column(LargeBinary)
 
     def check_days(self, from_on: date, to_on: date, field_prefix: str = "") -> None:
-        """Check that the days are in order, and within the term."""
+        """Raise Invalid unless the dates are in order and within the term."""
         if not self.starts_on <= from_on <= self.ends_on:
             raise invalid(
                 f"{field_prefix}from",
@@ -46,10 +48,12 @@ class Wheel(Replayable):
 
 
 class WheelEntry(Replayable):
-    """An activity to hold between two days, by a version of a template.
+    """An activity to hold within a date range, based on one version of a template.
 
-    It applies to `units` and all below them, or only to those of `unit_kind`. An entry never
-    changes: it is withdrawn, and another is added.
+    The entry applies to `units` and the units below them. If `unit_kind` is set, it applies only to
+    units of that kind.
+
+    Entries are immutable. To change one, withdraw it and add another.
     """
 
     __tablename__ = "wheel_entry"
@@ -74,14 +78,15 @@ class WheelEntry(Replayable):
         return not set(self.units).isdisjoint(tree.path(unit))
 
     def reaches(self, tree: Tree, unit: str) -> bool:
-        """Whether the entry is for the unit, for one above it or for one below it."""
+        """Return whether the entry targets the unit, an ancestor or a descendant."""
         return any(tree.within(unit, each) or tree.within(each, unit) for each in self.units)
 
 
 class WheelAdaptation(Base):
-    """A unit's own version of an entry, also for the units below it without one.
+    """A unit's own version of an entry.
 
-    Where a column is None, the entry's value applies. `version` rises with each change.
+    Units below inherit it unless they have their own adaptation. A column that is None falls back
+    to the entry's value. `version` increases with each change.
     """
 
     __tablename__ = "wheel_adaptation"

@@ -1,4 +1,4 @@
-"""Activities planned and held for a wheel, in a unit and the units one level down."""
+"""Counts a wheel's planned and held activities for a unit and its child units."""
 
 from collections import Counter, defaultdict
 from collections.abc import Collection, Iterable, Mapping, Sequence
@@ -18,7 +18,7 @@ from services.campaign.wheel.schemas import AdoptionResponse, UnitAdoption
 
 
 class ActivityCount(NamedTuple):
-    """The activities of one unit for one entry, with one status."""
+    """The number of activities for one unit, entry and status."""
 
     unit: str
     entry_id: UUID
@@ -52,7 +52,7 @@ def wheel_progress(session: Session, tree: Tree, wheel_id: UUID, unit: str) -> A
 def count_activities(
     session: Session, tree: Tree, entry_ids: Collection[UUID], unit: str
 ) -> list[ActivityCount]:
-    """The planned and held activities for entries, in a unit and all below it."""
+    """Count the entries' planned and held activities in a unit and the units below it."""
     query = (
         select(Activity.unit, Activity.entry_id, Activity.status, func.count())
         .where(
@@ -72,7 +72,7 @@ def count_activities(
 def _units_that_dropped(
     session: Session, tree: Tree, entry_ids: Collection[UUID], unit: str
 ) -> Sequence[str]:
-    """The unit of each adaptation that drops its entry."""
+    """Return one unit code for each adaptation that drops an entry."""
     query = select(WheelAdaptation.unit).where(
         WheelAdaptation.entry_id.in_(entry_ids),
         WheelAdaptation.dropped,
@@ -82,7 +82,7 @@ def _units_that_dropped(
 
 
 EntriesByTarget = Mapping[tuple[str, str | None], set[UUID]]
-"""Entry ids by the unit and the kind of unit that they apply to."""
+"""Maps each target (unit code, unit kind) to the ids of its entries."""
 
 
 def _entries_by_target(entries: Iterable[WheelEntry]) -> EntriesByTarget:

@@ -16,9 +16,9 @@ from services.campaign.wheel.models import Wheel, WheelEntry
 def list_wheels(
     session: Session, tree: Tree, query: UnitPageQuery, drafts_of: Sequence[str] | None
 ) -> Page[Wheel]:
-    """The wheels of a unit and the units above and below it, latest start first.
+    """Return the wheels of a unit and the units above and below it, latest start first.
 
-    Drafts are listed only of the units `drafts_of`; None means all units.
+    Drafts are included only for the units in `drafts_of`, or for all units if it is None.
     """
     statement = select(Wheel).where(is_related(Wheel.unit, tree, query.unit))
     if drafts_of is not None:
@@ -37,7 +37,7 @@ def get_entry(
 
 
 def entries_of_wheel(session: Session, wheel_id: UUID) -> Sequence[WheelEntry]:
-    """All entries in the order of their days, withdrawn ones too."""
+    """Return all entries, including withdrawn ones, ordered by start date."""
     query = select(WheelEntry).where(WheelEntry.wheel_id == wheel_id)
     return session.scalars(query.order_by(WheelEntry.from_on, WheelEntry.id)).all()
 

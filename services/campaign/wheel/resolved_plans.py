@@ -22,7 +22,10 @@ from services.campaign.wheel.schemas import EntryPlanned, EntryWhole
 def plan_for_unit(
     session: Session, tree: Tree, wheel: Wheel, unit: str | None
 ) -> list[EntryPlanned]:
-    """The entries for a unit, with its adaptations; for None, all entries without adaptations."""
+    """Return the entries that apply to a unit, with its adaptations applied.
+
+    If `unit` is None, return all entries without adaptations.
+    """
     entries = entries_of_wheel(session, wheel.id)
     if unit is None:
         return _with_counts(session, tree, wheel.unit, entries, {})
@@ -34,7 +37,7 @@ def plan_for_unit(
 def entry_for_unit(
     session: Session, tree: Tree, wheel: Wheel, entry: WheelEntry, unit: str | None
 ) -> EntryWhole:
-    """One entry of `plan_for_unit`, with its material."""
+    """Like `plan_for_unit`, but return a single entry with its material."""
     if unit is not None and not entry.applies_to(tree, unit):
         raise NotFound("The entry does not apply to the unit.")
     adaptations = {} if unit is None else adaptations_for_unit(session, tree, [entry], unit)
@@ -50,7 +53,10 @@ def entry_for_unit(
 def _with_counts(
     session: Session, tree: Tree, unit: str, entries: Sequence[WheelEntry], adaptations: Adaptations
 ) -> list[EntryPlanned]:
-    """The adapted entries, with the activities that the unit and those below it have for them."""
+    """Return the adapted entries with their counts of planned and held activities.
+
+    The counts cover the unit and the units below it.
+    """
     counts: Counter[tuple[UUID, str]] = Counter()
     for row in count_activities(session, tree, [entry.id for entry in entries], unit):
         counts[row.entry_id, row.status] += row.activities

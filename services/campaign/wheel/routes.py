@@ -22,7 +22,7 @@ from services.campaign.wheel.resolved_plans import entry_for_unit, plan_for_unit
 class WheelRoutes(Service):
     @route("POST", "/wheels", "campaign:write", response=schemas.WheelResponse)
     def plan_wheel(self, body: schemas.WheelRequest) -> Created[Wheel]:
-        """Plan a wheel."""
+        """Create a draft wheel."""
         return self.create(use_cases.plan_wheel, body)
 
     @route("GET", "/wheels", "campaign:read", response=schemas.WheelResponse)
@@ -30,13 +30,13 @@ class WheelRoutes(Service):
         """List the wheels of a unit and the units above and below it, latest start first."""
         with self.read_only_in(query.unit) as (session, tree):
             own = self.caller.unit
-            # The units one level below take part in planning.
+            # Child units take part in planning, so they can see their parent's drafts.
             drafts_of = None if own == ROOT else [*tree.subtree(own), *tree.path(own)[1:2]]
             return queries.list_wheels(session, tree, query, drafts_of)
 
     @route("GET", "/wheels/<uuid:wheel_id>", "campaign:read")
     def read_wheel(self, wheel_id: UUID, query: schemas.WheelQuery) -> schemas.WheelWhole:
-        """Show a wheel with its entries; for a unit, with its adaptations."""
+        """Show a wheel and its entries. If `unit` is given, its adaptations are applied."""
         with self.database.read_only() as session:
             tree, wheel, unit = self._read_wheel(session, wheel_id, query.unit)
             entries = plan_for_unit(session, tree, wheel, unit)
@@ -44,7 +44,7 @@ class WheelRoutes(Service):
 
     @route("PATCH", "/wheels/<uuid:wheel_id>", "campaign:write", response=schemas.WheelResponse)
     def change_wheel(self, wheel_id: UUID, body: schemas.WheelChange) -> Wheel:
-        """Change a wheel, published or not."""
+        """Update a draft or published wheel."""
         with self.database.transaction() as session:
             tree, wheel = self._lock_wheel(session, wheel_id)
             use_cases.change_wheel(session, tree, wheel, body)
@@ -70,7 +70,7 @@ class WheelRoutes(Service):
         "POST", "/wheels/<uuid:wheel_id>/entries", "campaign:write", response=schemas.EntryResponse
     )
     def add_entry(self, wheel_id: UUID, body: schemas.EntryRequest) -> Created[WheelEntry]:
-        """Add an entry to a wheel, published or not."""
+        """Add an entry to a draft or published wheel."""
         with self.database.transaction() as session:
             tree, _ = self._lock_wheel(session, wheel_id)
             return Created(*add_entry(session, tree, wheel_id, body))
@@ -79,7 +79,7 @@ class WheelRoutes(Service):
     def read_entry(
         self, wheel_id: UUID, entry_id: UUID, query: schemas.WheelQuery
     ) -> schemas.EntryWhole:
-        """Show an entry with its material; for a unit, with its adaptation."""
+        """Show an entry and its material. If `unit` is given, its adaptation is applied."""
         with self.database.read_only() as session:
             tree, wheel, unit = self._read_wheel(session, wheel_id, query.unit)
             entry = queries.get_entry(session, wheel_id, entry_id)
@@ -94,7 +94,7 @@ class WheelRoutes(Service):
     def withdraw_entry(
         self, wheel_id: UUID, entry_id: UUID, body: schemas.WithdrawRequest
     ) -> WheelEntry:
-        """Withdraw an entry. It stays in the wheel, shown as withdrawn."""
+        """Withdraw an entry. It remains in the wheel, marked as withdrawn."""
         with self.database.transaction() as session:
             self._lock_wheel(session, wheel_id)
             return withdraw_entry(session, wheel_id, entry_id)
@@ -115,7 +115,7 @@ class WheelRoutes(Service):
 
     @route("GET", "/wheels/<uuid:wheel_id>/adoption", "campaign:read")
     def read_adoption(self, wheel_id: UUID, query: schemas.WheelQuery) -> schemas.AdoptionResponse:
-        """Show what a unit, and each one level down, has planned and held of a wheel."""
+        """Show a wheel's planned and held activity counts for a unit and its child units."""
         with self.database.read_only() as session:
             tree, wheel, unit = self._read_wheel(session, wheel_id, query.unit)
             return wheel_progress(session, tree, wheel_id, unit or wheel.unit)
@@ -127,9 +127,10 @@ class WheelRoutes(Service):
     def _read_wheel(
         self, session: Session, wheel_id: UUID, unit: str | None
     ) -> tuple[Tree, Wheel, str | None]:
-        """The wheel, and the unit for which the caller reads it; None for the wheel's own.
+        """Authorise the caller to read a wheel, and return the tree, wheel and viewing unit.
 
-        A draft is read by its unit and those one level below.
+        The viewing unit is None if the caller reads the wheel as its owner. A draft can be read by
+        the owning unit and its child units.
         """
         tree, wheel = self.units.tree(session), get_row(session, Wheel, wheel_id)
         own = self.caller.unit

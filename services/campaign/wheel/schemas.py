@@ -19,7 +19,7 @@ LEVELS = ("party", "district", "branch", "association", "club")
 
 @dataclass(frozen=True, kw_only=True)
 class WheelPhase:
-    """`to` is the last day."""
+    """A phase of a wheel. `to` is inclusive."""
 
     name: Annotated[str, ImpersonalText(high=MAX_PHASE_LENGTH, required=True)]
     from_on: Annotated[date, Day(FIRST_DAY, data_key="from", required=True)]
@@ -39,7 +39,7 @@ class WheelRequest:
 
 @dataclass(frozen=True, kw_only=True)
 class WheelChange:
-    """`phases` replaces all phases."""
+    """A partial update of a wheel. `phases` replaces the whole list."""
 
     title: Annotated[str, ImpersonalText()] = UNSET
     starts_on: Annotated[date, Day(FIRST_DAY)] = UNSET
@@ -95,9 +95,9 @@ class EntryResponse(EntryRequest):
 
 @dataclass(frozen=True, kw_only=True)
 class EntryPlanned(EntryResponse):
-    """An entry as a unit has it, with the number of activities that are planned and held for it.
+    """An entry as it applies to a unit, with its counts of planned and held activities.
 
-    `adapted_by` is the unit that adapted it: this one or one above it.
+    `adapted_by` is the unit whose adaptation applies: the unit itself or one above it.
     """
 
     kind: Annotated[str | None, Text(allow_none=True)]
@@ -125,7 +125,7 @@ class WithdrawRequest:
 
 @dataclass(frozen=True, kw_only=True)
 class AdaptationRequest:
-    """A missing value means that the entry's own value applies."""
+    """A unit's changes to an entry. Omitted fields fall back to the entry's values."""
 
     title: Annotated[str | None, ImpersonalText(load_default=None)]
     material: Annotated[str | None, ImpersonalText(high=MAX_MATERIAL_LENGTH, load_default=None)]
@@ -147,9 +147,10 @@ class AdaptationResponse(AdaptationRequest):
 
 @dataclass(frozen=True, kw_only=True)
 class UnitAdoption:
-    """The entries that apply to a unit or below it, and the activities for them.
+    """Entry and activity counts for a unit and the units below it.
 
-    `planned` entries have an activity that is planned or held, and `held` entries one that is held.
+    `planned` counts the entries that have a planned or held activity. `held` counts the entries
+    that have a held activity.
     """
 
     unit: Annotated[str, Code()]

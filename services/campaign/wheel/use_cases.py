@@ -84,7 +84,10 @@ def _check_phases(wheel: Wheel) -> None:
 
 
 def change_wheel(session: Session, tree: Tree, wheel: Wheel, request: WheelChange) -> None:
-    """Change a locked wheel, published or not. Its entries must fit in the new term and phases."""
+    """Update a draft or published wheel. The caller must have locked it.
+
+    Raises Invalid if an active entry does not fit the new term or phases.
+    """
     changed = Wheel(**{name: getattr(wheel, name) for name in ("unit", *CHANGEABLE_FIELDS)})
     for name, value in provided_fields(request).items():
         setattr(changed, name, _phases_as_json(value) if name == "phases" else value)
@@ -107,7 +110,7 @@ def change_wheel(session: Session, tree: Tree, wheel: Wheel, request: WheelChang
 
 
 def publish_wheel(session: Session, wheel_id: UUID) -> Wheel:
-    """Let the units of a wheel see it."""
+    """Make a wheel visible to its units."""
     wheel = get_row(session, Wheel, wheel_id, lock=True)
     if wheel.published_at is not None:
         return wheel

@@ -7,7 +7,7 @@ from infra.database.idempotent_create import Replayable
 
 
 class Workplace(Replayable):
-    """An entry of the party's list of workplaces, with a unique name."""
+    """A workplace on the party's list. Names are unique."""
 
     __tablename__ = "workplace"
     __table_args__ = (UniqueConstraint("name"),)

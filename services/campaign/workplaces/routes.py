@@ -21,7 +21,7 @@ class WorkplaceRoutes(Service):
 
     @route("GET", "/workplaces/reached", "campaign:read")
     def count_workplaces(self, query: ReachedQuery) -> ReachedResponse:
-        """Count the workplaces that a unit, with all below it, has reached in a year."""
+        """Count the workplaces that a unit and the units below it reached in a year."""
         year = query.year or clock.today().year
         with self.read_only_in(query.unit) as (session, tree):
             return use_cases.workplaces_reached(session, tree, query.unit, year)

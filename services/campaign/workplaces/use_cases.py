@@ -1,4 +1,4 @@
-"""The party's list of workplaces, and those reached by conversations."""
+"""Maintains the party's workplace list and counts the workplaces reached."""
 
 from datetime import date
 
@@ -37,15 +37,15 @@ def add_workplace(
 
 
 def list_workplaces(session: Session, tree: Tree, query: UnitPageQuery) -> Page[Workplace]:
-    """The workplaces of a unit and the units above and below it, by name."""
+    """Return the workplaces of a unit and the units above and below it, sorted by name."""
     statement = select(Workplace).where(is_related(Workplace.unit, tree, query.unit))
     return page(session, statement, (Workplace.name,), query, ascending=True)
 
 
 def workplaces_reached(session: Session, tree: Tree, unit: str, year: int) -> ReachedResponse:
-    """Counts the workplaces in the year's conversations of a unit and all below it."""
+    """Count the workplaces reached in a year by a unit and the units below it."""
     query = select(Conversation.workplace, func.sum(Conversation.count)).where(
-        # The condition on the unit is needed for the index, also for the whole party.
+        # Filter on the unit even for the whole party, so that the query uses the index.
         Conversation.unit.in_(tree.subtree(unit)),
         Conversation.held_on.between(date(year, 1, 1), date(year, 12, 31)),
         Conversation.workplace.is_not(None),

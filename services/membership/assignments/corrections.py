@@ -1,4 +1,4 @@
-"""Takes back assignments that were mistakes, and ends that were."""
+"""Corrects assignments that were started or ended by mistake."""
 
 from collections.abc import Iterator
 from contextlib import contextmanager
@@ -26,19 +26,19 @@ from services.membership.commitments.fact_counts import EVER, note_changes
 from services.membership.tasks.use_cases import lock_task_of_unit
 
 Refusals = dict[UUID, str]
-"""By id, why something could not be restored."""
+"""Maps the id of each row that could not be restored to the reason."""
 
 
 def void_assignment(session: Session, assignment_id: UUID) -> tuple[Assignment, bool]:
-    """Void an assignment; if it was the member's first, the next one becomes it.
+    """Void an assignment, and move its `first` flag to the member's next one.
 
-    Returns the assignment, and whether it was valid until now.
+    Returns the assignment, and False if it was already voided.
     """
     assignment = get_row(session, Assignment, assignment_id, lock=True)
     if assignment.voided:
         return assignment, False
     with corrected_assignment(session, assignment):
-        # Without a day on which it was held, and without a post, no list and no check finds it.
+        # Clearing the post and making the duration zero hides the row from lists and checks.
         assignment.voided, assignment.first, assignment.post = True, False, None
         assignment.ended_on = assignment.started_on
     mark_first(session, assignment.member_id)
@@ -48,9 +48,9 @@ def void_assignment(session: Session, assignment_id: UUID) -> tuple[Assignment, 
 def resume_assignments(
     session: Session, tree: Tree, member_id: UUID, home: str, left_on: date
 ) -> Refusals:
-    """Open what ended when the member of `home` left on that day.
+    """Reopen the assignments that ended because the member left on `left_on`.
 
-    Returns what stays ended, and why.
+    `home` is the member's unit. Returns the reason for each assignment that cannot be reopened.
     """
     refusals = {}
     query = select(Assignment).where(
@@ -76,7 +76,10 @@ def resume_assignments(
 
 @contextmanager
 def corrected_assignment(session: Session, assignment: Assignment) -> Iterator[None]:
-    """Void a locked assignment as it was published, and publish it as the block leaves it."""
+    """Publish a void event before the block, and the corrected assignment after it.
+
+    The assignment must be locked.
+    """
     assignment.revision = (assignment.revision or 0) + 1
     about = {"assignment_id": assignment.id}
     outbox.append(session, from_attributes(AssignmentVoided, assignment, **about))
@@ -90,7 +93,7 @@ def corrected_assignment(session: Session, assignment: Assignment) -> Iterator[N
 
 
 def mark_first(session: Session, member_id: UUID) -> None:
-    """The member's earliest assignment is their first, if no other one is."""
+    """Set `first` on the member's earliest assignment, unless another one has the flag."""
     query = select(Assignment).where(Assignment.member_id == member_id, ~Assignment.voided)
     ordered = query.order_by(Assignment.started_on, Assignment.id)
     assignments = session.scalars(for_update(session, ordered)).all()

@@ -30,7 +30,7 @@ TASK_ROLES = (
     "volunteer_administration",
     "local",
 )
-"""The others are posts."""
+"""The roles that count as tasks. All other roles are posts."""
 
 SPHERES = ("party", "public")
 Role = Annotated[str, one_of(ROLES)]
@@ -59,7 +59,7 @@ class AssignmentStarted(MembershipFact, subject="assignment/{assignment_id}"):
 
 @dataclass(frozen=True)
 class AssignmentEnded(MembershipFact, subject="assignment/{assignment_id}"):
-    """An assignment ended. `first` and `days_since_joined` are those of its start."""
+    """An assignment ended. `first` and `days_since_joined` repeat the start event."""
 
     assignment_id: UUID
     member_id: UUID
@@ -74,9 +74,10 @@ class AssignmentEnded(MembershipFact, subject="assignment/{assignment_id}"):
 
 @dataclass(frozen=True)
 class AssignmentVoided(MembershipFact, subject="assignment/{assignment_id}"):
-    """The earlier events about an assignment were wrong. Subscribers undo its start and its end.
+    """The earlier events about an assignment were wrong.
 
-    If there was an assignment after all, it is published again, with this `revision`.
+    Subscribers undo the start and the end. If the assignment was only corrected, it is published
+    again with this `revision`.
     """
 
     assignment_id: UUID

@@ -17,9 +17,9 @@ UNIT_KINDS_OF_ROLE = {
 
 
 class Term:
-    """Mixin for what starts on one day and is open until it ends on another.
+    """Mixin for rows with a start date and an optional end date.
 
-    `ended_by_leave` is the day on which a member left, if that ended it.
+    `ended_by_leave` is set to the member's leave date if leaving the party ended the term.
     """
 
     started_on: Mapped[date]
@@ -27,7 +27,7 @@ class Term:
     ended_by_leave: Mapped[date | None]
 
     def end(self, on: date) -> bool:
-        """Returns False if it has already ended on that day."""
+        """End the term on the given day. Returns False if it already ended on that day."""
         if self.ended_on == on:
             return False
         if self.ended_on is not None:
@@ -39,12 +39,14 @@ class Term:
 
 
 class Assignment(Term, Replayable):
-    """A member holds a role or a task in a unit.
+    """A role or a task that a member holds in a unit.
 
-    One member at a time can hold a `post` of a unit; it is None for roles that many can hold.
-    `first` says whether it was the member's first. `days_since_joined` counts to its start.
-    `grade` and `experience` say how the role worked. A `voided` one was a mistake. `revision` says
-    how often what was published about it was voided.
+    `post` names a position that only one member can hold at a time, and is None for other roles.
+    `first` marks the member's first assignment. `days_since_joined` is the number of days from
+    joining to `started_on`.
+
+    `grade` and `experience` evaluate the role. `voided` marks a mistake. `revision` counts how
+    often the assignment's events have been voided.
     """
 
     __tablename__ = "assignment"

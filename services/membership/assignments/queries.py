@@ -27,7 +27,7 @@ def first_assignment_day(session: Session, member_id: UUID) -> date | None:
 
 
 def list_assignments(session: Session, tree: Tree, query: AssignmentsQuery) -> Page[Assignment]:
-    """The assignments of a unit and all below it, the latest start first."""
+    """Return the assignments of a unit and its descendants, latest start first."""
     statement: Select[Assignment] = select(Assignment).where(
         is_within(Assignment.unit, tree, query.unit),
         ~Assignment.voided,

@@ -1,4 +1,4 @@
-"""Which fields an assignment of each role has, and which posts one member holds alone."""
+"""Rules for each role: its fields, and whether only one member can hold it."""
 
 from infra.errors import Invalid
 from services.membership.assignments.schemas import AssignmentRequest
@@ -12,11 +12,11 @@ FIELDS_OF_ROLES = {
 """Fields that only some roles have."""
 
 REQUIRED_FIELDS = ("title", "sphere")
-"""Those of FIELDS_OF_ROLES that their roles require."""
+"""The fields in FIELDS_OF_ROLES that are mandatory for the roles that have them."""
 
 
 def check_role(request: AssignmentRequest) -> None:
-    """Raises Invalid, naming the fields that do not fit the role."""
+    """Raise Invalid if a field is missing or not allowed for the role."""
     errors = {}
     for name, roles in FIELDS_OF_ROLES.items():
         value = getattr(request, name)
@@ -34,9 +34,9 @@ def check_role(request: AssignmentRequest) -> None:
 
 
 def post_of(request: AssignmentRequest) -> str | None:
-    """The post that one member at a time can hold in a unit; None if many can hold the role.
+    """Return the key of the single-holder post, or None if many can hold the role.
 
-    The title of an elected post names it, in any case and spacing.
+    An elected post is identified by its title, ignoring case and spacing.
     """
     if request.role == "welcome_officer":
         return request.role

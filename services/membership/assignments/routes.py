@@ -45,7 +45,7 @@ class AssignmentRoutes(PersonalDataRoutesBase):
     def evaluate_assignment(
         self, assignment_id: UUID, body: schemas.AssignmentEvaluationRequest
     ) -> Assignment:
-        """Set how a role or a task worked."""
+        """Set the evaluation of a role or a task."""
         with self.database.transaction() as session:
             assignment = self.get_reachable(session, Assignment, assignment_id, lock=True)
             self._check_role(assignment.role)
@@ -69,7 +69,7 @@ class AssignmentRoutes(PersonalDataRoutesBase):
     def list_assignments(
         self, query: schemas.AssignmentsQuery, headers: OptionalPurpose
     ) -> Page[schemas.ListedAssignment]:
-        """List the assignments of a unit and all below it, the latest start first."""
+        """List the assignments of a unit and its descendants, latest start first."""
         with self.open_view(headers.purpose, CONTACTS_SCOPE) as view:
             tree = self.authorise_unit(view.session, query.unit)
             page = queries.list_assignments(view.session, tree, query)
@@ -84,10 +84,10 @@ class AssignmentRoutes(PersonalDataRoutesBase):
 
     @route("GET", "/vacancies", "membership:read", response=schemas.VacancyResponse)
     def list_vacancies(self, query: schemas.VacanciesQuery) -> Page[Row[Any]]:
-        """List the roles that a unit and those below it should have and nobody holds."""
+        """List the required roles that are vacant in a unit and its descendants."""
         return self.list_page(list_vacancies, query)
 
     def _check_role(self, role: str) -> None:
-        """Posts give access to the pages, so only some callers can assign them."""
+        """Require `membership:appoint` for posts, because they grant access to the web pages."""
         if role not in TASK_ROLES:
             self.caller.require("membership:appoint")

@@ -14,7 +14,7 @@ from services.membership.personal_data.contacts import Contact
 
 @dataclass(frozen=True, kw_only=True)
 class AssignmentRequest:
-    """A task gives its title to the assignment that names none."""
+    """A new assignment. With a `task_id`, `title` defaults to the task's title."""
 
     id: Annotated[UUID, NewId()]
     member_id: Annotated[UUID, Id(required=True)]
@@ -54,7 +54,7 @@ class EndRequest:
 
 @dataclass(frozen=True, kw_only=True)
 class AssignmentEvaluationRequest:
-    """How a role worked: write about the role, not about the person."""
+    """An evaluation of a role. Write about the role, not about the person."""
 
     grade: Annotated[int, Count(1, 5, required=True)]
     experience: Annotated[str | None, Label(high=1000, load_default=None, allow_none=True)]

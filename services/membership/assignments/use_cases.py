@@ -37,7 +37,7 @@ def start_assignment(
             is_replay=lambda stored: matches_request(stored, _with_title_of_task(request, stored)),
         )
     except Conflict:
-        # Another transaction may have filled the post meanwhile: then the error says so.
+        # A concurrent transaction may have filled the post. If so, raise that more specific error.
         check_post_is_free(session, requested)
         raise
     if new:
@@ -50,7 +50,7 @@ def start_assignment(
 def end_assignment(
     session: Session, assignment_id: UUID, ended_on: date
 ) -> tuple[Assignment, bool]:
-    """Returns the assignment, and whether it ended just now."""
+    """End an assignment. Returns it, and False if it had already ended."""
     assignment = get_row(session, Assignment, assignment_id, lock=True)
     new = assignment.end(ended_on)
     if new:
@@ -60,7 +60,7 @@ def end_assignment(
 
 
 def end_assignments(session: Session, assignments: Sequence[Assignment], on: date) -> None:
-    """End open assignments; one that starts later ends on the day it starts."""
+    """End open assignments on the given day, or on their start date if that is later."""
     for assignment in assignments:
         assignment.ended_on = max(on, assignment.started_on)
     outbox.append(session, *map(_ended, assignments))
@@ -88,7 +88,7 @@ def erase_assignments(session: Session, member_id: UUID) -> None:
 
 
 def reassign_assignments(session: Session, from_id: UUID, into_id: UUID) -> None:
-    """Give one member's assignments to another; `first` stays as it was published."""
+    """Move one member's assignments to another, leaving the `first` flags unchanged."""
     assignments = update(Assignment).where(Assignment.member_id == from_id)
     session.execute(assignments.values(member_id=into_id))
 
@@ -96,7 +96,7 @@ def reassign_assignments(session: Session, from_id: UUID, into_id: UUID) -> None
 def _check(
     session: Session, tree: Tree, request: AssignmentRequest, assignment: Assignment
 ) -> None:
-    """Check a new assignment, and set what depends on its member."""
+    """Validate a new assignment, and fill in the fields derived from its member and task."""
     check_role(request)
     check_open_unit(tree, request.unit)
     member = lock_eligible_member(
@@ -115,7 +115,10 @@ def _check(
 
 
 def _with_title_of_task(request: AssignmentRequest, stored: Assignment) -> AssignmentRequest:
-    """The request as it was stored: the title of its task may have changed since."""
+    """Fill in a missing title from the stored assignment, to compare a replayed request.
+
+    The task's own title may have changed since the first request.
+    """
     has_title = request.title is not None or request.task_id is None
     return request if has_title else replace(request, title=stored.title)
 

@@ -1,4 +1,4 @@
-"""Roles that a unit should have and nobody holds."""
+"""Finds required roles that are vacant."""
 
 from collections.abc import Collection
 from typing import Any
@@ -15,7 +15,10 @@ from services.membership.assignments.schemas import VacanciesQuery
 
 
 def list_vacancies(session: Session, tree: Tree, query: VacanciesQuery) -> Page[Row[Any]]:
-    """`unit` and `role` of each vacancy of a unit and all below it, in order of the unit's code."""
+    """Return the vacancies of a unit and its descendants, ordered by unit code.
+
+    Each row has `unit` and `role`.
+    """
     units = is_within(Unit.code, tree, query.unit)
     roles = UNIT_KINDS_OF_ROLE if query.role is None else (query.role,)
     vacancies = union_all(*(_vacant(role, units) for role in roles)).subquery()
@@ -23,7 +26,7 @@ def list_vacancies(session: Session, tree: Tree, query: VacanciesQuery) -> Page[
 
 
 def vacancies_of_units(session: Session, units: Collection[str]) -> dict[str, list[str]]:
-    """The vacant roles of each of these units that has any."""
+    """Return the vacant roles by unit, omitting units without vacancies."""
     selected = Unit.code.in_(units)
     vacancies = union_all(*(_vacant(role, selected) for role in UNIT_KINDS_OF_ROLE)).subquery()
     query = select(vacancies.c.unit, vacancies.c.role).order_by(vacancies.c.key)
@@ -37,7 +40,7 @@ def _vacant(role: str, units: ColumnElement[bool]) -> Select[str, str, str]:
     is_held = exists().where(
         Assignment.unit == Unit.code, Assignment.role == role, Assignment.ended_on.is_(None)
     )
-    # Unit and role in one text, so that a cursor of another list never fits.
+    # The key combines unit and role in one string, so that cursors from other lists are rejected.
     key = (Unit.code + literal(f" {role}")).label("key")
     return select(Unit.code.label("unit"), literal(role).label("role"), key).where(
         units, Unit.kind.in_(UNIT_KINDS_OF_ROLE[role]), Unit.open, ~is_held

@@ -21,10 +21,11 @@ class CommitmentFulfilled(MembershipFact, subject="unit/{unit}"):
 
 @dataclass(frozen=True)
 class CommitmentReopened(MembershipFact, subject="unit/{unit}"):
-    """A commitment is open again: the fact that fulfilled it was undone, or ended on `reopened_on`.
+    """A fulfilled commitment is open again.
 
-    This event cancels one `commitment_fulfilled`. A commitment is fulfilled on a day if it has more
-    fulfilments than reopenings until then. A yearly commitment counts only that year's events.
+    The fact that fulfilled it was undone, or ended on `reopened_on`. This event cancels one
+    `commitment_fulfilled`. A commitment is fulfilled on a day if it has more fulfilments than
+    reopenings up to that day. A yearly commitment counts only that year's events.
     """
 
     unit: UnitCode

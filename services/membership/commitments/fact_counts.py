@@ -1,4 +1,7 @@
-"""Counts what happens in units. Facts fulfil commitments, and show that a unit is active."""
+"""Counts facts: things that happen in a unit, such as conversations.
+
+Facts fulfil commitments and show that a unit is active.
+"""
 
 from collections import Counter
 from collections.abc import Collection, Iterable, Iterator, Sequence
@@ -17,7 +20,7 @@ from services.membership.assignments.models import Assignment
 from services.membership.commitments.models import FactChange, FactCount
 
 Fact = tuple[str, str, date]
-"""The unit, what happened, and the day."""
+"""A tuple of unit code, fact name and day."""
 
 SIGNS_OF_LIFE = ("conversation", "activity", "course")
 
@@ -33,26 +36,29 @@ ROLES_OF_FACT = {
         "local",
     ),
 }
-"""Facts that hold while a member has one of these roles. They are read from the assignments."""
+"""Facts that are true while a member holds one of these roles.
+
+They are read from the assignments.
+"""
 
 DIVIDED_GOALS = ("members_recruited", "members_total", "conversations")
-"""The goals of which a district has a target only if it was given one."""
+"""Goals for which a district has no target until one is assigned to it."""
 
 
 EVER = date.max.year
-"""The year by whose end every fact has happened."""
+"""A sentinel year that stands for all time."""
 
 FACTS_LOCK = 20191109
 
 
 def count_facts(session: Session, facts: Iterable[Fact], change: int = 1) -> None:
-    """Count each fact. To take facts back, count them with a `change` of -1."""
+    """Increment the count of each fact. Pass `change=-1` to undo facts."""
     counts = Counter(facts)
     rows = [
         {"unit": unit, "fact": fact, "day": day, "count": count * change}
         for (unit, fact, day), count in counts.items()
     ]
-    # Two batches that change the same units would wait for each other.
+    # Without this lock, two batches that change the same units could deadlock.
     advisory_lock(session, FACTS_LOCK)
     changed = _without_repeats(session, set(counts)) if counts and change > 0 else counts
     increment_all(session, FactCount, rows, "count")
@@ -60,7 +66,7 @@ def count_facts(session: Session, facts: Iterable[Fact], change: int = 1) -> Non
 
 
 def _without_repeats(session: Session, facts: set[Fact]) -> set[Fact]:
-    """Leave out the latest day's facts that already count, since they fulfil nothing new."""
+    """Drop facts already counted on the batch's latest day, as they fulfil nothing new."""
     query = select(FactCount.unit, FactCount.fact, FactCount.day).where(
         FactCount.unit.in_({unit for unit, _, _ in facts}),
         FactCount.fact.in_({fact for _, fact, _ in facts}),
@@ -71,22 +77,26 @@ def _without_repeats(session: Session, facts: set[Fact]) -> set[Fact]:
 
 
 def note_changes(session: Session, changes: Collection[tuple[str, int]]) -> None:
-    """Have the commitments of these units and years published; EVER for those that are not yearly.
+    """Queue the commitments of these (unit, year) pairs for publication.
 
-    The rows stay locked until the commit, so that the job reads what this transaction writes.
+    Use EVER as the year for commitments that are not yearly. The rows stay locked until the commit,
+    so that the job sees this transaction's writes.
     """
     rows = [{"unit": unit, "year": year} for unit, year in changes]
     upsert_all(session, FactChange, rows, "year")
 
 
 def held_facts(fact: str, events: Iterable[Event]) -> Iterator[Fact]:
-    """`fact` is what a unit held or attended."""
+    """Yield one `fact` per event, with the event's unit and `held_on` day."""
     for event in events:
         yield event.data["unit"], fact, event.data["held_on"]
 
 
 def activity_facts(events: Iterable[Event]) -> Iterator[Fact]:
-    """An activity whose attendance was corrected counts again. It is never undone."""
+    """Yield the facts for activities that were held.
+
+    An activity is counted again when its attendance is corrected, and is never subtracted.
+    """
     for event in events:
         unit, day = event.data["unit"], event.data["held_on"]
         yield unit, "activity", day
@@ -108,9 +118,10 @@ def breakdown_facts(events: Iterable[Event]) -> Iterator[Fact]:
 
 
 def target_facts(session: Session, events: Iterable[Event]) -> Iterator[Fact]:
-    """A district with a target shows that the party has broken down the goals of that year.
+    """Yield a `district_target` fact for the party when a district has a target.
 
-    So do events from before `target_broken_down` was published.
+    A district's target shows that the party has broken down that year's goals. This also covers
+    events from before `target_broken_down` existed.
     """
     districts = set(session.scalars(select(Unit.code).where(Unit.kind == "district")))
     for event in events:
@@ -123,7 +134,10 @@ def target_facts(session: Session, events: Iterable[Event]) -> Iterator[Fact]:
 def fulfilled_by_facts(
     session: Session, units: Sequence[str], year: int
 ) -> Iterator[tuple[str, str, date]]:
-    """The unit, key and first day of each commitment that facts fulfil at the end of the year."""
+    """Yield (unit, key, first day) for each commitment that counted facts fulfil.
+
+    The result describes the state at the end of `year`.
+    """
     first, last = date(year, 1, 1), date(year, 12, 31)
     days = []
     for kind in CATALOGUE.values():
@@ -141,14 +155,14 @@ def fulfilled_by_facts(
 
 
 def last_end(session: Session, unit: str, key: str) -> date | None:
-    """The last day on which a member's role that fulfils the commitment ended."""
+    """Return the latest end date of the unit's assignments that fulfil the commitment."""
     roles = ROLES_OF_FACT.get(CATALOGUE[key].fact or "", ())
     query = select(func.max(Assignment.ended_on))
     return session.scalar(query.where(Assignment.unit == unit, Assignment.role.in_(roles)))
 
 
 def last_day(fact: str, since: date) -> ScalarSelect[date]:
-    """The last day after `since` on which something happened in the `Unit` of the outer query."""
+    """Build a subquery for the fact's latest day after `since`, correlated with `Unit`."""
     query = select(func.max(FactCount.day)).where(
         FactCount.unit == Unit.code,
         FactCount.fact == fact,
@@ -159,7 +173,7 @@ def last_day(fact: str, since: date) -> ScalarSelect[date]:
 
 
 def _within_year(day: date, year: int) -> date:
-    """The day, or the nearest one in the year: goals can be set before it, or after."""
+    """Clamp the day to the year, because goals can be set before or after their year."""
     return min(max(day, date(year, 1, 1)), date(year, 12, 31))
 
 

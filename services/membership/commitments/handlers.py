@@ -6,7 +6,10 @@ from services.membership.commitments import fact_counts, schemas
 
 
 class CommitmentHandlers(Service):
-    """Counts the facts that fulfil commitments. `JourneyHandlers` counts completed courses."""
+    """Counts the facts that fulfil commitments.
+
+    Completed courses are counted by `JourneyHandlers` instead.
+    """
 
     @subscribe("campaign.conversation_logged.v1", schemas.HeldData)
     def count_conversations(self, session: Session, events: list[Event]) -> None:

@@ -6,7 +6,7 @@ from services.membership.commitments.publication import has_changes, publish_com
 class CommitmentJob(Service):
     @job(1)
     def publish_commitments(self) -> bool:
-        """Publish the commitments that facts fulfil, or no longer fulfil."""
+        """Publish events for commitments that were automatically fulfilled or reopened."""
         with self.database.read_only() as session:
             if not has_changes(session):
                 return False

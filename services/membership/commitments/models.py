@@ -10,7 +10,7 @@ NOT_YEARLY = 0
 
 
 class Commitment(Base):
-    """A commitment that a unit said it fulfilled, in a `year` if it is a yearly one."""
+    """A fulfilment that a unit recorded itself. Only yearly commitments use `year`."""
 
     __tablename__ = "commitment"
 
@@ -21,9 +21,10 @@ class Commitment(Base):
 
 
 class FactCount(Base):
-    """How often something happened in a unit on a day, such as a conversation.
+    """The number of times a fact, such as a conversation, occurred in a unit on a day.
 
-    Facts arrive in any order, so a count is negative while only the correction has arrived.
+    Events arrive in any order, so the count is negative if a correction arrives before the
+    original.
     """
 
     __tablename__ = "fact_count"
@@ -35,7 +36,7 @@ class FactCount(Base):
 
 
 class FactChange(Base):
-    """Facts of a unit and year have changed since its commitments were published."""
+    """Marks a unit and year whose facts changed after its commitments were published."""
 
     __tablename__ = "fact_change"
 
@@ -44,7 +45,7 @@ class FactChange(Base):
 
 
 class PublishedCommitment(Base):
-    """A commitment that facts fulfil, as it was last published."""
+    """The last published state of an automatically fulfilled commitment."""
 
     __tablename__ = "published_commitment"
 

@@ -1,4 +1,4 @@
-"""Publishes the commitments that facts fulfil, and those that they no longer fulfil."""
+"""Publishes events when counted facts fulfil or reopen a commitment."""
 
 from collections.abc import Sequence
 from datetime import date
@@ -22,13 +22,14 @@ def has_changes(session: Session) -> bool:
 
 
 def publish_commitments(session: Session) -> bool:
-    """Publish what has changed in some units; returns whether there was anything to do."""
+    """Publish one batch of commitment changes. Returns False if there were none."""
     advisory_lock(session, PUBLICATION_LOCK)
     changed = (FactChange.unit, FactChange.year)
     oldest = session.execute(select(*changed).order_by(*changed).limit(MAX_CHANGES)).all()
     if not oldest:
         return False
-    # Waits for the transactions that change these units, so what they write is read below.
+    # This delete waits for transactions that change these units, so the reads below see their
+    # writes.
     session.execute(delete(FactChange).where(tuple_(*changed).in_([tuple(row) for row in oldest])))
     for year in sorted({row.year for row in oldest}):
         _publish_year(session, [row.unit for row in oldest if row.year == year], year)
@@ -62,7 +63,11 @@ def _publish_year(session: Session, units: Sequence[str], year: int) -> None:
 
 
 def _reopened_on(session: Session, before: PublishedCommitment, day: date | None) -> date:
-    """The day when a role ended. A fact that was undone, or is older than known, never counted."""
+    """Return the day on which the commitment counts as reopened.
+
+    That is the day the role ended. If the fact was undone or an earlier one has arrived, it is the
+    published fulfilment day, which cancels that fulfilment entirely.
+    """
     if day is not None and day < before.fulfilled_on:
         return before.fulfilled_on
     return max(before.fulfilled_on, last_end(session, before.unit, before.key) or date.min)

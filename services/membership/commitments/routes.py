@@ -10,7 +10,7 @@ from services.membership.units.use_cases import get_unit
 class CommitmentRoutes(MembershipRoutesBase):
     @route("GET", "/commitments", "membership:read")
     def list_commitments(self, query: schemas.CommitmentsQuery) -> Page[schemas.CommitmentResponse]:
-        """List the commitments of a unit and those one level below, with their progress."""
+        """List the commitments of a unit and its child units, with their progress."""
         year = query.year or clock.today().year
         with self.read_only_in(query.unit) as (session, tree):
             return Page(use_cases.list_commitments(session, tree, query, year), None)

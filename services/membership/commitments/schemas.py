@@ -11,7 +11,7 @@ from infra.validation.query_strings import UnitQuery
 
 @dataclass(frozen=True, kw_only=True)
 class CommitmentsQuery(UnitQuery):
-    """`year` is the present one if left out."""
+    """`year` defaults to the current year."""
 
     year: Annotated[int | None, QueryCount(2000, 2100, load_default=None)]
     reform: Annotated[str | None, Word(*REFORMS, load_default=None)]
@@ -19,11 +19,12 @@ class CommitmentsQuery(UnitQuery):
 
 @dataclass(frozen=True, kw_only=True)
 class CommitmentResponse:
-    """A commitment, and the progress of a unit and of its `children`, one level below.
+    """A commitment, with the progress of a unit and its child units.
 
-    Each text is in English, and in Swedish with `_sv`. `fulfilled_by` describes what fulfils the
-    commitment by itself; if it is null, somebody must record the fulfilment. `own` says whether the
-    unit itself has the commitment. `children` counts the open units that have it.
+    Texts are in English, and fields ending in `_sv` are in Swedish. `fulfilled_by` describes what
+    fulfils the commitment automatically. If it is null, the fulfilment must be recorded manually.
+    `own` says whether the commitment applies to the unit itself. `children` counts the open child
+    units that it applies to.
     """
 
     key: Annotated[str, Text()]

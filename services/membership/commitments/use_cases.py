@@ -24,7 +24,10 @@ from services.membership.commitments.schemas import CommitmentResponse, Commitme
 
 
 def fulfil_commitment(session: Session, tree: Tree, unit: str, key: str, day: date) -> Commitment:
-    """Record that a unit fulfilled a commitment: once, or once a year."""
+    """Record that a unit fulfilled a commitment.
+
+    A commitment is fulfilled only once, or once per year if it is yearly.
+    """
     kind = get_commitment_kind(key)
     year = day.year if kind.yearly else NOT_YEARLY
     if session.get(Commitment, (unit, key, year)) is None:
@@ -43,9 +46,9 @@ def fulfil_commitment(session: Session, tree: Tree, unit: str, key: str, day: da
 def list_commitments(
     session: Session, tree: Tree, query: CommitmentsQuery, year: int
 ) -> list[CommitmentResponse]:
-    """The commitments of a unit, and of the units one level below, with their progress.
+    """Return the commitments of a unit and its child units, with their progress.
 
-    A commitment that is not yearly counts as fulfilled in every year from then on.
+    Once fulfilled, a commitment that is not yearly stays fulfilled in all later years.
     """
     unit = tree.check_known(query.unit)
     below = [node for code in tree.children(unit.code) if (node := tree.get(code)) and node.open]
@@ -73,7 +76,7 @@ def list_commitments(
 def _fulfilled_days(
     session: Session, units: Sequence[str], year: int
 ) -> dict[str, dict[str, date]]:
-    """By key and unit, the first day of each commitment fulfilled at the end of the year."""
+    """Return the first day of fulfilment by key and unit, as of the end of the year."""
     query = select(Commitment).where(
         Commitment.unit.in_(units),
         Commitment.year.in_((year, NOT_YEARLY)),

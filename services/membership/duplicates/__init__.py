@@ -1,1 +1,1 @@
-"""Members who may be the same person, and merging them."""
+"""Finds and merges members who may be the same person."""

@@ -45,7 +45,10 @@ ERASED_VALUES: Mapping[str, object] = {
     "prospect_id": None,
     "paid_until": None,
 }
-"""A merged member's values. The digest stays, so that a replay of the join is recognised."""
+"""The values that overwrite a merged member's columns.
+
+The digest is not erased, so that a replayed join request is still recognised.
+"""
 
 REASSIGN_FUNCTIONS: tuple[Callable[[Session, UUID, UUID], None], ...] = (
     reassign_prospect,
@@ -54,7 +57,7 @@ REASSIGN_FUNCTIONS: tuple[Callable[[Session, UUID, UUID], None], ...] = (
     reassign_consents,
     merge_journeys,
 )
-"""Each moves what one feature stores about the first member to the second."""
+"""Each function moves one feature's rows from the merged member to the target."""
 
 
 def merge_members(
@@ -66,13 +69,14 @@ def merge_members(
     *,
     add_personal: bool = True,
 ) -> tuple[Member, bool]:
-    """Merge a member into the one who remains; returns the merged member, and whether it is new.
+    """Merge a member into the target member `into_id`.
 
-    With `add_personal`, the one who remains gets the personal data that only the other has.
-    Raises Duplicate if their details together match a third member.
+    Returns the merged member, and False if the merge was already done. With `add_personal`, the
+    target's missing personal data is filled in from the merged member. Raises Duplicate if the
+    combined details match a third member.
     """
     lock_identities(session)
-    # Locked in one order, so that two merges never wait for each other.
+    # Lock in id order, so that two merges cannot deadlock.
     query = select(Member).where(Member.id.in_((member_id, into_id))).order_by(Member.id)
     members = {member.id: member for member in session.scalars(for_update(session, query))}
     member, target = members.get(member_id), members.get(into_id)
@@ -124,7 +128,8 @@ def _move_details(
     if add_personal:
         for name, value in vault.decrypt(member.personal).items():
             personal[name] = combine(personal.get(name), value)
-    # The identifying ones stay, so that an old file does not bring the duplicate back.
+    # The identifying blind indexes stay, so that importing an old file does not recreate the
+    # duplicate.
     erase_identity_indexes(session, member.id, LIKELY_INDEXES)
     erase_name(session, member.id)
     update_identity_indexes(session, vault, target.id, personal, apart_from=member.id)
@@ -136,7 +141,7 @@ def _move_details(
 
 
 def merged_values(target: Mapping[str, Any], member: Mapping[str, Any]) -> dict[str, Any]:
-    """The target's values after the merge, combined from both members, without personal data."""
+    """Combine both members' non-personal values into the target's values after a merge."""
     values = {name: combine(target[name], member[name]) for name in MOVED_FIELDS}
     paid_days = [day for day in (target["paid_until"], member["paid_until"]) if day is not None]
     values["paid_until"] = max(paid_days, default=None)
@@ -145,7 +150,7 @@ def merged_values(target: Mapping[str, Any], member: Mapping[str, Any]) -> dict[
 
 
 def combine(value: Any, other: Any) -> Any:
-    """The first value unless it is None; of two lists, the words of both."""
+    """Return the union of two lists, or else the first value that is not None."""
     if isinstance(value, list) and isinstance(other, list):
         return value + [word for word in other if word not in value]
     return other if value is None else value

@@ -23,11 +23,14 @@ REFERENCES = {
     "mentors": Mentorship.mentor_id,
     "mentees": Mentorship.mentee_id,
 }
-"""The references that move from the merged member to the target, by name."""
+"""The foreign keys that a merge moves from the merged member to the target."""
 
 
 class MergeDetails(Base):
-    """The merge of the member `id`. `details` is encrypted, and has personal data of both."""
+    """A snapshot taken before the member `id` was merged.
+
+    `details` is encrypted and contains both members' personal data.
+    """
 
     __tablename__ = "merge_details"
 
@@ -64,7 +67,7 @@ def delete_old_details(session: Session) -> None:
 
 
 def export_details(session: Session, vault: Vault, member_id: UUID) -> list[Mapping[str, object]]:
-    """The merged member's earlier data, without the target's."""
+    """Export the merged member's data from before the merge, without the target's data."""
     merge = session.get(MergeDetails, member_id)
     if merge is None:
         return []

@@ -15,13 +15,17 @@ from services.membership.personal_data.identity_indexes import LIKELY_INDEXES, N
 INDEX_OF_REASON = dict(zip(REASONS, NUMBER_INDEXES + LIKELY_INDEXES, strict=True))
 
 MAX_SHARING = 10
-"""If more members share a value, such as an office's number, it says nothing about two of them."""
+"""A value shared by more members than this does not indicate a duplicate.
+
+An office phone number is an example.
+"""
 
 
 def list_duplicates(session: Session, tree: Tree, query: UnitPageQuery) -> Page[Row[Any]]:
-    """Probable duplicates among the present and former members of a unit and all below it.
+    """Return probable duplicate members in a unit and its descendants.
 
-    A row has `first`, `second`, and for each of REASONS whether they have it in common.
+    Former members are included. Each row has `first`, `second`, and a column for each of REASONS
+    that says whether that detail matches.
     """
     pairs = union_all(*(_pairs(reason, tree, query.unit) for reason in REASONS)).subquery()
     key = (pairs.c.first, pairs.c.second)
@@ -34,7 +38,7 @@ def list_duplicates(session: Session, tree: Tree, query: UnitPageQuery) -> Page[
 
 
 def _pairs(reason: str, tree: Tree, unit: str) -> Select[UUID, UUID, str]:
-    """The pairs of members with the same blind index of that kind."""
+    """Select pairs of members that share the blind index for `reason`."""
     first, second = aliased(Member), aliased(Member)
     name = INDEX_OF_REASON[reason]
     index = getattr(Member, name)
@@ -56,7 +60,7 @@ def _pairs(reason: str, tree: Tree, unit: str) -> Select[UUID, UUID, str]:
 
 
 def merged_ids_of(session: Session, member_id: UUID) -> list[UUID]:
-    """The member's own id first, then those of members merged into it, directly or not."""
+    """Return the member's id, then all ids merged into it directly or indirectly."""
     known = select(Member.id).where(Member.id == member_id).cte("known", recursive=True)
     merged = select(Member.id).join(known, Member.merged_into == known.c.id)
     ids = session.scalars(select(known.union(merged).c.id)).all()

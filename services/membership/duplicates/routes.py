@@ -20,9 +20,10 @@ COMPARING = "Looking for duplicates"
 class DuplicateRoutes(PersonalDataRoutesBase):
     @route("GET", "/duplicates", PERSONAL_SCOPE)
     def list_duplicates(self, query: UnitPageQuery) -> Page[PairResponse]:
-        """List pairs of members of a unit and all below it who may be the same person.
+        """List possible duplicate members in a unit and its descendants.
 
-        That tells what they have in common, so it is in their access logs.
+        The response reveals which details each pair shares, so the request is recorded in the
+        members' access logs.
         """
         with self.transaction_in(query.unit) as (session, tree):
             page = queries.list_duplicates(session, tree, query)
@@ -45,10 +46,10 @@ class DuplicateRoutes(PersonalDataRoutesBase):
 
     @route("POST", "/members/<uuid:member_id>/merge", "membership:write")
     def merge(self, member_id: UUID, body: MergeRequest) -> MemberResponse:
-        """Merge a duplicate into the member who remains; returns the merged member.
+        """Merge a duplicate into a target member, and return the merged duplicate.
 
-        With the scope `membership:personal`, the member who remains also gets the personal data
-        that only the duplicate has.
+        With the scope `membership:personal`, the target's missing personal data is filled in from
+        the duplicate.
         """
         add_personal = PERSONAL_SCOPE in self.caller.scopes
         vault = self.open_vault()
@@ -61,7 +62,7 @@ class DuplicateRoutes(PersonalDataRoutesBase):
 
     @route("POST", "/members/<uuid:member_id>/merge/void", "membership:write")
     def void_merge(self, member_id: UUID, body: VoidRequest) -> MemberResponse:
-        """Void a merge of two different people, within 30 days; returns the merged member."""
+        """Void a mistaken merge within 30 days, and return the restored member."""
         vault = self.open_vault()
         with self.log_refusal("Voiding a merge"), self.database.transaction() as session:
             tree = self.unit_tree(session, lock=True)

@@ -25,6 +25,6 @@ class DifferentRequest:
 
 @dataclass(frozen=True, kw_only=True)
 class MergeRequest:
-    """`into` is the member who remains."""
+    """`into` is the id of the member who remains after the merge."""
 
     into: Annotated[UUID, Id(required=True)]

@@ -1,4 +1,4 @@
-"""Takes back a merge of two members who are different people."""
+"""Undoes a mistaken merge of two different people."""
 
 from collections.abc import Mapping
 from datetime import date
@@ -46,10 +46,10 @@ from services.membership.search.name_index import index_names
 def void_merge(
     session: Session, tree: Tree, vault: Vault, member_id: UUID, must_reach: CheckReach
 ) -> tuple[Member, bool]:
-    """Give a merged member their own details, memberships and assignments again.
+    """Undo a merge, restoring the member's details, memberships and assignments.
 
-    What the other member has been given since stays theirs. Returns the member, and whether they
-    were merged until now.
+    The target keeps anything added after the merge. Returns the member, and False if the member was
+    not merged.
     """
     lock_identities(session)
     into_id = get_row(session, Member, member_id).merged_into
@@ -65,7 +65,7 @@ def void_merge(
         raise Conflict("The merge is older than 30 days. Register the person as a new member.")
     target = members[into_id]
     must_reach(target.unit)
-    target.check_visible()  # The duplicate would show the same person without the protection.
+    target.check_visible()  # Otherwise the duplicate would expose a protected person.
     if target.status not in MERGEABLE_STATUSES:
         raise Conflict("The other member was merged, too. Void that merge first.")
     if member.left_on is None:
@@ -87,12 +87,12 @@ def void_merge(
 
 
 def _correct_assignments(session: Session, tree: Tree, member: Member, target: Member) -> None:
-    """Undo what the merge changed in the assignments that each of them has again."""
+    """Undo the merge's changes to both members' assignments."""
     if target.left_on is not None and member.left_on is None:
-        # They ended when the other member left.
+        # The member's assignments and mentorships were ended because the target left.
         resume_assignments(session, tree, member.id, member.unit, target.left_on)
         resume_mentorships(session, member.id, target.left_on)
-    # The other member may have joined on another day.
+    # The target may have a different join date.
     update_days_since_joined(session, member)
     for each in (member, target):
         mark_first(session, each.id)
@@ -101,7 +101,7 @@ def _correct_assignments(session: Session, tree: Tree, member: Member, target: M
 def _restore_details(
     session: Session, vault: Vault, member: Member, target: Member, details: Mapping[str, Any]
 ) -> None:
-    """Restore both members' details, but for what was changed since."""
+    """Restore both members' details, except values that changed after the merge."""
     before, own = details["target"], details["member"]
     personal = vault.decrypt(target.personal)
     for name, value in own["personal"].items():
@@ -121,7 +121,7 @@ def _restore_details(
 
 
 def _with_types(details: Mapping[str, Any]) -> dict[str, Any]:
-    """The details without personal data, as they were before they were encrypted as JSON."""
+    """Return the non-personal details, with ids and dates parsed from their JSON strings."""
     values = {name: value for name, value in details.items() if name != "personal"}
     values["prospect_id"] = values["prospect_id"] and UUID(values["prospect_id"])
     values["paid_until"] = values["paid_until"] and date.fromisoformat(values["paid_until"])
@@ -131,7 +131,7 @@ def _with_types(details: Mapping[str, Any]) -> dict[str, Any]:
 def _return_references(
     session: Session, member: Member, target: Member, details: Mapping[str, Any]
 ) -> None:
-    """Give back the assignments, mentorships and the prospect that the member had."""
+    """Move the member's assignments, mentorships and prospect back from the target."""
     for name, column in REFERENCES.items():
         ids = [UUID(each) for each in details[name]]
         query = select(column.class_).where(column.class_.id.in_(ids), column == target.id)

@@ -1,1 +1,1 @@
-"""Calls to members whose fee runs out, and what they answered."""
+"""Phone calls to members whose fee is about to expire, and their answers."""

@@ -7,18 +7,19 @@ from sqlalchemy.orm import Mapped, mapped_column
 from infra.database import Base
 
 DAYS_TO_NEXT_CALL = {"will_pay": 14, "later": 7, "no_reply": 2, "wants_to_leave": None}
-"""By answer. A payment takes some days to reach the register.
+"""Days until the next call, by the member's answer.
 
-Nobody calls a member again who wants to leave: the register ends the membership.
+A payment takes a few days to reach the register. No next call is scheduled for a member who wants
+to leave, because the register ends the membership.
 """
 
 ANSWERS = tuple(DAYS_TO_NEXT_CALL)
 
 
 class FeeCall(Base):
-    """The latest call to a member, about the fee that is paid until `paid_until`.
+    """The latest call to a member about the fee that expires on `paid_until`.
 
-    Once the member has paid, the call means nothing any more.
+    The call is ignored once the member has paid again.
     """
 
     __tablename__ = "fee_call"

@@ -16,7 +16,7 @@ class FeeCallRoutes(MembershipRoutesBase):
         response=FeeCallResponse,
     )
     def record_fee_call(self, member_id: UUID, body: FeeCallRequest) -> FeeCall:
-        """Record what a member answered about the fee, instead of an earlier answer."""
+        """Record a member's answer about the fee, replacing any earlier answer."""
         with self.database.transaction() as session:
             member = self.get_reachable(session, Member, member_id, lock=True)
             return record_call(session, member, body)

@@ -16,7 +16,7 @@ from services.membership.personal_data.vault import Vault
 
 
 def record_call(session: Session, member: Member, request: FeeCallRequest) -> FeeCall:
-    """Replace the latest call to a locked member."""
+    """Store a fee call, replacing the previous one. The member must be locked."""
     if member.status != "member" or member.paid_until is None:
         raise Conflict("The person is not a member with a recorded payment, so no fee runs out.")
     check_not_future("called_on", request.called_on)
@@ -32,14 +32,14 @@ def record_call(session: Session, member: Member, request: FeeCallRequest) -> Fe
 
 
 def fee_calls(session: Session, member_ids: Collection[UUID]) -> dict[UUID, FeeCall]:
-    """The latest calls to these members, by member, about the fee that runs out now."""
+    """Return each member's latest call about their current fee period."""
     query = select(FeeCall).join(Member, Member.id == FeeCall.member_id)
     about_fee = FeeCall.member_id.in_(member_ids) & (FeeCall.paid_until == Member.paid_until)
     return {call.member_id: call for call in session.scalars(query.where(about_fee))}
 
 
 def needs_no_call() -> ColumnElement[bool]:
-    """Whether a member was called before today, and is not to be called again yet."""
+    """Build a filter for members called before today whose next call is not yet due."""
     return exists().where(
         FeeCall.member_id == Member.id,
         FeeCall.paid_until == Member.paid_until,

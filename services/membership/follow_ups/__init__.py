@@ -1,1 +1,1 @@
-"""Units that need support, and what was agreed with them."""
+"""Finds units that need support, and records the support agreed with them."""

@@ -10,9 +10,10 @@ from infra.validation.date_checks import check_not_before, check_not_future
 
 
 class FollowUp(Base):
-    """Support that was agreed for a unit, planned `until` a day and open until it ends.
+    """An agreement to support a unit.
 
-    `text` is encrypted. `digest` identifies the request that created it.
+    `until` is the planned end, but the follow-up stays open until `ended_on` is set. `text` is
+    encrypted. `digest` identifies the request that created the row.
     """
 
     __tablename__ = "follow_up"

@@ -15,6 +15,6 @@ def decrypt_follow_up(vault: Vault, follow_up: FollowUp) -> FollowUpResponse:
 
 
 def open_follow_ups(session: Session, units: Collection[str]) -> list[FollowUp]:
-    """The open follow-ups of these units, the first planned end first."""
+    """Return the open follow-ups of these units, ordered by planned end date."""
     query = select(FollowUp).where(FollowUp.unit.in_(units), FollowUp.ended_on.is_(None))
     return list(session.scalars(query.order_by(FollowUp.until, FollowUp.id)))

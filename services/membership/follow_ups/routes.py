@@ -15,7 +15,7 @@ from services.membership.follow_ups.support_needs import list_support_needs
 class FollowUpRoutes(MembershipRoutesBase):
     @route("GET", "/follow-ups", "membership:read")
     def list_needs(self, query: UnitQuery) -> Page[schemas.NeedResponse]:
-        """List the units one level below by their need of support, with open follow-ups."""
+        """List child units in order of their need for support, with their open follow-ups."""
         vault = self.open_vault()
         with self.read_only_in(query.unit) as (session, tree):
             needs = list_support_needs(session, tree, query.unit, clock.today())

@@ -48,10 +48,11 @@ class EndRequest:
 
 @dataclass(frozen=True, kw_only=True)
 class NeedResponse:
-    """How much support a unit needs, with all below it, and its open follow-ups.
+    """The support that a unit and its descendants need, and their open follow-ups.
 
-    `heard_on` is the last day of the past year with a join, a conversation, an activity, a course,
-    a new assignment or a recorded commitment. A unit is `silent` if that is over 90 days ago.
+    `heard_on` is the latest day in the past year with a join, a conversation, an activity, a
+    course, a new assignment or a recorded commitment. A unit is `silent` if that day is more than
+    90 days ago.
     """
 
     unit: Annotated[str, Code()]

@@ -20,16 +20,16 @@ from services.membership.members.models import Member, PastMembership, Transfer
 FOLLOWED_UP_KINDS = ("district", "branch", "association")
 YEAR = timedelta(days=365)
 INACTIVE_AFTER = timedelta(days=90)
-"""A quarter, since a small branch has no join in most months."""
+"""Three months, because a small branch gets no new members in most months."""
 
 NO_DAY = cast(null(), Date)
 
 
 @dataclass
 class UnitActivity:
-    """The activity of a unit and all below it in the past year.
+    """The activity of a unit and its descendants in the past year.
 
-    `active_on` is the last day with a sign of life, such as a join or a conversation.
+    `active_on` is the latest day with any activity, such as a join or a conversation.
     """
 
     members: int = 0
@@ -43,10 +43,10 @@ class UnitActivity:
 
 
 def list_support_needs(session: Session, tree: Tree, unit: str, today: date) -> list[NeedResponse]:
-    """The units one level below `unit`, those with the greatest need of support first.
+    """Return the child units of `unit`, greatest need for support first.
 
-    The need counts vacancies, inactivity and a falling membership. If needs are equal, the
-    one that lost the largest share of its members comes first.
+    The need is a score for vacancies, inactivity and falling membership. In a tie, the unit that
+    lost the largest share of its members comes first.
     """
     tree.check_known(unit)
     children = [node for code in tree.children(unit) if (node := tree.get(code)) and node.open]
@@ -94,7 +94,7 @@ def _activities(
 
 
 def _last_signs_of_life(session: Session, units: Collection[str], since: date) -> Iterable[Any]:
-    """By unit: the last day of each sign of life after `since`, besides joins."""
+    """Return each unit's latest day after `since` for every kind of activity but joins."""
     fulfilled = select(func.max(Commitment.fulfilled_on)).where(
         Commitment.unit == Unit.code, Commitment.fulfilled_on > since
     )
@@ -108,7 +108,7 @@ def _last_signs_of_life(session: Session, units: Collection[str], since: date) -
 
 
 def _member_counts(units: Collection[str], since: date) -> CompoundSelect[Any]:
-    """By unit: the members now, the change since that day, and the last join.
+    """Select each unit's member count, net change after `since`, and latest join date.
 
     No table holds earlier counts, so the change is the sum of joins, leaves and transfers.
     """
@@ -120,7 +120,7 @@ def _member_counts(units: Collection[str], since: date) -> CompoundSelect[Any]:
         query = select(unit, literal(0), sign * func.count(), last_join)
         if unit.class_ is not Member:
             query = query.join_from(unit.class_, Member, Member.id == unit.class_.member_id)
-        # The target of a merge has these joins and leaves already.
+        # Skip merged members, because the merge target already has these joins and leaves.
         return query.where(unit.in_(units), day > since, Member.status != "merged").group_by(unit)
 
     now = select(Member.unit, func.count(), literal(0), NO_DAY)

@@ -13,7 +13,11 @@ from services.membership.personal_data.vault import Vault
 def create_follow_up(
     session: Session, tree: Tree, request: FollowUpRequest, vault: Vault, reaches: Reaches
 ) -> tuple[FollowUp, bool]:
-    """Record a follow-up. If a district does, it has taken charge of a branch."""
+    """Record a follow-up.
+
+    A branch's follow-up counts towards the district's commitments if the caller may act in the
+    district.
+    """
     values = {name: value for name, value in vars(request).items() if name != "id"}
     follow_up = FollowUp(**vars(request), digest=vault.digest("follow_up", values))
     follow_up.text = None if request.text is None else vault.encrypt({"text": request.text})

@@ -7,7 +7,7 @@ from infra.database import Base
 
 
 class HarassmentContacts(Base):
-    """The two members to whom harassment is reported in a unit."""
+    """The two members who receive a unit's harassment reports."""
 
     __tablename__ = "harassment_contacts"
 
@@ -21,10 +21,12 @@ class HarassmentContacts(Base):
 
 
 class HarassmentReport(Base):
-    """A report that only its two members can read, also after others have been named.
+    """A harassment report that only its two original recipients can read.
 
-    `content` is encrypted. `digest` identifies the request, and does not reveal who sent it.
-    A recipient is None once they have rejoined or were erased.
+    Naming new contacts does not change the recipients. A recipient is set to None when that member
+    rejoins or is erased.
+
+    `content` is encrypted. `digest` identifies the request without revealing the sender.
     """
 
     __tablename__ = "harassment_report"

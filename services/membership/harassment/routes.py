@@ -17,13 +17,16 @@ class HarassmentRoutes(PersonalDataRoutesBase):
         response=schemas.ContactsResponse,
     )
     def name_contacts(self, code: str, body: schemas.ContactsRequest) -> HarassmentContacts:
-        """Name the two members to whom harassment is reported; only the party does."""
+        """Name the two members who receive a unit's harassment reports.
+
+        Needs a party-wide token.
+        """
         with self.transaction_in(ROOT) as (session, tree):
             return use_cases.name_contacts(session, tree, code, body.members)
 
     @route("GET", "/harassment-contacts", "membership:read", response=schemas.ContactsResponse)
     def list_contacts(self, query: Paging) -> Page[HarassmentContacts]:
-        """List the units to which harassment can be reported, and who receives the reports."""
+        """List the units that accept harassment reports, with their two contacts."""
         with self.database.read_only() as session:
             return use_cases.list_contacts(session, query)
 
@@ -35,7 +38,7 @@ class HarassmentRoutes(PersonalDataRoutesBase):
         anonymous=True,
     )
     def report_harassment(self, body: schemas.HarassmentReportRequest) -> Created[HarassmentReport]:
-        """Report harassment to the two members whom a unit has for it, and to nobody else."""
+        """Report harassment. Only the unit's two harassment contacts can read the report."""
         vault = self.open_vault()
         with self.database.transaction() as session:
             return Created(*use_cases.report_harassment(session, vault, body))
@@ -44,7 +47,10 @@ class HarassmentRoutes(PersonalDataRoutesBase):
     def read_reports(
         self, query: Paging, headers: RequiredPurpose
     ) -> Page[schemas.HarassmentReportResponse]:
-        """Read the reports to the member whose id is the token's subject."""
+        """Read the harassment reports addressed to the caller.
+
+        The token's subject must be the recipient's member id.
+        """
         vault = self.open_vault()
         with self.open_view(headers.purpose) as view:
             page = use_cases.list_reports(view.session, self.caller.subject, query)

@@ -21,7 +21,7 @@ class ContactsResponse:
 
 @dataclass(frozen=True, kw_only=True)
 class HarassmentReportRequest:
-    """`unit` is the party or a district that has named two people."""
+    """`unit` must be the party or a district, and must have harassment contacts."""
 
     id: Annotated[UUID, NewId()]
     unit: Annotated[str, Code(required=True)]
@@ -30,7 +30,7 @@ class HarassmentReportRequest:
 
 @dataclass(frozen=True, kw_only=True)
 class ReceiptResponse:
-    """`members` are the two who can read the report."""
+    """`members` lists the two members who can read the report."""
 
     id: Annotated[UUID, Id()]
     members: Annotated[list[UUID], fields.List(Id())]

@@ -25,7 +25,7 @@ CONTACT_KINDS = ("party", "district")
 def name_contacts(
     session: Session, tree: Tree, unit: str, members: Collection[UUID]
 ) -> HarassmentContacts:
-    """Replace the two contacts of a unit. Earlier reports stay with the earlier ones."""
+    """Replace a unit's two harassment contacts. Existing reports keep their recipients."""
     check_open_unit(tree, unit, CONTACT_KINDS)
     if not _are_members(session, members):
         raise invalid("members", "Use the ids of two present members.")
@@ -36,7 +36,7 @@ def name_contacts(
 
 
 def list_contacts(session: Session, query: Paging) -> Page[HarassmentContacts]:
-    """The units that accept reports: both of their contacts are present members."""
+    """Return the units that accept reports: both contacts must be current members."""
     present = select(Member.id).where(Member.status == "member")
     statement = select(HarassmentContacts).where(
         present.where(Member.id == HarassmentContacts.first).exists(),
@@ -68,7 +68,10 @@ def report_harassment(
 
 
 def list_reports(session: Session, subject: str, query: Paging) -> Page[HarassmentReport]:
-    """The reports to the present member whose id is `subject`, the latest id first."""
+    """Return the reports addressed to the member `subject`, in descending id order.
+
+    The page is empty unless `subject` is the id of a current member.
+    """
     reader = UUID(subject) if HEX_ID.match(subject) else None
     statement = select(HarassmentReport).where(
         or_(HarassmentReport.first == reader, HarassmentReport.second == reader),
@@ -78,7 +81,7 @@ def list_reports(session: Session, subject: str, query: Paging) -> Page[Harassme
 
 
 def remove_recipient(session: Session, member_id: UUID) -> None:
-    """End a member's role as a contact for good, with their access to earlier reports."""
+    """Permanently remove a member as a harassment contact and as a report recipient."""
     is_contact = or_(HarassmentContacts.first == member_id, HarassmentContacts.second == member_id)
     session.execute(delete(HarassmentContacts).where(is_contact))
     for column in (HarassmentReport.first, HarassmentReport.second):
@@ -86,6 +89,6 @@ def remove_recipient(session: Session, member_id: UUID) -> None:
 
 
 def _are_members(session: Session, ids: Collection[UUID]) -> bool:
-    """Whether all of them are present members."""
+    """Return whether all ids belong to current members."""
     query = select(func.count()).where(Member.id.in_(ids), Member.status == "member")
     return session.scalar(query) == len(ids)

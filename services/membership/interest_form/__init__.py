@@ -1,1 +1,1 @@
-"""People register their interest on the party's public page."""
+"""The public form on which people register their interest in the party."""

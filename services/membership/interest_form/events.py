@@ -9,9 +9,10 @@ from services.membership.members.events import Source
 
 @dataclass(frozen=True)
 class ProspectSignedUp(MembershipFact, subject="prospect/{prospect_id}"):
-    """A person said on the public page that they come to an activity. Nobody has checked it.
+    """A person signed up for an activity on the public page. The sign-up is unverified.
 
-    Of two sign-ups of one prospect to one activity, the later has the greater `signup_id`.
+    If a prospect signs up for the same activity twice, the later sign-up has the greater
+    `signup_id`.
     """
 
     prospect_id: UUID
@@ -30,9 +31,10 @@ class ProspectSignupWithdrawn(MembershipFact, subject="prospect/{prospect_id}"):
 
 @dataclass(frozen=True)
 class ProspectWithdrawn(MembershipFact, subject="prospect/{prospect_id}"):
-    """All requests of a prospect from the public page were withdrawn, or discarded as spam.
+    """All of a prospect's public form requests were withdrawn or discarded as spam.
 
-    The prospect counts no more, and has no sign-ups. `asked_on` is the day of the first ask.
+    The prospect is no longer counted and has no sign-ups. `asked_on` is the day the prospect was
+    first asked to join.
     """
 
     prospect_id: UUID

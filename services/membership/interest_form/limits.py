@@ -1,4 +1,4 @@
-"""Limits of the public form. Neither shows the sender whether the party knows a person."""
+"""Limits for the public form. They never reveal whether the party knows a person."""
 
 from datetime import timedelta
 
@@ -15,13 +15,16 @@ from services.membership.prospects.models import OPEN_STATUSES, Prospect
 
 MAX_DAILY_REQUESTS_PER_UNIT = 200
 MAX_PROSPECTS_PER_NUMBER = 5
-"""In one unit. A family may share a telephone."""
+"""The limit applies per unit. It is above one because a family may share a phone."""
 
 RETRY_SECONDS = 3600
 
 
 def check_unit_limit(session: Session, unit: str) -> None:
-    """Counts requests, not people: otherwise a sender could tell whether a person was new."""
+    """Raise TooManyRequests if the unit has reached its limit for the last 24 hours.
+
+    The limit counts requests, not people, so that it does not reveal whether a person is new.
+    """
     since = clock.now() - timedelta(days=1)
     query = select(func.count()).where(
         InterestKey.sent_at > since, InterestKey.prospect_id == Prospect.id, Prospect.unit == unit
@@ -36,10 +39,11 @@ def check_unit_limit(session: Session, unit: str) -> None:
 def prospect_of_full_number(
     session: Session, vault: Vault, request: InterestRequest
 ) -> Prospect | None:
-    """If the request's number is at its limit, the locked prospect who takes further requests.
+    """Return a prospect to reuse if the request's phone number has reached its limit.
 
-    A refusal would reveal that the number is known, and would let a stranger block its owner.
-    A request without a number is limited by its e-mail address.
+    The prospect is locked. Rejecting the request instead would reveal that the number is known, and
+    would let a stranger block its owner. A request without a phone number is limited by its e-mail
+    address.
     """
     if request.phone is not None:
         is_same = Prospect.phone_mark == vault.index("phone", request.phone)

@@ -8,11 +8,11 @@ from infra.database import Base, Instant
 
 
 class InterestKey(Base):
-    """One request from the public form. `digest` is the hash of the key that withdraws it.
+    """One request from the public form.
 
-    `person_mark` is the blind index of the person's details, to recognise them the next time.
-    A prospect's requests for the same activity share one `signup_id`. The row is deleted with the
-    prospect's personal data.
+    `digest` is the hash of the withdrawal key. `person_mark` is a blind index that recognises the
+    same person in later requests. A prospect's requests for the same activity share one
+    `signup_id`. The row is deleted with the prospect's personal data.
     """
 
     __tablename__ = "interest_key"

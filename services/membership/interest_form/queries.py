@@ -11,13 +11,16 @@ from services.membership.prospects.schemas import Wish
 
 
 def requests_of(session: Session, prospect_ids: Collection[UUID]) -> list[InterestKey]:
-    """The requests of these prospects, the earliest first."""
+    """Return the form requests of these prospects, oldest first."""
     query = select(InterestKey).where(InterestKey.prospect_id.in_(prospect_ids))
     return list(session.scalars(query.order_by(InterestKey.sent_at, InterestKey.digest)))
 
 
 def wishes_of(session: Session, prospect_ids: Collection[UUID]) -> dict[UUID, list[Wish]]:
-    """By prospect, each wish once, with the day when it was last sent; joining first."""
+    """Return each prospect's distinct wishes, with the day each was last sent.
+
+    The wish to join comes first.
+    """
     latest = {
         (each.prospect_id, each.wish, each.activity_id): clock.day_of(each.sent_at)
         for each in requests_of(session, prospect_ids)

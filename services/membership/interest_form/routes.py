@@ -11,9 +11,9 @@ MAX_BODY = 2000
 class InterestRoutes(MembershipRoutesBase):
     @route("POST", "/interest", None, max_body=MAX_BODY)
     def register_interest(self, body: schemas.InterestRequest) -> schemas.InterestResponse:
-        """Ask to be contacted. An officer of the unit calls or writes.
+        """Ask to be contacted by an officer of the unit.
 
-        A unit takes 200 requests in 24 hours, and then answers 429.
+        A unit accepts 200 requests in 24 hours. Further requests get status 429.
         """
         vault = self.open_vault()
         with self.database.transaction() as session:
@@ -32,9 +32,10 @@ class InterestRoutes(MembershipRoutesBase):
     def discard_interest(
         self, prospect_id: UUID, body: schemas.DiscardRequest
     ) -> schemas.InterestResponse:
-        """Discard a prospect's requests from the public page as spam, with their sign-ups.
+        """Discard a prospect's public form requests and sign-ups as spam.
 
-        The prospect is erased and leaves the funnel, unless an officer has registered them too.
+        The prospect is erased and removed from the funnel, unless an officer has also registered
+        them.
         """
         with self.database.transaction() as session:
             prospect = self.get_reachable(session, Prospect, prospect_id, lock=True)

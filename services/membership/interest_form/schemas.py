@@ -10,7 +10,7 @@ from services.membership.prospects.models import WISHES
 
 
 class Key(Text):
-    """A random text that the page makes up."""
+    """A random withdrawal key that the web page generates."""
 
     def __init__(self) -> None:
         super().__init__(22, 100, required=True)
@@ -18,10 +18,10 @@ class Key(Text):
 
 @dataclass(frozen=True, kw_only=True)
 class InterestRequest:
-    """A person who asks to be contacted, and agrees that the party stores these details.
+    """A request to be contacted, with consent for the party to store the details.
 
-    With the `key`, the person withdraws this request. `activity_id` is an activity that the person
-    says they come to, and `conversation_id` the conversation that made them curious.
+    The person can later withdraw the request with `key`. `activity_id` is an activity that they
+    plan to attend. `conversation_id` is the conversation that sparked their interest.
     """
 
     id: Annotated[UUID, NewId()]
@@ -54,4 +54,4 @@ class DiscardRequest:
 
 @dataclass(frozen=True, kw_only=True)
 class InterestResponse:
-    """An empty object: the response is the same for people whom the party knows."""
+    """An empty object, so that the response does not reveal whether the person is known."""

@@ -1,4 +1,7 @@
-"""One person's requests share one prospect. Each key withdraws only its own request."""
+"""Registers and withdraws requests from the public form.
+
+One person's requests share one prospect. Each key withdraws only its own request.
+"""
 
 from uuid import UUID, uuid5
 
@@ -33,18 +36,18 @@ from services.membership.prospects.use_cases import register_prospect
 
 
 def register_interest(session: Session, tree: Tree, request: InterestRequest, vault: Vault) -> None:
-    """Make the person a prospect of the unit. The same request again changes nothing.
+    """Register the person as a prospect of the unit. The call is idempotent.
 
-    A person stays one prospect only with the same name, number and address. With less, a caller
-    could change the details of others.
+    An existing prospect is matched only if name, phone and e-mail are all the same. A looser match
+    would let a caller change another person's details.
     """
     details = (request.unit, fold_name(request.name), request.phone, request.email)
     person_mark = vault.index("interest", "/".join(detail or "" for detail in details))
-    # Two requests at once would not see each other's prospect.
+    # Serialise registrations, because concurrent requests would not see each other's new prospect.
     advisory_lock(session, REGISTRATIONS_LOCK)
     if _is_replay(session, request, person_mark):
         return
-    # Before the person is looked up, so that known and unknown people get the same refusals.
+    # Check before looking up the person, so that known and unknown people get the same errors.
     tree.check_active_on(request.unit, clock.today())
     check_unit_limit(session, request.unit)
     prospect = _same_person(session, person_mark) or prospect_of_full_number(
@@ -93,14 +96,14 @@ def _sign_up(session: Session, request: InterestKey, earlier: list[InterestKey])
 
 
 def _summarise(prospect: Prospect, requests: list[InterestKey]) -> None:
-    """Set what a prospect has from their requests, which come earliest first."""
+    """Update the prospect's fields from their requests, which must be sorted oldest first."""
     prospect.wish = max((each.wish for each in requests), key=WISHES.index, default=None)
     prospect.conversation_id = next(filter(None, (each.conversation_id for each in requests)), None)
     prospect.activity_id = next(filter(None, (each.activity_id for each in requests)), None)
     if not requests:
         return
     consent_at = requests[-1].sent_at
-    # An officer's registration may have a later consent.
+    # An officer may have recorded a more recent consent.
     if prospect.confirmed and prospect.consent_at is not None:
         consent_at = max(consent_at, prospect.consent_at)
     prospect.consent_at = consent_at
@@ -108,7 +111,10 @@ def _summarise(prospect: Prospect, requests: list[InterestKey]) -> None:
 
 
 def _prospect_id(request: InterestRequest) -> UUID:
-    """Nobody can choose it: with the id of a member, a withdrawal would erase that member."""
+    """Derive the prospect's id by hashing, so that the caller cannot choose it.
+
+    Otherwise a caller could send a member's id, and erase that member by withdrawing the request.
+    """
     return uuid5(request.id, request.key)
 
 
@@ -131,11 +137,15 @@ def _prospect(request: InterestRequest) -> ProspectRequest:
 
 
 def withdraw_interest(session: Session, key: str) -> None:
-    """Delete the request with this key. A join has deleted it already."""
+    """Delete the request with this key, if it still exists.
+
+    Requests are deleted when the person joins.
+    """
     request = session.get(InterestKey, digest(key))
     if request is not None:
         prospect = get_row(session, Prospect, request.prospect_id, lock=True)
-        # Read again: another transaction may have deleted it before the lock.
+        # Read again, because another transaction may have deleted the request before we got the
+        # lock.
         requests = requests_of(session, [prospect.id])
         if request in requests:
             _delete_requests(session, prospect, requests, [request])

@@ -1,1 +1,1 @@
-"""A new member's way from joining to a first task."""
+"""Tracks a new member's progress from joining to their first task."""

@@ -12,7 +12,7 @@ STEPS = {"digital_introduction": "introduction", "member_education": "education"
 
 
 class Obligation(NamedTuple):
-    """Training that a member is owed, as an event of training describes it."""
+    """Training that the party owes a member, as published by the training service."""
 
     member_id: UUID
     kind: str
@@ -23,12 +23,15 @@ class Obligation(NamedTuple):
     offered_on: date | None
 
     def order(self) -> tuple[date, str, int]:
-        """Greater for the newer of two obligations of one kind."""
+        """Return a sort key that is greater for newer obligations of the same kind."""
         return self.opened_on, str(self.obligation_id), self.version
 
 
 class Journey(Base):
-    """A new member's steps from joining on; `next_due_on` is the next deadline of owed training."""
+    """A new member's progress since joining.
+
+    `next_due_on` is the next deadline for offering the member training.
+    """
 
     __tablename__ = "journey"
 
@@ -40,7 +43,7 @@ class Journey(Base):
 
 
 class OwedTraining(Base):
-    """The newest obligation of a member and kind."""
+    """A member's newest training obligation of one kind."""
 
     __tablename__ = "journey_owed"
 
@@ -54,7 +57,7 @@ class OwedTraining(Base):
 
 
 class CompletedTraining(Base):
-    """How many courses of a kind a member completed on a day, less those that were voided."""
+    """A member's course completions by kind and day, minus voided completions."""
 
     __tablename__ = "journey_completion"
 

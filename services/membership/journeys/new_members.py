@@ -25,14 +25,14 @@ from services.membership.vocabulary.filters import member_has_words
 
 NEW_MEMBER_MONTHS = 6
 OWED_MONTHS = 12
-"""New members are listed for this long if they are still owed training."""
+"""A new member stays on the list for this many months while training is still owed."""
 
 NO_DUE_DAY = date(9999, 12, 31)
 
 
 def list_new_members(session: Session, tree: Tree, query: WelcomeQuery) -> Page[Newcomer]:
-    """The new members of a unit and all below it, the next deadline first."""
-    # Those without a deadline come last; a cursor cannot hold NULL.
+    """Return the new members of a unit and its descendants, nearest deadline first."""
+    # Members without a deadline sort last. A cursor cannot hold NULL, so use a far-future date.
     order = func.coalesce(Journey.next_due_on, NO_DUE_DAY).label("due_order")
     since = clock.add_months(clock.today(), -NEW_MEMBER_MONTHS)
     owed_since = clock.add_months(clock.today(), -OWED_MONTHS)

@@ -34,7 +34,7 @@ def describe_journey(session: Session, member: Member) -> JourneyResponse:
 
 
 def journey_steps(session: Session, members: Collection[UUID]) -> dict[UUID, Steps]:
-    """The steps of each member; None for a step about which nothing is known."""
+    """Return each member's journey steps. A step without any data is None."""
     owed = owed_training(session, members)
     query = select(Journey).where(Journey.member_id.in_(members))
     journeys = {journey.member_id: journey for journey in session.scalars(query)}
@@ -58,7 +58,7 @@ def owed_training(
 
 
 def first_completions(session: Session, members: Collection[UUID], kind: str) -> dict[UUID, date]:
-    """The first day on which each member completed a course of the kind."""
+    """Return the day on which each member first completed a course of this kind."""
     query = (
         select(CompletedTraining.member_id, func.min(CompletedTraining.completed_on))
         .where(CompletedTraining.member_id.in_(members), CompletedTraining.kind == kind)

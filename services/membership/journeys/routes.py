@@ -24,7 +24,7 @@ class JourneyRoutes(PersonalDataRoutesBase):
 
     @route("GET", "/welcome", "membership:read")
     def list_newcomers(self, query: WelcomeQuery, headers: OptionalPurpose) -> WelcomeResponse:
-        """List what a welcome officer needs: new members by deadline, vacancies, free mentors."""
+        """List new members by deadline, with welcome officer vacancies and free mentors."""
         with self.open_view(headers.purpose, query.scope) as view:
             session = view.session
             tree = self.authorise_unit(session, query.unit)

@@ -38,7 +38,7 @@ class AttendedData(Data):
 
 @dataclass(frozen=True, kw_only=True)
 class Step:
-    """Training that was to be offered by `due_on`."""
+    """One training step. `due_on` is the deadline for offering the training."""
 
     due_on: Annotated[date | None, Day(allow_none=True)]
     offered_on: Annotated[date | None, Day(allow_none=True)]
@@ -63,12 +63,12 @@ class JourneyResponse(Steps):
 
 @dataclass(frozen=True, kw_only=True)
 class WelcomeQuery(UnitPageQuery, WordsQuery, UnionQuery):
-    """Selects new members. The vacancies and the mentors stay the same."""
+    """Filters for new members. They do not affect the vacancies or the mentors."""
 
 
 @dataclass(frozen=True, kw_only=True)
 class Newcomer(Steps):
-    """`due_on` is the next deadline of training that the member is owed."""
+    """A new member. `due_on` is the next deadline for offering them training."""
 
     member_id: Annotated[UUID, Id()]
     unit: Annotated[str, Code()]

@@ -34,9 +34,9 @@ def apply_obligations(session: Session, events: Iterable[Event]) -> None:
 
 
 def apply_completions(session: Session, events: Iterable[Event], change: int = 1) -> None:
-    """Count completions by day, and store each member's first one.
+    """Count course completions by day, and store each member's first completion.
 
-    To take completions back, count them with a `change` of -1. The order does not matter.
+    Pass `change=-1` to undo completions. Events may arrive in any order.
     """
     counts = Counter(
         (event.data["member_id"], event.data["kind"], event.data["completed_on"])
@@ -59,7 +59,10 @@ def apply_completions(session: Session, events: Iterable[Event], change: int = 1
 
 
 def apply_attendance(session: Session, events: Iterable[Event]) -> None:
-    """Campaign accepts any id as a member's, so unknown ones get no journey."""
+    """Record the day on which each member first attended an activity.
+
+    Unknown member ids are skipped, because the campaign service does not validate them.
+    """
     days = [(event.data["member_id"], event.data["held_on"]) for event in events]
     query = select(Member.id).where(Member.id.in_({member for member, _ in days}))
     members = set(session.scalars(query))
@@ -68,7 +71,7 @@ def apply_attendance(session: Session, events: Iterable[Event]) -> None:
 
 
 def store_owed_training(session: Session, obligations: Sequence[Obligation]) -> None:
-    """Store the newest obligation of each member and kind, and when the next one is due."""
+    """Store each member's newest obligation per kind, and update their next deadline."""
     members = {each.member_id for each in obligations}
     _lock_journeys(session, members)
     owed = owed_training(session, members)
@@ -120,13 +123,13 @@ def erase_journey(session: Session, member_id: UUID) -> None:
 
 
 def erase_owed_training(session: Session, member_id: UUID, opened_on: date) -> None:
-    """Erase what was owed because of a join on that day."""
+    """Delete the training obligations opened by the member's join on `opened_on`."""
     of_join = (OwedTraining.member_id == member_id) & (OwedTraining.opened_on == opened_on)
     session.execute(delete(OwedTraining).where(of_join))
 
 
 def merge_journeys(session: Session, from_id: UUID, into_id: UUID) -> None:
-    """Keep the earliest days of the two members, and the training owed since the latest join."""
+    """Merge two journeys, keeping the earliest dates and the newest obligations."""
     owed = owed_training(session, [from_id]).values()
     store_owed_training(session, [each._replace(member_id=into_id) for each in owed])
     names = ("kind", "completed_on", "count")
@@ -149,7 +152,7 @@ def _lock_journeys(session: Session, members: Collection[UUID]) -> None:
 
 
 def _removed_members(session: Session, members: Collection[UUID]) -> set[UUID]:
-    """Those who have been erased or merged, and must not get a journey again."""
+    """Return the ids of erased or merged members, whose journeys must not be recreated."""
     if not members:
         return set()
     removed = Member.status.in_(("erased", "merged"))

@@ -1,4 +1,4 @@
-"""Corrects memberships: a leave that was a mistake, a wrong day, unit, source or reason."""
+"""Voids mistaken leaves, and corrects a membership's dates, unit, source or reason."""
 
 from collections.abc import Sequence
 from datetime import date
@@ -35,16 +35,17 @@ COLUMNS = {
     "left_on": "left_on",
     "reason": "leave_reason",
 }
-"""By field of a correction, the column of the member."""
+"""Maps each field of a correction request to its `Member` column."""
 
 
 def void_leave(
     session: Session, tree: Tree, member: Member, left_on: date, must_reach: CheckReach
 ) -> Refusals:
-    """Let the membership of a locked member go on as if they had not left on that day.
+    """Undo the member's leave on `left_on`. The member must be locked.
 
-    If they have rejoined since, the two memberships become one, and the caller must reach the units
-    of both. Returns what stays ended, and why.
+    If the member has since rejoined, the two memberships are combined, and the caller needs access
+    to the units of both. Returns the reason for each assignment or mentorship that cannot be
+    reopened.
     """
     _check_status(member)
     if member.status == "left":
@@ -52,7 +53,7 @@ def void_leave(
             raise invalid("left_on", "Use the day on which the member last left.")
         member.check_home(tree)
     elif member.previous_left_on != left_on:
-        # The leave has been voided before.
+        # The leave has already been voided.
         return {}
     joined_on = member.joined_on
     with corrected(session, member):
@@ -97,7 +98,7 @@ def _resume(session: Session, tree: Tree, member: Member, left_on: date) -> Refu
 
 
 def _join_memberships(session: Session, member: Member, must_reach: CheckReach) -> None:
-    """Make one of the latest two memberships."""
+    """Combine the member's two latest memberships into one."""
     past = select(PastMembership).where(PastMembership.member_id == member.id)
     earlier, *before = session.scalars(past.order_by(PastMembership.number.desc())).all()
     for unit in (earlier.unit, earlier.left_unit, member.joined_unit):
@@ -187,7 +188,7 @@ def _assignments_since_join(session: Session, member: Member) -> Sequence[Assign
 
 
 def update_days_since_joined(session: Session, member: Member) -> None:
-    """Correct the days of the assignments since the last join, after the joining day changed."""
+    """Recompute `days_since_joined` on assignments after the member's join date changed."""
     for assignment in _assignments_since_join(session, member):
         days = (assignment.started_on - member.joined_on).days
         if days != assignment.days_since_joined:

@@ -11,7 +11,10 @@ LEAVE_REASONS = ("own_request", "unpaid", "death", "exclusion")
 Source = Annotated[str, one_of(SOURCES)]
 LeaveReason = Annotated[str, one_of(LEAVE_REASONS)]
 Revision = Annotated[int, between(1)]
-"""How often what was published before has been voided. Events with a lower one are void."""
+"""The number of times the earlier events have been voided.
+
+Events with a lower revision are void.
+"""
 
 
 @dataclass(frozen=True)
@@ -39,7 +42,7 @@ class MemberJoined(MembershipFact, subject="member/{member_id}"):
 class MemberLeft(MembershipFact, subject="member/{member_id}"):
     """A membership ended.
 
-    `rejoined` marks one that a correction publishes again, although the person has rejoined since.
+    `rejoined` is set when a correction republishes the leave of a person who has since rejoined.
     """
 
     member_id: UUID
@@ -70,10 +73,10 @@ class UndoneTransfer:
 
 @dataclass(frozen=True)
 class MemberMerged(MembershipFact, subject="member/{member_id}"):
-    """A member was a duplicate of `into_id`: subscribers undo one membership of the duplicate.
+    """A duplicate member was merged into `into_id`.
 
-    They undo the join in `unit`, each transfer, and the leave from `left_unit` if there is a
-    `left_on`. There is one event for each membership that the duplicate had.
+    One event is published for each of the duplicate's memberships. Subscribers undo the join in
+    `unit` and each transfer. If `left_on` is set, they also undo the leave from `left_unit`.
     """
 
     member_id: UUID
@@ -91,11 +94,11 @@ class MemberMerged(MembershipFact, subject="member/{member_id}"):
 
 @dataclass(frozen=True)
 class MembershipVoided(MembershipFact, subject="member/{member_id}"):
-    """The earlier events about a membership were wrong. Subscribers undo all of them.
+    """The earlier events about a membership were wrong.
 
-    They undo the join in `unit`, each transfer, and the leave from `left_unit` if there is a
-    `left_on`. There is one event for each membership that the member had. The corrected events
-    follow, with this `revision`.
+    One event is published for each of the member's memberships. Subscribers undo the join in `unit`
+    and each transfer. If `left_on` is set, they also undo the leave from `left_unit`. The corrected
+    events follow, with this `revision`.
     """
 
     member_id: UUID
@@ -113,9 +116,9 @@ class MembershipVoided(MembershipFact, subject="member/{member_id}"):
 
 @dataclass(frozen=True)
 class MergeVoided(MembershipFact, subject="member/{member_id}"):
-    """A member was no duplicate of `into_id`: subscribers undo the merge.
+    """A member was merged into `into_id` by mistake. Subscribers undo the merge.
 
-    The memberships are published again, with this `revision`.
+    The member's memberships are published again, with this `revision`.
     """
 
     member_id: UUID
@@ -125,6 +128,9 @@ class MergeVoided(MembershipFact, subject="member/{member_id}"):
 
 @dataclass(frozen=True)
 class MemberErased(MembershipFact, subject="member/{member_id}"):
-    """A former member was erased: subscribers erase what they store about them, and keep counts."""
+    """A former member was erased.
+
+    Subscribers erase their data about the member, but keep their counts.
+    """
 
     member_id: UUID

@@ -1,4 +1,7 @@
-"""Joins, alone or in a batch. A replay returns the stored member."""
+"""Registers new members, singly or in batches.
+
+A replayed request returns the stored member.
+"""
 
 import time
 from collections.abc import Sequence
@@ -44,20 +47,23 @@ ORIGINAL_FIELDS = frozenset(
     | {"name", "email", "phone", "personal_number", "birth_date", "union"}
     | {"interests", "competences", "affiliations"}
 )
-"""Stored digests include these fields even if they are empty, so this set never changes."""
+"""Fields that the request digest includes even when they are empty.
+
+Do not change this set, or stored digests will no longer match.
+"""
 
 MEMBERS_PER_YIELD = 50
-"""Members that are encrypted before other requests run."""
+"""The number of members to encrypt before yielding to other requests."""
 
 JOINING = "Registering a member"
-"""The purpose in the access log of a member who is registered twice."""
+"""The purpose written to a member's access log on a duplicate registration."""
 
 RECENT_DAYS = 30
-"""How long ago a join may be that a caller without `membership:write` registers."""
+"""How many days a caller without `membership:write` may backdate a join."""
 
 
 class Join(NamedTuple):
-    """A request with the id that the member gets; `digest` identifies the request."""
+    """A join request, with the new member's id and the request's digest."""
 
     id: UUID
     request: MemberRequest
@@ -71,7 +77,10 @@ def join(
     vault: Vault,
     reaches: Reaches = reaches_all,
 ) -> tuple[Member, bool]:
-    """Raises Duplicate if the caller may learn that the person is or was a member."""
+    """Register a member. Returns the member, and False for a replayed request.
+
+    Raises Duplicate if the person is or was a member and the caller is allowed to know that.
+    """
     return join_all(session, tree, [request], vault, reaches)[0].result()
 
 
@@ -82,10 +91,10 @@ def join_all(
     vault: Vault,
     reaches: Reaches = reaches_all,
 ) -> list[Outcome[Member]]:
-    """As `join` for each request, in order.
+    """Register a batch of members in order, with one outcome per request.
 
-    A prospect must be of a unit that the caller reaches. A request without an id is recognised as a
-    replay if it is the same in all fields.
+    The caller needs access to the unit of any referenced prospect. A request without an id counts
+    as a replay if all its fields match an earlier request.
     """
     lock_identities(session)
     words = known_words(session, requests)
@@ -100,7 +109,8 @@ def join_all(
     return create_all(
         joins,
         check=check,
-        # To encrypt all rows of a register that is imported again would take longest.
+        # Skip known members, because encrypting them would be the slowest part of a repeated
+        # import.
         insert=lambda valid: _insert(session, tree, [j for j in valid if j.id not in known], vault),
         stored=lambda ids: known | rows_by_id(session, Member, ids - known.keys()),
         is_replay=lambda member, join: member.digest == join.digest,
@@ -108,7 +118,7 @@ def join_all(
 
 
 def check_recent_join(request: MemberRequest) -> None:
-    """Refuse the history that only callers with `membership:write` register."""
+    """Reject old joins and former members, which need the scope `membership:write`."""
     remedy = "or use a token with the scope `membership:write`."
     if request.left_on is not None:
         raise invalid("left_on", f"Leave out `left_on` and `reason`, {remedy}")
@@ -132,11 +142,11 @@ def _check(tree: Tree, request: MemberRequest) -> None:
 def _assign_ids(
     session: Session, requests: Sequence[MemberRequest], vault: Vault
 ) -> tuple[list[Join], dict[UUID, Member]]:
-    """The joins, and the members who have the derived ids already.
+    """Give each request a member id. Returns the joins, and existing members by derived id.
 
-    Without an id in the request, the member's id derives from all of the request. So a replay gets
-    the same id. Derived from the person alone, it would tell who is registered. A person who was
-    erased since gets a random one.
+    A missing id is derived from the whole request, so that a replay gets the same id. An id derived
+    from the person alone would reveal who is registered. A person who has since been erased gets a
+    random id.
     """
     digests = [_digest(vault, request) for request in requests]
     derived_ids = {
@@ -158,12 +168,18 @@ def _assign_ids(
 
 
 def _identifies_person(request: MemberRequest) -> bool:
-    """Without any of these, two people with one name can have joined on the same day."""
+    """Return whether the request has a field that identifies the person.
+
+    Name and join date are not enough, because two people can share both.
+    """
     return any((request.personal_number, request.member_number, request.email, request.phone))
 
 
 def _digest(vault: Vault, request: MemberRequest) -> bytes:
-    """Covers every field but `id`. Empty later fields are left out, so older digests match."""
+    """Hash every field of the request except `id`.
+
+    Empty fields outside ORIGINAL_FIELDS are skipped, so that older digests still match.
+    """
     values = vars(request) | personal_part(request)
     del values["id"]
     fields = {name: value for name, value in values.items() if value or name in ORIGINAL_FIELDS}
@@ -184,7 +200,7 @@ def _insert(
     names = {join.id: join.request.name for join in joins if join.id in new}
     index_names(session, vault, names)
     mark_joined(session, [member.id for member in created if member.prospect_id])
-    # Former members of another register count in no year of this one.
+    # Former members imported from another register are never counted, so they get no event.
     outbox.append(session, *(_joined(member) for member in created if member.status == "member"))
     return {**refused, **{member.id: member for member in created}}
 
@@ -192,17 +208,17 @@ def _insert(
 def _refuse_known_people(
     session: Session, tree: Tree, members: list[Member]
 ) -> dict[UUID, Problem]:
-    """The problem of each one who is a member, was erased, or is in the list twice.
+    """Return errors by id for existing members, erased people and repeats in the batch.
 
-    A member whose id is taken has none here: its request is a replay, or a conflict.
+    Ids that already exist are skipped, because those requests are replays or conflicts.
     """
     people = [identifying_indexes(member) for member in members]
     matches, erased = Matches(session, people), ErasedPeople(session, people)
     ids = [member.id for member in members]
-    taken = set(session.scalars(select(Member.id).where(Member.id.in_(ids))))
+    existing_ids = set(session.scalars(select(Member.id).where(Member.id.in_(ids))))
     refused: dict[UUID, Problem] = {}
     for member, indexes in zip(members, people, strict=True):
-        if member.id in taken:
+        if member.id in existing_ids:
             continue
         if blocking := matches.blocking(tree, member.unit, indexes):
             refused[member.id] = Duplicate(blocking)

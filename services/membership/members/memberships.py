@@ -28,14 +28,18 @@ Undoing = TypeVar("Undoing", MemberMerged, MembershipVoided)
 
 @contextmanager
 def corrected(session: Session, member: Member) -> Iterator[None]:
-    """Void the memberships of a locked member, and publish them as the block leaves them."""
+    """Publish void events before the block, and the corrected memberships after it.
+
+    The member must be locked.
+    """
     member.revision = (member.revision or 0) + 1
     member.record_caller()
     published = _present_memberships(session, member)
     outbox.append(session, *published)
     yield
     session.flush()
-    # Of a former member of another register, this is the first that subscribers learn.
+    # An imported former member was never published, so this is the first event that subscribers
+    # get.
     registered_locally = not published and is_caller_local()
     publish_memberships(session, _present_memberships(session, member), registered_locally)
 
@@ -52,7 +56,7 @@ def publish_memberships(
 def published_memberships(
     session: Session, member: Member, event_cls: type[Undoing], **values: object
 ) -> list[Undoing]:
-    """An event that undoes each membership of the member, the earliest first."""
+    """Build an undo event for each of the member's published memberships, oldest first."""
     query = select(Transfer).where(Transfer.member_id == member.id).order_by(Transfer.id)
     transfers = list(session.scalars(query))
     previous_left_on = None
@@ -91,7 +95,7 @@ def _present_memberships(session: Session, member: Member) -> list[MembershipVoi
 
 
 def _memberships(session: Session, member: Member) -> list[PastMembership]:
-    """All memberships in order; the last one, in the member's own row, may have no end."""
+    """Return all of the member's memberships, oldest first. The last may still be open."""
     query = select(PastMembership).where(PastMembership.member_id == member.id)
     latest = PastMembership(
         unit=member.joined_unit,
@@ -107,13 +111,13 @@ def _memberships(session: Session, member: Member) -> list[PastMembership]:
 def _facts(
     membership: MembershipVoided, registered_locally: bool, *, has_rejoined: bool
 ) -> Iterator[Fact]:
-    """The events that publish a membership."""
+    """Yield the join, transfer and leave events for a membership."""
     member_id, revision = membership.member_id, membership.revision
     yield from_attributes(
         MemberJoined,
         membership,
         rejoined=membership.previous_left_on is not None,
-        # Otherwise, subscribers know it from an earlier event.
+        # If the flag is omitted, subscribers use the value from an earlier event.
         registered_locally=registered_locally or None,
         prospect_id=None,
     )

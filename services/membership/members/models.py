@@ -31,21 +31,22 @@ PERSONAL_FIELDS = (
 
 
 class Member(Base):
-    """A present or former member, with the latest membership.
+    """A current or former member, with their latest membership.
 
-    `joined_unit` is the unit on the day `joined_on`, and `unit` the present one, since `moved_on`.
-    `previous_left_on` is the end of the membership before. `personal` holds the encrypted
-    PERSONAL_FIELDS, and nothing once the member is erased. `digest` identifies the request that
-    created the member. The columns that end with `_mark` are blind indexes.
+    `joined_unit` is the unit they joined on `joined_on`. `unit` is their current unit, and
+    `moved_on` is the day of their latest transfer. `previous_left_on` is the end of the previous
+    membership.
 
-    Only the member's own unit sees a `protected` one's personal data.
+    `personal` holds the encrypted PERSONAL_FIELDS, and is empty once the member is erased. `digest`
+    identifies the request that created the member. Columns ending in `_mark` are blind indexes.
+    Only the member's own unit can see a `protected` member's personal data.
 
-    `registered_by` is the unit of the caller who registered the member, or restored or corrected a
-    membership, if it is only a part of the party. `identified_by` is the same for the caller who
-    set the name, a number or an address.
+    `registered_by` is the unit of the unit-scoped token, if any, that registered the member or
+    restored or corrected a membership. `identified_by` is the same for the token that set the name,
+    a number or an address.
 
-    `revision` says how often the published memberships were voided. Memberships that had ended by
-    `unpublished_until` were imported from another register, and never published.
+    `revision` counts how often the published memberships have been voided. Memberships that ended
+    on or before `unpublished_until` were imported from another register and never published.
     """
 
     __tablename__ = "member"
@@ -83,12 +84,15 @@ class Member(Base):
 
     @classmethod
     def is_visible(cls) -> ColumnElement[bool]:
-        """The condition that the caller may see who the member is."""
+        """Build a filter for members whose identity the caller may see."""
         return or_(~cls.protected, cls.unit == context.current().unit)
 
     @property
     def is_hidden(self) -> bool:
-        """Whether the caller must not learn who the member is. Jobs and commands have none."""
+        """Whether the member's identity is hidden from the caller.
+
+        Always False in jobs and commands, which have no caller.
+        """
         return self.protected and context.current().unit not in (None, self.unit)
 
     def check_visible(self) -> None:
@@ -97,15 +101,15 @@ class Member(Base):
 
     @property
     def reason(self) -> str | None:
-        """The name of `leave_reason` in responses."""
+        """Alias of `leave_reason`, as the field is named in responses."""
         return self.leave_reason
 
     def record_caller(self) -> None:
-        """Store whose caller restores or corrects a membership."""
+        """Set `registered_by` to the caller's unit if the token is unit-scoped."""
         self.registered_by = caller_unit() or self.registered_by
 
     def leave(self, left_on: date, reason: str) -> bool:
-        """Returns False if the member has already left on that day, for that reason."""
+        """End the membership. Returns False if this same leave is already recorded."""
         if self.status != "member":
             if (self.left_on, self.leave_reason) != (left_on, reason):
                 raise Conflict(
@@ -126,7 +130,10 @@ class Member(Base):
         self.unit, self.moved_on = unit, on
 
     def rejoin(self, tree: Tree, unit: str, joined_on: date, source: str) -> None:
-        """Allowed whatever the reason of the leave was: people decide whom to readmit."""
+        """Start a new membership for a former member.
+
+        The reason for leaving is not checked, because readmission is a human decision.
+        """
         if self.status != "left" or self.left_on is None:
             raise Conflict("Only former members can rejoin.")
         check_not_future("joined_on", joined_on)
@@ -138,7 +145,7 @@ class Member(Base):
         self.moved_on = self.left_on = self.leave_reason = self.paid_until = None
 
     def check_home(self, tree: Tree) -> None:
-        """The unit of somebody who becomes a member again must not have closed since."""
+        """Raise Conflict if the unit of a member being restored has since closed."""
         if not tree.check_known(self.unit).open:
             raise Conflict("The member's unit has closed. Reopen the unit first.")
 
@@ -155,7 +162,7 @@ class Member(Base):
 
 
 class PastMembership(Base):
-    """A membership that ended before the one in the member's own row; `number` counts from 1."""
+    """An earlier membership of a member who rejoined. `number` starts at 1."""
 
     __tablename__ = "past_membership"
 
@@ -170,7 +177,7 @@ class PastMembership(Base):
 
 
 class Transfer(Base):
-    """A member's move to another unit; ids give the order of moves on one day."""
+    """A member's move to another unit. Moves on the same day are ordered by id."""
 
     __tablename__ = "transfer"
 

@@ -21,10 +21,10 @@ from services.membership.vocabulary.filters import member_has_words
 def lock_eligible_member(
     session: Session, tree: Tree, member_id: UUID, unit: str, field: str, started_on: date
 ) -> Member:
-    """The member, locked until the commit, if they can start something in the unit on that day.
+    """Lock and return a member who may start a role in the unit on `started_on`.
 
-    Raises Invalid. The text is the same for an unknown member, a former one and one of another
-    unit, so that it reveals nothing.
+    Raises Invalid otherwise. Unknown members, former members and members of other units get the
+    same message, so that it reveals nothing.
     """
     member = session.get(Member, member_id, with_for_update=True)
     if member is None or member.status != "member" or not tree.within(member.unit, unit):
@@ -35,13 +35,13 @@ def lock_eligible_member(
 
 
 def decrypt_member(vault: Vault, member: Member) -> Mapping[str, object]:
-    """The personal data of a member by field; all are None once the member is erased."""
+    """Return a member's personal data by field. All values are None after erasure."""
     personal = vault.decrypt(member.personal)
     return {name: personal.get(name) for name in PERSONAL_FIELDS}
 
 
 def list_members(session: Session, tree: Tree, query: MembersQuery) -> Page[Member]:
-    """The members of a unit and all below it, the latest join first."""
+    """Return the members of a unit and its descendants, latest join first."""
     statement: Select[Member] = select(Member).where(
         is_within(Member.unit, tree, query.unit),
         *matches(Member, query, "status"),
@@ -52,9 +52,9 @@ def list_members(session: Session, tree: Tree, query: MembersQuery) -> Page[Memb
 
 
 def list_lapsing(session: Session, tree: Tree, query: LapsingQuery) -> Page[Member]:
-    """The members whose fee is paid for at most `within` days more, the earliest day first.
+    """Return members whose fee has expired or expires in the next `within` days.
 
-    Members without a recorded payment are left out.
+    The earliest expiry comes first. Members without a recorded payment are left out.
     """
     last_day = clock.today() + timedelta(days=query.within)
     statement = select(Member).where(

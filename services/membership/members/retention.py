@@ -1,4 +1,4 @@
-"""How many of those who joined stayed for a year."""
+"""Measures how many new members stay for at least a year."""
 
 from datetime import date
 from typing import Any
@@ -14,18 +14,19 @@ from services.membership.members.models import Member, PastMembership
 from services.membership.members.schemas import CohortResponse, QuarterResponse, YearResponse
 
 JoinsAndLeaves = dict[tuple[int, int], tuple[int, int]]
-"""By year and month of joining: how many joined, and how many left within their first year."""
+"""Maps the (year, month) of joining to (joins, leaves within the first year)."""
 
 YEAR_IN_DIGITS = 10_000
-"""The difference between a day and the same day a year later, both written as YYYYMMDD."""
+"""Adding this to a date written as the integer YYYYMMDD moves it forward one year."""
 
 
 def retention_by_year(session: Session, tree: Tree, unit: str) -> list[YearResponse]:
-    """Every year since the first join in a unit or below it, the latest first, with its quarters.
+    """Return member retention by year and quarter for a unit and its descendants.
 
-    `left` counts memberships that ended within twelve months. `share` is None if nobody joined. A
-    year is `complete` once twelve months have passed for everybody. A membership counts in the
-    unit where it began. A rejoin begins another membership.
+    The years run from the current one back to the first join. `left` counts memberships that ended
+    within twelve months. `share` is None if there were no joins. A year is `complete` once twelve
+    months have passed for all its members. A membership counts in the unit where it began. A rejoin
+    counts as a new membership.
     """
     counts = _counts(session, tree, unit)
     today = clock.today()
@@ -58,7 +59,7 @@ def _cohort(counts: JoinsAndLeaves, year: int, months: range, today: date) -> Co
 
 
 def _counts(session: Session, tree: Tree, unit: str) -> JoinsAndLeaves:
-    # A merged member was a duplicate, whose memberships do not count.
+    # Merged members are duplicates, so their memberships do not count.
     latest = select(Member.joined_on, Member.left_on).where(
         Member.status != "merged", is_within(Member.joined_unit, tree, unit)
     )

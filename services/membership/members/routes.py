@@ -47,7 +47,7 @@ class MemberRoutes(PersonalDataRoutesBase):
         """Register a person who joins the party."""
         if "membership:write" not in self.caller.scopes:
             if body.personal_number is not None:
-                # A caller who tries numbers would learn who is a member.
+                # Otherwise a caller could probe personal numbers to find out who is a member.
                 self.caller.require(PERSONAL_SCOPE)
             check_recent_join(body)
         vault = self.open_vault()
@@ -70,7 +70,7 @@ class MemberRoutes(PersonalDataRoutesBase):
     def list_members(
         self, query: MembersQuery, headers: OptionalPurpose
     ) -> Page[ShownMemberResponse]:
-        """List the members of a unit and all below it, the latest join first."""
+        """List the members of a unit and its descendants, latest join first."""
         with self.open_view(headers.purpose) as view:
             tree = self.authorise_unit(view.session, query.unit)
             read = partial(queries.list_members, view.session, tree)
@@ -79,7 +79,10 @@ class MemberRoutes(PersonalDataRoutesBase):
 
     @route("GET", "/members/<uuid:member_id>", "membership:read")
     def read_member(self, member_id: UUID, headers: OptionalPurpose) -> ShownMemberResponse:
-        """Read a member; `X-Purpose` and the scope `membership:personal` add personal data."""
+        """Read a member.
+
+        Personal data is included with an `X-Purpose` header and the scope `membership:personal`.
+        """
         with self.open_view(headers.purpose) as view:
             member = self.get_reachable(view.session, Member, member_id)
             return view.show_members([member], "read")[0]
@@ -94,7 +97,7 @@ class MemberRoutes(PersonalDataRoutesBase):
 
     @route("POST", "/members/<uuid:member_id>/leave/void", "membership:write")
     def void_leave(self, member_id: UUID, body: VoidLeaveRequest) -> RestoredMemberResponse:
-        """Void a leave that was a mistake. What ended with the membership goes on."""
+        """Void a mistaken leave, and reopen the assignments and mentorships that it ended."""
         with self.database.transaction() as session:
             tree = self.unit_tree(session, lock=True)
             member = self.get_reachable(session, Member, member_id, lock=True)
@@ -105,7 +108,7 @@ class MemberRoutes(PersonalDataRoutesBase):
 
     @route("POST", "/members/<uuid:member_id>/correct", "membership:write")
     def correct_membership(self, member_id: UUID, body: CorrectionRequest) -> MemberResponse:
-        """Correct how a membership began or ended. The counters move to the right day and unit."""
+        """Correct a membership's start or end. The counters are adjusted to match."""
         with self.database.transaction() as session:
             tree = self.unit_tree(session, lock=True)
             member = self.get_reachable(session, Member, member_id, lock=True)
@@ -124,7 +127,7 @@ class MemberRoutes(PersonalDataRoutesBase):
 
     @route("POST", "/members/<uuid:member_id>/rejoin", "membership:write")
     def rejoin(self, member_id: UUID, body: RejoinRequest) -> MemberResponse:
-        """Start a new membership of a former member."""
+        """Start a new membership for a former member."""
         with self.transaction_in(body.unit) as (session, tree):
             self.get_reachable(session, Member, member_id, lock=True)
             member, _ = rejoin_member(session, tree, member_id, body)
@@ -134,9 +137,10 @@ class MemberRoutes(PersonalDataRoutesBase):
     def change_member(
         self, member_id: UUID, body: MemberPatch, headers: OptionalPurpose
     ) -> MemberResponse:
-        """Correct a member's details; personal data needs its scope and `X-Purpose`.
+        """Correct a member's details.
 
-        With `membership:welcome` alone, callers set interests and competences.
+        Changing personal data needs the scope `membership:personal` and an `X-Purpose` header. A
+        caller with only `membership:welcome` can change interests and competences.
         """
         if provided_fields(body).keys() - LIST_FIELDS:
             self.caller.require("membership:write")
@@ -158,7 +162,7 @@ class MemberRoutes(PersonalDataRoutesBase):
 
     @route("GET", "/lapsing", "membership:read")
     def list_lapsing(self, query: LapsingQuery, headers: OptionalPurpose) -> Page[LapsingResponse]:
-        """List the members of a unit and below whose fee is unpaid, or will be soon."""
+        """List members of a unit and its descendants whose fee has expired or expires soon."""
         with self.open_view(headers.purpose, query.scope) as view:
             tree = self.authorise_unit(view.session, query.unit)
             read = partial(queries.list_lapsing, view.session, tree)
@@ -177,7 +181,10 @@ class MemberRoutes(PersonalDataRoutesBase):
 
     @route("GET", "/retention", "membership:read")
     def show_retention(self, query: UnitQuery) -> RetentionResponse:
-        """Show how many of those who joined a unit or below left within a year, by year."""
+        """Show how many new members left within a year, by year of joining.
+
+        The counts cover the unit and its descendants.
+        """
         with self.read_only_in(query.unit) as (session, tree):
             years = retention_by_year(session, tree, query.unit)
         return RetentionResponse(unit=query.unit, items=years, next=None)

@@ -49,7 +49,7 @@ class UnionResponse:
 
 @dataclass(frozen=True, kw_only=True)
 class MemberRequest:
-    # If left out, it derives from the whole request, or is random: see `joins._assign_ids`.
+    # If omitted, the id is derived from the whole request or is random. See `joins._assign_ids`.
     id: Annotated[UUID | None, Id(load_default=None)]
     unit: Annotated[str, Code(required=True)]
     joined_on: Annotated[date, Day(required=True)]
@@ -69,12 +69,12 @@ class MemberRequest:
         fields.List(Word(*SIDE_ORGANISATIONS), load_default=list, validate=check_distinct),
     ]
     paid_until: Annotated[date | None, Day(load_default=None, allow_none=True)]
-    # The number in another register.
+    # The member's number in another register.
     member_number: Annotated[str | None, Text(high=40, load_default=None, allow_none=True)]
-    # Of a former member, who counts in no year.
+    # Set only when importing a former member, who is not included in any counter.
     left_on: Annotated[date | None, Day(load_default=None, allow_none=True)]
     reason: Annotated[str | None, Word(*LEAVE_REASONS, load_default=None, allow_none=True)]
-    # Somebody with a protected identity, whom only the member's own unit sees.
+    # Marks a protected identity, which only the member's own unit can see.
     protected: Annotated[bool, Flag(load_default=False)]
 
     def __post_init__(self) -> None:
@@ -111,14 +111,14 @@ class LeaveRequest:
 
 @dataclass(frozen=True, kw_only=True)
 class VoidLeaveRequest:
-    """The day on which the member left, as it is in the register."""
+    """`left_on` must match the leave date stored in the register."""
 
     left_on: Annotated[date, Day(required=True)]
 
 
 @dataclass(frozen=True, kw_only=True)
 class EndedResponse:
-    """An assignment or a mentorship that stays ended, and why."""
+    """An assignment or mentorship that could not be reopened, with the reason."""
 
     id: Annotated[UUID, Id()]
     reason: Annotated[str, Text()]
@@ -131,7 +131,7 @@ class RestoredMemberResponse(MemberResponse):
 
 @dataclass(frozen=True, kw_only=True)
 class CorrectionRequest:
-    """The correct values of the latest membership; a field that is left out stays as it is.
+    """Corrected values for the latest membership. Omitted fields stay unchanged.
 
     `unit` is the unit that the member joined.
     """
@@ -166,7 +166,7 @@ class RejoinRequest:
 
 @dataclass(frozen=True, kw_only=True)
 class MemberPatch:
-    """Null removes a value; a field that is left out stays as it is."""
+    """Changes to a member. Null removes a value, and omitted fields stay unchanged."""
 
     name: Annotated[str, Text()] = UNSET
     email: Annotated[str | None, Email(allow_none=True)] = UNSET
@@ -190,9 +190,9 @@ class MemberPatch:
 
 @dataclass(frozen=True, kw_only=True)
 class LapsingQuery(UnitPageQuery, WordsQuery, UnionQuery):
-    """Members whose fee is paid for at most `within` days more.
+    """Selects members whose fee has expired or expires in the next `within` days.
 
-    `to_call` leaves out those who were called before today, until the day to call them again.
+    `to_call` excludes members who were called before today and are not yet due for another call.
     """
 
     within: Annotated[int, QueryCount(0, 366, load_default=30)]

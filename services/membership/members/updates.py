@@ -22,7 +22,7 @@ UPDATABLE_FIELDS = (*LIST_FIELDS, "recruited_by", "paid_until", "protected")
 
 
 def update_member(session: Session, member_id: UUID, changes: MemberPatch, vault: Vault) -> Member:
-    """Set the fields that `changes` provides; None removes a value.
+    """Set the fields provided in `changes`. None removes a value.
 
     Raises Duplicate if the new details match another member.
     """

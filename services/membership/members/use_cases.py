@@ -28,14 +28,14 @@ from services.membership.tasks.consents import erase_consents
 def end_membership(
     session: Session, member_id: UUID, request: schemas.LeaveRequest
 ) -> tuple[Member, bool]:
-    """End a membership, and with it the member's assignments and mentorships.
+    """End a membership, along with the member's assignments and mentorships.
 
-    Returns the member, and whether the membership ended just now.
+    Returns the member, and False if the membership had already ended.
     """
     member = get_row(session, Member, member_id, lock=True)
     left_on, reason = request.left_on, request.reason
     if member.previous_left_on is not None and left_on <= member.previous_left_on:
-        # A late replay about an earlier membership does not end the present one.
+        # A late replay of an earlier leave must not end the current membership.
         is_replay = exists().where(
             PastMembership.member_id == member.id,
             PastMembership.left_on == left_on,
@@ -51,7 +51,10 @@ def end_membership(
 
 
 def end_assignments_and_mentorships(session: Session, member_id: UUID, left_on: date) -> None:
-    """End what is open when a member leaves, marked so that it can go on after a mistake."""
+    """End a leaving member's open assignments and mentorships.
+
+    Sets `ended_by_leave`, so that they can be reopened if the leave is voided.
+    """
     assignments = lock_open_assignments(session, member_id)
     mentorships = lock_open_mentorships(session, member_id)
     end_assignments(session, assignments, left_on)
@@ -64,9 +67,10 @@ def end_assignments_and_mentorships(session: Session, member_id: UUID, left_on: 
 def transfer_member(
     session: Session, tree: Tree, member_id: UUID, request: schemas.TransferRequest
 ) -> tuple[Member, bool]:
-    """Move a member to another unit, and end the assignments in units that it is not below.
+    """Move a member to another unit. A transfer counts as neither a join nor a leave.
 
-    It counts as neither a join nor a leave. Returns the member, and whether the transfer is new.
+    Assignments end unless they are in the new unit or one of its ancestors. Returns the member, and
+    False for a replayed request.
     """
     member = get_row(session, Member, member_id, lock=True)
     unit, on = request.unit, request.on
@@ -88,7 +92,7 @@ def transfer_member(
 def rejoin_member(
     session: Session, tree: Tree, member_id: UUID, request: schemas.RejoinRequest
 ) -> tuple[Member, bool]:
-    """Returns the member, and whether the membership is new."""
+    """Readmit a former member. Returns the member, and False for a replayed request."""
     member = get_row(session, Member, member_id, lock=True)
     if _is_rejoin_replay(session, member, request):
         return member, False
@@ -107,7 +111,8 @@ def rejoin_member(
     )
     member.rejoin(tree, request.unit, request.joined_on, request.source)
     member.record_caller()
-    # They ended with the earlier membership, and were stored in case the leave was a mistake.
+    # Consents and the harassment contact role ended with the earlier membership. They were only
+    # stored in case that leave was voided.
     erase_consents(session, member.id)
     remove_recipient(session, member.id)
     session.add(past)
@@ -125,7 +130,7 @@ def rejoin_member(
 
 
 def personal_part(request: schemas.MemberRequest | schemas.MemberPatch) -> PersonalData:
-    """The provided fields of a request that are encrypted, as JSON."""
+    """Return the personal data fields provided in the request, as JSON values."""
     provided = provided_fields(request)
     personal = cast(
         "PersonalData", {name: provided[name] for name in PERSONAL_FIELDS if name in provided}
@@ -157,7 +162,7 @@ def _is_rejoin_replay(session: Session, member: Member, request: schemas.RejoinR
     requested = (request.unit, request.joined_on, request.source)
     if requested == (member.joined_unit, member.joined_on, member.source):
         return True
-    # The first membership began with a join, not with a rejoin.
+    # Skip the first membership, because it began with a join and not a rejoin.
     earlier = exists().where(
         PastMembership.member_id == member.id,
         PastMembership.number > 1,

@@ -26,9 +26,10 @@ class MentorshipEnded(MembershipFact, subject="mentorship/{mentorship_id}"):
 
 @dataclass(frozen=True)
 class MentorshipVoided(MembershipFact, subject="mentorship/{mentorship_id}"):
-    """A mentorship did not end on `ended_on`: subscribers undo its start and its end.
+    """A mentorship was ended on `ended_on` by mistake.
 
-    It is published again as it is.
+    Subscribers undo its start and its end. The mentorship is then published again in its current
+    state.
     """
 
     mentorship_id: UUID

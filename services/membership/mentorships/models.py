@@ -8,7 +8,7 @@ from services.membership.assignments.models import Term
 
 
 class Mentorship(Term, Replayable):
-    """A member of a unit has a mentor; a mentee has one open mentorship at a time."""
+    """Links a mentee to a mentor. A mentee can have only one open mentorship."""
 
     __tablename__ = "mentorship"
 

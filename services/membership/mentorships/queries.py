@@ -19,7 +19,7 @@ def lock_open_mentorships(session: Session, member_id: UUID) -> Sequence[Mentors
 
 
 def list_mentorships(session: Session, tree: Tree, query: MentorshipsQuery) -> Page[Mentorship]:
-    """The mentorships of a unit and all below it, the latest start first."""
+    """Return the mentorships of a unit and its descendants, latest start first."""
     statement: Select[Mentorship] = select(Mentorship).where(
         is_within(Mentorship.unit, tree, query.unit),
         agrees(Mentorship.ended_on.is_(None), query.open),

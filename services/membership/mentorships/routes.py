@@ -29,5 +29,5 @@ class MentorshipRoutes(MembershipRoutesBase):
 
     @route("GET", "/mentorships", "membership:read", response=schemas.MentorshipResponse)
     def list_mentorships(self, query: schemas.MentorshipsQuery) -> Page[Mentorship]:
-        """List the mentorships of a unit and all below it, the latest start first."""
+        """List the mentorships of a unit and its descendants, latest start first."""
         return self.list_page(queries.list_mentorships, query)

@@ -45,7 +45,7 @@ def start_mentorship(
 def end_mentorship(
     session: Session, mentorship_id: UUID, ended_on: date
 ) -> tuple[Mentorship, bool]:
-    """Returns the mentorship, and whether it ended just now."""
+    """End a mentorship. Returns it, and False if it had already ended."""
     mentorship = get_row(session, Mentorship, mentorship_id, lock=True)
     new = mentorship.end(ended_on)
     if new:
@@ -54,14 +54,17 @@ def end_mentorship(
 
 
 def end_mentorships(session: Session, mentorships: Sequence[Mentorship], on: date) -> None:
-    """End open mentorships; one that starts later ends on the day it starts."""
+    """End open mentorships on the given day, or on their start date if that is later."""
     for mentorship in mentorships:
         mentorship.ended_on = max(on, mentorship.started_on)
     outbox.append(session, *map(_ended, mentorships))
 
 
 def resume_mentorships(session: Session, member_id: UUID, left_on: date) -> dict[UUID, str]:
-    """Open what ended when the member left on that day; returns what stays ended, and why."""
+    """Reopen the mentorships that ended because the member left on `left_on`.
+
+    Returns the reason for each mentorship that cannot be reopened.
+    """
     refusals = {}
     query = select(Mentorship).where(involves(member_id), Mentorship.ended_by_leave == left_on)
     for mentorship in session.scalars(for_update(session, query.order_by(Mentorship.id))).all():
@@ -98,9 +101,10 @@ def erase_mentorships(session: Session, member_id: UUID) -> None:
 
 
 def reassign_mentorships(session: Session, from_id: UUID, into_id: UUID) -> None:
-    """Give one member's mentorships to another.
+    """Move one member's mentorships to another.
 
-    A mentorship between the two ends. So does one that would give the mentee a second mentor.
+    A mentorship is ended if it is between the two members, or would give the mentee a second
+    mentor.
     """
     query = select(Mentorship).where(or_(involves(from_id), involves(into_id)))
     mentorships = session.scalars(for_update(session, query.order_by(Mentorship.id))).all()
@@ -123,14 +127,14 @@ def _check(session: Session, tree: Tree, request: MentorshipRequest) -> None:
     if request.mentor_id == request.mentee_id:
         raise invalid("mentor_id", "Use the id of another member than the mentee.")
     check_open_unit(tree, request.unit)
-    # Locked in order of their ids, so that two transactions never wait for each other.
+    # Lock in id order, so that two transactions cannot deadlock.
     members = select(Member.id).where(Member.id.in_((request.mentor_id, request.mentee_id)))
     session.execute(for_update(session, members.order_by(Member.id)))
     lock_eligible_member(
         session, tree, request.mentee_id, request.unit, "mentee_id", request.started_on
     )
-    # Only present members have open assignments. The text is the same for everybody else, so that
-    # it reveals nothing about members of other units.
+    # Only current members have open assignments. Every other id gets the same error, so that the
+    # error reveals nothing about members of other units.
     is_mentor = exists().where(
         Assignment.member_id == request.mentor_id,
         Assignment.role == "mentor",
@@ -145,7 +149,7 @@ def _check(session: Session, tree: Tree, request: MentorshipRequest) -> None:
 
 
 def _has_mentor(session: Session, mentorship: Mentorship | MentorshipRequest) -> bool:
-    """Whether the mentee has another mentor on the first day of the mentorship, or later."""
+    """Return whether the mentee has another mentor on or after this mentorship's start."""
     others = exists().where(
         Mentorship.id != mentorship.id,
         Mentorship.mentee_id == mentorship.mentee_id,

@@ -1,1 +1,1 @@
-"""The member panel: anonymous answers of randomly drawn members."""
+"""The member panel: an anonymous survey of randomly drawn members."""

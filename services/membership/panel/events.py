@@ -12,10 +12,12 @@ Grade = Annotated[int, between(1, 5)]
 class PanelAnswered(MembershipFact, subject="panel_wave/{wave_id}", anonymous=True):
     """A member answered the panel. The event reveals neither the member nor the day.
 
-    Published when the wave closes, in groups of at least 10 answers to each question. `unit` is the
-    district. It is the party for districts with fewer answers, and for members whom a caller for a
-    part of the party registered. Grades go from 1, not at all, to 5, very much.
-    `rewarding` is a question to those who took part in something local in the last 30 days.
+    Answers are published when the wave closes, in groups of at least 10 per question. `unit` is the
+    member's district. It is the party instead if the district has fewer answers, or if the member
+    was registered with a unit-scoped token.
+
+    Grades range from 1 (not at all) to 5 (very much). `rewarding` is only asked of members who took
+    part in a local activity in the last 30 days.
     """
 
     wave_id: UUID

@@ -20,7 +20,10 @@ QUESTIONS = (
 
 
 class Wave(Replayable):
-    """A survey that is open from `opens_on` to `closes_on`; `sample` limits its invitations."""
+    """One round of the survey, open from `opens_on` to `closes_on`.
+
+    `sample` is the maximum number of invitations.
+    """
 
     __tablename__ = "panel_wave"
 
@@ -39,7 +42,10 @@ class Wave(Replayable):
 
 
 class Drawn(Base):
-    """A member was drawn for a wave, so that nobody is drawn twice. It has no link to a token."""
+    """Records that a member was drawn for a wave, to prevent drawing them twice.
+
+    The row is not linked to an invitation token.
+    """
 
     __tablename__ = "panel_drawn"
 
@@ -48,9 +54,10 @@ class Drawn(Base):
 
 
 class Invitation(Base):
-    """The hash of a token, and the unit where its answer counts. It has no link to a member.
+    """An invitation's token hash and the unit that its answer counts for.
 
-    When the wave closes, all become `used`, so that the table does not show who answered.
+    The row is not linked to a member. Closing the wave marks all invitations `used`, so the table
+    does not reveal who answered.
     """
 
     __tablename__ = "panel_invitation"
@@ -62,10 +69,10 @@ class Invitation(Base):
 
 
 class Tally(Base):
-    """The invitations and the answers of a district in a wave.
+    """A district's invitation count and answers for one wave.
 
-    An answer is a text with one digit for each of QUESTIONS, 0 if it was not asked. The answers
-    are sorted, and removed once they are published.
+    Each answer is a string with one digit per entry in QUESTIONS, where 0 means not asked. Answers
+    are stored sorted and are removed once published.
     """
 
     __tablename__ = "panel_tally"

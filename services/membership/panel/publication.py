@@ -1,4 +1,4 @@
-"""Which answers of a wave are published, and for which unit."""
+"""Decides which of a wave's answers are published, and for which unit."""
 
 from collections.abc import Mapping, Sequence
 from uuid import UUID
@@ -8,16 +8,19 @@ from infra.security.cell_suppression import MIN_PANEL_ANSWERS, Numbers, parts_to
 from services.membership.panel.events import PanelAnswered
 
 LOCAL = "local"
-"""The unit of answers of members whom a caller for a part of the party may have invented."""
+"""Placeholder unit for answers from members that a unit-scoped token could have faked."""
 
 
 def answers_to_publish(wave_id: UUID, answers: Mapping[str, Sequence[str]]) -> list[PanelAnswered]:
-    """An event for each answer. `answers` are by unit, in the form of Tally.answers.
+    """Return one event per answer, applying small-cell suppression.
 
-    Answers of small districts are published for the party, together with those of the next
-    smallest district if they are still few. If few members answered at all, nothing is published.
-    If few were asked whether a conversation was rewarding, their answers to that are left out.
-    Answers of LOCAL are published for the party, and make no group large.
+    `answers` maps units to answers in the format of Tally.answers. Answers from small districts are
+    pooled and published for the party. If the pool is still too small, the next smallest district
+    is added to it.
+
+    Nothing is published if the whole wave has too few answers. `rewarding` is omitted if too few
+    members answered that question. LOCAL answers are published for the party and do not count
+    towards the minimum group size.
     """
     counts = {unit: _count(of_unit) for unit, of_unit in answers.items()}
     asked, rewarding = _count_independent(counts)
@@ -47,7 +50,7 @@ def answers_to_publish(wave_id: UUID, answers: Mapping[str, Sequence[str]]) -> l
 
 
 def _count(answers: Sequence[str]) -> Numbers:
-    """The answers, and those to the second question, which only some members are asked."""
+    """Return the number of answers, and how many include the optional `rewarding` grade."""
     return len(answers), sum(digits[1] != "0" for digits in answers)
 
 

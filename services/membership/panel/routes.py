@@ -25,7 +25,7 @@ class PanelRoutes(MembershipRoutesBase):
 
     @route("GET", "/panel/waves", "membership:read")
     def list_waves(self, query: Paging) -> Page[schemas.WaveResponse]:
-        """List the waves, the latest opening day first."""
+        """List the waves, latest opening day first."""
         with self.read_only_in(ROOT) as (session, _):
             waves = list_waves(session, query)
             return Page(waves_with_counts(session, waves.items), waves.next)
@@ -40,9 +40,10 @@ class PanelRoutes(MembershipRoutesBase):
     def invite(
         self, wave_id: UUID, body: schemas.InvitationsRequest
     ) -> Created[schemas.InvitationsResponse]:
-        """Draw members at random. Only the first response has their tokens.
+        """Invite a random sample of members. Only the first response includes their tokens.
 
-        The tokens answer for the members, so no role and no other scope includes this one.
+        A token lets its holder answer as the member, so no role or other scope grants this route's
+        scope.
         """
         with self.transaction_in(ROOT) as (session, tree):
             draw, tokens = invite_sample(session, tree, wave_id, body)
@@ -61,7 +62,7 @@ class PanelRoutes(MembershipRoutesBase):
 
     @route("POST", "/panel/answers", None, anonymous=True, max_body=2000)
     def answer_panel(self, body: schemas.PanelRequest) -> Created[schemas.PanelTaken]:
-        """Answer the panel with a token from an invitation, once."""
+        """Submit a panel answer with a single-use invitation token."""
         with self.database.transaction() as session:
             use_cases.record_answer(session, body)
         return Created(schemas.PanelTaken(taken=True), new=True)

@@ -1,4 +1,4 @@
-"""Draws the members of a wave, in proportion to the size of each district."""
+"""Draws a wave's random sample of members, in proportion to district size."""
 
 import secrets
 from collections import Counter, defaultdict
@@ -43,10 +43,10 @@ class Draw(Base):
 def invite_sample(
     session: Session, tree: Tree, wave_id: UUID, request: InvitationsRequest
 ) -> tuple[Draw, MemberTokens | None]:
-    """Invite members who were not drawn for the wave before.
+    """Invite a sample of members who have not yet been drawn for the wave.
 
-    Returns the draw, and the members with their tokens, in order of the members' ids. The tokens
-    are not stored, so a replay gets None. A caller who lost them draws others with another seed.
+    Returns the draw and the (member id, token) pairs, sorted by id. Tokens are not stored, so a
+    replay returns None for the pairs. If the tokens are lost, draw other members with a new seed.
     """
     wave = get_row(session, Wave, wave_id, lock=True)
     earlier = session.get(Draw, (wave.id, request.seed))
@@ -63,7 +63,10 @@ def invite_sample(
 
 
 def draw_members(seed: int, size: int, members: MembersByDistrict) -> MembersByDistrict:
-    """`size` of the members, or all if they are fewer; the same for the same seed and members."""
+    """Draw `size` members, or all of them if there are fewer.
+
+    The result is deterministic for a given seed and set of members.
+    """
     counts = {district: len(ids) for district, ids in members.items()}
     sizes = apportion(min(size, sum(counts.values())), counts)
     key = str(seed).encode()
@@ -92,7 +95,8 @@ def _members_to_draw(session: Session, tree: Tree, wave: Wave) -> MembersByDistr
     is_drawn = exists().where(Drawn.wave_id == wave.id, Drawn.member_id == Member.id)
     query = select(Member.id, Member.unit).where(Member.status == "member", ~is_drawn)
     by_district: dict[str, list[UUID]] = defaultdict(list)
-    # The session would convert all rows before it returns the first.
+    # Use the connection directly, because the session would convert all rows before returning the
+    # first.
     for rows in in_chunks(session.connection().execute(query), MEMBERS_PER_PART):
         for member_id, unit in rows:
             district = tree.path(unit)[-2]
@@ -101,7 +105,7 @@ def _members_to_draw(session: Session, tree: Tree, wave: Wave) -> MembersByDistr
 
 
 def _locally_registered(session: Session) -> set[UUID]:
-    """The members whom a caller for a part of the party may have invented."""
+    """Return the ids of members registered with a unit-scoped token, who could be fake."""
     query = select(Member.id).where(Member.status == "member", Member.registered_by.is_not(None))
     return set(session.scalars(query))
 
@@ -111,7 +115,7 @@ def _invite(session: Session, wave: Wave, members: MembersByDistrict) -> MemberT
     invitations = []
     local = _locally_registered(session)
     for district, ids in one_by_one(members.items()):
-        # An answer from a small group could reveal its member, so it counts for the party.
+        # Answers from a small district count for the party, because they could identify a member.
         unit_of_district = district if len(set(ids) - local) >= MIN_PANEL_ANSWERS else ROOT
         for member_id in ids:
             unit = LOCAL if member_id in local else unit_of_district
@@ -119,7 +123,8 @@ def _invite(session: Session, wave: Wave, members: MembersByDistrict) -> MemberT
             tokens.append((member_id, token))
             invitation = Invitation(token=hash_token(token), wave_id=wave.id, unit=unit, used=False)
             invitations.append(invitation)
-    # Both tables are filled in order of their own keys, so that no row's place links the two.
+    # Insert into each table in its own key order, so that row order cannot link a member to a
+    # token.
     tokens.sort()
     for invited in in_chunks(tokens, MEMBERS_PER_PART):
         drawn = [Drawn(wave_id=wave.id, member_id=member_id) for member_id, _ in invited]

@@ -9,13 +9,13 @@ from infra.validation.fields import Count, Day, Flag, Id, NewId, Text
 from infra.validation.schema import ListOf
 
 MAX_DRAW_SIZE = 10_000
-"""Limits one draw, so that other requests do not wait long."""
+"""Caps the size of one draw, so that it does not block other requests for long."""
 
 MAX_SAMPLE = 10_000_000
 
 
 class Grade(Count):
-    """From 1, not at all, to 5, very much."""
+    """A grade from 1 (not at all) to 5 (very much)."""
 
     def __init__(self, **kwargs: Any) -> None:
         super().__init__(1, 5, **kwargs)
@@ -23,7 +23,7 @@ class Grade(Count):
 
 @dataclass(frozen=True, kw_only=True)
 class WaveRequest:
-    """`sample` limits the number of invitations; null invites everybody."""
+    """A new panel wave. `sample` limits the number of invitations, and null means no limit."""
 
     id: Annotated[UUID, NewId()]
     name: Annotated[str, Text(required=True)]
@@ -41,7 +41,7 @@ class WaveResponse(WaveRequest):
 
 @dataclass(frozen=True, kw_only=True)
 class InvitationsRequest:
-    """The same seed draws the same members."""
+    """A request to invite a random sample. The same seed draws the same members."""
 
     seed: Annotated[int, Count(required=True)]
     size: Annotated[int, Count(1, MAX_DRAW_SIZE, required=True)]
@@ -55,7 +55,7 @@ class InvitedResponse:
 
 @dataclass(frozen=True, kw_only=True)
 class InvitationsResponse(InvitationsRequest):
-    """The tokens are in the first response only."""
+    """The result of a draw. Only the first response includes the tokens."""
 
     wave_id: Annotated[UUID, Id()]
     invited: Annotated[int, Count()]
@@ -69,7 +69,7 @@ class CloseRequest:
 
 @dataclass(frozen=True, kw_only=True)
 class PanelRequest:
-    """An answer to the panel, anonymous but for its token."""
+    """An anonymous panel answer, authorised by its invitation token."""
 
     token: Annotated[str, Text(high=100, required=True)]
     participated: Annotated[bool, Flag(required=True)]

@@ -34,23 +34,24 @@ def plan_wave(session: Session, request: WaveRequest) -> tuple[Wave, bool]:
 
 
 def record_answer(session: Session, request: PanelRequest) -> None:
-    """Store an answer. Each token works once, while its wave is open.
+    """Store an answer. A token can be used once, and only while its wave is open.
 
-    Attempts are not limited: nobody guesses a token of 256 bits.
+    Attempts are not rate-limited, because a 256-bit token cannot be guessed.
     """
     invitation = session.get(Invitation, hash_token(request.token), with_for_update=True)
     if invitation is None:
         raise NotFound("There is no such token.")
     wave = session.get_one(Wave, invitation.wave_id)
     if invitation.used or not wave.is_open(clock.today()):
-        # One text for both, so that it does not reveal whether the member has answered.
+        # Use one message for both cases, so that the error does not reveal whether the member has
+        # answered.
         raise Conflict("The token has been used, or its wave is not open.")
     invitation.used = True
     session.get_one(Tally, (wave.id, invitation.unit), with_for_update=True).add(request)
 
 
 def close_wave(session: Session, wave_id: UUID) -> Wave:
-    """Close a wave and publish its answers, once."""
+    """Close a wave and publish its answers. Does nothing if it is already closed."""
     wave = get_row(session, Wave, wave_id, lock=True)
     if wave.closed_on is None:
         _close(session, wave)
@@ -58,9 +59,9 @@ def close_wave(session: Session, wave_id: UUID) -> Wave:
 
 
 def close_finished_wave(session: Session, today: date) -> bool:
-    """Close one wave whose last day was before `today`; returns whether there was one.
+    """Close one wave that ended before `today`, and return whether there was one.
 
-    Several replicas can do this at the same time without waiting for each other.
+    Replicas can run this concurrently without blocking each other.
     """
     finished = select(Wave).where(Wave.closed_on.is_(None), Wave.closes_on < today)
     wave = session.scalars(finished.limit(1).with_for_update(skip_locked=True)).one_or_none()
@@ -70,12 +71,15 @@ def close_finished_wave(session: Session, today: date) -> bool:
 
 
 def hash_token(token: str) -> bytes:
-    """A random token of 256 bits needs no salt."""
+    """Hash the token with SHA-256. A random 256-bit token needs no salt."""
     return sha256(token.encode()).digest()
 
 
 def export_panel(session: Session, _vault: object, member_id: UUID) -> list[Mapping[str, object]]:
-    """The waves that the member was drawn for. Nothing links the member to an answer."""
+    """Return the waves that the member was drawn for.
+
+    Answers are anonymous, so they cannot be exported.
+    """
     query = select(Wave).join(Drawn).where(Drawn.member_id == member_id).order_by(Wave.opens_on)
     return [
         {"panel_wave": wave.name, "opens_on": wave.opens_on.isoformat()}
@@ -89,7 +93,7 @@ def erase_panel(session: Session, member_id: UUID) -> None:
 
 def _close(session: Session, wave: Wave) -> None:
     wave.closed_on = clock.today()
-    # Invitations before tallies: `record_answer` locks them in the same order.
+    # Lock invitations before tallies, as `record_answer` does, to avoid a deadlock.
     session.execute(update(Invitation).where(Invitation.wave_id == wave.id).values(used=True))
     query = select(Tally).where(Tally.wave_id == wave.id).order_by(Tally.unit)
     tallies = session.scalars(for_update(session, query)).all()

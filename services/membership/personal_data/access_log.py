@@ -1,4 +1,4 @@
-"""The access log: who saw whose personal data, when and why. Entries are never changed."""
+"""An append-only log of reads of personal data, with the reader, time and purpose."""
 
 from collections.abc import Collection, Mapping
 from datetime import datetime
@@ -14,11 +14,14 @@ from infra.validation.query_strings import Paging
 from services.membership.personal_data.vault import Vault
 
 ACCESS_KINDS = ("read", "list", "access_log", "export", "patch", "duplicate", "search")
-"""`duplicate`: a refusal revealed to the caller that the person is or was a member."""
+"""`duplicate` means that an error revealed a current or past membership to the caller."""
 
 
 class Access(Base):
-    """`who` is the subject of the caller's token; `what` is one of ACCESS_KINDS."""
+    """An entry in the access log.
+
+    `who` is the subject of the caller's token, and `what` is one of ACCESS_KINDS.
+    """
 
     __tablename__ = "access_log"
 
@@ -40,7 +43,7 @@ def log_access(
 
 
 def accesses_to_member(session: Session, ids: Collection[UUID], query: Paging) -> Page[Access]:
-    """The accesses to a member with these ids, the earliest first."""
+    """Return a page of access log entries for these member ids, oldest first."""
     statement = select(Access).where(Access.member_id.in_(ids))
     return page(session, statement, (Access.id,), query, ascending=True)
 

@@ -1,4 +1,4 @@
-"""Adds blind indexes to members who joined before there were any."""
+"""Backfills blind indexes for members who joined before the indexes were introduced."""
 
 from collections.abc import Iterator, Sequence
 from typing import Any
@@ -24,9 +24,9 @@ def count_without_indexes(session: Session) -> int:
 
 
 def backfill_indexes(database: Database, vault: Vault) -> Iterator[int]:
-    """Index the members who have no index; yields the size of each batch.
+    """Add blind indexes to members who have none, yielding the size of each batch.
 
-    The work can stop at any time and start again.
+    The backfill can safely be interrupted and restarted.
     """
     last_id = UUID(int=0)
     while True:
@@ -53,5 +53,5 @@ def _index_batch(session: Session, vault: Vault, last_id: UUID) -> Sequence[Row[
 
 def _has_no_index() -> ColumnElement[bool]:
     no_index = (getattr(Member, name).is_(None) for name in IDENTIFYING_INDEXES + LIKELY_INDEXES)
-    # Merged and erased members must not have one.
+    # Merged and erased members must not have blind indexes.
     return and_(Member.status.in_(("member", "left")), *no_index)

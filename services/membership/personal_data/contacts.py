@@ -8,7 +8,7 @@ from infra.validation.schema import nested
 
 @dataclass(frozen=True, kw_only=True)
 class ContactResponse:
-    """How to reach a person, and nothing else about them."""
+    """A person's contact details, without any other personal data."""
 
     name: Annotated[str | None, Text(allow_none=True)]
     phone: Annotated[str | None, Text(allow_none=True)]
@@ -16,7 +16,10 @@ class ContactResponse:
 
 
 Contact = Annotated[ContactResponse, nested(ContactResponse)]
-"""In lists, with the header `X-Purpose` and the scope `membership:personal`."""
+"""Contact details in a list item.
+
+They require the `X-Purpose` header and the `membership:personal` scope.
+"""
 
 
 def contact_of(personal: Mapping[str, Any]) -> ContactResponse:

@@ -1,4 +1,4 @@
-"""What remains of erased people, so that an old file does not bring them back."""
+"""Keeps blind indexes of erased people, so that an old import cannot recreate them."""
 
 from collections import defaultdict
 from collections.abc import Sequence
@@ -22,9 +22,10 @@ from services.membership.personal_data.identity_indexes import (
 
 
 class ErasedIndex(Base):
-    """A blind index of an erased person, without the member's id.
+    """A blind index of an erased person, stored without the member id.
 
-    A join on `new_from` or later is a new one. The other columns decide whom the row may refuse.
+    A join dated `new_from` or later is accepted as a new membership. `unit`, `protected` and
+    `identified_by` determine which requests the row can block.
     """
 
     __tablename__ = "erased_index"
@@ -47,7 +48,7 @@ class Erased(Conflict):
 
 
 class ErasedPeople:
-    """The erased ones among some people."""
+    """Looks up which people in a batch have previously been erased."""
 
     def __init__(self, session: Session, people: Sequence[Indexes]) -> None:
         self._rows: dict[bytes | None, list[ErasedIndex]] = defaultdict(list)
@@ -57,7 +58,7 @@ class ErasedPeople:
                 self._rows[row.mark].append(row)
 
     def includes(self, tree: Tree, member: Member, joined_on: date) -> bool:
-        """Whether the person's membership since that day is one that was erased."""
+        """Return whether the person's membership starting on `joined_on` was erased earlier."""
         return any(
             joined_on < row.new_from and blocks(tree, row, member.unit)
             for mark in identifying_indexes(member).values()

@@ -1,4 +1,4 @@
-"""Erases a former member. What was counted stays counted."""
+"""Erases a former member's personal data. Statistics are not affected."""
 
 from collections.abc import Callable
 from uuid import UUID
@@ -38,7 +38,7 @@ ERASE_FUNCTIONS: tuple[Callable[[Session, UUID], None], ...] = (
     erase_panel,
     erase_details,
 )
-"""Each erases what one feature stores about a member. The access log stays."""
+"""Each function erases one feature's data about a member. The access log is kept."""
 
 
 def erase_member(session: Session, member_id: UUID, reaches: Reaches) -> tuple[Member, bool]:
@@ -48,18 +48,20 @@ def erase_member(session: Session, member_id: UUID, reaches: Reaches) -> tuple[M
     stay, for the counts. So do prospects of units that the caller does not reach, and the blind
     indexes that identify the person.
     """
-    # Locked before the merged members are read, since a merge locks both members.
+    # Lock the member before reading the merged members. A merge locks both sides, so the list
+    # cannot change.
     member = get_row(session, Member, member_id, lock=True)
     if member.status == "member":
         raise Conflict("The membership has not ended. End it before you erase the member.")
     members = [
         get_row(session, Member, each, lock=True) for each in merged_ids_of(session, member_id)
     ]
-    # A merged member has no personal data left, but the digest of the request to join.
+    # A merged member has no personal data left, but still has the digest of the join request.
     not_erased = [each for each in members if each.personal or each.digest]
     keep_erased_indexes(session, member, not_erased)
     for each in not_erased:
-        # Before the indexes are erased, by which it finds these prospects.
+        # This must run before `_erase`, because it finds the prospects by the member's blind
+        # indexes.
         delete_same_person(session, each.id, reaches)
         _erase(session, each)
     outbox.append(session, *(MemberErased(each.id) for each in not_erased))

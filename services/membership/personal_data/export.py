@@ -50,11 +50,11 @@ EXPORTS: Mapping[str, ExportRows] = {
     "merges": export_details,
     "access_log": export_accesses,
 }
-"""Each returns the rows that one feature stores about a member."""
+"""Each function returns one feature's rows about a member."""
 
 
 def export_member(session: Session, vault: Vault, member_id: UUID) -> Mapping[str, object]:
-    """Everything stored about a member and those merged into it, as ExportResponse describes."""
+    """Return all data on a member and their merged records, shaped like ExportResponse."""
     ids = merged_ids_of(session, member_id)
     members = []
     for each in ids:
@@ -70,7 +70,7 @@ def export_member(session: Session, vault: Vault, member_id: UUID) -> Mapping[st
 
 
 def _columns(row: Base) -> Mapping[str, object]:
-    """All columns except bytes, which are encrypted or indexes."""
+    """Return the row as a dict, without binary columns (ciphertext and blind indexes)."""
     return {
         attribute.key: getattr(row, attribute.key)
         for attribute in inspect(type(row)).column_attrs

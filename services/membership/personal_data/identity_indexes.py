@@ -1,4 +1,4 @@
-"""Blind indexes that show when two members are the same person."""
+"""Blind indexes for detecting that two members are the same person."""
 
 from collections import defaultdict
 from collections.abc import Iterable, Mapping, Sequence
@@ -23,13 +23,16 @@ NAME_INDEXES = ("name_email_mark", "name_phone_mark")
 IDENTIFYING_INDEXES = (*NUMBER_INDEXES, *NAME_INDEXES)
 """Two members with the same value in one of these columns are the same person.
 
-Different personal numbers tell people apart who share one of NAME_INDEXES: a father and his son may
-have one name and one telephone. The columns are not unique, because a refusal must not reveal a
+A match on NAME_INDEXES is ignored if the personal numbers differ, because a father and son may
+share a name and a phone. The columns have no unique constraint, because a violation would reveal a
 member outside the caller's reach.
 """
 
 LIKELY_INDEXES = ("email_mark", "phone_mark", "name_birth_mark")
-"""Two members with the same value may be: families share addresses, some people share a name."""
+"""A match in one of these columns only suggests a duplicate.
+
+Families share contact details, and names are not unique.
+"""
 
 ERROR_TEXTS = {
     "personal_number_mark": ("personal_number", "this personal number"),
@@ -37,19 +40,19 @@ ERROR_TEXTS = {
     "name_phone_mark": ("phone", "this name and telephone number"),
     "member_number_mark": ("member_number", "this member number"),
 }
-"""By index, the request's field and the words for its value."""
+"""Maps each index to its request field and the phrase used in the error message."""
 
 IDENTITIES_LOCK = 20261226
 
 Indexes = Mapping[str, bytes | None]
-"""A person's blind indexes by column."""
+"""A person's blind indexes, keyed by column name."""
 
 Match = tuple[str, Member]
-"""A column, and a member who has the person's value in it."""
+"""The name of an index column, and a member who matches the person on that column."""
 
 
 class Record(Protocol):
-    """A member, or what remains of an erased one."""
+    """The fields shared by a member and the stored blind index of an erased person."""
 
     @property
     def unit(self) -> str: ...
@@ -60,10 +63,10 @@ class Record(Protocol):
 
 
 class Duplicate(Conflict):
-    """The person is or was the member `member_id` of `unit`; not every caller may know the id.
+    """Raised when the person is already registered, as member `member_id` in `unit`.
 
-    The texts don't tell present members from former ones. Code that raises this to a caller logs it
-    in the access logs of `member_ids`.
+    Not every caller may see the id. The message is the same for current and former members. Code
+    that returns this error to a caller must write an access log entry for each of `member_ids`.
     """
 
     def __init__(self, matches: Sequence[Match]) -> None:
@@ -76,7 +79,10 @@ class Duplicate(Conflict):
 
 
 class Matches:
-    """The members who share an identifying index with one of some people, merged ones included."""
+    """Finds members who share an identifying blind index with any of the given people.
+
+    Merged members are included.
+    """
 
     def __init__(self, session: Session, people: Sequence[Indexes]) -> None:
         self._members: dict[tuple[str, bytes | None], list[Member]] = defaultdict(list)
@@ -100,7 +106,7 @@ class Matches:
                 self._members[name, value].append(member)
 
     def of(self, indexes: Indexes) -> list[Match]:
-        """The members who are this person, in the order of IDENTIFYING_INDEXES."""
+        """Return the members who match this person, in the order of IDENTIFYING_INDEXES."""
         number = indexes["personal_number_mark"]
         return [
             (name, member)
@@ -112,7 +118,7 @@ class Matches:
         ]
 
     def blocking(self, tree: Tree, unit: str, indexes: Indexes) -> list[Match]:
-        """The matches that keep the caller from registering the person in the unit."""
+        """Return the matches that prevent the caller from registering the person in `unit`."""
         return [
             (name, member)
             for name, member in self.of(indexes)
@@ -121,27 +127,32 @@ class Matches:
 
 
 def blocks(tree: Tree, record: Record, unit: str) -> bool:
-    """Whether a record of the same person refuses the caller's request about a member of `unit`.
+    """Return whether a duplicate record blocks a request about a member of `unit`.
 
-    Other records change no response. The list of duplicates shows them to a unit above both.
+    A record that does not block has no effect on the response. It appears in the duplicates list of
+    a unit above both records.
     """
     caller = caller_unit()
     if caller is not None:
         is_hidden = record.protected and record.unit != caller
         if is_hidden or not tree.within(record.unit, caller):
             return False
-    # A part of the party may have invented the record.
+    # A unit-scoped token could have faked the record, so it only blocks requests in its own unit or
+    # within that token's scope.
     author = record.identified_by
     return author is None or record.unit == unit or tree.within(unit, author)
 
 
 def lock_identities(session: Session) -> None:
-    """Keep other transactions from storing the same person. Call it before any row is locked."""
+    """Take the advisory lock that prevents storing the same person twice concurrently.
+
+    Call this before locking any row.
+    """
     advisory_lock(session, IDENTITIES_LOCK)
 
 
 def identity_indexes_of(vault: Vault, person: PersonalData) -> dict[str, bytes | None]:
-    """The blind indexes of a person, by column."""
+    """Compute a person's blind indexes, keyed by column name."""
     name, phone = fold_name(person.get("name", "")), person.get("phone")
     born = birth_date_of(person.get("birth_date"), person.get("personal_number"))
     email = (person.get("email") or "").casefold()
@@ -171,9 +182,9 @@ def update_identity_indexes(
     personal: PersonalData,
     apart_from: UUID | None = None,
 ) -> None:
-    """Index a member's personal data again.
+    """Recompute a member's blind indexes from their personal data.
 
-    Raises Duplicate if a new value matches another member, except `apart_from`.
+    Raises Duplicate if a changed value matches another member, other than `apart_from`.
     """
     lock_identities(session)
     member = get_row(session, Member, member_id)
@@ -185,7 +196,8 @@ def update_identity_indexes(
     }
     if new:
         matches = Matches(session, [{name: indexes[name] for name in new}])
-        # Without the second condition, the time of the response would reveal a match.
+        # For unit-scoped tokens, run the check even without a match. Otherwise the response time
+        # would reveal a match.
         if matches or caller_unit():
             blocking = matches.blocking(load_tree(session), member.unit, indexes)
             others = [

@@ -1,4 +1,4 @@
-"""Encrypts all personal data with the first data key, so that an older key can be removed."""
+"""Re-encrypts all personal data with the first data key, so old keys can be removed."""
 
 from collections.abc import Iterator
 from contextlib import suppress
@@ -24,18 +24,23 @@ ENCRYPTED_COLUMNS: tuple[InstrumentedAttribute[Any], ...] = (
     FollowUp.text,
     HarassmentReport.content,
     MergeDetails.details,
-    # Last: membership checks its keys against this value, so it needs the old key until the end.
+    # Rotate this last. The service verifies its keys against this value, so the old key stays
+    # required until rotation is complete.
     BlindKey.sealed,
 )
-"""Their tables have the primary key `id`."""
+"""Every table listed here must have the primary key `id`."""
 
 BATCH_SIZE = 500
-"""Rows in one transaction, so that other transactions do not wait long for one of them."""
+"""Rows per transaction. Small batches keep row locks short."""
 
 
 @dataclass(frozen=True)
 class RotatedBatch:
-    """`renewed` rows were encrypted with the first key; no key decrypts the `unreadable` ones."""
+    """The result of re-encrypting one batch of rows.
+
+    `renewed` counts rows re-encrypted with the first key. `unreadable` counts rows that no key can
+    decrypt.
+    """
 
     column: str
     rows: int
@@ -51,9 +56,9 @@ def count_encrypted_rows(session: Session) -> dict[str, int]:
 
 
 def rotate_rows(database: Database, cipher: Cipher) -> Iterator[RotatedBatch]:
-    """Encrypt with the first key what another key encrypted, one batch at a time.
+    """Re-encrypt rows that use an old key with the first key, one batch at a time.
 
-    The work can stop at any time and start again. Other transactions can write meanwhile.
+    Rotation can safely be interrupted and restarted. Other transactions can write while it runs.
     """
     _record_first_key(database, cipher)
     for column in ENCRYPTED_COLUMNS:
@@ -88,7 +93,7 @@ def _rotate(
 ) -> RotatedBatch:
     changes, unreadable = [], 0
     for row_id, encrypted in rows:
-        if not encrypted:  # erased
+        if not encrypted:  # The row was erased.
             continue
         try:
             renewed = cipher.rotate(encrypted)

@@ -1,4 +1,4 @@
-"""Shows members, with personal data only for a stated purpose, which is logged."""
+"""Builds member responses. Personal data requires a stated purpose, which is logged."""
 
 from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
 from contextlib import contextmanager
@@ -23,22 +23,22 @@ from services.membership.personal_data.scopes import PERSONAL_SCOPE
 from services.membership.personal_data.vault import Vault
 
 HIDDEN_VALUES: Mapping[str, Any] = {"interests": [], "competences": [], "recruited_by": None}
-"""The values that callers outside the member's own unit get for a protected identity."""
+"""Placeholders shown for a protected member to callers outside the member's own unit."""
 
 Response = TypeVar("Response", bound=MemberResponse)
 
 
 def describe_member(cls: type[Response], member: Member, **others: Any) -> Response:
-    """The member as a `cls`, with HIDDEN_VALUES if the caller must not learn who they are."""
+    """Build a `cls` response, masked with HIDDEN_VALUES if the member is hidden."""
     return from_attributes(cls, member, **others, **(HIDDEN_VALUES if member.is_hidden else {}))
 
 
 @dataclass(frozen=True)
 class MemberView:
-    """A transaction that shows members.
+    """A database session for showing members and logging access to their personal data.
 
-    It has a vault if it may show their contact details, and is `whole` if it may show all personal
-    data.
+    `vault` is set if the caller may see contact details. `whole` is true if the caller may see all
+    personal data.
     """
 
     session: Session
@@ -48,7 +48,10 @@ class MemberView:
     whole: bool
 
     def show_members(self, members: Sequence[Member], what: str) -> list[ShownMemberResponse]:
-        """The members, with personal data if there is a purpose; `what` goes to the access log."""
+        """Return member responses, with personal data if the caller stated a purpose.
+
+        `what` is the kind of access to record in the access log.
+        """
         visible_ids = {member.id for member in members if not member.is_hidden}
         self.log(visible_ids, what)
         responses = []
@@ -63,10 +66,10 @@ class MemberView:
     def contacts(
         self, member_ids: Collection[UUID], reaches: Reaches
     ) -> Mapping[UUID, ContactResponse]:
-        """How to reach these members, which is logged.
+        """Return these members' contact details and log the access.
 
-        UNSET without a purpose, for protected members of other units, and for those who have moved
-        to a unit that the caller does not reach.
+        A value is UNSET if no purpose was stated, if the member is protected and in another unit,
+        or if the member has moved outside the caller's reach.
         """
         contacts = dict.fromkeys(member_ids, UNSET)
         if self.vault is not None:
@@ -78,7 +81,7 @@ class MemberView:
         return contacts
 
     def log(self, ids: Collection[UUID], what: str) -> None:
-        """Log the access to these members if there is a purpose."""
+        """Log the access to these members if the caller stated a purpose."""
         if self.purpose is not None:
             log_access(self.session, who=self.who, members=ids, purpose=self.purpose, what=what)
 
@@ -86,7 +89,7 @@ class MemberView:
 class PersonalDataRoutesBase(MembershipRoutesBase):
     @contextmanager
     def open_view(self, purpose: str | None, scope: str = PERSONAL_SCOPE) -> Iterator[MemberView]:
-        """With a purpose, the caller needs the scope, and accesses are logged."""
+        """Open a MemberView. If a purpose is given, require `scope` and log accesses."""
         who = self.caller.subject
         if purpose is None:
             with self.database.read_only() as session:
@@ -100,7 +103,10 @@ class PersonalDataRoutesBase(MembershipRoutesBase):
 
     @contextmanager
     def log_refusal(self, purpose: str) -> Iterator[None]:
-        """Log a Duplicate that the transaction inside raises, since its own log is rolled back."""
+        """Record a Duplicate error in the access log, then re-raise it.
+
+        The entry uses a separate transaction, because the failed one is rolled back.
+        """
         try:
             yield
         except Duplicate as duplicate:
@@ -108,7 +114,7 @@ class PersonalDataRoutesBase(MembershipRoutesBase):
             raise
 
     def log_duplicates(self, duplicates: Iterable[Duplicate], purpose: str) -> None:
-        """Log that the caller learns that these people are or were members."""
+        """Record in the access log that duplicate errors revealed these members to the caller."""
         ids = {member_id for duplicate in duplicates for member_id in duplicate.member_ids}
         if ids:
             who = self.caller.subject

@@ -1,4 +1,4 @@
-"""One form for each personal number, e-mail address, phone number and name."""
+"""Normalises personal numbers, e-mail addresses, phone numbers and names."""
 
 import re
 import unicodedata
@@ -16,22 +16,26 @@ from services.membership.personal_data.vault import PersonalData
 REGION = "SE"
 MAX_EMAIL_LENGTH = 254
 SIMPLE_EMAIL = re.compile(r"(?=.{1,64}@)[a-z0-9]+(?:[._+-][a-z0-9]+)*@(?P<domain>[a-z0-9.-]+)\Z")
-"""Most addresses. The library would not change their local part."""
+"""Fast path that matches most addresses.
+
+The validation library would leave their local part unchanged.
+"""
 
 PERSONAL_NUMBER = re.compile(r"([0-9]{2})?([0-9]{6})([-+]?)([0-9]{4})")
 DASHES = re.compile("[\u2010-\u2015\u2212]")
 """The characters that word processors put in place of a hyphen."""
 
 COORDINATION_DAY_OFFSET = 60
-"""A coordination number has the day of birth plus 60."""
+"""A Swedish coordination number adds 60 to the day of birth."""
 
 MAX_DAY = 31
 
 
 def normalise_personal_number(text: str) -> str:
-    """`YYYYMMDDNNNN`, from any form in which people write it. Raises ValueError.
+    """Normalise a Swedish personal number to `YYYYMMDDNNNN`. Raises ValueError if invalid.
 
-    Without the century, the number is of somebody under 100 years old, or older with a plus sign.
+    If the century is omitted, the person is taken to be under 100 years old, or 100 or older if the
+    separator is a plus sign.
     """
     match = PERSONAL_NUMBER.fullmatch(DASHES.sub("-", "".join(text.split())))
     if match is None:
@@ -51,7 +55,7 @@ def normalise_personal_number(text: str) -> str:
 
 
 def birth_date_of(birth_date: date | str | None, personal_number: str | None) -> date | None:
-    """The birth date, or else that of the personal number."""
+    """Return the birth date, falling back to the date in the personal number."""
     if isinstance(birth_date, str):
         return date.fromisoformat(birth_date)
     if birth_date is None and personal_number is not None:
@@ -60,7 +64,7 @@ def birth_date_of(birth_date: date | str | None, personal_number: str | None) ->
 
 
 def is_younger(person: PersonalData, age: int, today: date) -> bool:
-    """False if the birth date is unknown."""
+    """Return whether the person is under `age`, or False if the birth date is unknown."""
     born = birth_date_of(person["birth_date"], person["personal_number"])
     if born is None:
         return False
@@ -69,8 +73,8 @@ def is_younger(person: PersonalData, age: int, today: date) -> bool:
 
 
 def normalise_email(text: str) -> str:
-    """The address with its domain in lower case. Raises ValueError."""
-    # The library would read all of a longer text first.
+    """Return the address with its domain in lower case. Raises ValueError if invalid."""
+    # Check the length first, because the library parses the whole input before rejecting it.
     if len(text) > MAX_EMAIL_LENGTH:
         raise ValueError("too long")
     simple = SIMPLE_EMAIL.match(text)
@@ -83,19 +87,23 @@ def normalise_email(text: str) -> str:
 
 
 def normalise_phone(text: str) -> str:
-    """The number in E.164, `+46701234567`; Swedish unless it has a country code."""
+    """Return the phone number in E.164 format, such as `+46701234567`.
+
+    A number without a country code is treated as Swedish.
+    """
     try:
         number = phonenumbers.parse(text, REGION)
     except phonenumbers.NumberParseException:
         raise ValueError("no telephone number") from None
-    # Not `is_valid_number`: a range may be newer than the library.
+    # `is_valid_number` is too strict, because it rejects number ranges that are newer than the
+    # library.
     if not phonenumbers.is_possible_number(number):
         raise ValueError("no possible telephone number")
     return phonenumbers.format_number(number, phonenumbers.PhoneNumberFormat.E164)
 
 
 def fold_name(name: str) -> str:
-    """The name for comparison: without differences in case, width and spacing, in any script."""
+    """Normalise a name for comparison, ignoring case, character width and spacing."""
     caseless = unicodedata.normalize("NFKC", name).casefold()
     return " ".join(unicodedata.normalize("NFKC", caseless).split())
 
@@ -109,12 +117,12 @@ def _is_normal_domain(text: str) -> bool:
 
 
 def _birth_date(personal_number: str) -> date | None:
-    """None for the coordination number of somebody whose birthday is unknown."""
+    """Return the birth date, or None for a coordination number with an unknown birthday."""
     year, month, day = (int(personal_number[a:b]) for a, b in ((0, 4), (4, 6), (6, 8)))
     if day < COORDINATION_DAY_OFFSET:
         return date(year, month, day)
     day -= COORDINATION_DAY_OFFSET
-    # The Tax Agency also gives out month 0, day 0, and days that the month lacks: 31 April.
+    # The Tax Agency also issues numbers with month 0, day 0 or an impossible date such as 31 April.
     days_in_month = monthrange(year, month)[1] if month else 0
     if day > MAX_DAY:
         raise ValueError("no such day")
@@ -122,7 +130,10 @@ def _birth_date(personal_number: str) -> date | None:
 
 
 def _century(born: str, sign: str) -> int:
-    """The century of `YYMMDD`: the latest in which the day is not in the future."""
+    """Return the latest century in which the date `YYMMDD` is not in the future.
+
+    A plus sign means one century earlier.
+    """
     today = clock.today()
     day = int(born[4:]) % COORDINATION_DAY_OFFSET
     is_future = (int(born[:2]), int(born[2:4]), day) > (today.year % 100, today.month, today.day)

@@ -31,7 +31,10 @@ class PersonalRoutes(PersonalDataRoutesBase):
     def list_accesses(
         self, member_id: UUID, query: AccessQuery, headers: RequiredPurpose
     ) -> Page[Access]:
-        """List who saw a member's personal data, the earliest access first; this one is logged."""
+        """List the accesses to a member's personal data, oldest first.
+
+        This request is also logged.
+        """
         with self.open_view(headers.purpose) as view:
             self.get_reachable(view.session, Member, member_id)
             view.log([member_id], "access_log")
@@ -53,7 +56,7 @@ class PersonalRoutes(PersonalDataRoutesBase):
 
     @route("POST", "/members/<uuid:member_id>/erase", "membership:erase", response=MemberResponse)
     def erase_member(self, member_id: UUID, body: EraseRequest) -> Member:
-        """Erase a former member. What was counted stays counted."""
+        """Erase a former member's personal data. Statistics are not affected."""
         with self.database.transaction() as session:
             self.get_reachable(session, Member, member_id, lock=True)
             reaches = partial(self.caller.reaches, self.tree.get(session))

@@ -27,7 +27,10 @@ def check_no_contact_details(text: str) -> None:
 
 
 class Purpose(Text):
-    """Why the caller needs personal data. It is stored, so it must not contain any."""
+    """The caller's reason for reading personal data.
+
+    The reason is stored in the access log, so it must not contain personal data itself.
+    """
 
     def __init__(self, **kwargs: Any) -> None:
         about = "Why you read personal data. It is stored in the access log."
@@ -37,7 +40,7 @@ class Purpose(Text):
 
 @dataclass(frozen=True, kw_only=True)
 class OptionalPurpose:
-    """With the header, the response includes personal data."""
+    """The optional `X-Purpose` header. If it is sent, the response includes personal data."""
 
     purpose: Annotated[str | None, Purpose(load_default=None)]
 
@@ -49,7 +52,7 @@ class RequiredPurpose:
 
 @dataclass(frozen=True, kw_only=True)
 class PersonalResponse:
-    """All fields but `protected` are null once the member is erased."""
+    """A member's personal data. After erasure, all fields except `protected` are null."""
 
     name: Annotated[str | None, Text(allow_none=True)]
     email: Annotated[str | None, Text(allow_none=True)]
@@ -66,14 +69,20 @@ class PersonalResponse:
 
 @dataclass(frozen=True, kw_only=True)
 class ShownMemberResponse(MemberResponse):
-    """`personal` needs the header `X-Purpose` and the scope `membership:personal`."""
+    """A person's record, optionally with personal data.
+
+    `personal` requires the `X-Purpose` header and the `membership:personal` scope.
+    """
 
     personal: Annotated[PersonalResponse, nested(PersonalResponse)]
 
 
 @dataclass(frozen=True, kw_only=True)
 class LapsingResponse:
-    """`call` is the latest call about this fee, and what the member answered."""
+    """A member whose fee is about to lapse or has lapsed.
+
+    `call` is the latest phone call about the fee, with the member's answer.
+    """
 
     id: Annotated[UUID, Id()]
     unit: Annotated[str, Code()]
@@ -85,7 +94,10 @@ class LapsingResponse:
 
 @dataclass(frozen=True, kw_only=True)
 class AccessResponse:
-    """`member_id` is the id at that time, which may be of a merged member."""
+    """An entry in the access log.
+
+    `member_id` is the id at the time of access. That member may have been merged since.
+    """
 
     member_id: Annotated[UUID, Id()]
     at: Annotated[datetime, Moment()]
@@ -96,7 +108,7 @@ class AccessResponse:
 
 @dataclass(frozen=True, kw_only=True)
 class AccessQuery(Paging):
-    """A page of the access log."""
+    """Paging parameters for the access log."""
 
 
 @dataclass(frozen=True, kw_only=True)

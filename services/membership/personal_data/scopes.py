@@ -1,3 +1,3 @@
 PERSONAL_SCOPE = "membership:personal"
 CONTACTS_SCOPE = "membership:contacts"
-"""Names, telephone numbers and e-mail addresses, and nothing else about people."""
+"""Grants access to names, phone numbers and e-mail addresses only."""

@@ -1,4 +1,4 @@
-"""Limits lists to people in a union. Unions are stored encrypted, and only with consent."""
+"""Filters lists by trade union. Union data is stored encrypted and only with consent."""
 
 from collections.abc import Callable, Mapping
 from dataclasses import dataclass, replace
@@ -16,7 +16,11 @@ MAX_ROWS_PER_READ = 500
 
 @dataclass(frozen=True, kw_only=True)
 class UnionQuery(Paging):
-    """`union` and `union_official` need `X-Purpose`, and make pages shorter than the limit."""
+    """Paging parameters with optional trade union filters.
+
+    `union` and `union_official` require `X-Purpose`. A filtered page may have fewer items than the
+    limit.
+    """
 
     union: Annotated[str | None, Text(load_default=None)]
     union_official: Annotated[bool | None, QueryFlag(load_default=None)]
@@ -27,7 +31,10 @@ class UnionQuery(Paging):
 
     @property
     def scope(self) -> str:
-        """The scope that the list needs with a purpose: a filter by union reveals its members."""
+        """The scope required when the list is requested with a purpose.
+
+        Filtering by union reveals union membership, so it requires the personal data scope.
+        """
         return PERSONAL_SCOPE if self.filters_by_union else CONTACTS_SCOPE
 
 
@@ -41,9 +48,10 @@ def list_in_union(
     read: Callable[[Query], Page[Item]],
     encrypted: Callable[[Item], bytes | None],
 ) -> Page[Item]:
-    """`read(query)`, with only those in the query's union. Only the last page may be empty.
+    """Return `read(query)` filtered by the query's union. Only the last page can be empty.
 
-    `encrypted` returns the personal data of an item. Without a purpose, there is no vault.
+    `encrypted` returns an item's encrypted personal data. `vault` is None if the caller stated no
+    purpose.
     """
     if not query.filters_by_union:
         return read(query)
@@ -56,12 +64,12 @@ def list_in_union(
         personal = (vault.decrypt(encrypted(each) or b"") for each in page.items)
         indexes = [index for index, data in enumerate(personal) if _is_in_union(data, query)]
         if len(indexes) > limit:
-            # Read it again, for a cursor after the last item that fits.
+            # Re-read with a lower limit, so that the cursor points after the last item returned.
             query = replace(query, limit=indexes[limit - 1] + 1)
         elif indexes or page.next is None:
             return Page([page.items[index] for index in indexes], page.next)
         else:
-            # With a small limit, a query for each page would take minutes in a large register.
+            # Double the limit, because scanning a large register in small pages would take minutes.
             query = replace(query, cursor=page.next, limit=min(2 * query.limit, MAX_ROWS_PER_READ))
 
 

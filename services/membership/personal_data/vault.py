@@ -1,4 +1,4 @@
-"""Encrypts and decrypts personal data, and makes its blind indexes."""
+"""Encrypts and decrypts personal data, and computes its blind indexes."""
 
 import secrets
 from collections.abc import Mapping
@@ -37,7 +37,7 @@ class BlindKey(Base):
 
 
 class UnionData(TypedDict):
-    """The encrypted data about a member's union, as JSON."""
+    """A member's trade union details, stored as encrypted JSON."""
 
     organisation: str
     official: bool
@@ -45,7 +45,7 @@ class UnionData(TypedDict):
 
 
 class PersonalData(TypedDict, total=False):
-    """A member's encrypted data, as JSON; empty once the member is erased."""
+    """A member's personal data, stored as encrypted JSON. It is empty after erasure."""
 
     name: str
     email: str | None
@@ -59,7 +59,10 @@ class PersonalData(TypedDict, total=False):
 
 
 class Vault:
-    """`sender` is the subject and the unit of the caller's token; jobs and commands have none."""
+    """Encrypts, decrypts and indexes personal data on behalf of one caller.
+
+    `sender` is the subject and unit of the caller's token. It is empty for jobs and commands.
+    """
 
     def __init__(self, cipher: Cipher, blind_index: BlindIndex, sender: str = "") -> None:
         self._cipher = cipher
@@ -70,17 +73,21 @@ class Vault:
         return self._cipher.encrypt(dict(data))
 
     def decrypt(self, encrypted: bytes) -> Any:
-        """An empty object for erased data. Raises WrongDataKey if no key fits."""
+        """Decrypt the data, or return an empty dict if it was erased.
+
+        Raises WrongDataKey if no configured key can decrypt it.
+        """
         return _decrypt(self._cipher, encrypted) if encrypted else {}
 
     def index(self, kind: str, value: str) -> bytes:
-        """The blind index of a value, by which encrypted data can be found."""
+        """Return the value's blind index, which allows lookups without decrypting."""
         return self._blind_index.index(kind, value)
 
     def digest(self, kind: str, request: Mapping[str, object]) -> bytes:
-        """Identifies a request and its sender, without storing its content.
+        """Return a digest that identifies a request and its sender.
 
-        Only the sender can replay it. Others would learn from a match what is encrypted.
+        The content itself is not stored. Only the same sender can replay the request, because
+        another caller could use a match to confirm a guess about the encrypted data.
         """
         content = {"sender": self._sender, "request": request}
         return self.index(
@@ -89,14 +96,17 @@ class Vault:
 
 
 class Vaults:
-    """Opens the vault of a database. The first call creates the key of its blind indexes."""
+    """Opens a database's vault, creating the blind index key on first use."""
 
     def __init__(self, cipher: Cipher) -> None:
         self._cipher = cipher
         self._blind_index: BlindIndex | None = None
 
     def open(self, database: Database, sender: str = "") -> Vault:
-        """Call it outside a transaction: the first call may need one of its own."""
+        """Return a vault for `sender`.
+
+        Call this outside a transaction, because the first call may open its own.
+        """
         if self._blind_index is None:
             self._blind_index = BlindIndex(self._read_key(database))
         return Vault(self._cipher, self._blind_index, sender)

@@ -1,1 +1,1 @@
-"""People who agreed to be asked to join."""
+"""Prospects: people who agreed to be contacted about joining."""

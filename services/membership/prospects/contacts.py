@@ -1,4 +1,4 @@
-"""Contacts in which a member asked a prospect to join, with the day and the answer."""
+"""Records when a member asked a prospect to join, and the prospect's answer."""
 
 from datetime import date
 from uuid import UUID
@@ -14,7 +14,10 @@ from services.membership.prospects.schemas import AskRequest
 
 
 class RecruitmentContact(Replayable):
-    """`by` is an opaque reference to the person who asked."""
+    """One occasion on which a prospect was asked to join.
+
+    `by` is an opaque reference to the person who asked.
+    """
 
     __tablename__ = "prospect_ask"
 
@@ -29,10 +32,10 @@ class RecruitmentContact(Replayable):
 def contact_prospect(
     session: Session, prospect_id: UUID, request: AskRequest
 ) -> tuple[RecruitmentContact, bool]:
-    """Record that somebody asked a prospect; returns the contact, and whether it is new.
+    """Record that a prospect was asked to join. Returns the contact and whether it is new.
 
-    The answer `declined` declines the prospect. The answer `joined` is a promise: a join with the
-    prospect's id fulfils it.
+    The answer `declined` marks the prospect as declined. The answer `joined` is only a promise. The
+    status changes when a join request names the prospect's id.
     """
     prospect = get_prospect(session, prospect_id, lock=True)
     contact, new = create_one(

@@ -10,7 +10,7 @@ from services.membership.members.events import Source
 
 @dataclass(frozen=True)
 class ProspectRegistered(MembershipFact, subject="prospect/{prospect_id}"):
-    """A person agreed to be contacted about a membership, on the day `registered_on`."""
+    """A person agreed on `registered_on` to be contacted about membership."""
 
     prospect_id: UUID
     unit: UnitCode

@@ -23,10 +23,10 @@ STEPS = ("prospects", "asked", "joined", "declined")
 def recruitment_funnel(
     session: Session, tree: Tree, unit: str, first: date | None = None, last: date | None = None
 ) -> schemas.FunnelResponse:
-    """The funnel of a unit and all below it, by source and by the units one level down.
+    """Return the funnel for a unit's subtree, grouped by source and by child unit.
 
-    Counts the prospects registered from the day `first` to the day `last`. Those whom retention
-    deleted count; withdrawn and discarded ones do not.
+    It counts prospects registered from `first` to `last`, inclusive. Prospects deleted by the
+    retention job are counted. Withdrawn and discarded prospects are not.
     """
     in_period = Prospect.registered_on.between(first or date.min, last or date.max)
     registered = in_period & (Prospect.status != WITHDRAWN)
@@ -79,7 +79,7 @@ def _median_days(
     first: InstrumentedAttribute[Any],
     second: InstrumentedAttribute[Any],
 ) -> dict[str, float]:
-    """By source, the median of the days between two columns."""
+    """Return the median number of days between two date columns, per source."""
     days = days_between(first, second).label("days")
     rows = session.execute(
         select(Prospect.source, days, func.count())
@@ -88,7 +88,7 @@ def _median_days(
     )
     days_by_source: dict[str, Counter[int]] = defaultdict(Counter)
     for source, between, count in rows:
-        # Somebody who joined before being asked counts as zero days.
+        # A prospect who joined before being asked counts as zero days.
         days_by_source[source][max(0, between)] += count
     return {source: statistics.median(each.elements()) for source, each in days_by_source.items()}
 
@@ -100,7 +100,10 @@ def _count_by_child(
     rows: Iterable[Any],
     registered: ColumnElement[bool],
 ) -> dict[str | None, dict[str, int]]:
-    """The counts of each unit one level down; those of None are in no such unit."""
+    """Return the funnel counts per child unit.
+
+    The key None holds the prospects that belong to no child unit.
+    """
     child_of = {code: child for child in tree.children(unit) for code in tree.subtree(child)}
     names = (*STEPS, "not_yet_asked", "askers")
     counts: dict[str | None, dict[str, int]] = defaultdict(lambda: dict.fromkeys(names, 0))
@@ -113,7 +116,7 @@ def _count_by_child(
         is_within(RecruitmentContact.unit, tree, unit),
         RecruitmentContact.prospect_id.in_(select(Prospect.id).where(registered)),
     )
-    # A person who asked in several units below a child counts once there.
+    # Count each recruiter once per child, even if they were active in several of its units.
     askers = {(child_of.get(code), by) for code, by in session.execute(query.distinct())}
     for child, _ in askers:
         counts[child]["askers"] += 1

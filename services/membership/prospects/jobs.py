@@ -6,13 +6,13 @@ from infra.service.job import job
 from services.membership.prospects import retention
 
 BATCH_SIZE = 500
-"""Prospects that one transaction deletes, so that no request waits long."""
+"""Prospects deleted per transaction. Small batches avoid blocking requests."""
 
 
 class ProspectJob(Service):
     @job(3600)
     def delete_old_prospects(self) -> bool:
-        """Delete prospects who did not become members within the installation's limit."""
+        """Delete prospects who did not join within the configured retention period."""
         before = clock.today() - timedelta(days=self.settings.prospect_days)
         with self.database.transaction() as session:
             return retention.delete_old_prospects(session, before, BATCH_SIZE) == BATCH_SIZE

@@ -1,4 +1,4 @@
-"""Links members to the prospects they were."""
+"""Links new members to their earlier prospect records."""
 
 from collections.abc import Collection
 from uuid import UUID
@@ -15,18 +15,18 @@ from services.membership.prospects.models import WITHDRAWN, Prospect
 from services.membership.search.name_index import ProspectNameWord
 
 ClaimedProspects = dict[UUID, UUID | None]
-"""By prospect, the id of the member they became; None if they are not a member."""
+"""Maps each prospect id to its member id, or None if the prospect has not joined."""
 
 
 def lock_prospects(session: Session, ids: set[UUID | None], reaches: Reaches) -> ClaimedProspects:
-    """The prospects with these ids whom the caller reaches, locked until the commit."""
+    """Lock the prospects with these ids, and return the ones within the caller's reach."""
     if not ids - {None}:
         return {}
-    # Locked in one order, so that two batches never wait for each other.
+    # Lock in id order, to avoid a deadlock between two batches.
     query = select(Prospect.id, Prospect.unit, Prospect.member_id, Prospect.joined_on)
     ordered = query.where(Prospect.id.in_(ids - {None})).order_by(Prospect.id)
     rows = session.execute(for_update(session, ordered.where(Prospect.status != WITHDRAWN)))
-    # The prospect of an erased member stays claimed, by an id that no member has.
+    # An erased member's prospect must stay claimed. Its own id stands in for the missing member id.
     return {
         row.id: row.member_id or (row.id if row.joined_on else None)
         for row in rows
@@ -35,7 +35,10 @@ def lock_prospects(session: Session, ids: set[UUID | None], reaches: Reaches) ->
 
 
 def claim_prospect(claimed: ClaimedProspects, prospect_id: UUID | None, member_id: UUID) -> None:
-    """Raises Invalid if there is no such prospect, or if they became another member."""
+    """Reserve the prospect for this member in `claimed`.
+
+    Raises Invalid if the prospect is unknown or has already become another member.
+    """
     if prospect_id is None:
         return
     if prospect_id not in claimed:

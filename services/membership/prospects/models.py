@@ -11,27 +11,35 @@ from infra.validation.date_checks import check_not_before, check_not_future
 STATUSES = ("registered", "asked", "joined", "declined")
 OPEN_STATUSES = ("registered", "asked")
 DELETED = "deleted"
-"""The status of a row that only the funnel counts; for callers it does not exist."""
+"""The status of a deleted prospect.
+
+The funnel still counts the row, but the API treats it as not found.
+"""
 
 WITHDRAWN = "withdrawn"
-"""As DELETED, but not counted: the requests from the public page were withdrawn or discarded."""
+"""Like DELETED, but not counted in the funnel.
+
+The person's requests from the public page were withdrawn or discarded.
+"""
 
 ANSWERS = ("joined", "declined", "later")
 WISHES = ("know_more", "come", "join")
-"""The choices on the public page: to know more, to come along, or to join; the strongest last."""
+"""The choices on the public page, weakest first: learn more, come along, or join."""
 
 PUBLIC_FIELDS = ("unit", "source", "interests", "conversation_id", "activity_id")
 PERSONAL_FIELDS = ("name", "email", "phone", "union", "birth_year")
 
 
 class Prospect(Base):
-    """A person who agreed, on `registered_on`, to be contacted about a membership.
+    """A person who agreed on `registered_on` to be contacted about membership.
 
-    `asked_on` is the day of the first ask; `last_asked_on` and `answer` belong to the latest one.
-    The retention period counts from `heard_on`, the day of the latest ask or of the consent.
-    `personal` holds the encrypted PERSONAL_FIELDS until the prospect joins.
-    `wish` is the strongest wish from the public page. A prospect from that page is `confirmed`
-    once an officer has registered the same person, and then outlasts the page's requests.
+    `asked_on` is the day the prospect was first asked to join. `last_asked_on` and `answer`
+    describe the latest contact. The retention period starts on `heard_on`, the day of the latest
+    contact or consent. `personal` holds the encrypted PERSONAL_FIELDS until the prospect joins.
+
+    `wish` is the strongest choice made on the public page. A prospect from that page is `confirmed`
+    once an officer registers the same person. A confirmed prospect is kept even if the requests
+    from the page are removed.
     """
 
     __tablename__ = "prospect"
@@ -61,7 +69,7 @@ class Prospect(Base):
     phone_mark: Mapped[bytes | None] = mapped_column(LargeBinary)
 
     def ask(self, asked_on: date, answer: str | None) -> None:
-        """Count an ask; the answer to the latest one holds."""
+        """Record that the prospect was asked to join. The latest-dated answer wins."""
         if self.status not in OPEN_STATUSES:
             raise Conflict("The prospect has joined or declined.")
         check_not_future("asked_on", asked_on)
@@ -75,7 +83,7 @@ class Prospect(Base):
                 self.decline(asked_on)
 
     def decline(self, declined_on: date) -> bool:
-        """Returns False if the prospect has already declined on that day."""
+        """Mark the prospect as declined. Returns False if they already declined on that day."""
         if self.status == "declined" and self.declined_on == declined_on:
             return False
         if self.status not in OPEN_STATUSES:

@@ -10,7 +10,7 @@ from services.membership.prospects.models import DELETED, PERSONAL_FIELDS, WITHD
 
 
 def get_prospect(session: Session, prospect_id: UUID, *, lock: bool = False) -> Prospect:
-    """As `get_row`. Raises NotFound for a deleted prospect as well."""
+    """Return the prospect. Raises NotFound if it is unknown, deleted or withdrawn."""
     prospect = get_row(session, Prospect, prospect_id, lock=lock)
     if prospect.status in (DELETED, WITHDRAWN):
         raise NotFound("There is no such prospect.")
@@ -18,6 +18,6 @@ def get_prospect(session: Session, prospect_id: UUID, *, lock: bool = False) -> 
 
 
 def decrypt_prospect(vault: Vault, prospect: Prospect) -> Mapping[str, object]:
-    """The personal data of a prospect by field; all are None once they have joined."""
+    """Return a prospect's decrypted personal fields. All are None after they have joined."""
     personal = vault.decrypt(prospect.personal or b"")
     return {name: personal.get(name) for name in PERSONAL_FIELDS}

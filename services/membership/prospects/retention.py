@@ -1,4 +1,4 @@
-"""Deletes old prospects, and erases or exports what is stored about those who became members."""
+"""Deletes expired prospects, and erases or exports members' prospect records."""
 
 from collections.abc import Collection, Mapping
 from datetime import date
@@ -35,9 +35,9 @@ ERASED_VALUES: Mapping[str, object] = {
 
 
 def delete_old_prospects(session: Session, before: date, limit: int = 500) -> int:
-    """Delete prospects who were last asked, or registered, before that day; returns how many.
+    """Delete prospects with no contact or consent since `before`, and return the count.
 
-    Several replicas can do this at the same time without waiting for each other.
+    Replicas can run this concurrently without blocking each other.
     """
     query = (
         select(Prospect.id)
@@ -52,20 +52,21 @@ def delete_old_prospects(session: Session, before: date, limit: int = 500) -> in
 
 
 def withdraw_prospect(session: Session, prospect_id: UUID) -> None:
-    """Erase a locked prospect, and take them out of the funnel."""
+    """Erase a prospect and remove them from the funnel. The row must already be locked."""
     _erase(session, [prospect_id], status=WITHDRAWN)
 
 
 def erase_prospects(session: Session, member_id: UUID) -> None:
-    """Erase the prospect who became the member."""
+    """Erase the member's earlier prospect records."""
     became_member = select(Prospect.id).where(Prospect.member_id == member_id)
     _erase(session, session.scalars(became_member).all())
 
 
 def delete_same_person(session: Session, member_id: UUID, reaches: Reaches) -> None:
-    """Delete the caller's prospects who have the member's contact details.
+    """Delete prospects within the caller's reach that share the member's contact details.
 
-    Once the member's indexes are erased, nothing excludes them from the list to contact.
+    Otherwise they would reappear in the list of prospects to contact once the member's blind
+    indexes are erased.
     """
     query = select(Prospect.id, Prospect.unit).where(shares_contact_details(Member.id == member_id))
     prospects = [row.id for row in session.execute(query) if reaches(row.unit)]
@@ -73,7 +74,7 @@ def delete_same_person(session: Session, member_id: UUID, reaches: Reaches) -> N
 
 
 def export_prospects(session: Session, _: Vault, member_id: UUID) -> list[Mapping[str, object]]:
-    """A member's records from before the join. They no longer contain encrypted data."""
+    """Return the member's earlier prospect records, which no longer hold encrypted data."""
     rows: list[Mapping[str, object]] = []
     for prospect in session.scalars(select(Prospect).where(Prospect.member_id == member_id)).all():
         query = select(RecruitmentContact).where(RecruitmentContact.prospect_id == prospect.id)

@@ -27,18 +27,19 @@ class ProspectRoutes(PersonalDataRoutesBase):
     def register_prospect(self, body: schemas.ProspectRequest) -> Created[Prospect]:
         """Register a person who agreed to be contacted.
 
-        If the unit has an open prospect with the same e-mail address or phone number, the person
-        stays that one. Use the `id` of the response. A caller without `membership:read` always
-        gets a new prospect, and so does not learn that the person was known.
+        If the unit has an open prospect with the same e-mail address or phone number, that prospect
+        is reused, so use the `id` from the response. A caller without `membership:read` always gets
+        a new prospect, and so cannot learn that the person was already known.
         """
         match = "membership:read" in self.caller.scopes
         vault = self.open_vault()
         with self.transaction_in(body.unit) as (session, tree):
             prospect, new = use_cases.register_prospect(session, tree, body, vault, match=match)
-            # The list of prospects leaves out members, so it tells who is one.
+            # The prospect list omits members, so registering a person reveals whether they are a
+            # member.
             same = [*members_like(session, tree, prospect)]
             if prospect.id != body.id:
-                # The response tells which prospect has these details.
+                # The response reveals which existing prospect has these contact details.
                 same.append(prospect.id)
             who = self.caller.subject
             log_access(session, who=who, members=same, purpose=REGISTERING, what="duplicate")
@@ -48,7 +49,7 @@ class ProspectRoutes(PersonalDataRoutesBase):
     def list_prospects(
         self, query: schemas.ProspectsQuery, headers: OptionalPurpose
     ) -> Page[schemas.ListedProspect]:
-        """List the prospects to contact in a unit and all below it, the earliest consent first."""
+        """List the prospects to contact in a unit and its sub-units, oldest consent first."""
         with self.open_view(headers.purpose, query.scope) as view:
             tree = self.authorise_unit(view.session, query.unit)
             read = partial(list_prospects_to_contact, view.session, tree)
@@ -75,7 +76,10 @@ class ProspectRoutes(PersonalDataRoutesBase):
     def read_prospect(
         self, prospect_id: UUID, headers: OptionalPurpose
     ) -> schemas.ShownProspectResponse:
-        """Read a prospect; `X-Purpose` and the scope `membership:personal` add personal data."""
+        """Read a prospect.
+
+        Personal data requires the `X-Purpose` header and the `membership:personal` scope.
+        """
         with self.open_view(headers.purpose) as view:
             prospect = self._get_prospect(view.session, prospect_id)
             personal = UNSET
@@ -93,7 +97,7 @@ class ProspectRoutes(PersonalDataRoutesBase):
     def ask_prospect(
         self, prospect_id: UUID, body: schemas.AskRequest
     ) -> Created[RecruitmentContact]:
-        """Record that somebody asked a prospect to join."""
+        """Record that a prospect was asked to join."""
         with self.database.transaction() as session:
             self._get_prospect(session, prospect_id, lock=True)
             return Created(*contact_prospect(session, prospect_id, body))
@@ -113,7 +117,7 @@ class ProspectRoutes(PersonalDataRoutesBase):
 
     @route("GET", "/funnel", "membership:read")
     def show_funnel(self, query: schemas.FunnelQuery) -> schemas.FunnelResponse:
-        """Show how many prospects of a unit and all below it were asked, joined or declined."""
+        """Show how many prospects in a unit and its sub-units were asked, joined or declined."""
         with self.read_only_in(query.unit) as (session, tree):
             return recruitment_funnel(session, tree, query.unit, query.first_day, query.last_day)
 

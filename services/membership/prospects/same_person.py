@@ -1,4 +1,4 @@
-"""A person who registers again in the same unit stays one prospect."""
+"""Deduplicates prospects who register more than once in the same unit."""
 
 from sqlalchemy import or_, select
 from sqlalchemy.orm import Session
@@ -12,15 +12,15 @@ REGISTRATIONS_LOCK = 20191114
 
 
 def find_same_person(session: Session, vault: Vault, requested: Prospect) -> Prospect | None:
-    """The open prospect of the unit with the same e-mail address or phone number, locked.
+    """Lock and return the unit's open prospect with the same e-mail or phone, if any.
 
-    Relatives can share both, so two people with different first names are two prospects.
+    Relatives can share both, so a prospect with a different first name is not a match.
     """
     marks = {"email_mark": requested.email_mark, "phone_mark": requested.phone_mark}
     same = [getattr(Prospect, name) == mark for name, mark in marks.items() if mark is not None]
     if not same:
         return None
-    # Two requests at once would not see each other's prospect.
+    # Serialise registrations, because concurrent requests would not see each other's new prospect.
     advisory_lock(session, REGISTRATIONS_LOCK)
     query = select(Prospect).where(
         Prospect.unit == requested.unit, Prospect.status.in_(OPEN_STATUSES), or_(*same)
@@ -33,7 +33,7 @@ def find_same_person(session: Session, vault: Vault, requested: Prospect) -> Pro
 
 
 def renew_registration(vault: Vault, prospect: Prospect, requested: Prospect) -> None:
-    """Add what the person said now. New details replace old ones."""
+    """Merge a repeat registration into the existing prospect. New details replace old ones."""
     new = {name: value for name, value in _personal(vault, requested).items() if value is not None}
     prospect.personal = vault.encrypt(_personal(vault, prospect) | new)
     prospect.confirmed |= prospect.wish is not None

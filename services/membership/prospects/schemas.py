@@ -25,7 +25,10 @@ class BirthYearRequest:
 
 @dataclass(frozen=True, kw_only=True)
 class ProspectRequest:
-    """A person who agreed, at `consent_at`, to be contacted. Their contact details are optional."""
+    """A person who agreed to be contacted.
+
+    `consent_at` is the time of consent. Contact details are optional.
+    """
 
     id: Annotated[UUID, NewId()]
     unit: Annotated[str, Code(required=True)]
@@ -45,9 +48,10 @@ class ProspectRequest:
 
 @dataclass(frozen=True, kw_only=True)
 class ProspectResponse:
-    """A prospect without personal data; `answer` is that of the latest ask.
+    """A prospect, without personal data.
 
-    `wish` is the most that the person asked for on the public page; joining is the most.
+    `answer` is the reply from the last time they were asked to join. `wish` is the strongest choice
+    they made on the public page, where `join` ranks highest.
     """
 
     id: Annotated[UUID, Id()]
@@ -70,7 +74,7 @@ class ProspectResponse:
 
 @dataclass(frozen=True, kw_only=True)
 class Wish:
-    """What a person asked for on the public page, and when they last did."""
+    """A choice that a person made on the public page, and the day it was last submitted."""
 
     wish: Annotated[str, Word(*WISHES)]
     activity_id: Annotated[UUID | None, Id(allow_none=True)]
@@ -79,7 +83,10 @@ class Wish:
 
 @dataclass(frozen=True, kw_only=True)
 class ListedProspect(ProspectResponse):
-    """`wishes` has every wish from the public page, joining first."""
+    """A prospect in a list.
+
+    `wishes` lists all choices they made on the public page, with `join` first.
+    """
 
     wishes: Annotated[list[Wish], fields.List(nested(Wish))]
     contact: Contact = UNSET
@@ -102,14 +109,20 @@ class ProspectPersonResponse:
 
 @dataclass(frozen=True, kw_only=True)
 class ShownProspectResponse(ProspectResponse):
-    """`personal` needs the header `X-Purpose` and the scope `membership:personal`."""
+    """A person's record, optionally with personal data.
+
+    `personal` requires the `X-Purpose` header and the `membership:personal` scope.
+    """
 
     personal: Annotated[ProspectPersonResponse, nested(ProspectPersonResponse)]
 
 
 @dataclass(frozen=True, kw_only=True)
 class ProspectsQuery(UnitPageQuery, InterestQuery, UnionQuery):
-    """Without a status, the list has the prospects who can be asked."""
+    """Filters for the prospect list.
+
+    Without `status`, the list contains the prospects who have neither joined nor declined.
+    """
 
     status: Annotated[str | None, Word(*STATUSES, load_default=None)]
     source: Annotated[str | None, Word(*SOURCES, load_default=None)]
@@ -117,7 +130,10 @@ class ProspectsQuery(UnitPageQuery, InterestQuery, UnionQuery):
 
 @dataclass(frozen=True, kw_only=True)
 class AskRequest:
-    """`by` is an opaque reference to the person who asked."""
+    """One occasion on which a prospect was asked to join.
+
+    `by` is an opaque reference to the person who asked.
+    """
 
     id: Annotated[UUID, NewId()]
     asked_on: Annotated[date, Day(required=True)]
@@ -141,12 +157,12 @@ class DeclineRequest:
 
 @dataclass(frozen=True, kw_only=True)
 class FunnelQuery(DaysQuery, UnitQuery):
-    """The prospects who were registered in a period, in a unit and all below it."""
+    """Selects the prospects registered during a period, in a unit and its sub-units."""
 
 
 @dataclass(frozen=True, kw_only=True)
 class FunnelSource:
-    """The steps of the prospects from one source; the days are medians."""
+    """Funnel counts for one source. `days_to_ask` and `days_to_join` are medians."""
 
     source: Annotated[str, Word(*SOURCES)]
     prospects: Annotated[int, Count()]
@@ -159,7 +175,7 @@ class FunnelSource:
 
 @dataclass(frozen=True, kw_only=True)
 class FunnelRemainder:
-    """`askers` counts the different people who asked."""
+    """Funnel counts for a group of prospects. `askers` is the number of distinct recruiters."""
 
     prospects: Annotated[int, Count()]
     asked: Annotated[int, Count()]
@@ -171,7 +187,7 @@ class FunnelRemainder:
 
 @dataclass(frozen=True, kw_only=True)
 class FunnelChild(FunnelRemainder):
-    """The steps in a unit one level down, with all below it."""
+    """Funnel counts for one child unit, including its sub-units."""
 
     unit: Annotated[str, Code()]
     name: Annotated[str, Text()]
@@ -179,7 +195,10 @@ class FunnelChild(FunnelRemainder):
 
 @dataclass(frozen=True, kw_only=True)
 class FunnelResponse:
-    """`remainder` has the prospects who are in none of the children."""
+    """A unit's recruitment funnel, by source and by child unit.
+
+    `remainder` counts the prospects that belong to no child unit.
+    """
 
     unit: Annotated[str, Code()]
     sources: Annotated[list[FunnelSource], fields.List(nested(FunnelSource))]

@@ -1,4 +1,4 @@
-"""Prospects to contact, without those who are or were members of their unit."""
+"""Lists prospects to contact, excluding current and former members of their unit."""
 
 from collections.abc import Sequence
 from uuid import UUID
@@ -19,9 +19,9 @@ from services.membership.vocabulary.filters import has_word
 def list_prospects_to_contact(
     session: Session, tree: Tree, query: ProspectsQuery
 ) -> Page[Prospect]:
-    """The prospects of a unit and all below it, the earliest consent first.
+    """Return a page of prospects in a unit and its sub-units, oldest consent first.
 
-    Without a status, those who can be asked.
+    Without a status filter, only prospects who have neither joined nor declined are listed.
     """
     statuses = OPEN_STATUSES if query.status is None else (query.status,)
     statement: Select[Prospect] = select(Prospect).where(
@@ -36,7 +36,10 @@ def list_prospects_to_contact(
 
 
 def members_like(session: Session, tree: Tree, prospect: Prospect) -> Sequence[UUID]:
-    """The members whose matching details keep the prospect off the unit's list."""
+    """Return the ids of members in the prospect's unit with the same e-mail or phone.
+
+    Such a match keeps the prospect off the list of prospects to contact.
+    """
     marks = {Member.email_mark: prospect.email_mark, Member.phone_mark: prospect.phone_mark}
     same = or_(false(), *(column == mark for column, mark in marks.items() if mark is not None))
     return session.scalars(
@@ -47,7 +50,7 @@ def members_like(session: Session, tree: Tree, prospect: Prospect) -> Sequence[U
 def count_not_yet_asked(
     session: Session, tree: Tree, unit: str = ROOT, selected: ColumnElement[bool] | None = None
 ) -> dict[str, int]:
-    """The prospects whom nobody has asked, by unit; only the `selected` ones, if given."""
+    """Count the prospects not yet asked to join, per unit. `selected` is an extra filter."""
     rows = session.execute(
         select(Prospect.unit, func.count())
         .where(is_within(Prospect.unit, tree, unit), true() if selected is None else selected)
@@ -58,11 +61,12 @@ def count_not_yet_asked(
 
 
 def shares_contact_details(*conditions: ColumnElement[bool]) -> ColumnElement[bool]:
-    """Whether a prospect has the e-mail address or the phone number of such a member.
+    """SQL condition: the prospect shares an e-mail or phone with a member in `conditions`.
 
-    One of the two is enough: this may leave out a relative, but never asks an excluded member.
+    One match is enough. This can hide a member's relative, but it ensures that an excluded member
+    is never asked to join.
     """
-    # Two subqueries, so that each uses its index.
+    # Use two subqueries, so that each can use its own index.
     return or_(
         exists().where(Member.email_mark == Prospect.email_mark, *conditions),
         exists().where(Member.phone_mark == Prospect.phone_mark, *conditions),
@@ -70,18 +74,19 @@ def shares_contact_details(*conditions: ColumnElement[bool]) -> ColumnElement[bo
 
 
 def _is_to_contact() -> ColumnElement[bool]:
-    """Whether a prospect is listed and counted.
+    """SQL condition: the prospect should be listed and counted.
 
-    People from the public page always are, even with the telephone number of a relative. Otherwise
-    that page would let a caller try members' numbers without a row in the access log.
+    Prospects from the public page always are, even if they share a phone number with a member.
+    Otherwise a caller could use that page to probe for members' numbers without leaving an access
+    log entry.
     """
     return or_(Prospect.wish.is_not(None), ~_is_known_member())
 
 
 def _is_known_member() -> ColumnElement[bool]:
-    """Whether a prospect is or was a member of the prospect's unit, or of one below it.
+    """SQL condition: the prospect is a current or former member of their unit's subtree.
 
-    Members of other units don't count: a list without the prospect would reveal them.
+    Members of other units are ignored, because omitting the prospect would reveal the membership.
     """
     home, parent = aliased(Unit), aliased(Unit)
     return shares_contact_details(

@@ -27,10 +27,11 @@ def register_prospect(
     *,
     match: bool = True,
 ) -> tuple[Prospect, bool]:
-    """Register a person who can be contacted; returns the prospect, and whether it is new.
+    """Register a prospect. Returns the prospect and whether it is new.
 
-    With `match`, a person who is an open prospect of the unit already stays that one. Somebody with
-    a `wish`, from the public page, is always a new one: anybody can name another's number there.
+    With `match`, the unit's existing open prospect for the same person is reused. A request with a
+    `wish` comes from the public page and is never matched, because anyone can enter another
+    person's number there.
     """
     requested = _new_prospect(request, vault)
     requested.wish = wish
@@ -89,7 +90,7 @@ def _new_prospect(request: ProspectRequest, vault: Vault) -> Prospect:
 
 
 def _personal_part(request: ProspectRequest) -> dict[str, object]:
-    """The fields of a request that are encrypted, as JSON."""
+    """Return the request fields that are stored encrypted, as a JSON-serialisable dict."""
     birth_year = request.birth_year
     return {
         "name": request.name,

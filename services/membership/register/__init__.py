@@ -1,1 +1,1 @@
-"""Rows of another register: created as members, compared with them, or applied to them."""
+"""Imports rows from an external register by creating, comparing or updating members."""

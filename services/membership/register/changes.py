@@ -1,4 +1,4 @@
-"""Applies a row to its member, with the events that each single request would publish."""
+"""Applies an imported row to a member, publishing the same events as single requests."""
 
 from sqlalchemy.orm import Session
 
@@ -25,7 +25,10 @@ from services.membership.register.schemas import RegisterRow
 def apply_row(
     session: Session, tree: Tree, vault: Vault, reaches: Reaches, member: Member, row: RegisterRow
 ) -> None:
-    """Make a locked member equal to the row, or raise a Problem; the caller then rolls back."""
+    """Update a locked member to match the row.
+
+    Raises a Problem if that is not possible. The caller must then roll back.
+    """
     if row.joined_on and is_return(member, row):
         unit, source = row.unit or member.unit, row.source or "import"
         request = RejoinRequest(unit=unit, joined_on=row.joined_on, source=source)
@@ -50,7 +53,8 @@ def _correct(
 ) -> None:
     names = ["joined_on", "source"]
     if member.status == "left":
-        # A correction changes the unit that the member joined, so only without a move since.
+        # A correction changes the unit that the member joined, so `unit` is only corrected if they
+        # never moved.
         names += ["left_on", "reason"] if member.moved_on else ["left_on", "reason", "unit"]
     wrong = {
         name: value
@@ -66,7 +70,10 @@ def _correct(
 
 
 def _move_and_leave(session: Session, tree: Tree, member: Member, row: RegisterRow) -> None:
-    """A row has no day for a move. It is dated today, or on the day of the row's leave."""
+    """Apply the row's transfer and departure, if any.
+
+    Rows carry no transfer date, so the transfer is dated `left_on` if that is set, otherwise today.
+    """
     if row.left_on:
         member.check_leave_day(row.left_on)
     if row.unit and row.unit != member.unit:

@@ -1,4 +1,4 @@
-"""How a row differs from its member, and the differences that no update may apply."""
+"""Compares an imported row with its member, and rejects changes that are not allowed."""
 
 from typing import Any
 
@@ -12,7 +12,10 @@ from services.membership.register.schemas import RegisterRow
 
 
 def differences(member: Member, personal: PersonalData, row: RegisterRow) -> list[str]:
-    """The fields in which the row differs. A row without a leave is about a present member."""
+    """Return the names of the fields in which the row differs from the member.
+
+    A row without `left_on` or `reason` states that the person is still a member.
+    """
     encrypted: dict[str, Any] = dict(personal_part(row))
     fields = []
     for name, value in row.stated.items():
@@ -32,14 +35,14 @@ def _is_same(value: Any, stored: Any) -> bool:
 
 
 def is_return(member: Member, row: RegisterRow) -> bool:
-    """Whether the row is about a membership that began after the member left."""
+    """Return whether the row describes a new membership that began after the member left."""
     if member.left_on is None or row.joined_on is None:
         return False
     return row.joined_on >= member.left_on and row.joined_on != member.joined_on
 
 
 def check_applicable(member: Member, personal: PersonalData, row: RegisterRow) -> None:
-    """Raises Invalid if the row is about another person, or older than the register."""
+    """Raise Invalid if the row cannot be applied, e.g. it is outdated or for another person."""
     _check_same_person(member, personal, row)
     _check_not_outdated(member, row)
     if member.protected and row.protected is False:

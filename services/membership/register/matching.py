@@ -1,4 +1,4 @@
-"""Finds the member whom a row is about."""
+"""Matches imported rows to existing members."""
 
 from collections.abc import Sequence
 
@@ -23,7 +23,11 @@ from services.membership.register.schemas import RegisterRow
 
 
 class Ambiguous(Conflict):
-    """Several members match a row. Code that raises this to a caller logs it for `member_ids`."""
+    """Raised when an imported row matches several members.
+
+    Code that returns this error to a caller must write an access log entry for each of
+    `member_ids`.
+    """
 
     def __init__(self, matches: Sequence[Match]) -> None:
         text = "The row matches several members. Correct the row, or merge the members."
@@ -34,7 +38,7 @@ class Ambiguous(Conflict):
 def find_members(
     session: Session, tree: Tree, vault: Vault, reaches: Reaches, rows: Sequence[RegisterRow]
 ) -> list[Member | Ambiguous | None]:
-    """The member of each row, among those whom the caller reaches and may see."""
+    """Return the matching member for each row, considering only those the caller may see."""
     people = [identity_indexes_of(vault, personal_part(row)) for row in rows]
     matches = Matches(session, people)
     by_id = rows_by_id(session, Member, {row.id for row in rows if row.id})
@@ -52,9 +56,14 @@ def find_members(
 
 
 def _choose(tree: Tree, row: RegisterRow, matches: list[Match]) -> Member | Ambiguous | None:
-    """Numbers decide before names, and the party's records before those that a branch made."""
+    """Pick the best match for the row, or return Ambiguous if there is a tie.
+
+    Trusted records, such as those created with a party-wide token, rank above other records.
+    Matches by number then rank above matches by name.
+    """
     living = [(name, member) for name, member in matches if member.status != "merged"]
-    # With another joining day, the row is a new join, which a doubtful record must not capture.
+    # A row with a different join date is a new membership, so it must not match an untrusted
+    # record.
     same_join = [each for each in matches if row.joined_on in (None, each[1].joined_on)]
     trusted = [each for each in matches if _is_trusted(tree, each[1], row.unit)]
     for name, member in trusted + same_join:

@@ -27,11 +27,14 @@ from services.membership.register.use_cases import RegisterImport
 
 @dataclass(frozen=True, kw_only=True)
 class MembersBatch(Batch):
-    """With `compare` or `update`, an item about a member who exists needs only an id or a number.
+    """A batch of people to register, or to compare with or update existing members.
 
-    `compare` rejects an item that differs from the member, and names the fields. `update` applies
-    it: details, corrections, a move, a leave or a return. Both need the header `X-Purpose`. With
-    `dry_run`, nothing is stored, and the response says what would be.
+    With `compare` or `update`, an item needs only an id or a number to identify an existing member.
+    Both modes require the `X-Purpose` header. `compare` rejects an item that differs from the
+    member, and names the fields. `update` applies the differences: details, corrections, a
+    transfer, a departure or a rejoin.
+
+    With `dry_run`, nothing is stored, and the response shows what would happen.
     """
 
     compare: Annotated[bool, Flag(load_default=False)]
@@ -42,7 +45,7 @@ class MembersBatch(Batch):
 class RegisterRoutes(PersonalDataRoutesBase):
     @route("POST", "/members/batch", "membership:write")
     def join_batch(self, body: MembersBatch, headers: OptionalPurpose) -> BatchResponse:
-        """Register up to 1,000 people, or compare or update them; each item gets its own result."""
+        """Register, compare or update up to 1,000 people. Each item gets its own result."""
         if not (body.compare or body.update):
             return store_items(MemberRequest, body.items, partial(self._store, body, None))
         self.caller.require(PERSONAL_SCOPE)
@@ -53,7 +56,11 @@ class RegisterRoutes(PersonalDataRoutesBase):
     def _store(
         self, batch: MembersBatch, purpose: str | None, part: LoadedItems[Any]
     ) -> list[Outcome[Member]]:
-        """With a purpose, the items are rows of a register; without one, they are joins."""
+        """Store one chunk of the batch in its own transaction.
+
+        With a purpose, the items are register rows to compare or update. Without one, they are join
+        requests.
+        """
         vault = self.open_vault()
         with self.database.transaction() as session:
             tree = self.tree.get(session, lock=True)
@@ -78,9 +85,9 @@ class RegisterRoutes(PersonalDataRoutesBase):
     def _log_matches(
         self, session: Session, outcomes: Sequence[Outcome[Member]], why: str, batch: MembersBatch
     ) -> None:
-        """Log that the caller learns that members have these details, or had others.
+        """Write an access log entry for every existing member that a row matched.
 
-        A rejected row tells that too.
+        The outcome reveals whether the member has the row's details, even if the row is rejected.
         """
         matched = {each.id for each in outcomes if each.thing is not None}
         for each in outcomes:
@@ -92,6 +99,9 @@ class RegisterRoutes(PersonalDataRoutesBase):
 
 
 def _with_random_ids(outcomes: list[Outcome[Member]]) -> list[Outcome[Member]]:
-    """An id that derives from a personal number would identify that person later."""
+    """Replace the ids of members created in a dry run with random ids.
+
+    An id derived from a personal number would identify that person if they joined later.
+    """
     random_ids = {each.id: new_id() for each in outcomes if each.created}
     return [replace(each, id=random_ids.get(each.id, each.id)) for each in outcomes]

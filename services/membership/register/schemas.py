@@ -14,7 +14,10 @@ from services.membership.members.schemas import MemberPatch, MemberRequest
 
 @dataclass(frozen=True, kw_only=True)
 class RegisterRow(MemberPatch):
-    """The fields of a join. One that is null or left out says nothing about the member."""
+    """An imported row, with the same fields as a join request.
+
+    Null and omitted fields are ignored.
+    """
 
     id: Annotated[UUID | None, Id(allow_none=True)] = None
     unit: Annotated[str | None, Code(allow_none=True)] = None
@@ -29,7 +32,7 @@ class RegisterRow(MemberPatch):
         return {name: value for name, value in provided_fields(self).items() if value is not None}
 
     def as_join(self) -> MemberRequest:
-        """Raises Invalid if the row lacks what a new member needs."""
+        """Convert the row to a join request. Raises Invalid if a field is missing or wrong."""
         values = {"source": "import", **self.stated}
         if missing := [name for name in ("name", "unit", "joined_on") if name not in values]:
             text = "No member matches this row, and a new one needs this field."

@@ -1,4 +1,4 @@
-"""Stores the rows of a register. A row is reported as existing only if it equals its member."""
+"""Imports register rows. A row is reported as existing only if it equals its member."""
 
 from collections.abc import Sequence
 from dataclasses import dataclass, replace
@@ -30,7 +30,10 @@ PROTECTED = "The member has a protected identity. Only their own unit can compar
 
 @dataclass(frozen=True)
 class RegisterImport:
-    """Without `update`, a row that differs from its member is rejected."""
+    """Imports one batch of register rows.
+
+    Unless `update` is set, a row that differs from its member is rejected.
+    """
 
     session: Session
     tree: Tree
@@ -39,12 +42,13 @@ class RegisterImport:
     update: bool
 
     def store(self, rows: Sequence[RegisterRow]) -> list[Outcome[Member]]:
-        """The outcome of each row, in order. It has the member that was compared, if any."""
+        """Store the rows and return their outcomes in order, each with its matched member."""
         lock_identities(self.session)
         members = dict(enumerate(self._find(rows)))
         outcomes = self._join({n: rows[n] for n, member in members.items() if member is None})
         if any(outcome.created for outcome in outcomes.values()):
-            # These may be about a member whom an earlier row has just created.
+            # Match the remaining rows again, because an earlier row may have just created their
+            # member.
             others = [n for n, outcome in outcomes.items() if not outcome.created]
             members.update(zip(others, self._find([rows[n] for n in others]), strict=True))
         for n, row in enumerate(rows):
@@ -89,7 +93,7 @@ class RegisterImport:
         )
 
     def _differences(self, member: Member, row: RegisterRow) -> list[str]:
-        """Raises a Problem if the row differs, and must not be applied."""
+        """Return the fields that differ. Raises a Problem if the row must not be applied."""
         if member.status == "erased":
             raise invalid(
                 "id", "This member was erased. Remove the row. A new join needs a new id."
@@ -97,7 +101,7 @@ class RegisterImport:
         if member.status == "merged":
             raise invalid("body", "This member was merged into another one. Remove the row.")
         if not self.reaches(member.unit):
-            # Only a replay of the caller's own request finds such a member.
+            # This only happens when the caller replays their own earlier request.
             raise invalid("unit", "The member has moved to another unit. Remove the row.")
         personal = self.vault.decrypt(member.personal)
         fields = differences(member, personal, row)
@@ -111,7 +115,7 @@ class RegisterImport:
         return fields
 
     def _check_not_erased(self, member: Member, row: RegisterRow) -> None:
-        """A person who joined again after an erasure must not get the old membership back."""
+        """Raise Erased if the row would backdate the join into an erased membership."""
         if row.joined_on and row.joined_on < member.joined_on:
             erased = ErasedPeople(self.session, [identifying_indexes(member)])
             if erased.includes(self.tree, member, row.joined_on):

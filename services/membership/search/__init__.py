@@ -1,1 +1,1 @@
-"""Finds members and prospects by name, telephone number, e-mail address or personal number."""
+"""Searches members and prospects by name, phone, e-mail address or personal number."""

@@ -1,4 +1,4 @@
-"""Blind indexes of how the words in names begin. The names themselves are encrypted."""
+"""Blind indexes of word prefixes in names, for searching names that are encrypted."""
 
 from collections.abc import Collection, Mapping
 from uuid import UUID
@@ -14,15 +14,18 @@ from services.membership.prospects.models import Prospect
 from services.membership.search.spelling import words_of_name
 
 SHORT_PREFIX, LONG_PREFIX = 2, 4
-"""The indexed starts of a word, in letters. All of them would spell out each name's shape."""
+"""The indexed prefix lengths, in letters.
+
+Indexing every prefix would leak too much about each name.
+"""
 
 BATCH_SIZE = 500
 WORDS_PER_YIELD = 500
-"""A name can have 100 words, and a part of a batch 200 names."""
+"""Index rows inserted between yields. A batch chunk can hold 200 names of up to 100 words each."""
 
 
 class NameWord(Base):
-    """A member has a word in their name. `mark` is the blind index of its start."""
+    """One indexed word prefix from a member's name. `mark` is the prefix's blind index."""
 
     __tablename__ = "member_name_word"
 
@@ -38,7 +41,10 @@ class ProspectNameWord(Base):
 
 
 def marks_of_name(vault: Vault, name: str) -> set[bytes]:
-    """A name without letters has one mark, so that it is known to be indexed."""
+    """Return the blind indexes of the name's word prefixes.
+
+    A name without letters still gets one index, so that the backfill knows it was processed.
+    """
     words = words_of_name(name) or {""}
     prefixes = {word[:length] for word in words for length in (SHORT_PREFIX, LONG_PREFIX)}
     return {vault.index("name_word", prefix) for prefix in prefixes}
@@ -47,9 +53,9 @@ def marks_of_name(vault: Vault, name: str) -> set[bytes]:
 def may_have_name(
     vault: Vault, model: type[Member | Prospect], typed: Collection[str]
 ) -> list[ColumnElement[bool]]:
-    """Conditions that hold for all people whose name has words that start like these.
+    """Return SQL conditions that preselect people whose name may match the typed words.
 
-    Single letters with no longer word beside them must be whole words.
+    If only single letters were typed, they match whole words only.
     """
     words = [word for word in typed if len(word) >= SHORT_PREFIX] or typed
     prefixes = {word[: LONG_PREFIX if len(word) >= LONG_PREFIX else SHORT_PREFIX] for word in words}
@@ -94,7 +100,7 @@ def erase_prospect_names(session: Session, prospect_ids: Collection[UUID]) -> No
 
 
 def index_next_names(session: Session, vault: Vault) -> bool:
-    """Index some members who joined before there was an index; returns whether there were any."""
+    """Index one batch of names that have no index yet. Returns whether there were any."""
     is_indexed = exists().where(NameWord.member_id == Member.id)
     query = select(Member.id, Member.personal).where(
         Member.status.in_(("member", "left")), ~is_indexed

@@ -1,6 +1,6 @@
-"""Searches return MAX_FOUND people, and one more if there are more.
+"""Searches return up to MAX_FOUND people, plus one extra to signal truncation.
 
-They do not count all hits: that would reveal people without an entry in their access log.
+They do not return a total count, because that would reveal people without an access log entry.
 """
 
 from itertools import islice
@@ -27,7 +27,7 @@ Person = TypeVar("Person", Member, Prospect)
 def search_members(
     session: Session, tree: Tree, vault: Vault, unit: str, request: SearchRequest
 ) -> list[Member]:
-    """The members of the unit and below who fit, present ones first."""
+    """Return matching members in the unit's subtree, current members first."""
     conditions = [is_within(Member.unit, tree, unit), Member.is_visible()]
     if request.personal_number:
         number = vault.index("personal_number", request.personal_number)
@@ -44,7 +44,7 @@ def search_members(
 def search_prospects(
     session: Session, tree: Tree, vault: Vault, unit: str, request: PersonSearchRequest
 ) -> list[Prospect]:
-    """The prospects of the unit and below who fit, also those who declined."""
+    """Return matching prospects in the unit's subtree, including those who declined."""
     return _search(session, vault, Prospect, request, is_within(Prospect.unit, tree, unit))
 
 
@@ -62,7 +62,7 @@ def _search(
         query = query.where(model.email_mark == vault.index("email", request.email.casefold()))
     typed = typed_words(request.name or "")
     candidates = session.execute(query.where(*may_have_name(vault, model, typed))).all()
-    # The index knows only the first letters of each word. The name itself decides.
+    # The index only holds word prefixes, so confirm each candidate against the decrypted name.
     ids = (
         row.id
         for row in one_by_one(candidates, DECRYPTIONS_PER_YIELD)

@@ -20,7 +20,7 @@ from services.membership.search.schemas import (
 class SearchRoutes(PersonalDataRoutesBase):
     @route("POST", "/members/search", CONTACTS_SCOPE)
     def search_members(self, body: SearchRequest, headers: RequiredPurpose) -> SearchResponse:
-        """Find members of the caller's units. Those who are shown have it in their access log."""
+        """Search for members in the caller's units. Each result is recorded in the access log."""
         if body.personal_number is not None:
             self.caller.require(PERSONAL_SCOPE)
         vault = self.open_vault()
@@ -42,7 +42,10 @@ class SearchRoutes(PersonalDataRoutesBase):
     def search_prospects(
         self, body: PersonSearchRequest, headers: RequiredPurpose
     ) -> ProspectSearchResponse:
-        """Find prospects of the caller's units. Those who are shown are in the access log."""
+        """Search for prospects in the caller's units.
+
+        Each result is recorded in the access log.
+        """
         vault = self.open_vault()
         unit = body.unit or self.caller.unit
         with self.open_view(headers.purpose, CONTACTS_SCOPE) as view:

@@ -16,10 +16,10 @@ MAX_FOUND = 50
 
 @dataclass(frozen=True, kw_only=True)
 class PersonSearchRequest:
-    """People who have all of these details.
+    """Search criteria. A person must match all of the given fields.
 
-    `name` is any words of the name, or their first two or more letters, in any order. Case and
-    accents do not matter.
+    `name` takes words from the name in any order, either whole or as prefixes of at least two
+    letters. Case and accents are ignored.
     """
 
     unit: Annotated[str | None, Code(load_default=None)]
@@ -37,7 +37,10 @@ class PersonSearchRequest:
 
 @dataclass(frozen=True, kw_only=True)
 class SearchRequest(PersonSearchRequest):
-    """Members who have all of these details. `name` is the start of any words, without accents."""
+    """Search criteria. A member must match all of the given fields.
+
+    `name` matches the start of any word in the name, ignoring accents.
+    """
 
     personal_number: Annotated[str | None, PersonalNumber(load_default=None)]
     member_number: Annotated[str | None, Text(high=40, load_default=None)]
@@ -52,7 +55,10 @@ class FoundMember(ShownMemberResponse):
 
 @dataclass(frozen=True, kw_only=True)
 class SearchResponse:
-    """At most 50 members, present ones first. If `truncated`, more fit: send more details."""
+    """Up to 50 matching members, current members first.
+
+    If `truncated` is true, there are more matches, so narrow the search.
+    """
 
     members: Annotated[list[FoundMember], fields.List(nested(FoundMember))]
     truncated: Annotated[bool, Flag()]
@@ -65,7 +71,10 @@ class FoundProspect(ProspectResponse):
 
 @dataclass(frozen=True, kw_only=True)
 class ProspectSearchResponse:
-    """At most 50 prospects. If `truncated`, more fit: send more details."""
+    """Up to 50 matching prospects.
+
+    If `truncated` is true, there are more matches, so narrow the search.
+    """
 
     prospects: Annotated[list[FoundProspect], fields.List(nested(FoundProspect))]
     truncated: Annotated[bool, Flag()]

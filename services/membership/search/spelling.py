@@ -1,4 +1,4 @@
-"""Compares names as people type them: without case and accents, and by the start of each word."""
+"""Matches typed names by word prefix, ignoring case and accents."""
 
 import re
 import unicodedata
@@ -8,7 +8,7 @@ from services.membership.personal_data.normalisation import fold_name
 
 WORD = re.compile(r"[^\W_]+")
 PLAIN_LETTERS = str.maketrans("øæœđðłħŧŋıþ", "oaoddlhtnit")
-"""Letters that Unicode does not split into a letter and an accent."""
+"""Replacements for letters that Unicode cannot split into a base letter and an accent."""
 
 OTHER_SPELLING = str.maketrans({"æ": "ae", "œ": "oe", "þ": "th"})
 """Kjær is typed as Kjär or Kjaer."""
@@ -24,13 +24,13 @@ def typed_words(text: str) -> set[str]:
 
 
 def words_of_name(name: str) -> set[str]:
-    """The words of a stored name, in each spelling that finds it."""
+    """Return the words of a stored name in every spelling that should match it."""
     spellings = (name, name.translate(JOINERS))
     others = (fold_name(each).translate(OTHER_SPELLING) for each in spellings)
     return {word for each in (*spellings, *others) for word in typed_words(each)}
 
 
 def matches_name(name: str, typed: Collection[str]) -> bool:
-    """Whether each typed word is the start of a word of the name."""
+    """Return whether every typed word is a prefix of some word in the name."""
     words = words_of_name(name)
     return all(any(word.startswith(start) for word in words) for start in typed)

@@ -1,1 +1,1 @@
-"""How many members are young, active in a union, or share an interest."""
+"""Counts members by segment: young, active in a union, or sharing an interest."""

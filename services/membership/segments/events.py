@@ -20,10 +20,10 @@ Segment = Annotated[str, one_of(SEGMENTS)]
 
 @dataclass(frozen=True)
 class SegmentCounted(MembershipFact, subject="unit/{unit}"):
-    """The number of members of a district, or of the party, who are in a segment on a day.
+    """The number of members in a segment on a given day, for a district or the party.
 
-    Segments that end with `_recruited` count only those who joined in that year. The events are
-    published once a day. A number stays the same until enough people have joined or left.
+    Segments ending in `_recruited` count only members who joined that year. The event is published
+    once a day. The count only changes after enough members have joined or left.
     """
 
     unit: UnitCode

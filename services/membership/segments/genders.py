@@ -1,4 +1,4 @@
-"""Whether a member is a woman or a man, if they chose to state it."""
+"""Stores a member's gender, if they chose to state it."""
 
 from infra.errors import Conflict
 from services.membership.members.models import Member
@@ -8,7 +8,7 @@ GENDERS = ("woman", "man")
 
 
 def set_gender(member: Member, gender: str | None, vault: Vault) -> None:
-    """Encrypt it with the other personal data of a locked member; None removes it."""
+    """Store the gender in a locked member's encrypted data. None removes it."""
     if not member.personal:
         raise Conflict("The member has been erased or merged.")
     personal = vault.decrypt(member.personal)

@@ -22,21 +22,21 @@ from services.membership.segments.tally import Tally, holders_of_posts, next_mem
 log = structlog.get_logger("membership")
 
 PAGE_MEMBERS = 200
-"""Members read by one query."""
+"""The number of members read per query."""
 
 MEMBERS_PER_YIELD = 20
-"""Decrypting so many takes two milliseconds. Then waiting requests run."""
+"""Members decrypted before yielding to other requests. This many take about two milliseconds."""
 
 
 class StoppingProvider(DependencyProvider):
-    """`self.stopping()`: whether the service stops, and waits for this job to end."""
+    """Provides `self.stopping()`, which is true while the service is shutting down."""
 
     def get_dependency(self, worker_ctx: Any) -> Callable[[], bool]:
         return lambda: bool(worker_ctx.entrypoint.should_stop.ready())
 
 
 class StandstillProvider(DependencyProvider):
-    """`self.stands_still(members)`: whether the number is the same as in the previous call."""
+    """Provides `self.stands_still(members)`, true if the count equals the previous call's."""
 
     def setup(self) -> None:
         self._previous: int | None = None
@@ -55,7 +55,7 @@ class SegmentJobs(MembershipRoutesBase):
 
     @job(600, at_start=False)
     def count_segments(self) -> bool:
-        """Count the segments, unless they were counted today."""
+        """Count the segments, unless they have already been counted today."""
         with self.database.transaction() as session:
             run = begin_run(session, clock.today(), clock.now())
         if run is not None:
@@ -71,7 +71,7 @@ class SegmentJobs(MembershipRoutesBase):
 
     @job(20, at_start=False)
     def count_segments_soon(self) -> bool:
-        """Count the segments as soon as an import of members has ended."""
+        """Count the segments early, once the member count stops changing after an import."""
         with self.database.read_only() as session:
             members = members_to_count(session, clock.today())
         if self.stands_still(members):
@@ -79,7 +79,7 @@ class SegmentJobs(MembershipRoutesBase):
         return False
 
     def _count(self, run: int, tally: Tally) -> Iterator[None]:
-        """Yields after each step, so that other requests can run."""
+        """Count all segments, yielding after each step so that other requests can run."""
         started = time.monotonic()
         yield from self._count_members(tally)
         with self.database.read_only() as session:

@@ -7,9 +7,9 @@ from infra.database import Base, Instant
 
 
 class SegmentCount(Base):
-    """How many members of a unit and all below it are in a segment, as counted by a run.
+    """One run's count of the members in a segment, for a unit and its sub-units.
 
-    `word` is the interest or the competence; other segments have an empty one.
+    `word` is the interest or competence. It is empty for other segments.
     """
 
     __tablename__ = "segment_count"
@@ -22,7 +22,10 @@ class SegmentCount(Base):
 
 
 class SegmentRun(Base):
-    """One row: the latest run, and the finished one that is `shown`."""
+    """A single-row table with the state of the segment count job.
+
+    `run` is the latest run started. `shown` is the finished run whose counts are served.
+    """
 
     __tablename__ = "counting"
 

@@ -1,6 +1,7 @@
-"""The numbers of young members and of union members, as published for the party and its districts.
+"""Published counts of young members and union members, for the party and districts.
 
-They can't be compared to learn about few people, see docs/decisions/0023.
+Small-cell suppression prevents learning about individuals by comparing counts. See
+docs/decisions/0023.
 """
 
 from collections import Counter, defaultdict
@@ -24,17 +25,17 @@ from infra.security.cell_suppression import (
 from services.membership.segments.events import SEGMENTS
 
 MIN_MEMBERS = 500
-"""A district with fewer, apart from its two largest branches, is published with others."""
+"""The minimum size of a separately published district. Its two largest branches are not counted."""
 
 MIN_MOVES = 10
-"""So many members must join, or leave, before the numbers are compared again."""
+"""How many members must join or leave before the counts are reconsidered."""
 
 
 class Cell(NamedTuple):
-    """Members who are counted together, and the segment by which they are divided.
+    """A population of members and the segment that it is split by.
 
-    The population is `recruited` (this year), `earlier` (all other members), or `holders` (of
-    elected posts). An empty segment does not divide them.
+    The population is `recruited` (joined this year), `earlier` (all other members) or `holders`
+    (hold an elected post). An empty segment means the whole population.
     """
 
     population: str
@@ -42,9 +43,9 @@ class Cell(NamedTuple):
 
 
 class Place(NamedTuple):
-    """Members of a district who may all be known to one caller: in general those of a branch.
+    """A group of members that a single caller may know completely, usually a branch.
 
-    Those whom callers for a part of the party registered have the callers' district as `branch`.
+    For members registered with a unit-scoped token, `branch` is that token's district.
     """
 
     district: str
@@ -52,15 +53,18 @@ class Place(NamedTuple):
 
 
 NumbersByCell = Mapping[Cell, Mapping[Place, Numbers]]
-"""The members in the segment, then those in each other part."""
+"""Counts by cell and place.
+
+Each tuple starts with the members in the segment, followed by the other parts.
+"""
 
 Comparison = Callable[[Mapping[Place, Numbers], Mapping[Place, Numbers]], bool]
 
 
 class PublishedNumbers(Base):
-    """A place's share of the published numbers; `alone` if its district has its own numbers.
+    """One place's contribution to the published counts.
 
-    These rows never leave the database.
+    `alone` is true if its district is published separately. These rows are never exposed.
     """
 
     __tablename__ = "segment_published"
@@ -74,7 +78,7 @@ class PublishedNumbers(Base):
 
 
 class Publication:
-    """All published numbers. Each district is published `alone`, or together with all others."""
+    """All published counts. Each district is published separately or pooled with the rest."""
 
     def __init__(self, rows: Iterable[PublishedNumbers] = ()) -> None:
         self._numbers: dict[Cell, dict[Place, Numbers]] = defaultdict(dict)
@@ -86,7 +90,7 @@ class Publication:
                 self._alone.add(row.district)
 
     def rows(self) -> list[Row]:
-        """All numbers as rows of PublishedNumbers."""
+        """Return all counts as PublishedNumbers rows."""
         return [
             {
                 **cell._asdict(),
@@ -99,7 +103,7 @@ class Publication:
         ]
 
     def sums(self, unit: str, *cells: Cell) -> Numbers:
-        """The numbers of the party or a district; empty if they are not published."""
+        """Return the totals for the party or a district, or () if they are not published."""
         if unit not in {ROOT, *self._alone}:
             return ()
         rows = {
@@ -111,7 +115,7 @@ class Publication:
         return total(rows)
 
     def counts(self) -> list[tuple[str, str, int]]:
-        """Each published count, after its unit and segment."""
+        """Return each published count as (unit, segment, count)."""
         counts = []
         for unit in (ROOT, *sorted(self._alone)):
             for segment in SEGMENTS:
@@ -123,17 +127,18 @@ class Publication:
         return counts
 
     def begin_year(self) -> None:
-        """Last year's recruits become earlier members."""
+        """Move last year's recruits into the `earlier` population."""
         for cell in [cell for cell in self._numbers if cell.population == "recruited"]:
             earlier = Cell("earlier", cell.segment)
             self._numbers[earlier] = add(self._numbers[earlier], self._numbers.pop(cell))
 
     def update(self, current: NumbersByCell) -> None:
-        """Publish current numbers, except where they could reveal something about few people."""
+        """Publish the current counts, except where the change could reveal individuals."""
         self._separate_districts(current)
         groups = {ROOT, *self._alone}
         for everybody in [cell for cell in current if not cell.segment]:
-            # Everybody can see who joined and left. So the time of a comparison reveals nothing.
+            # Joins and departures are already visible to callers, so using them to time an update
+            # reveals nothing new.
             compared = self._replace(everybody, current, groups, have_moved)
             for cell in current:
                 if cell.segment and cell.population == everybody.population:
@@ -142,7 +147,7 @@ class Publication:
     def _replace(
         self, cell: Cell, current: NumbersByCell, groups: set[str], is_replaceable: Comparison
     ) -> set[str]:
-        """Replace the numbers of each group that allows it; returns these groups."""
+        """Update each group that passes `is_replaceable`, and return those groups."""
         old, new = self._by_group(self._numbers[cell]), self._by_group(current[cell])
         replaced = {group for group in groups if is_replaceable(old[group], new[group])}
         old.update({group: new[group] for group in replaced})
@@ -150,14 +155,17 @@ class Publication:
         return replaced
 
     def _by_group(self, numbers: Mapping[Place, Numbers]) -> dict[str, dict[Place, Numbers]]:
-        """The places of each district that is published alone, and of all others together."""
+        """Group the counts by separately published district, with all others under ROOT."""
         groups: dict[str, dict[Place, Numbers]] = defaultdict(dict)
         for place, each in numbers.items():
             groups[place.district if place.district in self._alone else ROOT][place] = each
         return groups
 
     def _separate_districts(self, current: NumbersByCell) -> None:
-        """Publish each large district alone, the largest first, if the others remain large."""
+        """Choose the districts to publish separately, largest first.
+
+        A district qualifies only if both it and the remaining pool are large enough.
+        """
         members = add(current[Cell("earlier", "")], current[Cell("recruited", "")])
         sizes: Counter[str] = Counter()
         for place, (count,) in self._by_group(members)[ROOT].items():
@@ -169,7 +177,7 @@ class Publication:
                 together.remove(district)
 
     def _can_stand(self, districts: set[str], members: Mapping[Place, Numbers]) -> bool:
-        """Whether the districts are large, and what is published of them can be shown alone."""
+        """Return whether these districts are large enough to be published as their own group."""
         counts = [count for place, (count,) in members.items() if place.district in districts]
         published = [
             {place: each for place, each in numbers.items() if place.district in districts}
@@ -182,9 +190,10 @@ class Publication:
 
 
 def have_moved(compared: Mapping[Place, Numbers], current: Mapping[Place, Numbers]) -> bool:
-    """Whether enough people have joined, or left, since the last comparison.
+    """Return whether enough members have joined or left since the last comparison.
 
-    One more branch is left out than a caller may know, since they may not know the largest one.
+    The check ignores KNOWN_BRANCHES + 1 branches, because the branches that a caller knows may not
+    include the largest one.
     """
     changes = [change for (change,) in add(current, compared, times=-1).values()]
     return any(
@@ -194,7 +203,10 @@ def have_moved(compared: Mapping[Place, Numbers], current: Mapping[Place, Number
 
 
 def share_of_holders(session: Session, unit: str, segment: str) -> float | None:
-    """The share of a segment among the holders of elected posts, in tenths, if it is published."""
+    """Return a segment's share of elected post holders, rounded to one decimal.
+
+    Returns None if the share is not published for the unit.
+    """
     of_holders = select(PublishedNumbers).where(
         PublishedNumbers.population == "holders", PublishedNumbers.segment == segment
     )

@@ -12,7 +12,10 @@ from services.membership.segments.schemas import GenderRequest, SegmentsResponse
 class SegmentRoutes(MembershipRoutesBase):
     @route("PUT", "/members/<uuid:member_id>/gender", "membership:write")
     def set_gender(self, member_id: UUID, body: GenderRequest) -> GenderRequest:
-        """Set the gender that a member chose to state; only shares of post holders are shown."""
+        """Set a member's self-reported gender.
+
+        It is only reported in aggregate, as a share of elected post holders.
+        """
         vault = self.open_vault()
         with self.database.transaction() as session:
             member = self.get_reachable(session, Member, member_id, lock=True)
@@ -21,6 +24,6 @@ class SegmentRoutes(MembershipRoutesBase):
 
     @route("GET", "/segments", "membership:read")
     def show_segments(self, query: UnitQuery) -> SegmentsResponse:
-        """Show the segments of a unit and all below it, as of the latest count."""
+        """Show the latest segment counts for a unit and its sub-units."""
         with self.read_only_in(query.unit) as (session, _):
             return segments_of_unit(session, query.unit)

@@ -20,16 +20,16 @@ from services.membership.segments.published_numbers import (
 from services.membership.segments.schemas import CountedWord, SegmentsResponse
 
 RUN_ID = 1
-"""The id of the one row of SegmentRun."""
+"""The id of the single SegmentRun row."""
 
 RUN_TIMEOUT = timedelta(minutes=15)
-"""Then another replica may begin: the one that began has probably died."""
+"""After this long, a run is assumed dead and another replica may start a new one."""
 
 
 def begin_run(session: Session, today: date, now: datetime) -> int | None:
-    """The number of the run that the caller must do.
+    """Start a run and return its number.
 
-    None if today's run is done or in progress, or if there are no members.
+    Returns None if today's run is finished or in progress, or if there are no members.
     """
     state = session.get_one(SegmentRun, RUN_ID, with_for_update=True)
     if state.counted_on is not None and state.counted_on >= today:
@@ -43,7 +43,7 @@ def begin_run(session: Session, today: date, now: datetime) -> int | None:
 
 
 def members_to_count(session: Session, today: date) -> int | None:
-    """The number of members; None if there are none, or no run is due."""
+    """Return the number of members, or None if there are none or no run is due."""
     state = session.get_one(SegmentRun, RUN_ID)
     if state.begun_at is not None or state.counted_on == today:
         return None
@@ -51,13 +51,16 @@ def members_to_count(session: Session, today: date) -> int | None:
 
 
 def store_counts(session: Session, run: int, rows: Sequence[Mapping[str, object]]) -> None:
-    """Store counts that nobody sees before the run is finished."""
+    """Store a run's counts. They stay invisible until the run finishes."""
     if rows:
         session.execute(insert(SegmentCount), [{"run": run, **row} for row in rows])
 
 
 def finish_run(session: Session, run: int, today: date, numbers: NumbersByCell) -> bool:
-    """Show and publish the counts; returns False if another run has begun meanwhile."""
+    """Make the run's counts visible and publish their events.
+
+    Returns False if another run has started in the meantime.
+    """
     state = session.get_one(SegmentRun, RUN_ID, with_for_update=True)
     if state.run != run:
         return False
@@ -65,7 +68,8 @@ def finish_run(session: Session, run: int, today: date, numbers: NumbersByCell) 
     if state.counted_on is not None and state.counted_on.year < today.year:
         publication.begin_year()
     if state.counted_on is not None and state.counted_on >= today.replace(day=1):
-        # Callers for a district decide who holds posts there. They could try one group every day.
+        # Update post holder counts only once a month. A district token controls who holds posts, so
+        # it could otherwise probe a new group every day.
         numbers = {cell: each for cell, each in numbers.items() if cell.population != "holders"}
     publication.update(numbers)
     session.execute(delete(PublishedNumbers))
@@ -80,14 +84,14 @@ def finish_run(session: Session, run: int, today: date, numbers: NumbersByCell) 
 
 
 def abandon_run(session: Session, run: int) -> None:
-    """Let another replica begin at once."""
+    """Release the run, so that another replica can start one immediately."""
     state = session.get_one(SegmentRun, RUN_ID, with_for_update=True)
     if state.run == run:
         state.begun_at = None
 
 
 def segments_of_unit(session: Session, unit: str) -> SegmentsResponse:
-    """The latest counts of a unit and all below it, without suppressed ones."""
+    """Return the latest counts for a unit's subtree, omitting suppressed counts."""
     state = session.get_one(SegmentRun, RUN_ID)
     query = select(SegmentCount).where(SegmentCount.run == state.shown, SegmentCount.unit == unit)
     rows = session.scalars(query.order_by(SegmentCount.count.desc(), SegmentCount.word)).all()

@@ -24,10 +24,11 @@ class CountedWord:
 
 @dataclass(frozen=True, kw_only=True)
 class SegmentsResponse:
-    """Counts as of `counted_on`. Counts below 5 are null, and such words are left out.
+    """A unit's segment counts as of `counted_on`.
 
-    `young`, `union_active` and `union_official` are null for units below a district. Their counts
-    change only when enough members have joined or left.
+    Counts below 5 are null, and interests and competences with such counts are omitted. `young`,
+    `union_active` and `union_official` are null below district level, and change only after enough
+    members have joined or left.
     """
 
     unit: Annotated[str, Code()]

@@ -19,9 +19,11 @@ from services.membership.segments.genders import GENDERS
 from services.membership.segments.published_numbers import Cell, NumbersByCell, Place
 
 SEGMENT_PARTS = {"": 1, "young": 2, "union_active": 2, "union_official": 3, "women": 2}
-"""Into how many parts each segment divides the members. The first part is in the segment.
+"""The number of parts that each segment splits members into.
 
-`women` divides only the holders of posts who have stated their gender.
+Part 0 holds the members in the segment.
+
+`women` applies only to post holders who have stated their gender.
 """
 
 POPULATIONS = ("recruited", "earlier", "holders")
@@ -30,13 +32,14 @@ MemberRow = Row[UUID, str, str | None, date, date | None, list[str], list[str], 
 """The columns that `next_members` selects."""
 
 Words = tuple[str, str]
-"""`interest` or `competence`, and the word."""
+"""A pair of kind (`interest` or `competence`) and vocabulary word."""
 
 
 class Tally:
-    """Counts members on the day `today`; `members` is the number counted so far.
+    """Accumulates segment counts as of `today`.
 
-    `holders` are the members with an elected post.
+    `members` is the number of members counted so far. `holders` are the ids of members with an
+    elected post.
     """
 
     def __init__(self, today: date, young_age: int, holders: Collection[UUID] = ()) -> None:
@@ -69,7 +72,7 @@ class Tally:
         self._words["not_yet_asked", ""] = Counter(count_not_yet_asked(session, tree))
 
     def numbers(self, tree: Tree) -> NumbersByCell:
-        """The members by cell and place."""
+        """Return the member counts by cell and place."""
         counts: Counter[tuple[Cell, Place, int]] = Counter()
         for (cell, unit, registered_by, part), count in self._parts.items():
             district = tree.path(unit)[-2]
@@ -84,9 +87,10 @@ class Tally:
         return numbers
 
     def word_rows(self, tree: Tree) -> Iterator[list[dict[str, object]]]:
-        """The counts of interests, competences and prospects as rows of SegmentCount.
+        """Yield the interest, competence and prospect counts as SegmentCount rows.
 
-        They protect nobody: the caller can read these members and prospects one by one.
+        These counts need no privacy protection, because the caller can already read the underlying
+        members and prospects.
         """
         for (segment, word), counts in list(self._words.items()):
             sums: Counter[str] = Counter()
@@ -100,7 +104,7 @@ class Tally:
             ]
 
     def _parts_of(self, personal: PersonalData) -> dict[str, int]:
-        """By segment, the part that the person is in."""
+        """Return the index of the part that the person falls in, for each segment."""
         union = personal["union"]
         is_official = union is not None and union["official"]
         return {
@@ -111,14 +115,15 @@ class Tally:
         }
 
     def _is_recruited(self, member: MemberRow) -> bool:
-        # As in the goal: a member who left and rejoined in the same year does not count.
+        # This matches the recruitment goal, which ignores members who left and rejoined in the same
+        # year.
         left_on, joined_on = member.previous_left_on, member.joined_on
         rejoined = left_on is not None and left_on.year == joined_on.year
         return joined_on.year == self.today.year and not rejoined
 
 
 def next_members(session: Session, last_id: UUID, limit: int) -> Sequence[MemberRow]:
-    """The next members in order of their ids."""
+    """Return up to `limit` current members after `last_id`, in id order."""
     query = select(
         Member.id,
         Member.unit,
@@ -133,6 +138,6 @@ def next_members(session: Session, last_id: UUID, limit: int) -> Sequence[Member
 
 
 def holders_of_posts(session: Session) -> set[UUID]:
-    """The members who hold an elected post now."""
+    """Return the ids of members who currently hold an elected post."""
     is_held = (Assignment.role == "elected_post", Assignment.ended_on.is_(None))
     return set(session.scalars(select(Assignment.member_id).where(*is_held)))

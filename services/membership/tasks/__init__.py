@@ -1,1 +1,1 @@
-"""Local tasks, the members who would take them, and nominations."""
+"""Local tasks, the members willing to take them, and nominations."""

@@ -22,7 +22,10 @@ ConsentingMember = Row[UUID, str, list[str], list[str]]
 
 
 class TaskConsent(Base):
-    """A member's consent since `consent_at`. A member without a row has not consented."""
+    """A member's consent to be considered for tasks or elected posts.
+
+    A member without a row has not consented.
+    """
 
     __tablename__ = "willingness"
 
@@ -33,7 +36,7 @@ class TaskConsent(Base):
 
 
 def set_consent(session: Session, member_id: UUID, request: WillingnessRequest) -> TaskConsent:
-    """Replace what the member agreed to before."""
+    """Store the member's consent, replacing any earlier one."""
     member = get_row(session, Member, member_id, lock=True)
     if member.status != "member":
         raise Conflict("Only present members can agree to tasks and posts.")
@@ -46,7 +49,10 @@ def set_consent(session: Session, member_id: UUID, request: WillingnessRequest) 
 def consenting_members(
     session: Session, tree: Tree, units: Collection[str], agreed: InstrumentedAttribute[bool]
 ) -> Sequence[ConsentingMember]:
-    """The members of these units and all below who agreed to `agreed`, the latest join first."""
+    """Return the consenting members in these units' subtrees, most recently joined first.
+
+    `agreed` is the consent column to check, `TaskConsent.tasks` or `TaskConsent.posts`.
+    """
     query = (
         select(Member.id, Member.unit, Member.interests, Member.competences)
         .join(TaskConsent, TaskConsent.member_id == Member.id)
@@ -67,7 +73,7 @@ def erase_consents(session: Session, member_id: UUID) -> None:
 
 
 def reassign_consents(session: Session, from_id: UUID, into_id: UUID) -> None:
-    """Keep the later of the two members' consents."""
+    """Keep the more recent consent when two members are merged."""
     merged, target = session.get(TaskConsent, from_id), session.get(TaskConsent, into_id)
     if merged is not None and (target is None or target.consent_at < merged.consent_at):
         _upsert(session, into_id, from_attributes(WillingnessRequest, merged))

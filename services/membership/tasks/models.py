@@ -7,9 +7,10 @@ from infra.database.idempotent_create import Replayable
 
 
 class LocalTask(Replayable):
-    """A task that a unit has defined. A member who holds it has an open assignment with its id.
+    """A task defined by a unit. Its holder has an open assignment with the task's id.
 
-    `digest` identifies the request that created it; it is None if an earlier release did.
+    `digest` identifies the request that created the task. It is None for tasks created by an
+    earlier release.
     """
 
     __tablename__ = "local_task"

@@ -16,13 +16,13 @@ from services.membership.tasks.consents import TaskConsent, consenting_members
 from services.membership.tasks.schemas import Candidates, Holders, NominationsQuery
 
 MAX_CANDIDATES = 50
-"""Limits the ids for each competence."""
+"""The maximum number of member ids listed per competence."""
 
 HOLDS_ELECTED_POST = (Assignment.role == "elected_post", Assignment.ended_on.is_(None))
 
 
 def ending_mandates(session: Session, tree: Tree, query: NominationsQuery) -> Page[Assignment]:
-    """The elected posts of a unit and all below it whose mandates end soon, the first end first."""
+    """Return elected posts in the unit's subtree whose mandates end soon, earliest first."""
     until = clock.add_months(clock.today(), query.months)
     statement = select(Assignment).where(
         *HOLDS_ELECTED_POST,
@@ -34,7 +34,7 @@ def ending_mandates(session: Session, tree: Tree, query: NominationsQuery) -> Pa
 
 
 def candidates_by_competence(session: Session, tree: Tree, unit: str) -> list[Candidates]:
-    """The members who agreed to be considered for elected posts, by competence."""
+    """Return the members willing to stand for elected posts, grouped by competence."""
     by_competence: dict[str, list[UUID]] = defaultdict(list)
     for member in consenting_members(session, tree, [unit], TaskConsent.posts):
         for competence in member.competences:
@@ -46,9 +46,10 @@ def candidates_by_competence(session: Session, tree: Tree, unit: str) -> list[Ca
 
 
 def office_holders(session: Session, tree: Tree, unit: str) -> Holders:
-    """How many members hold elected posts in a unit and all below it.
+    """Count the members who hold elected posts in a unit and its sub-units.
 
-    The shares are of members of the unit, as of an earlier day.
+    The shares come from an earlier segment count, and cover post holders who are members of the
+    unit.
     """
     query = select(func.count(distinct(Assignment.member_id))).where(
         *HOLDS_ELECTED_POST, is_within(Assignment.unit, tree, unit)

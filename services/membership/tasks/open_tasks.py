@@ -1,4 +1,4 @@
-"""Tasks that nobody holds, with members they may suit."""
+"""Lists unassigned tasks, with suitable members for each."""
 
 from collections import defaultdict
 from itertools import islice
@@ -18,14 +18,14 @@ from services.membership.tasks.schemas import OpenTaskResponse, OpenTasksQuery
 from services.membership.vocabulary.filters import check_word, has_word
 
 MAX_MEMBERS = 50
-"""Limits the members listed for one task."""
+"""The maximum number of members listed per task."""
 
 
 def list_open_tasks(session: Session, tree: Tree, query: OpenTasksQuery) -> Page[OpenTaskResponse]:
-    """The tasks of a unit and all below it that nobody has.
+    """Return a page of unassigned tasks in a unit and its sub-units.
 
-    `member_ids` are members of the task's unit, or below, who agreed to be considered for tasks
-    and share an interest with it, or have the query's competence. The latest join comes first.
+    `member_ids` are willing members in the task's unit or below, most recently joined first. They
+    share an interest with the task or, if the query names a competence, have that competence.
     """
     check_word(session, "competence", query.competence)
     is_held = exists().where(Assignment.task_id == LocalTask.id, Assignment.ended_on.is_(None))

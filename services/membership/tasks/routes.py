@@ -14,12 +14,12 @@ from services.membership.tasks.open_tasks import list_open_tasks
 class TaskRoutes(MembershipRoutesBase):
     @route("POST", "/tasks", "membership:welcome", response=schemas.TaskRequest)
     def add_task(self, body: schemas.TaskRequest) -> Created[LocalTask]:
-        """Define a task of a unit."""
+        """Define a task for a unit."""
         return self.create(use_cases.add_task, body)
 
     @route("PATCH", "/tasks/<uuid:task_id>", "membership:welcome", response=schemas.TaskRequest)
     def change_task(self, task_id: UUID, body: schemas.TaskPatch) -> LocalTask:
-        """Change a task that nobody has."""
+        """Change an unassigned task."""
         with self.database.transaction() as session:
             task = self.get_reachable(session, LocalTask, task_id, lock=True)
             use_cases.change_task(session, task, body)
@@ -29,7 +29,7 @@ class TaskRoutes(MembershipRoutesBase):
         "POST", "/tasks/<uuid:task_id>/withdraw", "membership:welcome", response=schemas.TaskRequest
     )
     def withdraw_task(self, task_id: UUID, body: schemas.WithdrawTaskRequest) -> LocalTask:
-        """Withdraw a task that nobody has."""
+        """Withdraw an unassigned task."""
         with self.database.transaction() as session:
             task = self.get_reachable(session, LocalTask, task_id, lock=True)
             use_cases.withdraw_task(session, task)
@@ -37,7 +37,7 @@ class TaskRoutes(MembershipRoutesBase):
 
     @route("GET", "/open-tasks", "membership:read")
     def list_open_tasks(self, query: schemas.OpenTasksQuery) -> Page[schemas.OpenTaskResponse]:
-        """List the tasks that nobody has, with members whose interests match."""
+        """List unassigned tasks, with members whose interests match."""
         return self.list_page(list_open_tasks, query)
 
     @route(
@@ -47,14 +47,14 @@ class TaskRoutes(MembershipRoutesBase):
         response=schemas.WillingnessResponse,
     )
     def tell_willingness(self, member_id: UUID, body: schemas.WillingnessRequest) -> TaskConsent:
-        """Set what a member agrees to be considered for."""
+        """Set whether a member is willing to be considered for tasks and elected posts."""
         with self.database.transaction() as session:
             self.get_reachable(session, Member, member_id, lock=True)
             return set_consent(session, member_id, body)
 
     @route("GET", "/nominations", "membership:read")
     def nominate(self, query: schemas.NominationsQuery) -> schemas.NominationsResponse:
-        """List what a nominating committee needs: ending mandates, candidates, office holders."""
+        """List ending mandates, candidates and office holders for a nominating committee."""
         with self.read_only_in(query.unit) as (session, tree):
             page = nominations.ending_mandates(session, tree, query)
             return schemas.NominationsResponse(

@@ -36,9 +36,10 @@ class TaskRequest:
 
 @dataclass(frozen=True, kw_only=True)
 class OpenTasksQuery(UnitPageQuery, InterestQuery):
-    """Tasks with an interest.
+    """Filters for unassigned tasks.
 
-    With a `competence`, `member_ids` are the members who have it, whatever their interests.
+    With `competence`, `member_ids` lists members who have that competence, regardless of their
+    interests.
     """
 
     competence: Annotated[str | None, VocabularyText(load_default=None)]
@@ -46,7 +47,7 @@ class OpenTasksQuery(UnitPageQuery, InterestQuery):
 
 @dataclass(frozen=True, kw_only=True)
 class TaskPatch:
-    """A field that is left out stays as it is."""
+    """A partial update. Omitted fields are left unchanged."""
 
     title: Annotated[str, Label()] = UNSET
     interests: Annotated[list[str], text_list(load_default=missing)] = UNSET
@@ -63,7 +64,10 @@ class WithdrawTaskRequest:
 
 @dataclass(frozen=True, kw_only=True)
 class OpenTaskResponse:
-    """A task that nobody has; `member_ids` are members it may suit; more do if `truncated`."""
+    """An unassigned task.
+
+    `member_ids` lists suitable members. `truncated` is true if there are more.
+    """
 
     id: Annotated[UUID, Id()]
     unit: Annotated[str, Code()]
@@ -75,7 +79,7 @@ class OpenTaskResponse:
 
 @dataclass(frozen=True, kw_only=True)
 class WillingnessRequest:
-    """The tasks that a member agrees to be considered for."""
+    """Whether a member is willing to be considered for tasks and for elected posts."""
 
     tasks: Annotated[bool, Flag(required=True)]
     posts: Annotated[bool, Flag(required=True)]
@@ -89,7 +93,7 @@ class WillingnessResponse(WillingnessRequest):
 
 @dataclass(frozen=True, kw_only=True)
 class NominationsQuery(UnitPageQuery):
-    """The mandates that end within `months`."""
+    """Selects the mandates that end within `months` months."""
 
     months: Annotated[int, QueryCount(0, 120, load_default=12)]
 
@@ -106,7 +110,10 @@ class Mandate:
 
 @dataclass(frozen=True, kw_only=True)
 class Candidates:
-    """`members` counts all who have the competence; `member_ids` has some of them."""
+    """The candidates who have one competence.
+
+    `members` is their total number. `member_ids` lists up to 50 of them.
+    """
 
     competence: Annotated[str, Text()]
     members: Annotated[int, Count()]
@@ -115,10 +122,11 @@ class Candidates:
 
 @dataclass(frozen=True, kw_only=True)
 class Holders:
-    """The number of members with an elected post, and the shares of young and of union members.
+    """The number of members with an elected post, and demographic shares among them.
 
-    `women` is their share among those who stated that they are a woman or a man. The shares are
-    null for units below a district, and while they could reveal few people.
+    `young` and `union` are the shares of young members and union members. `women` is the share of
+    women among those who stated their gender. Shares are null below district level, and while
+    small-cell suppression applies.
     """
 
     members: Annotated[int, Count()]
@@ -129,7 +137,7 @@ class Holders:
 
 @dataclass(frozen=True, kw_only=True)
 class NominationsResponse:
-    """A page of mandates. Each page repeats the candidates and the holders."""
+    """A page of mandates. Every page includes the same `candidates` and `holders`."""
 
     items: Annotated[list[Mandate], fields.List(nested(Mandate))]
     next: Annotated[str | None, Text(allow_none=True)]

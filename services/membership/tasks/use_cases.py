@@ -31,7 +31,7 @@ def add_task(session: Session, tree: Tree, request: TaskRequest) -> tuple[LocalT
 
 
 def change_task(session: Session, task: LocalTask, request: TaskPatch) -> None:
-    """Change a locked task that nobody holds."""
+    """Change an unassigned task. The task must already be locked."""
     changes = provided_fields(request)
     if any(getattr(task, name) != value for name, value in changes.items()):
         _check_not_held(session, task)
@@ -41,14 +41,17 @@ def change_task(session: Session, task: LocalTask, request: TaskPatch) -> None:
 
 
 def withdraw_task(session: Session, task: LocalTask) -> None:
-    """Withdraw a locked task that nobody holds. Earlier assignments keep its title."""
+    """Withdraw an unassigned task, which must already be locked.
+
+    Earlier assignments keep the task's title.
+    """
     if not task.withdrawn:
         _check_not_held(session, task)
         task.withdrawn = True
 
 
 def lock_task_of_unit(session: Session, task_id: UUID, unit: str) -> LocalTask:
-    """The task, which does not change before the commit; Invalid if the unit has no such task."""
+    """Lock and return the task. Raises Invalid if the unit has no such task."""
     task = session.get(LocalTask, task_id, with_for_update=True)
     if task is None or task.unit != unit or task.withdrawn:
         raise invalid(

@@ -14,7 +14,7 @@ Population = Annotated[int, between(0, MAX_POPULATION)]
 
 @dataclass(frozen=True)
 class UnitFact(MembershipFact):
-    """A unit as it is from `valid_from` on."""
+    """The state of a unit, effective from `valid_from`."""
 
     code: UnitCode
     name: UnitName
@@ -33,4 +33,4 @@ class UnitRegistered(UnitFact, subject="unit/{code}"):
 
 @dataclass(frozen=True)
 class UnitChanged(UnitFact, subject="unit/{code}"):
-    """A unit was renamed, moved, closed or reopened. The fields hold from `valid_from` on."""
+    """A unit was renamed, moved, closed or reopened, effective from `valid_from`."""

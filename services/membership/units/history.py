@@ -1,4 +1,4 @@
-"""The parent of each unit, day by day."""
+"""Tracks each unit's parent over time."""
 
 from collections.abc import Iterable, Sequence
 from datetime import date
@@ -12,7 +12,7 @@ from infra.organisation.units import Unit
 
 
 class UnitVersion(Base):
-    """The parent in each version of a unit; versions from before this table are missing."""
+    """A unit's parent in one version. Versions older than this table are not recorded."""
 
     __tablename__ = "unit_version"
 
@@ -33,26 +33,31 @@ def store_versions(session: Session, units: Iterable[Unit]) -> None:
 
 
 def parent_history(session: Session, unit: str) -> list[Place]:
-    """The unit's parents over time, earliest first. A later version replaces what follows it."""
+    """Return the unit's parents over time, earliest first.
+
+    A newer version overrides older versions that take effect on or after its date.
+    """
     query = select(UnitVersion.valid_from, UnitVersion.parent).where(UnitVersion.unit == unit)
     rows = session.execute(query.order_by(UnitVersion.version))
     return resolve_places(Place(*row) for row in rows)
 
 
 def versions_after_move(history: Sequence[Place], on: date, parent: str) -> list[Place]:
-    """The versions to publish so that the unit is below `parent` from the day `on`.
+    """Return the versions to publish to move the unit under `parent` from the day `on`.
 
-    The move holds until the next one in the history. Returns nothing if the unit is there already.
+    The move lasts until the next move in the history. The list is empty if the unit already has
+    that parent on that day.
     """
     earlier = [each for each in history if each.valid_from <= on] or [history[0]]
     if earlier[-1].parent == parent:
         return []
     later = [each for each in history if each.valid_from > on]
     if later and later[0].parent == parent:
-        # The unit moved there earlier than was known.
+        # The next recorded move is this same move, which is now being backdated.
         later = later[1:]
     versions = [Place(on, parent), *later]
     if history[-1].parent == parent:
-        # A version with the same parent as the one before is no move: publish the old parent first.
+        # A version only counts as a move if its parent differs from the previous version's, so
+        # publish the old parent first.
         versions.insert(0, Place(on, earlier[-1].parent))
     return versions

@@ -1,4 +1,4 @@
-"""Reads and checks a file of the whole organisation."""
+"""Reads and validates a CSV file that describes the whole organisation."""
 
 import csv
 import re
@@ -21,7 +21,7 @@ SIDE_ORGANISATIONS = {
     "hbtq-s": "HBTQ+Socialdemokrater",
     "tro-och-solidaritet": "Socialdemokrater för tro och solidaritet",
 }
-"""Every edition has them; the file does not list them."""
+"""Added to every edition, because the file does not list the side organisations."""
 
 DISTRICTS = 26
 BRANCHES = 290
@@ -39,21 +39,21 @@ Errors = dict[str, list[str]]
 
 
 def reference_units() -> list[EditionUnit]:
-    """The national edition that comes with Samtal."""
+    """Return the units of the national edition that ships with Samtal."""
     with REFERENCE.open(encoding="utf-8", newline="") as file:
         return parse_units(enumerate(csv.DictReader(file), start=2))
 
 
 def read_units(rows: Iterable[tuple[int, Mapping[str, str]]]) -> list[dict[str, Any]]:
-    """As `parse_units`, for the JSON of a request."""
+    """Like `parse_units`, but return dicts for use in a JSON request."""
     return [asdict(unit) for unit in parse_units(rows)]
 
 
 def parse_units(rows: Iterable[tuple[int, Mapping[str, str]]]) -> list[EditionUnit]:
-    """The party, its side organisations, districts and branches from numbered rows of the file.
+    """Build the party, side organisations, districts and branches from numbered CSV rows.
 
-    The population of a district, and of the party, is the sum of its branches. Raises Invalid,
-    naming columns and rows.
+    The population of a district or the party is the sum over its branches. Raises Invalid with the
+    columns and rows that are wrong.
     """
     errors: Errors = defaultdict(list)
     branches: list[EditionUnit] = []
@@ -81,7 +81,7 @@ def parse_units(rows: Iterable[tuple[int, Mapping[str, str]]]) -> list[EditionUn
 
 
 def check_organisation(units: Sequence[EditionUnit], *, national: bool) -> None:
-    """Raises Invalid, naming everything that is wrong, unless the units are one whole tree.
+    """Raise Invalid, listing every error, unless the units form one valid tree.
 
     A national edition must have 26 districts and 290 branches.
     """
@@ -121,7 +121,7 @@ def _wrong_parent(unit: EditionUnit, by_code: dict[str, EditionUnit]) -> str | N
 
 
 def _find_cyclic(parents: dict[str, str | None]) -> set[str]:
-    """The codes of units that are their own ancestors; visits each unit once."""
+    """Return the codes of units that are their own ancestors, in linear time."""
     cyclic: set[str] = set()
     visited: set[str] = set()
     for code in parents:

@@ -23,18 +23,19 @@ class UnitRoutes(MembershipRoutesBase):
         with database.transaction() as session:
             if len(use_cases.lock_tree(session)) == 0:
                 use_cases.load_edition(session, reference_units(), national=True)
-                # The other services are ready once they have read the feed.
+                # Add the events to the feed now, because the other services must read them to
+                # become ready.
                 outbox.sequence(session)
 
     @route("GET", "/units", "membership:read", response=schemas.UnitResponse)
     def get_units(self, query: schemas.UnitsQuery) -> Page[Unit]:
-        """List units by code, all or those of a kind or with a certain parent."""
+        """List units in code order, optionally filtered by kind or parent."""
         with self.database.read_only() as session:
             return use_cases.list_units(session, query)
 
     @rpc(scope="membership:read")
     def list_units(self) -> dict[str, Any]:
-        """As GET /units, with all units in one page."""
+        """Return all units in one page. This is the RPC equivalent of GET /units."""
         page = self.get_units(ALL_UNITS_QUERY)
         return {
             "items": [dump(schemas.UnitResponse, unit) for unit in page.items],
@@ -49,7 +50,7 @@ class UnitRoutes(MembershipRoutesBase):
 
     @rpc(scope="membership:read")
     def get_unit(self, code: Any) -> dict[str, Any]:
-        """As GET /units/{code}."""
+        """Return one unit. This is the RPC equivalent of GET /units/{code}."""
         if not isinstance(code, str):
             raise invalid("code", "Send the code as a text.")
         return dump(schemas.UnitResponse, self.read_unit(code))
@@ -64,7 +65,7 @@ class UnitRoutes(MembershipRoutesBase):
 
     @route("PATCH", "/units/<code>", "membership:write", response=schemas.UnitResponse)
     def change_unit(self, code: str, body: schemas.UnitPatch) -> Unit:
-        """Rename, move or close a unit, from a day on."""
+        """Rename, move or close a unit, effective from a given day."""
         with self.database.transaction() as session:
             tree = use_cases.lock_tree(session)
             self.caller.must_reach(tree, use_cases.get_unit(session, code).code)
@@ -75,7 +76,7 @@ class UnitRoutes(MembershipRoutesBase):
 
     @route("POST", "/units/editions", "membership:write", max_body=MAX_BODY)
     def load_edition(self, body: schemas.EditionRequest) -> schemas.EditionResponse:
-        """Replace the whole organisation with an edition. A wrong edition changes nothing."""
+        """Replace the whole organisation with an edition. An invalid edition changes nothing."""
         with self.database.transaction() as session:
             self.caller.must_reach(self.units.tree(session), ROOT)
             return use_cases.load_edition(session, body.units, body.national)

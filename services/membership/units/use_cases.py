@@ -32,7 +32,11 @@ from services.membership.units.organisation_file import PARENT_KIND, check_organ
 
 FIRST_DAY = date(1900, 1, 1)
 MUNICIPALITY_CODE = re.compile(r"[0-9]{4}\Z")
-"""The first edition is valid from here, so that events of any year have their unit."""
+"""Matches a municipality code.
+
+The first edition of the units is valid from FIRST_DAY, so that events from any year can find their
+unit.
+"""
 
 EDITION_FIELDS = ("name", "kind", "parent", "population")
 CLOSED_WHEN_MISSING = ("district", "branch")
@@ -42,7 +46,7 @@ UNITS_PER_PART = 100
 
 
 def lock_tree(session: Session) -> Tree:
-    """The unit tree, locked until the commit. Call it first in a transaction."""
+    """Lock and return the unit tree. Call this before anything else in the transaction."""
     session.scalars(for_update(session, select(TreeVersion.version))).one()
     return load_tree(session)
 
@@ -50,9 +54,9 @@ def lock_tree(session: Session) -> Tree:
 def load_edition(
     session: Session, units: Sequence[schemas.EditionUnit], national: bool
 ) -> schemas.EditionResponse:
-    """Make the tree as the edition says; returns how many units changed.
+    """Update the unit tree to match the edition, and return the change counts.
 
-    Raises Conflict if a unit to close still has members or open units.
+    Raises Conflict if a unit to be closed still has members or open sub-units.
     """
     check_organisation(units, national=national)
     tree = lock_tree(session)
@@ -97,7 +101,10 @@ def _check_kinds(units: Sequence[schemas.EditionUnit], known: Mapping[str, Unit]
 
 
 def register_unit(session: Session, tree: Tree, request: schemas.UnitRequest) -> tuple[Unit, bool]:
-    """Add a unit to the locked `tree`; returns the unit, and whether it is new."""
+    """Add a unit. Returns the unit and whether it is new.
+
+    `tree` must come from `lock_tree`.
+    """
     known = session.get(Unit, request.code)
     if known is not None:
         if _differs(known, request) or request.on not in (None, known.valid_from):
@@ -111,7 +118,7 @@ def register_unit(session: Session, tree: Tree, request: schemas.UnitRequest) ->
         )
     prefix = f"{request.parent}-"
     if request.kind != "branch" and is_caller_local() and not request.code.startswith(prefix):
-        # Otherwise one branch could take the codes that another unit needs.
+        # Require the prefix, so that one branch cannot take codes that another unit needs.
         raise invalid("code", f"Begin the code with `{prefix}`, the code of the unit above.")
     day = request.on or clock.today()
     check_not_future("on", day)
@@ -124,11 +131,13 @@ def register_unit(session: Session, tree: Tree, request: schemas.UnitRequest) ->
 def change_unit(
     session: Session, tree: Tree, code: str, request: schemas.UnitPatch
 ) -> tuple[Unit, bool]:
-    """Rename, move or close a unit of the locked `tree` from the day `on`.
+    """Rename, move or close a unit, effective from `request.on`. `tree` must be locked.
 
-    Returns the unit, and whether anything changed. A move holds until the unit's next one, if that
-    is known already. A new name holds from the latest change on. Raises Conflict for a closed
-    unit, and for one to close that still has members or open units.
+    Returns the unit and whether anything changed. A backdated move lasts until the unit's next
+    recorded move. A rename takes effect no earlier than the unit's latest change.
+
+    Raises Conflict if the unit is closed, or if a unit to be closed still has members or open
+    sub-units.
     """
     unit, on = get_unit(session, code), request.on
     name = unit.name if request.name is None else request.name
@@ -159,8 +168,8 @@ def change_unit(
 
 
 def get_unit(session: Session, code: str) -> Unit:
-    """The unit with that code. Raises NotFound."""
-    # PostgreSQL refuses a NUL, so only a possible code may reach it.
+    """Return the unit with this code. Raises NotFound if there is none."""
+    # Skip the query for malformed codes, because PostgreSQL rejects NUL characters.
     unit = session.get(Unit, code) if code.replace("-", "").isalnum() else None
     if unit is None:
         raise NotFound("There is no such unit.")
@@ -183,7 +192,7 @@ def _check_move(tree: Tree, unit: Unit, parent: str) -> None:
 def _check_empty(
     session: Session, tree: Tree, codes: Collection[str], listed: Collection[str] = ()
 ) -> None:
-    """Raises Conflict if these units have members, or open units that are not `listed`."""
+    """Raise Conflict if these units have members, or open children not in `listed`."""
     children = [tree.get(child) for code in codes for child in tree.children(code)]
     units = sum(1 for node in children if node and node.open and node.code not in listed)
     query = select(func.count()).where(Member.unit.in_(codes), Member.status == "member")

@@ -1,1 +1,1 @@
-"""The party's words for interests and competences."""
+"""The party's shared vocabulary of interests and competences."""

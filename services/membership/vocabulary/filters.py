@@ -1,4 +1,4 @@
-"""Limits lists by interests and competences."""
+"""Filters lists by interest and competence."""
 
 import json
 from dataclasses import dataclass
@@ -23,7 +23,10 @@ class InterestQuery:
 
 @dataclass(frozen=True, kw_only=True)
 class WordsQuery(InterestQuery):
-    """`mapped` is whether anything is known about a member's interests and competences."""
+    """Filters members by interest and competence.
+
+    `mapped` selects by whether the member has any interest or competence recorded.
+    """
 
     competence: Annotated[str | None, VocabularyText(load_default=None)]
     mapped: Annotated[bool | None, QueryFlag(load_default=None)]
@@ -42,11 +45,15 @@ def check_word(session: Session, kind: str, word: str | None) -> None:
 def has_word(
     session: Session, column: InstrumentedAttribute[list[str]], kind: str, word: str | None
 ) -> ColumnElement[bool]:
-    """Whether a column lists the word; None allows any list. Raises Invalid for unknown words."""
+    """Return an SQL condition that the JSON list in `column` contains `word`.
+
+    If `word` is None, every row matches. Raises Invalid if the word is not in the vocabulary.
+    """
     check_word(session, kind, word)
     if word is None:
         return true()
-    # The column's JSON has letters such as å as they are, or escaped.
+    # The stored JSON may have non-ASCII letters such as å either escaped or unescaped, so match
+    # both forms.
     texts = (f'"{word}"', json.dumps(word))
     return or_(*(cast(column, String).contains(text, autoescape=True) for text in texts))
 

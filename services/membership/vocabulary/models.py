@@ -8,7 +8,7 @@ from infra.database import Base
 
 
 class WordKind(StrEnum):
-    """An enumeration, so that a cursor accepts no other value."""
+    """The kind of a vocabulary word. Using an enum makes cursors reject other values."""
 
     INTEREST = "interest"
     COMPETENCE = "competence"
@@ -16,14 +16,14 @@ class WordKind(StrEnum):
 
 WORD_KINDS = tuple(kind.value for kind in WordKind)
 KIND_OF_FIELD = {"interests": "interest", "competences": "competence"}
-"""The kind of the words in each field of a request."""
+"""Maps each request field to the kind of vocabulary word it holds."""
 
 Words = set[tuple[str, str]]
-"""Pairs of kind and word."""
+"""A set of (kind, word) pairs."""
 
 
 class VocabularyWord(Base):
-    """`label` is what users see."""
+    """An interest or competence in the vocabulary. `label` is its display name."""
 
     __tablename__ = "vocabulary_word"
 
@@ -36,9 +36,10 @@ class VocabularyWord(Base):
 
 
 def is_word(text: str) -> bool:
-    """Whether a text is in lower case, with letters of any script, digits, and `-_ ` between.
+    """Return whether the text is a valid vocabulary word.
 
-    It must be in normal form C, so that equal words have equal characters.
+    A word has lower-case letters of any script and digits, optionally separated by hyphens,
+    underscores or spaces. It must be in Unicode NFC, so that equal words compare equal.
     """
     plain = text == text.strip("-_ ") and text == text.lower()
     letters = (each in "-_ " or unicodedata.category(each)[0] in "LMN" for each in text)

@@ -10,7 +10,7 @@ from services.membership.vocabulary.schemas import VocabularyQuery, WordRequest,
 class VocabularyRoutes(MembershipRoutesBase):
     @route("GET", "/vocabulary", "membership:read", response=WordResponse)
     def list_words(self, query: VocabularyQuery) -> Page[VocabularyWord]:
-        """List the words for interests and competences."""
+        """List the vocabulary of interests and competences."""
         with self.database.read_only() as session:
             return use_cases.list_words(session, query)
 

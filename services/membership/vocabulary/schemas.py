@@ -25,7 +25,7 @@ class TopicData(Data):
 
 @dataclass(frozen=True, kw_only=True)
 class WordRequest:
-    """Without a label, the word itself is shown."""
+    """A word to add to the vocabulary. `label` defaults to the word itself."""
 
     kind: Annotated[str, Word(*WORD_KINDS, required=True)]
     word: Annotated[str, VocabularyText(required=True)]

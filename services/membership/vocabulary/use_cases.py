@@ -12,7 +12,10 @@ from services.membership.vocabulary.models import KIND_OF_FIELD, VocabularyWord,
 from services.membership.vocabulary.schemas import VocabularyQuery, WordRequest
 
 _cached: WeakKeyDictionary[object, Words] = WeakKeyDictionary()
-"""The words of each database. Words are never removed, so a cached one stays valid."""
+"""A cache of vocabulary words per database.
+
+Words are never removed, so it needs no invalidation.
+"""
 
 
 def add_word(session: Session, request: WordRequest) -> tuple[VocabularyWord, bool]:
@@ -28,7 +31,7 @@ def add_word(session: Session, request: WordRequest) -> tuple[VocabularyWord, bo
 
 
 def add_interests(session: Session, words: Iterable[str]) -> None:
-    """Let members be interested in these topics."""
+    """Add these topics to the vocabulary as interests, ignoring duplicates."""
     rows = [{"kind": "interest", "word": word, "label": word.capitalize()} for word in words]
     insert_ignore(session, VocabularyWord, rows, "word")
 
@@ -40,12 +43,12 @@ def list_words(session: Session, query: VocabularyQuery) -> Page[VocabularyWord]
 
 
 def check_words(session: Session, request: object) -> None:
-    """Raises Invalid, naming `interests` or `competences` if a word is not in the vocabulary."""
+    """Raise Invalid if `interests` or `competences` has a word outside the vocabulary."""
     check_known_words(known_words(session, [request]), request)
 
 
 def known_words(session: Session, requests: Iterable[object]) -> Words:
-    """The words in these requests that are in the vocabulary; at most one query."""
+    """Return the requests' words that are in the vocabulary, using at most one query."""
     used = {
         word for request in requests for field in KIND_OF_FIELD for word in _words(request, field)
     }
@@ -57,7 +60,7 @@ def known_words(session: Session, requests: Iterable[object]) -> Words:
 
 
 def check_known_words(known: Words, request: object) -> None:
-    """As `check_words`, with the result of `known_words`."""
+    """Like `check_words`, but check against a precomputed result of `known_words`."""
     wrong = [field for field in KIND_OF_FIELD if not _words(request, field) <= known]
     if wrong:
         message = "Holds a word that is not in the vocabulary. GET /vocabulary lists the words."

@@ -1,4 +1,4 @@
-"""Serves the page's files. They need no token; the data they show does."""
+"""Serves the goal board's static files. They need no token, but the board's data does."""
 
 from pathlib import Path
 

@@ -11,7 +11,7 @@ from services.metrics.goals.schemas import BoardQuery
 class CommitmentRoutes(Service):
     @route("GET", "/commitments/open", "metrics:read")
     def list_open_commitments(self, query: BoardQuery) -> OpenCommitmentsResponse:
-        """List what a unit itself has undertaken and not yet done."""
+        """List a unit's own unfulfilled commitments."""
         period = requested_period(query.year, query.as_of)
         with self.database.read_only() as session:
             node = self.units.tree(session).check_known(query.unit)

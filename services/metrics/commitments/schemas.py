@@ -9,7 +9,10 @@ from infra.validation.schema import nested
 
 @dataclass(frozen=True, kw_only=True)
 class OpenCommitment:
-    """An undertaking in English and Swedish, and what fulfils it; null if it is ticked by hand."""
+    """An unfulfilled commitment, described in English and Swedish.
+
+    `fulfilled_by` says what fulfils it automatically, and is null if it is recorded manually.
+    """
 
     key: Annotated[str, Text()]
     yearly: Annotated[bool, Flag()]

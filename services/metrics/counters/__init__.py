@@ -1,1 +1,1 @@
-"""The counters: what happened, by unit, measure and day."""
+"""Counters of events by unit, measure and day."""

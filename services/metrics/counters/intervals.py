@@ -1,4 +1,4 @@
-"""Intervals of days, and how long units are open."""
+"""Helpers for date intervals and unit closing dates."""
 
 from collections import Counter
 from collections.abc import Collection, Iterable, Iterator, Mapping
@@ -11,13 +11,13 @@ from sqlalchemy.orm import Session
 from infra.organisation.units import Unit
 
 Interval = tuple[date, date | None]
-"""The first day, and the day after the last; None if the end is open."""
+"""A date range with an inclusive start and an exclusive end. None means no end."""
 
 
 def interval_steps(intervals: Iterable[Interval]) -> Iterator[tuple[date, int]]:
-    """The days on which the union of the intervals begins (1) and ends (−1).
+    """Merge overlapping intervals and yield (day, 1) per start and (day, -1) per end.
 
-    Empty intervals, and those that end before they begin, are left out.
+    Empty and inverted intervals are ignored.
     """
     changes: Counter[date] = Counter()
     for first, end in intervals:
@@ -37,7 +37,7 @@ class UnitState(NamedTuple):
     closed_on: date | None
 
     def until(self, end: date | None) -> date | None:
-        """The end of what happens in the unit: `end`, or an earlier closing."""
+        """Return the earlier of `end` and the unit's closing date, or None if neither is set."""
         return min((day for day in (end, self.closed_on) if day is not None), default=None)
 
 
@@ -45,7 +45,7 @@ UnitStates = Mapping[str, UnitState]
 
 
 def unit_states(session: Session, units: Collection[str]) -> UnitStates:
-    """The states by unit. Unknown units are left out."""
+    """Return each unit's kind and closing date, by code. Unknown units are omitted."""
     query = select(Unit.code, Unit.kind, Unit.open, Unit.valid_from).where(Unit.code.in_(units))
     return {
         code: UnitState(kind, None if is_open else valid_from)

@@ -1,4 +1,7 @@
-"""Stores the newest version of each obligation, offer and activity, in any order of events."""
+"""Stores the latest version of each obligation, offer and activity.
+
+Events may arrive in any order.
+"""
 
 from collections.abc import Collection, Iterator, Sequence
 from typing import Any, Self, TypeVar
@@ -20,11 +23,11 @@ class LatestState(Base):
 
     @classmethod
     def from_event(cls, event: Event) -> Self:
-        """The state after an event, with every column set."""
+        """Build the state that the event describes, with every column set."""
         raise NotImplementedError
 
     def increments(self, sign: int) -> Iterator[Increment]:
-        """The state's increments to the counters. With sign −1, they undo the state."""
+        """Yield this state's counter increments. A `sign` of -1 reverses them."""
         raise NotImplementedError
 
 
@@ -45,7 +48,10 @@ def apply_latest(
 def store_latest(
     session: Session, model: type[State], events: Sequence[Event]
 ) -> list[tuple[State | None, State]]:
-    """Store the newest states; returns each new state after the one that it replaces."""
+    """Store the latest state for each id and return the changes as (old, new) pairs.
+
+    `old` is None for a new id.
+    """
     newest: dict[UUID, State] = {}
     for event in events:
         state = model.from_event(event)
@@ -64,7 +70,10 @@ def store_latest(
 
 
 def _lock(session: Session, model: type[Base], ids: Collection[UUID]) -> Sequence[Row[Any]]:
-    """The stored states as plain rows, which are cheaper than thousands of instances."""
+    """Lock the stored states for update and return them as plain rows.
+
+    Plain rows are cheaper than thousands of ORM instances.
+    """
     if not ids:
         return []
     table = model.__table__

@@ -22,14 +22,17 @@ STOCKS = frozenset(
         "mentorships",
     }
 )
-"""Measures whose value on a day is the sum of all days up to it. The others are flows."""
+"""Stocks: measures whose value is a running total over all days.
+
+All other measures are flows, which are summed per year.
+"""
 
 FIRST_TASK = "first_task."
-"""The prefix of hundreds of measures, one for each number of days from joining to a first task."""
+"""Prefix of the measures that form a histogram of days from joining to a first task."""
 
 
 class DayCounter(Base):
-    """A measure on one day: of the unit itself (`own`) and of its whole subtree (`value`)."""
+    """A daily counter. `own` covers only the unit, and `value` covers its whole subtree."""
 
     __tablename__ = "day_counter"
 
@@ -41,7 +44,7 @@ class DayCounter(Base):
 
 
 class YearCounter(Base):
-    """A measure over one calendar year, of a unit's whole subtree."""
+    """A yearly counter that covers a unit's whole subtree."""
 
     __tablename__ = "year_counter"
 
@@ -52,7 +55,7 @@ class YearCounter(Base):
 
 
 class Increment(NamedTuple):
-    """`amount` of a measure, at one unit on one day; may be negative."""
+    """A positive or negative change to one measure, for one unit on one day."""
 
     unit: str
     measure: str
@@ -61,7 +64,7 @@ class Increment(NamedTuple):
 
 
 class UnitVersion(Base):
-    """The parent of a unit from a day on, by the version of the unit."""
+    """One version of a unit: its parent and the day from which that applies."""
 
     __tablename__ = "placement"
 

@@ -1,6 +1,6 @@
 """Reads counters.
 
-The statements select from the tables: through the mapped classes they take twice the time.
+The queries use Core tables, because the ORM classes make them twice as slow.
 """
 
 from collections import defaultdict
@@ -27,7 +27,10 @@ def values_in_year(
     stocks: Collection[str] = STOCKS,
     flows: bool = True,
 ) -> dict[str, Measures]:
-    """By unit and measure: flows over the year, stocks at its end."""
+    """Return the year's counter values by unit and measure.
+
+    Flows are summed over the year. Stocks are the running totals at the end of the year.
+    """
     values: dict[str, Measures] = {unit: defaultdict(int) for unit in units}
     query = _values_in_year(frozenset(stocks), flows)
     for unit, measure, value in session.execute(query, {"units": units, "year": year}):
@@ -38,7 +41,7 @@ def values_in_year(
 def changes_after(
     session: Session, units: Sequence[str], measures: Collection[str], day: date
 ) -> list[tuple[str, str, int]]:
-    """The change in each unit's `measures` after `day`, until the end of its year."""
+    """Return the change per unit and measure from the day after `day` to the year's end."""
     parameters = {"units": units, "measures": sorted(measures), "day": day}
     rows = session.execute(_changes_after(), parameters | {"last": date(day.year, 12, 31)})
     return [(unit, measure, int(value)) for unit, measure, value in rows]
@@ -58,7 +61,7 @@ def first_tasks(session: Session, unit: str, year: int) -> Measures:
     return {row.measure: row.value for row in session.execute(select(*YEAR).where(*of_year))}
 
 
-# Cached: building these statements takes as long as running them.
+# These statements are cached because building them takes as long as running them.
 @cache
 def _values_in_year(stocks: frozenset[str], flows: bool) -> Select[Any]:
     year = bindparam("year", type_=YEAR.year.type)
@@ -82,7 +85,7 @@ def _changes_after() -> Select[Any]:
 
 
 def _match(measure: str) -> ColumnElement[bool]:
-    """A measure, or with a dot at the end all measures with that prefix."""
+    """Return a filter for one measure, or a prefix filter if the name ends with a dot."""
     if measure.endswith("."):
         return YEAR.measure.startswith(measure, autoescape=True)
     return YEAR.measure == measure

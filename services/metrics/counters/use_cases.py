@@ -1,4 +1,4 @@
-"""Adds to the counters of a unit and of all above it, where the unit belonged on that day."""
+"""Applies increments to a unit and to its ancestors as of the increment's day."""
 
 from collections import defaultdict
 from collections.abc import Iterable, Iterator, Mapping, Sequence
@@ -25,9 +25,9 @@ def reversed_increments(increments: Iterable[Increment]) -> list[Increment]:
 def add_increments(
     session: Session, history: "UnitHistory", increments: Iterable[Increment]
 ) -> None:
-    """Count `increments` at their units and at the ancestors of these on each day.
+    """Add each increment to its unit and to the unit's ancestors on that day.
 
-    `history` must be that of this transaction. The order of additions does not matter.
+    `history` must be current for this transaction. The order of increments does not matter.
     """
     own: CounterSums = defaultdict(int)
     for unit, measure, day, amount in increments:
@@ -38,7 +38,7 @@ def add_increments(
 def move_units(
     session: Session, before: "UnitHistory", after: "UnitHistory", units: set[str]
 ) -> None:
-    """Move what `units`, and all units below them, add to their ancestors."""
+    """Move the counts of `units` and their descendants from the old ancestors to the new."""
     affected = sorted({code for unit in units for code in before.below(unit) | after.below(unit)})
     for start in range(0, len(affected), UNITS_PER_BATCH):
         own = _own_sums(session, affected[start : start + UNITS_PER_BATCH])
@@ -66,7 +66,7 @@ def _write(session: Session, sums: CounterSums, own: CounterSums) -> None:
             days.append(row)
             years[unit, measure, day.year] += value
     increment_all(session, DayCounter, days, "value", "own")
-    # Zeros too: the measures that a unit has are looked up here.
+    # Write zero totals too, because this table is used to look up which measures a unit has.
     rows = [
         {"unit": unit, "measure": measure, "year": year, "value": value}
         for (unit, measure, year), value in years.items()
@@ -82,7 +82,7 @@ def _own_sums(session: Session, units: Sequence[str]) -> CounterSums:
 
 
 class UnitHistory:
-    """All places of all units. Never changes, so threads may share it."""
+    """The parent of every unit over time. Immutable and thread-safe."""
 
     def __init__(self, rows: Iterable[tuple[str, int, str | None, date]]) -> None:
         versions: dict[str, list[tuple[int, str | None, date]]] = defaultdict(list)
@@ -99,7 +99,7 @@ class UnitHistory:
         self._fixed_paths: dict[str, tuple[str, ...] | None] = {}
 
     def path(self, unit: str, day: date) -> tuple[str, ...]:
-        """The unit and its ancestors on that day, up to the first whose place is unknown."""
+        """Return the unit and its ancestors on `day`, stopping where the parent is unknown."""
         path: list[str] = []
         code: str | None = unit
         while code is not None and code not in path:
@@ -108,7 +108,11 @@ class UnitHistory:
         return tuple(path)
 
     def spread(self, unit: str, day: date, amount: int, *, stock: bool) -> Iterator[Share]:
-        """The increments of `amount` for the unit and its ancestors. Stocks move with the unit."""
+        """Yield the increments for the unit and its ancestors on `day`.
+
+        For a stock measure, also move the amount to the new ancestors whenever the unit moves
+        later.
+        """
         path = self._fixed_path(unit) or self.path(unit, day)
         yield from ((ancestor, day, amount) for ancestor in path)
         if stock and self._fixed_path(unit) is None:
@@ -126,7 +130,7 @@ class UnitHistory:
         return parent
 
     def _fixed_path(self, unit: str) -> tuple[str, ...] | None:
-        """The path of a unit if neither the unit nor an ancestor ever moved."""
+        """Return the unit's path, or None if the unit or an ancestor has ever moved."""
         if unit not in self._fixed_paths:
             path = self.path(unit, date.max)
             places = [self._places.get(code, ()) for code in path]
@@ -147,7 +151,10 @@ class UnitHistory:
 
 
 def store_unit_versions(session: Session, events: Iterable[Event]) -> set[str]:
-    """Store the places in units' events, in any order; returns the units with a new place."""
+    """Store the unit versions from events, and return the units that got a new version.
+
+    The events may arrive in any order.
+    """
     new_versions = [
         UnitVersion(
             unit=event.data["code"],
@@ -179,7 +186,7 @@ def _reachable(unit: str, neighbours: Mapping[str, set[str]]) -> set[str]:
 
 
 def _places(versions: list[tuple[int, str | None, date]]) -> list[Place]:
-    # A unit has always been where it was first registered.
+    # A unit's first parent also applies to all days before the unit was registered.
     return resolve_places(
         Place(date.min if version == 1 else valid_from, parent)
         for version, parent, valid_from in sorted(versions, key=lambda row: row[0])

@@ -1,4 +1,4 @@
-"""Counts held activities."""
+"""Counts activities that have been held."""
 
 from collections.abc import Iterator
 from datetime import date

@@ -1,4 +1,4 @@
-"""Stores assignments. Their starts and ends may arrive in any order."""
+"""Stores assignments. Start and end events may arrive in any order."""
 
 from collections.abc import Mapping, Sequence
 from uuid import UUID
@@ -15,7 +15,11 @@ ASSIGNMENTS_LOCK = 20181231
 
 
 class Assignment(AssignmentTerm, Base):
-    """Only elected posts have a `member_id`. Before any merge, it was `holder_id`."""
+    """An assignment, stored for counting.
+
+    Only elected posts have member ids. `holder_id` is the id from the event, and `member_id` is the
+    current id after member merges.
+    """
 
     __tablename__ = "counted_assignment"
     __table_args__ = (Index("ix_counted_assignment_unit_role", "unit", "role"),)
@@ -28,16 +32,16 @@ class Assignment(AssignmentTerm, Base):
 
 
 def lock_assignments(session: Session) -> None:
-    """Let no other transaction change assignments before this one's commit."""
+    """Take the advisory lock that serialises assignment changes until commit."""
     advisory_lock(session, ASSIGNMENTS_LOCK)
 
 
 def store_assignments(
     session: Session, events: Sequence[Event], member_ids: Mapping[UUID, UUID] | None = None
 ) -> None:
-    """Store starts, ends and voids.
+    """Store assignment start, end and void events.
 
-    `member_ids` has the current id of each member in the events.
+    `member_ids` maps the member ids in the events to their current ids after merges.
     """
     stored = rows_by_id(session, Assignment, {event.data["assignment_id"] for event in events})
     for event in events:

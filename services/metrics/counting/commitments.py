@@ -1,4 +1,4 @@
-"""Counts fulfilled commitments: one-off ones for good, yearly ones for their year."""
+"""Counts fulfilled commitments. Yearly ones expire at year end, and others never do."""
 
 from collections import Counter, defaultdict
 from collections.abc import Iterator, Mapping, Sequence
@@ -18,7 +18,7 @@ COMMITMENTS_LOCK = 20190830
 
 
 class CountedCommitment(Base):
-    """How often a commitment was fulfilled on a day, less how often it was reopened."""
+    """The net fulfilments of a unit's commitment on one day: fulfilled minus reopened."""
 
     __tablename__ = "counted_commitment"
 
@@ -29,7 +29,10 @@ class CountedCommitment(Base):
 
 
 def apply_commitments(session: Session, events: Sequence[Event]) -> list[Increment]:
-    """Store fulfilled and reopened commitments and count them. The caller has locked the units."""
+    """Store fulfilled and reopened commitments and return the counter increments.
+
+    The caller must have locked the units.
+    """
     counts: Counter[tuple[str, str, date]] = Counter()
     for event in events:
         data = event.data
@@ -72,7 +75,7 @@ def fulfilled_commitments(session: Session, units: UnitStates) -> list[Increment
 
 
 def open_commitments(session: Session, unit: str, unit_kind: str, day: date) -> list[str]:
-    """The keys of what a unit has undertaken and not fulfilled on a day."""
+    """Return the keys of the unit's commitments that are unfulfilled on `day`."""
     counts: dict[str, dict[date, int]] = defaultdict(dict)
     rows = select(CountedCommitment).where(CountedCommitment.unit == unit)
     for row in session.scalars(rows):
@@ -90,9 +93,10 @@ def _is_fulfilled(key: str, counts: Mapping[date, int], day: date) -> bool:
 
 
 def _intervals(key: str, counts: Mapping[date, int]) -> Iterator[Interval]:
-    """While a commitment is fulfilled: from each day on which the sum so far is above 0.
+    """Yield the date intervals during which the commitment is fulfilled.
 
-    The sum of a yearly one begins at 0 in each year.
+    A commitment is fulfilled while the running total of `counts` is positive. The total of a yearly
+    commitment resets every year.
     """
     days = sorted(counts)
     total, year = 0, 0

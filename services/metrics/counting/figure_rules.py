@@ -1,4 +1,4 @@
-"""Counting rules for figures without a goal that need only the event."""
+"""Stateless counting rules for figures that have no goal."""
 
 from collections.abc import Callable, Iterator, Sequence
 
@@ -53,7 +53,7 @@ def policy_input_answered(event: Event) -> Iterator[Increment]:
 
 
 def task_started(event: Event) -> Iterator[Increment]:
-    """Counts a member's first task by the days that it took."""
+    """Count a member's first task under the number of days since the member joined."""
     data = event.data
     if data["first"]:
         measure = f"{FIRST_TASK}{data['days_since_joined']}"

@@ -1,4 +1,4 @@
-"""Counting rules for goals that need only the event's data."""
+"""Stateless counting rules for goals."""
 
 from collections.abc import Callable, Iterator, Mapping
 from typing import Any
@@ -26,12 +26,12 @@ def member_transferred(data: Data) -> Iterator[Increment]:
 
 
 def member_merged(data: Data) -> Iterator[Increment]:
-    """As `membership_voided`; that a prospect joined stays counted."""
+    """Reverse the merged member's counts, except for `prospects_joined`."""
     yield from membership_voided({**data, "was_prospect": False})
 
 
 def membership_voided(data: Data) -> Iterator[Increment]:
-    """Takes back all that the membership added, on the days when it was added."""
+    """Reverse all of the membership's increments, on their original days."""
     added = [*member_joined(data)]
     for transfer in data["transfers"]:
         added += member_transferred(transfer)
@@ -64,7 +64,7 @@ RULES: dict[str, Callable[[Data], Iterator[Increment]]] = {
 
 
 def _membership_began(data: Data) -> Iterator[Increment]:
-    """One more member; one more recruited, unless the person left earlier in the same year."""
+    """Count a new member, and a recruit unless the person left earlier in the same year."""
     unit, day, left_on = data["unit"], data["joined_on"], data["previous_left_on"]
     yield Increment(unit, "members", day, 1)
     if left_on is None or left_on.year != day.year:

@@ -1,4 +1,4 @@
-"""Handlers of every event that changes a counter."""
+"""Handlers for all events that change a counter."""
 
 from collections.abc import Collection
 
@@ -121,7 +121,7 @@ class CountingHandlers(Service):
     @subscribe("membership.unit_registered.v1", UnitData)
     @subscribe("membership.unit_changed.v1", UnitData)
     def place_units(self, session: Session, events: list[Event]) -> None:
-        """Copy the units, and correct all counters that depend on their place, kind or closing."""
+        """Store unit changes and correct the counters for moved, reclassified or closed units."""
         units.changed(session)
         codes = {event.data["code"] for event in events}
         old_history, old_counts = load_history(session), _counted_by_unit(session, codes)
@@ -132,7 +132,7 @@ class CountingHandlers(Service):
         add_increments(session, history, [*reversed_increments(old_counts), *counts])
 
     def _lock_units(self, session: Session) -> UnitHistory:
-        """Where units have belonged. No other transaction changes a unit before the commit."""
+        """Lock the units against changes until commit, and return their history."""
         return self.unit_history.get(session, lock=True)
 
 

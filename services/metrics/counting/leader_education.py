@@ -1,4 +1,4 @@
-"""Counts members with an elected post, and those of them who were offered leader education."""
+"""Counts members with an elected post, and how many were offered leader education."""
 
 from collections import defaultdict
 from collections.abc import Collection, Iterator, Sequence
@@ -39,7 +39,7 @@ class CountedOffer(LatestState):
 
 
 class ElectedPost(NamedTuple):
-    """An elected post. The first in order has been held longest."""
+    """An elected post. Posts sort by start date, earliest first."""
 
     started_on: date
     id: UUID
@@ -74,9 +74,9 @@ def apply_offers(session: Session, events: Sequence[Event]) -> list[Increment]:
 
 
 def apply_merges(session: Session, merges: Sequence[Event]) -> list[Increment]:
-    """Give the posts of merged members to those they were merged into, but not their offers.
+    """Reassign merged members' posts to the target members and return the increments.
 
-    After a merge that was voided, each member has their own posts again.
+    Training offers are not reassigned. Voiding a merge returns the posts to their original holders.
     """
     lock_assignments(session)
     merged = {merge.data[name] for merge in merges for name in ("member_id", "into_id")}
@@ -110,7 +110,10 @@ def counted_leaders(session: Session, members: Collection[UUID]) -> list[Increme
 
 
 def _increments(posts: Sequence[ElectedPost], offered_on: date | None) -> Iterator[Increment]:
-    """Count one member on each day with a post, in the unit of the post held longest."""
+    """Yield increments that count a member once for as long as they hold any post.
+
+    A member with several posts is counted in the unit of the longest-held one.
+    """
 
     def measures_on(day: date) -> set[tuple[str, str]]:
         unit = next((post.unit for post in posts if post.is_held(day)), None)
@@ -145,7 +148,10 @@ def _posts(session: Session, members: Collection[UUID]) -> dict[UUID, list[Elect
 
 
 def _holders(session: Session, events: Sequence[Event]) -> set[UUID]:
-    """The stored holders of the posts: an earlier event may have named another member."""
+    """Return the stored holders of the posts in these events.
+
+    An earlier event may have named a different member for the same post.
+    """
     ids = {event.data["assignment_id"] for event in events}
     query = select(Assignment.member_id).where(Assignment.id.in_(ids))
     return {member_id for member_id in session.scalars(query) if member_id is not None}

@@ -14,6 +14,9 @@ class MergedMember(Merge, Base):
 
 
 def resolve_merged_ids(session: Session, members: Collection[UUID]) -> dict[UUID, UUID]:
-    """The current id of each member. A cycle counts as one person, with its smallest id."""
+    """Map each member id to its current id after merges.
+
+    A cycle of merges resolves to the smallest id in the cycle.
+    """
     ends = follow_merges(session, MergedMember, members)
     return {member_id: min(end.cycle, default=end.last_id) for member_id, end in ends.items()}

@@ -1,4 +1,4 @@
-"""Counts offers of training, on time or late."""
+"""Counts training obligations that are due, and how many were offered on time."""
 
 from collections.abc import Iterator
 from datetime import date
@@ -16,7 +16,7 @@ CANCELLED_EVENT = "training.obligation_cancelled.v1"
 
 
 class CountedObligation(LatestState):
-    """An obligation; not `counted` once it is cancelled."""
+    """The latest state of a training obligation. `counted` is false if it is cancelled."""
 
     __tablename__ = "counted_obligation"
 

@@ -21,7 +21,10 @@ GOAL_OF_ROLE = {
 
 
 def apply_officers(session: Session, events: Sequence[Event]) -> list[Increment]:
-    """Store starts and ends of offices and count them. The caller has locked the units."""
+    """Store officer assignment events and return the counter increments.
+
+    The caller must have locked the units.
+    """
     offices = [event for event in events if event.data["role"] in GOAL_OF_ROLE]
     if not offices:
         return []
@@ -33,7 +36,7 @@ def apply_officers(session: Session, events: Sequence[Event]) -> list[Increment]
 
 
 def units_with_officers(session: Session, units: UnitStates) -> list[Increment]:
-    """The increments for these units while at least one member holds each office."""
+    """Return increments that count each unit while it has at least one officer in a role."""
     intervals: dict[tuple[str, str], list[Interval]] = defaultdict(list)
     query = select(
         Assignment.unit, Assignment.role, Assignment.started_on, Assignment.ended_on

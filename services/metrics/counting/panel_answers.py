@@ -16,12 +16,15 @@ from infra.security.cell_suppression import MIN_PANEL_ANSWERS, Numbers, parts_to
 from services.metrics.goals.programme import ratio
 
 PANEL_LOCK = 20181201
-MIN_GOOD_GRADE = 4  # of 5
+MIN_GOOD_GRADE = 4  # on a scale of 1 to 5
 GRADED_GOALS = ("voice_matters", "influence_local", "influence_regional", "influence_national")
 
 
 class PanelCount(Base):
-    """Answers to a goal's question, and how many are good; not `shown` while suppressed."""
+    """The numbers of total and positive answers for one unit, goal and panel wave.
+
+    `shown` is false while small-cell suppression applies.
+    """
 
     __tablename__ = "panel_count"
 
@@ -35,7 +38,7 @@ class PanelCount(Base):
 
 
 def apply_answers(session: Session, events: Sequence[Event]) -> None:
-    """Count answers at their unit and at the party. Their day is that on which the wave closed."""
+    """Count panel answers for their unit and for the party, dated when the wave closed."""
     answers: dict[tuple[str, str, UUID, date], list[bool]] = defaultdict(list)
     for event in events:
         for goal, is_good in _grades(event.data):
@@ -77,9 +80,9 @@ def latest_answers(
 def first_shares(
     session: Session, units: Collection[str], until: date
 ) -> dict[tuple[str, str], float | None]:
-    """By unit and goal, the share of good answers in the first wave that is shown.
+    """Return the share of positive answers in the first published wave, by unit and goal.
 
-    It is the baseline of later waves, so it is left out until there is a second one.
+    This share is the baseline for later waves, so it is omitted until a second wave exists.
     """
     shares: dict[tuple[str, str], float | None] = {}
     with_second_wave = set()
@@ -101,16 +104,16 @@ def _published_counts(units: Collection[str]) -> Select[str, str, int, int]:
 
 def _grades(data: Mapping[str, Any]) -> Iterator[tuple[str, bool]]:
     yield "local_participation", data["participated"]
-    # Only members who took part are asked.
+    # Only members who participated in an activity get this question.
     if data["rewarding"] is not None:
         yield "rewarding_conversation", data["rewarding"] >= MIN_GOOD_GRADE
     yield from ((goal, data[goal] >= MIN_GOOD_GRADE) for goal in GRADED_GOALS)
 
 
 def _suppress_small_counts(session: Session, waves: Collection[UUID]) -> None:
-    """Show only what does not reveal, by subtraction, few answers.
+    """Apply small-cell suppression, including to cells recoverable by subtraction.
 
-    Waves of earlier releases were published with answers of few members.
+    This is needed because earlier releases published waves with very few answers in some units.
     """
     query = select(PanelCount.wave_id, PanelCount.goal, PanelCount.unit, PanelCount.answers)
     cells: dict[tuple[UUID, str], dict[str, Mapping[str, Numbers]]] = defaultdict(dict)

@@ -23,7 +23,7 @@ class CountedAsk(Base):
 
 
 def apply_asks(session: Session, events: Sequence[Event]) -> list[Increment]:
-    """Store the first ask of each prospect; returns the changes of the counters."""
+    """Store the date each prospect was first asked to join, and return the increments."""
     first: dict[UUID, tuple[date, str]] = {}
     for event in events:
         ask = event.data["asked_on"], event.data["unit"]

@@ -1,4 +1,4 @@
-"""Totals of people that other services count and report."""
+"""Stores totals that other services have already aggregated."""
 
 from collections.abc import Sequence
 from datetime import date
@@ -14,7 +14,7 @@ SEGMENTS = {
     "union_active_recruited": "union_active_recruited",
     "union_officials_recruited": "union_official_recruited",
 }
-"""The segment behind each figure on the board."""
+"""Maps each board figure to the member segment that it counts."""
 
 YEARLY_TOTALS = ("volunteers", "workplaces_reached")
 
@@ -29,7 +29,7 @@ class ReportedSegment(Base):
 
 
 class ReportedYear(Base):
-    """How many people logged conversations, and at how many workplaces, as reported on `day`."""
+    """A unit's yearly totals of volunteers and workplaces reached, as reported on `day`."""
 
     __tablename__ = "told_year"
 
@@ -70,7 +70,10 @@ def store_years(session: Session, events: Sequence[Event]) -> None:
 
 
 def segment_totals(session: Session, unit: str, year: int, day: date) -> dict[str, int | None]:
-    """The members of each segment recruited in `year` up to `day`; None where it is suppressed."""
+    """Return the members recruited in `year` up to `day`, per segment.
+
+    A suppressed count is None.
+    """
     in_period = ReportedSegment.day.between(date(year, 1, 1), min(day, date(year, 12, 31)))
     last_report = select(func.max(ReportedSegment.day)).where(in_period).scalar_subquery()
     query = select(ReportedSegment).where(
@@ -81,7 +84,10 @@ def segment_totals(session: Session, unit: str, year: int, day: date) -> dict[st
 
 
 def year_totals(session: Session, unit: str, year: int, day: date) -> dict[str, int | None]:
-    """The volunteers and workplaces of the year as reported by `day`; None without a report."""
+    """Return the year's volunteer and workplace totals from the last report up to `day`.
+
+    The values are None if there is no report.
+    """
     reports = select(ReportedYear).where(
         ReportedYear.unit == unit, ReportedYear.year == year, ReportedYear.day <= day
     )

@@ -1,4 +1,4 @@
-"""The fields that metrics reads of other services' events."""
+"""Schemas for the event fields that the metrics service reads from other services."""
 
 from marshmallow import fields
 
@@ -31,7 +31,7 @@ class TransferredData(Data):
 
 
 class WholeMembershipData(MembershipData):
-    """A membership with all that happened to it."""
+    """A membership with its transfers and its departure, if any."""
 
     transfers = fields.List(fields.Nested(TransferredData), required=True)
     left_unit = Code(load_default=None)
@@ -50,7 +50,7 @@ class VoidedMergeData(Data):
 
 
 class MergedData(WholeMembershipData, VoidedMergeData):
-    """A duplicate membership, and the member who it belongs to."""
+    """A duplicate membership and the member it was merged into."""
 
 
 class ConversationData(UnitFact):
@@ -77,7 +77,7 @@ class EndedData(AssignmentData):
 
 
 class VoidedAssignmentData(StartedData):
-    """The assignment as it was published."""
+    """The fields of a voided assignment, as originally published."""
 
 
 class CommitmentData(UnitFact):
@@ -125,7 +125,7 @@ class PanelData(UnitFact):
 
 class ProspectData(UnitFact):
     source = Text(high=40, required=True)
-    # Older events have no day of their own; that of the event counts.
+    # Older events lack this field, so the event's date is used instead.
     registered_on = Day(load_default=None)
 
 
@@ -160,7 +160,7 @@ class PolicyInputData(UnitFact):
 
 
 class PolicyAnswerData(PolicyInputData):
-    # As for prospects.
+    # Older events lack this field, so the event's date is used instead.
     answered_on = Day(load_default=None)
 
 

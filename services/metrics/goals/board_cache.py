@@ -1,4 +1,4 @@
-"""A short-lived cache of boards, for many readers while events arrive."""
+"""A short-lived cache that keeps goal boards fast under many concurrent readers."""
 
 import time
 from collections.abc import Callable, Hashable
@@ -16,9 +16,9 @@ T = TypeVar("T")
 class CachePolicy(NamedTuple):
     """How long a value is served from the cache.
 
-    After `fresh_seconds`, a request still gets the cached value, and starts a refresh in the
-    background. With `follows_events`, the first request after events were handled does the same.
-    After `max_age_seconds`, a request waits for the new value.
+    After `fresh_seconds`, a request still gets the cached value but starts a background refresh. If
+    `follows_events` is set, handling an event also makes the next request start a refresh. After
+    `max_age_seconds`, a request waits for the new value.
     """
 
     fresh_seconds: float
@@ -27,7 +27,10 @@ class CachePolicy(NamedTuple):
 
 
 FAST_CHANGING = CachePolicy(0.05, 0.25, follows_events=True)
-"""For values that every event may change. Another replica may have handled the event."""
+"""The policy for values that any event can change.
+
+The limits are short because this process does not see events that other replicas handle.
+"""
 
 SLOW_CHANGING = CachePolicy(0.5, 1.0)
 
@@ -47,10 +50,10 @@ class CacheEntry:
 
 
 class BoardCache:
-    """Boards and their inputs, by key.
+    """Caches goal boards and their inputs by key.
 
-    A commit of this process makes all entries stale, except the commits of event handlers: for
-    these, the policies and `invalidate` decide.
+    A commit in this process invalidates all entries. Commits by event handlers are the exception:
+    they are covered by the cache policy and `invalidate`.
     """
 
     def __init__(self, database: Database) -> None:
@@ -72,7 +75,7 @@ class BoardCache:
         return value
 
     def invalidate(self) -> None:
-        """Serve nothing that was read before now."""
+        """Invalidate all entries, including reads that are still in progress."""
         self._invalidations += 1
 
     def _count_handled(self) -> None:
@@ -89,7 +92,7 @@ class BoardCache:
             for other, known in self._entries.items()
             if known.age < known.policy.max_age_seconds
         }
-        # A slower read must not replace a value that was read later.
+        # A slow read must not overwrite the result of a read that started later.
         if key not in self._entries or self._entries[key].started < entry.started:
             self._entries[key] = entry
         return value
@@ -98,12 +101,12 @@ class BoardCache:
         try:
             self._read(key, read, policy)
         except Exception:
-            # The next request reads by itself, and gets the error.
+            # Drop the entry, so that the next request reads synchronously and sees the error.
             self._entries.pop(key, None)
 
 
 class BoardCacheProvider(DependencyProvider):
-    """`self.boards`: the cache of boards."""
+    """Provides the goal board cache as `self.boards`."""
 
     def setup(self) -> None:
         self._cache = BoardCache(self.container.store)

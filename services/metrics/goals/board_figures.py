@@ -26,7 +26,7 @@ SUMMED_MEASURES = {
     "policy_inputs_received": "policy_inputs.",
     "policy_inputs_answered": "policy_inputs_answered.",
 }
-"""The measure behind each figure, or with a dot at the end the prefix of its measures."""
+"""Maps each figure to its measure. A trailing dot means all measures with that prefix."""
 
 DAYS_OF_A_RECRUIT = 365
 
@@ -53,7 +53,7 @@ def split_figures(measures: Mapping[str, int]) -> dict[str, dict[str, int]]:
 
 
 def reported_figures(session: Session, node: Node, period: Period) -> dict[str, float | None]:
-    """The figures that are no sums; None where a figure is suppressed or unknown."""
+    """Return the figures that are not plain sums. Suppressed or unknown figures are None."""
     unit, year, day = node.code, period.year, period.day
     figures = {"days_to_first_task": days_to_first_task(session, unit, period)}
     if node.kind in UNITS_WITH_YEAR_TOTALS:
@@ -64,9 +64,9 @@ def reported_figures(session: Session, node: Node, period: Period) -> dict[str, 
 
 
 def days_to_first_task(session: Session, unit: str, period: Period) -> float | None:
-    """The median number of days from joining to a first task that began this year.
+    """Return the median days from joining to a first task, for tasks in the period.
 
-    Only members who joined within a year before it count: others joined before tasks were recorded.
+    Waits longer than a year are excluded, because those members joined before tasks were recorded.
     """
     counts = Counter(first_tasks(session, unit, period.year))
     if period.past:

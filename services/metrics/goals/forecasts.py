@@ -1,4 +1,4 @@
-"""Forecasts of a goal for the end of the year."""
+"""Forecasts a goal's value at the end of the year."""
 
 from collections import defaultdict
 from collections.abc import Sequence
@@ -15,15 +15,17 @@ from services.metrics.goals.programme import SUMS, Goal, is_election_year
 from services.metrics.trends.series import ByDay, values_by_day
 
 YEARS_BACK = 8  # two terms of office
-DEVIATIONS_95 = 1.96  # standard deviations to each side within which 95 % lie
+DEVIATIONS_95 = 1.96  # z-score of a two-sided 95 % interval
 
 
 @dataclass(frozen=True)
 class Forecast:
-    """The year's total as forecast `by` a "line" or a "shape", between `low` and `high`.
+    """A forecast of the year's total, with a range from `low` to `high`.
 
-    By a shape, these are the forecasts from the fastest and the slowest of at least two earlier
-    years. By a line, they are the 95 % interval for days that vary like those so far.
+    `by` is "shape" for a forecast from the seasonal pattern of earlier years. The range then comes
+    from the fastest and slowest of those years, and needs at least two.
+
+    `by` is "line" for a linear forecast. The range is then a 95 % prediction interval.
     """
 
     value: float | None = None
@@ -33,7 +35,7 @@ class Forecast:
 
 
 def forecast_goal(session: Session, goal: Goal, unit: str, period: Period) -> Forecast:
-    """The forecast of a flow or ceiling; an empty one for other goals."""
+    """Return the forecast for a flow or ceiling goal. Other goals get an empty forecast."""
     if goal.kind not in SUMS:
         return Forecast()
     first = date(period.year - YEARS_BACK, 1, 1)
@@ -43,10 +45,10 @@ def forecast_goal(session: Session, goal: Goal, unit: str, period: Period) -> Fo
 
 
 def forecast_year(goal: Goal, amounts: ByDay, year: int, today: date) -> Forecast:
-    """The forecast from the amounts of each day in `year` and in the years before.
+    """Forecast the total for `year` from the daily amounts of that year and earlier ones.
 
-    Days ahead may have amounts already. A year that has not begun has no forecast; for a year that
-    is over, it is the total.
+    `amounts` may include future days. A future year gets an empty forecast, and a finished year
+    gets its actual total.
     """
     value = sum(amount for day, amount in amounts.items() if day.year == year)
     days, total = elapsed_days(year, today)
@@ -75,7 +77,7 @@ def _by_line(value: int, so_far: Sequence[int], total: int) -> Forecast:
     forecast = round(value / days * total, 1)
     if days == 1:
         return Forecast(forecast, "line")
-    # The days ahead vary, and their mean is an estimate from the days so far.
+    # Account for both the variance of future days and the error in the estimated daily mean.
     left = total - days
     spread = DEVIATIONS_95 * sqrt(variance(so_far) * (left + left * left / days))
     low, high = max(value, forecast - spread), forecast + spread
@@ -83,9 +85,10 @@ def _by_line(value: int, so_far: Sequence[int], total: int) -> Forecast:
 
 
 def _earlier_shares(goal: Goal, amounts: ByDay, year: int, part: float) -> list[float]:
-    """The share of its total that each comparable year had reached after `part` of the year.
+    """Return the share of its total that each comparable year reached by this point.
 
-    None at all if one of them had reached nothing: nothing can be divided by it.
+    `part` is the elapsed fraction of the year. The list is empty if any share is zero, to avoid
+    division by zero.
     """
     by_year: dict[int, dict[date, int]] = defaultdict(dict)
     for day, amount in amounts.items():
@@ -93,7 +96,7 @@ def _earlier_shares(goal: Goal, amounts: ByDay, year: int, part: float) -> list[
     shares = []
     for earlier, counts in sorted(by_year.items()):
         total = sum(counts.values())
-        # Conversations follow the elections.
+        # Conversations peak before elections, so election years are compared only with each other.
         is_similar = is_election_year(earlier) == is_election_year(year)
         if earlier < year and total > 0 and (is_similar or goal.key != "conversations"):
             days = round(part * elapsed_days(earlier, date(earlier, 12, 31))[1])

@@ -1,8 +1,8 @@
 """Decides which callers may read how many members left a unit.
 
-Deaths and exclusions lower the number of members, but do not count as members who left. So where
-one member left on a day, the two numbers tell why. The party's number tells it too: it changes at
-the same moment as the branch's number of members.
+Deaths and exclusions lower the member count but not `members_left`. If one member leaves on a day,
+comparing the two numbers reveals why. The party's total reveals it too, because it changes at the
+same moment as the branch's member count.
 """
 
 from collections.abc import Collection
@@ -15,7 +15,10 @@ GOAL_KEY = "members_left"
 
 
 def may_read(caller: Caller, key: str, path: Collection[str]) -> bool:
-    """Whether the caller may read a goal in a unit and below; `path` is from `Tree.path`."""
+    """Return whether the caller may read the goal for a unit and its subtree.
+
+    `path` is the unit's `Tree.path`.
+    """
     if key != GOAL_KEY:
         return True
     if caller.unit == ROOT:
@@ -24,12 +27,12 @@ def may_read(caller: Caller, key: str, path: Collection[str]) -> bool:
 
 
 def may_compare(caller: Caller, key: str) -> bool:
-    """Whether the caller may read a goal of peer groups, which span the whole party."""
+    """Return whether the caller may read the goal's party-wide peer comparison."""
     return may_read(caller, key, [ROOT])
 
 
 def check_read(caller: Caller, key: str, path: Collection[str]) -> None:
-    """Raise Forbidden unless `may_read`."""
+    """Raise Forbidden unless the caller may read the goal for the unit at `path`."""
     if not may_read(caller, key, path):
         raise Forbidden(
             "How many members left a unit is shown to callers who may read its members. "
@@ -38,7 +41,7 @@ def check_read(caller: Caller, key: str, path: Collection[str]) -> None:
 
 
 def check_compare(caller: Caller, key: str) -> None:
-    """Raise Forbidden unless `may_compare`."""
+    """Raise Forbidden unless the caller may read the goal's peer comparison."""
     if not may_compare(caller, key):
         raise Forbidden(
             "The comparison tells how many members left units all over the party. "

@@ -1,4 +1,4 @@
-"""Whether a goal is on pace on a certain day."""
+"""Computes whether a goal is on pace on a given day."""
 
 from calendar import isleap
 from dataclasses import dataclass
@@ -11,10 +11,11 @@ STATUSES = ("met", "on_pace", "behind", "missed", "no_target", "no_baseline")
 
 @dataclass(frozen=True)
 class Pace:
-    """A goal's status, and the numbers behind it; None where a number has no meaning.
+    """A goal's status and the numbers behind it. Numbers that do not apply are None.
 
-    `gap` is `expected` less the value: above 0 is behind, for a ceiling ahead. `rate_needed` is the
-    daily amount that reaches the target from tomorrow on. `forecast` continues in a straight line.
+    `gap` is `expected` minus the value. A positive gap means behind, or ahead for a ceiling.
+    `rate_needed` is the daily amount needed from tomorrow to reach the target. `forecast` is a
+    linear extrapolation.
     """
 
     status: str
@@ -25,18 +26,18 @@ class Pace:
 
 
 def as_number(value: float) -> float:
-    """A whole number as an int: JSON then has no decimal point."""
+    """Convert whole floats to int, so that they have no decimal point in JSON."""
     return int(value) if float(value).is_integer() else value
 
 
 def elapsed_days(year: int, today: date) -> tuple[int, int]:
-    """The days of `year` that have begun by `today`, and all its days."""
+    """Return the days elapsed in `year`, including `today`, and the year's total days."""
     total = 366 if isleap(year) else 365
     return max(0, min(total, (today - date(year, 1, 1)).days + 1)), total
 
 
 def expected_value(goal: Goal, target: float, year: int, today: date) -> float:
-    """The part of the year's target that should be reached by `today`."""
+    """Return how much of the year's target should be reached by `today`."""
     if goal.kind not in SUMS:
         return target
     days, total = elapsed_days(year, today)
@@ -46,7 +47,10 @@ def expected_value(goal: Goal, target: float, year: int, today: date) -> float:
 def pace_of_goal(
     goal: Goal, value: float | None, target: float | None, year: int, today: date
 ) -> Pace:
-    """The status is `no_target` for a target of zero, and for a share with nothing to count."""
+    """Return the goal's status and pace as of `today`.
+
+    The status is `no_target` if the target is zero or the goal has no value.
+    """
     days, total = elapsed_days(year, today)
     forecast = None
     if goal.kind in SUMS and value is not None and days:

@@ -1,4 +1,4 @@
-"""The year that goals are read for, and the day as of which they are read."""
+"""The reporting period of a goal query: a year and an as-of date."""
 
 from datetime import date
 from typing import NamedTuple
@@ -8,7 +8,7 @@ from infra.errors import invalid
 
 
 class Period(NamedTuple):
-    """A year as of `day`. With `past`, flows of later days are left out as well."""
+    """A year as of `day`. If `past` is set, yearly sums also stop at `day`."""
 
     year: int
     day: date
@@ -16,12 +16,12 @@ class Period(NamedTuple):
 
     @property
     def as_of(self) -> date:
-        """The day, or the last day of a year that is over."""
+        """The earlier of `day` and the last day of the year."""
         return min(self.day, date(self.year, 12, 31))
 
 
 def requested_period(year: int | None, as_of: date | None = None) -> Period:
-    """The period of a request: as of today, if it names no day."""
+    """Validate a request's `year` and `as_of` and return the period. Defaults to today."""
     today = clock.today()
     if as_of is None:
         return Period(year or today.year, today)

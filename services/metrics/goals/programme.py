@@ -1,4 +1,4 @@
-"""The goals of the reform programme, and where each value comes from."""
+"""Defines the reform programme's goals and the counters behind them."""
 
 from collections.abc import Mapping
 from dataclasses import dataclass
@@ -9,7 +9,7 @@ from infra.organisation.commitments import COMMITMENTS_OF_KIND
 
 
 class Kind(Enum):
-    """How a goal's value comes about, and with it what its status means."""
+    """How a goal's value is calculated, which also determines how its status is judged."""
 
     FLOW = "flow"
     STOCK = "stock"
@@ -19,26 +19,28 @@ class Kind(Enum):
 
 
 SHARES = frozenset({Kind.SHARE, Kind.PANEL})
-"""The kinds whose value is a number from 0 to 1."""
+"""Goal kinds whose value is a share from 0 to 1."""
 
 SUMS = frozenset({Kind.FLOW, Kind.CEILING})
-"""The kinds whose value is the sum of the year's days."""
+"""Goal kinds whose value is summed over the year."""
 
 FROM_BASELINE = frozenset({Kind.CEILING, Kind.PANEL})
-"""The kinds whose target follows from the baseline."""
+"""Goal kinds whose target is derived from the baseline."""
 
 PANEL_UNITS = ("party", "district")
-"""The kinds of unit that are large enough for the member panel and for reasons for leaving."""
+"""Unit kinds that are large enough to show panel results and reasons for leaving."""
 
 
 @dataclass(frozen=True)
 class Goal:
-    """One goal: where its value comes from, and when it is met.
+    """The definition of a goal: its counters and its target.
 
-    `measures` are names of counters, or with a dot at the end prefixes of names. `baseline` and
-    `target` are the programme's, for the whole party. Four kinds of target hold for every unit:
-    `unit_target`; the number of open units of `unit_kinds` in the subtree; the same with
-    `per_unit` for each unit of a kind; and, if the goal `must_grow`, the value of the year before.
+    `measures` are counter names, or prefixes if they end with a dot. `baseline` and `target` are
+    the programme's party-wide figures.
+
+    The other fields give every unit a target. `unit_target` is a fixed value. `unit_kinds` sets it
+    to the number of open units of those kinds in the subtree, weighted by `per_unit` if given.
+    `must_grow` sets it to the previous year's value.
     """
 
     key: str
@@ -54,7 +56,7 @@ class Goal:
 
     @property
     def divisible(self) -> bool:
-        """Whether a target can be divided among the units below."""
+        """Whether the target can be divided among child units."""
         holds_for_every_unit = self.unit_target is not None or self.unit_kinds or self.must_grow
         return self.kind not in SHARES and not holds_for_every_unit
 
@@ -62,7 +64,7 @@ class Goal:
         return self.kind is not Kind.PANEL or unit_kind in PANEL_UNITS
 
     def value(self, measures: Mapping[str, int]) -> float | None:
-        """A count; for a share a number from 0 to 1, or None if there is nothing to share."""
+        """Return the goal's count or share (0 to 1). A share with a zero denominator is None."""
         if self.kind is Kind.PANEL:
             good, answers = f"{self.key}.good", f"{self.key}.answers"
             return ratio(measures.get(good, 0), measures.get(answers, 0))
@@ -72,11 +74,17 @@ class Goal:
         return sum(count for name, count in measures.items() if matches(name, self.measures))
 
     def has_split_in(self, unit_kind: str) -> bool:
-        """In a small unit, the reasons for leaving could reveal why a certain member left."""
+        """Return whether the goal's split may be shown for this kind of unit.
+
+        In a small unit, the split by reason could reveal why a specific member left.
+        """
         return self.kind is not Kind.CEILING or unit_kind in PANEL_UNITS
 
     def split(self, measures: Mapping[str, int]) -> dict[str, int]:
-        """The value by arena, source or reason. A ceiling also shows what it does not count."""
+        """Return the value split by arena, source or reason.
+
+        For a ceiling, the split also includes reasons that do not count towards the goal.
+        """
         names = self.measures
         if self.kind in (Kind.CEILING, Kind.SHARE):
             names = tuple(name.split(".")[0] + "." for name in names)
@@ -92,12 +100,12 @@ class Goal:
 
 
 def matches(measure: str, names: tuple[str, ...]) -> bool:
-    """Whether a measure is one of `names`, or starts with one that ends with a dot."""
+    """Return whether `measure` is in `names`. Names that end with a dot match as prefixes."""
     return measure in names or measure.startswith(tuple(n for n in names if n.endswith(".")))
 
 
 def ratio(part: int, whole: int) -> float | None:
-    """`part` of `whole`, to six decimals; None if `whole` is 0."""
+    """Return `part / whole` rounded to six decimals, or None if `whole` is 0."""
     return round(part / whole, 6) if whole else None
 
 
@@ -165,17 +173,17 @@ def get_goal(key: str) -> Goal:
 
 
 def is_election_year(year: int) -> bool:
-    """Whether the riksdag, the regions and the municipalities are elected that year."""
+    """Return whether Sweden holds general elections in `year`."""
     return year % 4 == 2
 
 
 def party_target(goal: Goal, year: int) -> int | None:
-    """The programme's target for the whole party. In election years conversations have none."""
+    """Return the programme's party-wide target. Conversations have none in election years."""
     if goal.key == "conversations" and is_election_year(year):
         return None
     return goal.target
 
 
 def leaving_ceiling(baseline: float) -> int:
-    """How many may leave: 20 % fewer than the baseline."""
+    """Return the maximum number of members who may leave: 20 % below the baseline."""
     return int(baseline * 4 // 5)

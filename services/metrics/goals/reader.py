@@ -20,7 +20,7 @@ from services.metrics.targets.effective_targets import EffectiveTargets, effecti
 
 
 class SlowInputs(NamedTuple):
-    """The parts of a board that take longest to read, and that hardly any event changes."""
+    """The parts of a goal board that are slow to read and rarely change."""
 
     targets: EffectiveTargets
     panel: Mapping[str, int]
@@ -29,9 +29,9 @@ class SlowInputs(NamedTuple):
 
 @dataclass(frozen=True)
 class GoalReader:
-    """Reads the goals of one period, in one transaction.
+    """Reads the goals of one period in one transaction.
 
-    Methods with a `goal` read that goal alone; without it, they read all goals.
+    Methods with an optional `goal` argument read all goals if it is omitted.
     """
 
     session: Session
@@ -51,7 +51,7 @@ class GoalReader:
         return responses
 
     def board(self, unit: str, inputs: SlowInputs | None = None) -> schemas.Board:
-        """All goals and figures of one unit; `inputs` may come from a cache."""
+        """Return all goals and figures for one unit. Pass `inputs` to reuse cached values."""
         node = self.tree.check_known(unit)
         targets, panel, reported = inputs or self.slow_inputs(unit)
         measures = {**self._counted([unit])[unit], **panel}
@@ -78,9 +78,10 @@ class GoalReader:
     def breakdown(
         self, goal: Goal, unit: str, level: str | None = None
     ) -> schemas.BreakdownResponse:
-        """One goal for the units one level down, or for all of the kind `level` below the unit.
+        """Return one goal for each child unit, or for each descendant of kind `level`.
 
-        `remainder` is the part of the unit's value and target that none of them has.
+        `remainder` is the part of the unit's value and target that belongs to none of the listed
+        units.
         """
         nodes = [n for n in self.units_below(unit, level) if goal.is_followed_in(n.kind)]
         codes = [node.code for node in nodes]
@@ -110,14 +111,14 @@ class GoalReader:
         )
 
     def units_below(self, unit: str, kind: str | None) -> list[Node]:
-        """The units one level down, or all units of a kind in the subtree."""
+        """Return the unit's children, or all its descendants of `kind` if that is given."""
         self.tree.check_known(unit)
         below = self.tree.children(unit) if kind is None else sorted(self.tree.subtree(unit)[1:])
         nodes = [self.tree.check_known(code) for code in below]
         return [node for node in nodes if kind in (None, node.kind)]
 
     def measures(self, units: Sequence[str], goal: Goal | None = None) -> dict[str, Measures]:
-        """The measures of each unit: stocks as of the day, flows of the year."""
+        """Return each unit's measures: running totals as of the day, and sums for the year."""
         measures = self._counted(units, goal)
         if goal is None or goal.kind is Kind.PANEL:
             answers = latest_answers(self.session, units, self.period.as_of)

@@ -34,7 +34,7 @@ class GoalRoutes(WithLag):
 
     @rpc(scope="metrics:read")
     def get_goals(self, unit: Any = ROOT, year: Any = None, as_of: Any = None) -> dict[str, Any]:
-        """As GET /goals."""
+        """Return a unit's goal board. This is the RPC equivalent of GET /goals."""
         values = {"unit": unit, "year": None if year is None else str(year), "as_of": as_of}
         query = load(schemas.BoardQuery, {k: v for k, v in values.items() if v is not None})
         period = requested_period(query.year, query.as_of)
@@ -42,7 +42,7 @@ class GoalRoutes(WithLag):
 
     @route("GET", "/goals/<key>", "metrics:read")
     def goal(self, key: str, query: schemas.BoardQuery) -> schemas.OneGoalResponse:
-        """One goal of a unit in a year, with its forecast by the shape of earlier years."""
+        """One goal of a unit, with a forecast based on the seasonal pattern of earlier years."""
         goal, period = get_goal(key), requested_period(query.year, query.as_of)
         with self.database.read_only() as session:
             path = self.units.tree(session).path(query.unit)
@@ -74,7 +74,7 @@ class GoalRoutes(WithLag):
 
     @route("GET", "/goals/<key>/breakdown", "metrics:read")
     def breakdown(self, key: str, query: schemas.BreakdownQuery) -> schemas.BreakdownResponse:
-        """One goal for the units one level down, or for all units of a level in the subtree."""
+        """One goal for each child unit, or for each descendant at the given level."""
         goal, period = get_goal(key), requested_period(query.year, query.as_of)
         with self.database.read_only() as session:
             tree = self.units.tree(session)

@@ -15,7 +15,7 @@ FIRST_YEAR, LAST_YEAR = 2000, 2100
 
 
 class Figure(fields.Float):
-    """A number in a response. A whole number has no decimal point."""
+    """A number field that serialises whole numbers without a decimal point."""
 
     def _serialize(self, value: float | None, attr: str | None, obj: Any, **kwargs: Any) -> Any:
         return value
@@ -39,7 +39,7 @@ class BoardQuery(GoalsQuery):
 
 @dataclass(frozen=True, kw_only=True)
 class BreakdownQuery(BoardQuery):
-    """Without a `level`, the breakdown is of the units one level down."""
+    """The query for a goal breakdown. Without `level`, it lists the direct child units."""
 
     level: Annotated[
         str | None, Word("district", "branch", "association", "club", load_default=None)
@@ -70,7 +70,7 @@ class UnitResponse:
 
 @dataclass(frozen=True, kw_only=True)
 class Board(UnitResponse):
-    """All goals of one unit in one year. `above` are its ancestors, the party first."""
+    """All goals of one unit in one year. `above` lists its ancestors, the party first."""
 
     above: Annotated[list[UnitResponse], ListOf(UnitResponse)]
     year: Annotated[int, Count()]
@@ -87,7 +87,10 @@ class Board(UnitResponse):
 
 @dataclass(frozen=True, kw_only=True)
 class BoardResponse(Board):
-    """`behind_seconds` is how long the oldest event has waited; None just after a start."""
+    """The goal board, with the counters' lag.
+
+    `behind_seconds` is the age of the oldest unhandled event. It is null just after startup.
+    """
 
     current: Annotated[bool, Flag()]
     behind_seconds: Annotated[int | None, Count(allow_none=True)]
@@ -95,7 +98,11 @@ class BoardResponse(Board):
 
 @dataclass(frozen=True, kw_only=True)
 class OneGoalResponse(GoalResponse):
-    """`forecast` is by the shape of earlier years, `forecast_line` the one on the board."""
+    """One goal with its forecasts.
+
+    `forecast` uses the seasonal pattern of earlier years. `forecast_line` is the linear forecast
+    shown on the board.
+    """
 
     unit: Annotated[str, Code()]
     name: Annotated[str, Text()]
@@ -120,7 +127,7 @@ class ChildResponse(UnitResponse):
 
 @dataclass(frozen=True, kw_only=True)
 class RemainderResponse:
-    """The part that belongs to none of the units of a breakdown."""
+    """The value and target that belong to none of the units listed in a breakdown."""
 
     value: Number
     target: Number

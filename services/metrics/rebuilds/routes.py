@@ -10,12 +10,13 @@ from services.metrics.rebuilds.tables import REBUILT_TABLES
 
 
 class RebuildRoutes(Service):
-    # Each increment is spread once if the units are known first.
+    # Replay membership first. With the unit tree in place, each increment is applied to its
+    # ancestors only once.
     rebuilds = RebuildProvider(REBUILT_TABLES, first="membership")
 
     @route("POST", "/rebuild", "ops", response=RebuildResponse)
     def begin_rebuild(self, body: RebuildRequest) -> Created[Rebuild]:
-        """Rebuild the counters from the feeds. Refused while another rebuild runs."""
+        """Rebuild the counters from the event feeds. Fails if another rebuild is running."""
         self._check_party_token()
         return Created(*self.rebuilds.begin(body.id))
 

@@ -25,7 +25,7 @@ class SourceResponse:
 
 @dataclass(frozen=True, kw_only=True)
 class RebuildResponse:
-    """The last rebuild; `state` is idle if there was none."""
+    """The status of the latest rebuild. `state` is idle if none has been run."""
 
     id: Annotated[UUID | None, Id(allow_none=True)]
     state: Annotated[str, Word("idle", "running", "done", "failed")]

@@ -1,1 +1,1 @@
-"""Goals frozen for a congress."""
+"""Snapshots that freeze the goals, for example for a party congress."""

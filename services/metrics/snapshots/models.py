@@ -1,4 +1,4 @@
-"""A snapshot: the goals of many units on one day. It never changes."""
+"""The snapshot model: an immutable copy of many units' goals on one day."""
 
 from datetime import date, datetime
 

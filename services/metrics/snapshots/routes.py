@@ -28,7 +28,7 @@ class SnapshotRoutes(Service):
 
     @route("GET", "/snapshots/<name>", "metrics:read")
     def snapshot(self, name: str, query: SnapshotQuery) -> SnapshotResponse:
-        """A unit's snapshot by its name, without the goals that the caller may not read."""
+        """A unit's snapshot by name. Goals that the caller may not read are omitted."""
         with self.database.read_only() as session:
             stored = use_cases.get_snapshot(session, query.unit, name)
             return use_cases.redact_snapshot(stored, self.caller, self.units.tree(session))

@@ -54,7 +54,7 @@ class FrozenResponse:
 
 
 class StoredContent(fields.Nested):
-    """The stored JSON, byte for byte: the checksum depends on it."""
+    """Outputs the stored JSON byte for byte, so that it still matches the checksum."""
 
     def __init__(self) -> None:
         super().__init__(schema_of(FrozenResponse))
@@ -65,7 +65,7 @@ class StoredContent(fields.Nested):
 
 @dataclass(frozen=True, kw_only=True)
 class SnapshotResponse:
-    """`checksum` is the SHA-256 of `content` with sorted keys and no spaces."""
+    """A snapshot. `checksum` is the SHA-256 of `content` as compact JSON with sorted keys."""
 
     name: Annotated[str, SnapshotName()]
     taken_at: Annotated[datetime, Moment()]

@@ -24,7 +24,10 @@ UNITS_PER_PART = 40
 
 
 def find_snapshot(session: Session, request: schemas.SnapshotRequest) -> Snapshot | None:
-    """The unit's snapshot of that name; raises Conflict if another request took it."""
+    """Return the unit's snapshot with the requested name, or None.
+
+    Raises Conflict if that snapshot has a different year or date.
+    """
     snapshot = session.get(Snapshot, (request.unit, request.name))
     if snapshot is not None and (snapshot.year, snapshot.as_of) != (request.year, request.as_of):
         raise Conflict("Another snapshot of the unit has this name. Choose another name.")
@@ -39,9 +42,9 @@ def get_snapshot(session: Session, unit: str, name: str) -> Snapshot:
 
 
 def redact_snapshot(snapshot: Snapshot, caller: Caller, tree: Tree) -> schemas.SnapshotResponse:
-    """The snapshot without the goals that the caller may not read, with the checksum of the rest.
+    """Remove the goals that the caller may not read, and recompute the checksum.
 
-    With the stored checksum, the caller could try numbers until one matches.
+    The original checksum would let the caller brute-force the removed values.
     """
     if leavers.may_read(caller, leavers.GOAL_KEY, [ROOT]):
         return from_attributes(schemas.SnapshotResponse, snapshot)
@@ -75,7 +78,7 @@ def store_snapshot(
 
 
 def _sorted_json(unit: schemas.FrozenUnitResponse) -> bytes:
-    # orjson sorts only the keys of dictionaries, and `asdict` is slow.
+    # Round-trip through JSON, because orjson sorts only dict keys and `asdict` is slow.
     return orjson.dumps(orjson.loads(orjson.dumps(unit)), option=orjson.OPT_SORT_KEYS)
 
 

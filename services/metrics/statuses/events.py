@@ -12,7 +12,7 @@ Year = Annotated[int, between(2000, 2100)]
 Status = Annotated[str, one_of(STATUSES)]
 Target = Annotated[float, between(0)]
 
-# A correction may be counted before the figure that it corrects.
+# The value can be negative if a correction is counted before the event that it corrects.
 Value = Annotated[float, between(-(2**53))]
 
 
@@ -20,8 +20,8 @@ Value = Annotated[float, between(-(2**53))]
 class GoalStatusChanged(MetricsFact, subject="goal/{goal}/{unit}/{year}"):
     """A goal of the party, a district or a branch changed its status.
 
-    Metrics publishes each change once, within about a minute, also if only the calendar caused it.
-    For the same goal, unit and year, the event with the higher version is newer.
+    Each change is published once, within about a minute, even if it was caused only by time
+    passing. For the same goal, unit and year, the event with the higher version is newer.
     """
 
     goal: GoalKey

@@ -1,4 +1,4 @@
-"""The job that watches statuses."""
+"""The periodic job that publishes goal status changes."""
 
 from eventlet import sleep
 
@@ -7,16 +7,16 @@ from infra.service.job import job
 from services.metrics.dependencies import WithLag
 from services.metrics.statuses import use_cases
 
-UNITS_PER_BATCH = 20  # requests are served between two batches
+UNITS_PER_BATCH = 20  # the job yields to requests between batches
 
 
 class StatusJob(WithLag):
     @job(60)
     def watch_statuses(self) -> bool:
-        """Publish the statuses that have changed.
+        """Publish the goal statuses that have changed.
 
-        Nothing is published while the counters lag behind, since they may pass through statuses
-        that no goal ever had.
+        Nothing is published while the counters lag, because partial counts could produce false
+        status changes.
         """
         if self.lag_watch.lag.current:
             with self.database.read_only() as session:

@@ -1,4 +1,4 @@
-"""The status of each goal that was last published."""
+"""Stores the last published status of each goal."""
 
 from sqlalchemy import String
 from sqlalchemy.orm import Mapped, mapped_column
@@ -7,7 +7,7 @@ from infra.database import Base
 
 
 class GoalStatus(Base):
-    """A goal's last published status. Each change raises `version` by one."""
+    """A goal's last published status. Each change increments `version`."""
 
     __tablename__ = "goal_status"
 

@@ -20,7 +20,10 @@ WATCHED_KINDS = ("party", "district", "branch")
 
 
 class StatusChange(NamedTuple):
-    """A status other than `previous`, which is stored as `version`; None and 0 if none is."""
+    """A goal whose status differs from the stored one.
+
+    `previous` and `version` come from the stored row, and are None and 0 if there is no row.
+    """
 
     unit: str
     year: int
@@ -53,7 +56,11 @@ def find_changes(
 
 
 def publish_changes(session: Session, changes: Sequence[StatusChange]) -> int:
-    """Publish all but first statuses, and those that another replica published; return how many."""
+    """Store and publish the status changes, and return the number published.
+
+    A goal's first status is stored without an event. Changes that another replica has already
+    published are skipped.
+    """
     first = [
         GoalStatus(unit=c.unit, year=c.year, goal=c.goal.key, status=c.goal.status, version=1)
         for c in changes

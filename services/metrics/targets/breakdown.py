@@ -1,4 +1,4 @@
-"""Gives units their targets: one by one, or all parts of the target above at once."""
+"""Assigns targets to units, either individually or by dividing the parent's target."""
 
 from collections.abc import Mapping
 from dataclasses import replace
@@ -16,10 +16,10 @@ from services.metrics.targets.events import TargetBrokenDown
 def give_target(
     reader: GoalReader, goal: Goal, unit: str, value: float, *, force: bool, by: str
 ) -> schemas.TargetResponse:
-    """Give a unit its target.
+    """Assign a target to a unit.
 
-    Raises Conflict if more than what is `left` of the target above would be given, unless `force`
-    is set. A lower target than before is always allowed.
+    Raises Conflict if it exceeds the unassigned part of the parent's target, unless `force` is set.
+    Lowering a target is always allowed.
     """
     use_cases.check_value(goal, value, "target")
     use_cases.lock_targets(reader.session)
@@ -32,7 +32,7 @@ def give_target(
 def withdraw_target(
     reader: GoalReader, goal: Goal, unit: str, *, local: bool, by: str
 ) -> schemas.TargetResponse:
-    """Withdraw a target; returns the one that applies without it."""
+    """Withdraw a unit's target and return the target that now applies instead."""
     year, values = reader.period.year, {unit: None}
     use_cases.set_targets(reader.session, goal, year, values, local=local, how="withdrawn", by=by)
     target = None if local else reader.targets([unit], goal).target(goal, unit)
@@ -42,7 +42,7 @@ def withdraw_target(
 def break_target_down(
     reader: GoalReader, goal: Goal, unit: str, request: schemas.BreakDownRequest, *, by: str
 ) -> schemas.BreakDownResponse:
-    """Divide a unit's target among the open units one level down, and replace their targets."""
+    """Divide a unit's target among its open child units, replacing their targets."""
     use_cases.lock_targets(reader.session)
     nodes = {code: reader.tree.check_known(code) for code in reader.tree.children(unit)}
     targets = reader.targets([unit, *nodes], goal)

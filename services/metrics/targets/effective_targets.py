@@ -1,4 +1,4 @@
-"""The target that applies to each unit, and its origin."""
+"""Resolves which target applies to each unit, and where it comes from."""
 
 from collections.abc import Collection, Iterable, Mapping, Sequence
 from datetime import date
@@ -28,10 +28,10 @@ ORIGINS = ("set", PROGRAMME, "baseline", "units", "year_before")
 
 
 class EffectiveTargets:
-    """The targets and baselines of some units in one year.
+    """The targets and baselines of a set of units in one year.
 
-    `year_before` has the last year's values of goals that must grow, by goal and unit.
-    `first_shares` has the first known share of each panel goal, by unit and goal.
+    `year_before` holds the previous year's values of goals that must grow, by goal and unit.
+    `first_shares` holds each panel goal's share in the first wave, by unit and goal.
     """
 
     def __init__(
@@ -54,11 +54,11 @@ class EffectiveTargets:
         return self._targets.get((goal.key, unit, False))
 
     def local(self, goal: Goal, unit: str) -> float | None:
-        """The unit's own target, beside the assigned one."""
+        """Return the target that the unit set for itself, in addition to the assigned one."""
         return self._targets.get((goal.key, unit, True))
 
     def target(self, goal: Goal, unit: str) -> float | None:
-        """The assigned target, or one that follows from programme, baseline or units."""
+        """Return the assigned target, or else the default that the goal's definition implies."""
         assigned = self.assigned(goal, unit)
         if assigned is not None:
             return assigned
@@ -78,7 +78,7 @@ class EffectiveTargets:
         return party_target(goal, self._year) if unit == ROOT else None
 
     def origin(self, goal: Goal, unit: str) -> str | None:
-        """Where the target is from, one of ORIGINS; None without a target."""
+        """Return the target's origin (one of ORIGINS), or None if there is no target."""
         if self.assigned(goal, unit) is not None:
             return "set"
         if self.target(goal, unit) is None:
@@ -90,7 +90,7 @@ class EffectiveTargets:
         return "year_before" if goal.must_grow else PROGRAMME
 
     def baseline(self, goal: Goal, unit: str) -> float | None:
-        """The value before the programme; for a panel goal without one, that of the first wave."""
+        """Return the goal's value before the programme. Panel goals default to the first wave."""
         return self._baseline(goal, unit)[0]
 
     def source(self, goal: Goal, unit: str) -> str | None:
@@ -106,7 +106,10 @@ class EffectiveTargets:
         return (None, None) if share is None else (as_number(share), "first_wave")
 
     def remainder(self, goal: Goal, unit: str, below: Iterable[str]) -> float | None:
-        """The target less those of the units `below`; None without a target, and for a share."""
+        """Return the unit's target minus the targets of the units in `below`.
+
+        Returns None if the unit has no target or the goal is a share.
+        """
         target = self.target(goal, unit)
         if target is None or goal.kind in SHARES:
             return None

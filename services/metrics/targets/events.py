@@ -7,7 +7,7 @@ from services.metrics.statuses.events import GoalKey, Year
 
 @dataclass(frozen=True)
 class TargetBrokenDown(MetricsFact, subject="goal/{goal}/{unit}/{year}"):
-    """A unit's target of a year was divided among the units one level down."""
+    """A unit's target for a year was divided among its child units."""
 
     goal: GoalKey
     unit: UnitCode

@@ -1,4 +1,4 @@
-"""Targets and baselines that were set, and their history."""
+"""Models for manually set targets and baselines, and their change history."""
 
 from datetime import datetime
 
@@ -9,7 +9,7 @@ from infra.database import Base, BigKey, Instant
 
 
 class Target(Base):
-    """A target given to a unit, or with `local` the unit's own."""
+    """A unit's target for a year. `local` is true if the unit set it for itself."""
 
     __tablename__ = "target"
 
@@ -36,7 +36,7 @@ class Baseline(Base):
 
 
 class TargetChange(Base):
-    """One change of a target, or of a baseline, which has no `year`."""
+    """A recorded change to a target or baseline. `year` is None for a baseline."""
 
     __tablename__ = "target_change"
 

@@ -21,7 +21,10 @@ TARGET_URL = "/targets/<key>/<int:year>/<unit>"
 
 
 class TargetRoutes(Service):
-    """A unit's target and baseline are set from the unit above, its local target by itself."""
+    """Routes for targets and baselines.
+
+    The parent unit sets a unit's target and baseline. A unit sets its own local target.
+    """
 
     @route("GET", "/targets", "metrics:read")
     def list_targets(self, query: GoalsQuery) -> schemas.TargetsResponse:
@@ -37,7 +40,7 @@ class TargetRoutes(Service):
     def put_target(
         self, key: str, year: int, unit: str, body: schemas.TargetRequest
     ) -> schemas.TargetResponse:
-        """Set a unit's target, or with `local` the unit's own target."""
+        """Set a unit's assigned target. With `local`, set the unit's own target instead."""
         goal, by = get_goal(key), self.caller.subject
         with self.database.transaction() as session:
             reader = self._reader(session, year, unit, from_above=not body.local)
@@ -67,7 +70,7 @@ class TargetRoutes(Service):
     def break_target_down(
         self, key: str, year: int, unit: str, body: schemas.BreakDownRequest
     ) -> schemas.BreakDownResponse:
-        """Divide a target among the units one level down, and replace their targets."""
+        """Divide a unit's target among its child units, replacing their targets."""
         goal, by = get_goal(key), self.caller.subject
         with self.database.transaction() as session:
             reader = self._reader(session, year, unit)
@@ -77,7 +80,7 @@ class TargetRoutes(Service):
     def target_history(
         self, key: str, year: int, unit: str, query: Paging
     ) -> schemas.HistoryResponse:
-        """Every change of a unit's targets of the year, and of its baseline."""
+        """The change history of a unit's targets for the year and of its baseline."""
         goal = get_goal(key)
         with self.database.read_only() as session:
             self._reader(session, year, unit)
@@ -96,7 +99,10 @@ class TargetRoutes(Service):
     def _reader(
         self, session: Session, year: int, unit: str, *, from_above: bool = False
     ) -> GoalReader:
-        """Check that the caller may act in the unit, or with `from_above` in the unit above it."""
+        """Check the caller's access to the unit and return a GoalReader for the year.
+
+        If `from_above` is set, the caller also needs access to the parent unit.
+        """
         if not FIRST_YEAR <= year <= LAST_YEAR:
             raise invalid("year", f"Must be from {FIRST_YEAR} to {LAST_YEAR}.")
         tree = self.units.tree(session)

@@ -30,7 +30,11 @@ Amount = Annotated[float, fields.Raw(required=True, validate=_check_amount, meta
 
 @dataclass(frozen=True, kw_only=True)
 class TargetRequest:
-    """`local` sets the unit's own target. `force` allows more than is left of the target above."""
+    """A target to set.
+
+    `local` sets the unit's own target. `force` allows a target that exceeds the unassigned part of
+    the parent's target.
+    """
 
     target: Amount
     local: Annotated[bool, Flag(load_default=False)]
@@ -102,7 +106,7 @@ class HistoryResponse:
 
 @dataclass(frozen=True, kw_only=True)
 class ListedTarget:
-    """`broken_down` is the part of the target that the units one level down have."""
+    """A goal's targets and baseline. `broken_down` is the part assigned to child units."""
 
     key: Annotated[str, Text()]
     target: Number

@@ -104,7 +104,7 @@ def set_baseline(
 def list_changes(
     session: Session, goal: str, year: int, unit: str, query: Paging
 ) -> Page[TargetChange]:
-    """The changes of a unit's targets of the year and of its baseline, the latest first."""
+    """Return a page of the unit's target and baseline changes, newest first."""
     changes = select(TargetChange).where(
         TargetChange.goal == goal,
         TargetChange.unit == unit,
@@ -114,7 +114,7 @@ def list_changes(
 
 
 def check_value(goal: Goal, value: float, field: str) -> None:
-    """Raise Invalid, naming `field`, for a value that the goal cannot have."""
+    """Raise Invalid for `field` if `value` is not a valid value for the goal."""
     if goal.kind in SHARES:
         if not 0 <= value <= 1:
             raise invalid(field, "Must be a share, from 0 to 1.")

@@ -1,1 +1,1 @@
-"""Goals over time, and units compared with similar ones."""
+"""Time series of goals, and peer comparisons between units."""

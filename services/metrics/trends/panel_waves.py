@@ -1,4 +1,4 @@
-"""A panel goal wave by wave, with the certainty of each share."""
+"""Panel goal results per survey wave, with confidence intervals."""
 
 from math import sqrt
 from typing import NamedTuple
@@ -21,7 +21,7 @@ class ShareInterval(NamedTuple):
 
 
 def panel_waves(session: Session, tree: Tree, goal: Goal, unit: str) -> WavesResponse:
-    """Each wave of a panel goal, in order, with the change from the wave before it."""
+    """Return a panel goal's result for each wave, with the change from the previous wave."""
     node = tree.check_known(unit)
     if goal.kind is not Kind.PANEL:
         raise invalid(
@@ -60,7 +60,10 @@ def panel_waves(session: Session, tree: Tree, goal: Goal, unit: str) -> WavesRes
 
 
 def share_interval(good: int, answers: int) -> ShareInterval:
-    """The share and its interval by Wilson, which holds for few answers and for extreme shares."""
+    """Return the share and its 95 % Wilson score interval.
+
+    The Wilson interval stays accurate for small samples and for shares near 0 or 1.
+    """
     part, square = good / answers, DEVIATIONS_95 * DEVIATIONS_95
     middle = (part + square / (2 * answers)) / (1 + square / answers)
     spread = sqrt(part * (1 - part) / answers + square / (4 * answers * answers))
@@ -69,7 +72,7 @@ def share_interval(good: int, answers: int) -> ShareInterval:
 
 
 def is_more_than_noise(before: ShareInterval, now: ShareInterval) -> bool:
-    """Whether the 95 % interval of the change excludes 0, by Newcombe from both intervals."""
+    """Return whether the change is significant at the 95 % level, by Newcombe's method."""
     change = now.share - before.share
     if change < 0:
         before, now = now, before

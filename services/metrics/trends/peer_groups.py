@@ -1,4 +1,4 @@
-"""Units compared with others of the same kind and size."""
+"""Compares a unit with peers of the same kind and size."""
 
 from dataclasses import dataclass
 from statistics import median
@@ -15,7 +15,10 @@ SIZE_CLASSES = 4
 
 @dataclass(frozen=True)
 class UnitNumbers:
-    """A unit's `rate` is its value, or for a sum its value per 1,000 members."""
+    """A unit's numbers for peer comparison.
+
+    `rate` is the value per 1,000 members for summed goals, and the plain value otherwise.
+    """
 
     members: int
     value: float | None
@@ -26,7 +29,10 @@ PeerGroup = dict[str, UnitNumbers]
 
 
 def peer_groups(reader: GoalReader, goal: Goal, node: Node) -> list[PeerGroup]:
-    """The open units of the same kind as `node`, by size class. `node` itself may be closed."""
+    """Return the open units of `node`'s kind, grouped by size class.
+
+    `node` is included even if it is closed.
+    """
     codes = [n.code for n in reader.tree if n.kind == node.kind and (n.open or n == node)]
     units: PeerGroup = {}
     for code, measures in reader.measures(codes).items():
@@ -39,7 +45,7 @@ def peer_groups(reader: GoalReader, goal: Goal, node: Node) -> list[PeerGroup]:
 
 
 def split_by_size(units: PeerGroup) -> list[PeerGroup]:
-    """The units in SIZE_CLASSES groups of equal length, or one more, the smallest units first."""
+    """Split the units into SIZE_CLASSES near-equal groups by member count, smallest first."""
     ordered = sorted(units, key=lambda code: (units[code].members, code))
     groups: list[PeerGroup] = [{} for _ in range(SIZE_CLASSES)]
     for index, code in enumerate(ordered):
@@ -53,7 +59,10 @@ def median_rate(peers: PeerGroup) -> float | None:
 
 
 def compare_with_peers(reader: GoalReader, goal: Goal, unit: str) -> ComparisonResponse:
-    """`rank` 1 is the best rate in the size class: the highest, or for a ceiling the lowest."""
+    """Compare the unit with its size class and with its own previous year.
+
+    Rank 1 is the highest rate, or the lowest for a ceiling goal.
+    """
     node = reader.tree.check_known(unit)
     check_counted(goal)
     groups = peer_groups(reader, goal, node)

@@ -35,7 +35,7 @@ class TrendRoutes(Service):
 
     @route("GET", "/goals/<key>/comparison", "metrics:read")
     def compare_unit(self, key: str, query: GoalsQuery) -> schemas.ComparisonResponse:
-        """One goal of a unit beside units of its size, and beside its own year before."""
+        """One goal of a unit, compared with similar-sized units and with the previous year."""
         goal, period = get_goal(key), requested_period(query.year)
         leavers.check_compare(self.caller, key)
         with self.database.read_only() as session:
@@ -44,14 +44,14 @@ class TrendRoutes(Service):
 
     @route("GET", "/goals/<key>/waves", "metrics:read")
     def goal_waves(self, key: str, query: schemas.WavesQuery) -> schemas.WavesResponse:
-        """A panel goal of the party or a district by wave, with the certainty of each share."""
+        """A panel goal of the party or a district per wave, with confidence intervals."""
         goal = get_goal(key)
         with self.database.read_only() as session:
             return panel_waves(session, self.units.tree(session), goal, query.unit)
 
     @route("GET", "/weak-units", "metrics:read")
     def weak_units(self, query: schemas.WeakUnitsQuery) -> schemas.WeakUnitsResponse:
-        """The units furthest behind with a goal."""
+        """The units that are furthest behind on a goal."""
         goal, period = get_goal(query.goal), requested_period(query.year)
         with_peers = leavers.may_compare(self.caller, goal.key)
         with self.database.read_only() as session:

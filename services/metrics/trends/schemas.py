@@ -15,7 +15,7 @@ from services.metrics.goals.programme import GOALS
 
 STEPS = ("day", "week", "month")
 KIND_OF_LEVEL = {"district": "district", "municipality": "branch"}
-"""The kind of unit at each level that a query can name."""
+"""Maps the `level` query parameter to a unit kind."""
 
 FIRST_DAY, LAST_DAY = date(schemas.FIRST_YEAR, 1, 1), date(schemas.LAST_YEAR, 12, 31)
 
@@ -39,7 +39,7 @@ class SeriesQuery:
 
 @dataclass(frozen=True, kw_only=True)
 class WeakUnitsQuery(schemas.GoalsQuery):
-    """Without a `level`, only the units one level down are compared."""
+    """The query for units behind target. Without `level`, only child units are compared."""
 
     goal: Annotated[str, Word(*GOALS, required=True)]
     level: Annotated[str | None, Word(*KIND_OF_LEVEL, load_default=None)]
@@ -70,7 +70,10 @@ class SeriesResponse:
 
 @dataclass(frozen=True, kw_only=True)
 class WeakUnitResponse(schemas.UnitResponse):
-    """A unit behind its target, or without one behind its peers; `behind_by` is a share."""
+    """A unit that is behind its target, or behind its peers if it has no target.
+
+    `behind_by` is the shortfall as a share of the expected value.
+    """
 
     value: schemas.Number
     target: schemas.Number
@@ -94,7 +97,7 @@ class WeakUnitsResponse:
 
 @dataclass(frozen=True, kw_only=True)
 class SizeClassResponse:
-    """A quarter of the units of a kind, by their members. Number 1 has the fewest."""
+    """A quartile of the units of one kind, by member count. Number 1 is the smallest."""
 
     kind: Annotated[str, Text()]
     number: Annotated[int, Count()]
@@ -133,7 +136,11 @@ class WavesQuery:
 
 @dataclass(frozen=True, kw_only=True)
 class WaveResponse:
-    """`low` to `high` is the 95 % interval. A wave with too few answers is `hidden`."""
+    """The result of one panel wave.
+
+    `low` and `high` bound the 95 % confidence interval. `hidden` is true if the wave has too few
+    answers.
+    """
 
     wave_id: Annotated[UUID, Id()]
     closed_on: Annotated[date, Day()]

@@ -1,4 +1,4 @@
-"""A goal by day, week or month."""
+"""Time series of a goal by day, week or month."""
 
 from collections.abc import Collection, Mapping, Sequence
 from dataclasses import dataclass
@@ -18,7 +18,7 @@ from services.metrics.goals.programme import Goal, Kind, matches, ratio
 from services.metrics.targets.effective_targets import effective_targets
 from services.metrics.trends.schemas import PointResponse, SeriesResponse
 
-MAX_POINTS = 3_660  # ten years of days
+MAX_POINTS = 3_660  # ten years of daily points
 ONE_DAY = timedelta(days=1)
 STEPS_PER_YIELD = 500
 COLUMNS = ("label", "from", "to", "value", "total", "due", "on_time", "expected")
@@ -42,10 +42,11 @@ class StepValues(NamedTuple):
 def goal_series(
     session: Session, tree: Tree, goal: Goal, unit: str, span: tuple[date, date, str], today: date
 ) -> SeriesResponse:
-    """The points of `span`: first day, last day, and "day", "week" or "month".
+    """Return a goal's time series.
 
-    A flow has the sum of each step, and the year's `total` up to its end. A stock has its value at
-    the end. A share has what was due and on time. Steps after `today` have no value.
+    `span` is (first day, last day, step), where step is "day", "week" or "month". For a flow, each
+    point has the step's sum and the year-to-date `total`. For a stock, it has the value at the end
+    of the step. For a share, it has the due and on-time counts. Steps after `today` have no value.
     """
     tree.check_known(unit)
     check_counted(goal)
@@ -98,7 +99,7 @@ def cut_into_steps(first: date, last: date, length: str) -> list[Step]:
 def values_by_day(
     session: Session, unit: str, measures: Collection[str], first: date, last: date
 ) -> dict[date, int]:
-    """The sum of the measures that match `measures`, for each day that has any."""
+    """Return the daily sums of the matching measures. Days without data are omitted."""
     query = (
         select(DayCounter.day, func.sum(DayCounter.value))
         .where(
@@ -112,13 +113,13 @@ def values_by_day(
 
 
 def value_up_to(session: Session, goal: Goal, unit: str, day: date) -> float | None:
-    """A stock's value on `day`; for other goals, the value of that year up to `day`."""
+    """Return a stock's value on `day`, or the year-to-date value for other goals."""
     year = Step("", date(day.year, 1, 1), day)
     return StepReader(session, unit, [year], day).values(goal)[0].value
 
 
 def _matching(session: Session, unit: str, names: Collection[str]) -> list[str]:
-    """The unit's measures that match. With their full names, the index finds the days."""
+    """Expand prefixes to the unit's full measure names, so that queries can use the index."""
     query = select(YearCounter.measure).where(YearCounter.unit == unit).distinct()
     return [measure for measure in session.scalars(query) if matches(measure, tuple(names))]
 
@@ -154,7 +155,10 @@ class StepReader:
         return [totals[step.last] - totals[step.first - ONE_DAY] for step in self.steps]
 
     def _stock(self, *measures: str) -> list[int | None]:
-        """The value at the end of each step, or today; None for a step that lies ahead."""
+        """Return the stock at the end of each step, or today for the current step.
+
+        Future steps get None.
+        """
         opening = select(func.sum(YearCounter.value)).where(
             YearCounter.unit == self.unit,
             YearCounter.measure.in_(_matching(self.session, self.unit, measures)),
@@ -165,7 +169,10 @@ class StepReader:
         return [None if end is None else before + totals[end] for end in ends]
 
     def _running_totals(self, *measures: str) -> dict[date, int]:
-        """By day, the sum since the first step's year began; 0 on the day before."""
+        """Return each day's running total since 1 January of the first step's year.
+
+        The preceding 31 December is included with the total 0.
+        """
         first, last = date(self.steps[0].first.year, 1, 1), self.steps[-1].last
         amounts = values_by_day(self.session, self.unit, measures, first, last)
         day, total = first - ONE_DAY, 0

@@ -1,4 +1,4 @@
-"""The units furthest behind their target."""
+"""Finds the units that are furthest behind their target."""
 
 from infra.organisation.tree import Node
 from services.metrics.goals.pace import as_number
@@ -13,7 +13,10 @@ from services.metrics.trends.series import check_counted
 def units_behind_target(
     reader: GoalReader, goal: Goal, query: schemas.WeakUnitsQuery, *, with_peers: bool = True
 ) -> schemas.WeakUnitsResponse:
-    """The furthest behind come first. `with_peers` compares units without a target with peers."""
+    """Return the units that are behind on a goal, furthest behind first.
+
+    If `with_peers` is set, units without a target are compared with their peers.
+    """
     check_counted(goal)
     kind = None if query.level is None else schemas.KIND_OF_LEVEL[query.level]
     nodes = [node for node in reader.units_below(query.unit, kind) if node.open]
@@ -35,7 +38,7 @@ def units_behind_target(
 
 
 def _expected_by_peers(reader: GoalReader, goal: Goal, nodes: list[Node]) -> dict[str, float]:
-    """Each unit's expected value at the median rate of its size class."""
+    """Return the value each unit would have at the median rate of its size class."""
     expected: dict[str, float] = {}
     if goal.kind in SUMS:
         for node in {node.kind: node for node in nodes}.values():
@@ -72,7 +75,7 @@ def _compare(
 
 
 def _behind_by(goal: Goal, value: float, expected: float) -> float:
-    """The missing part of what is expected; for a ceiling, the part above it."""
+    """Return the shortfall as a share of `expected`. For a ceiling, return the excess."""
     if expected <= 0:
         return float(goal.kind is Kind.CEILING and value > 0)
     missing = (expected - value) / expected

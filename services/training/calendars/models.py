@@ -10,9 +10,10 @@ from infra.security.url_keys import digest
 
 
 class ParticipantCalendar(Replayable):
-    """A member's calendar, readable by anyone who has its key. Only the key's hash is stored.
+    """A member's calendar, readable by anyone who has its key.
 
-    `unit` is that of the token that created it; None if an earlier release did.
+    Only the key's hash is stored. `unit` is the unit of the token that created the calendar. It is
+    None for calendars created by an earlier release.
     """
 
     __tablename__ = "participant_calendar"

@@ -17,7 +17,7 @@ class ParticipantCalendarRoutes(Service):
     def make_participant_calendar(
         self, member_id: UUID, body: schemas.ParticipantCalendarRequest
     ) -> Created[schemas.ParticipantCalendarResponse]:
-        """Create a member's calendar. Only the first response has its address."""
+        """Create a member's calendar. Its address is returned only in the first response."""
         with self.database.transaction() as session:
             calendar, key = use_cases.create_calendar(
                 session, self.units.tree(session), self.caller.unit, member_id, body.id
@@ -30,7 +30,7 @@ class ParticipantCalendarRoutes(Service):
     def read_participant_calendar(
         self, calendar_id: UUID, query: schemas.ParticipantCalendarQuery
     ) -> Raw:
-        """Read a member's sessions as iCalendar, with a token or with the key."""
+        """Read a member's sessions as iCalendar, using a token or the calendar's key."""
         with self.database.read_only() as session:
             tree = self.units.tree(session)
             calendar = get_row(session, ParticipantCalendar, calendar_id)

@@ -8,7 +8,7 @@ from infra.validation.fields import Id, Moment, NewId, Text
 
 @dataclass(frozen=True, kw_only=True)
 class ParticipantCalendarQuery:
-    """The key, for callers without a token."""
+    """The calendar's key, for callers without a token."""
 
     key: Annotated[str | None, Text(20, 100, load_default=None)]
 
@@ -20,7 +20,7 @@ class ParticipantCalendarRequest:
 
 @dataclass(frozen=True, kw_only=True)
 class ParticipantCalendarResponse(ParticipantCalendarRequest):
-    """`address` contains the key. Only the response that creates the calendar has it."""
+    """A member's calendar. `address` contains the key and is returned only on creation."""
 
     member_id: Annotated[UUID, Id()]
     made_at: Annotated[datetime, Moment()]

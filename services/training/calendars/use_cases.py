@@ -25,9 +25,9 @@ HISTORY_PERIOD = timedelta(days=365)
 def create_calendar(
     session: Session, tree: Tree, unit: str, member_id: UUID, calendar_id: UUID
 ) -> tuple[ParticipantCalendar, str | None]:
-    """Create a member's calendar, for a caller who may act in `unit`.
+    """Create a member's calendar for a caller whose token is scoped to `unit`.
 
-    Returns it with its key, None if it existed before.
+    Returns the calendar and its key. The key is None if the calendar already existed.
     """
     check_member_within(session, tree, member_id, unit)
     if _has_left(session, member_id):
@@ -43,7 +43,10 @@ def create_calendar(
 
 
 def check_member_within(session: Session, tree: Tree, member_id: UUID, unit: str) -> None:
-    """NotFound unless the member is known, Forbidden unless they belong to `unit` or below it."""
+    """Check that the member belongs to `unit` or one of its descendants.
+
+    Raises NotFound for an unknown member, and Forbidden for a member of another unit.
+    """
     member_unit = _unit_of_member(session, member_id)
     if member_unit is None:
         raise NotFound("There is no such member.")
@@ -52,10 +55,10 @@ def check_member_within(session: Session, tree: Tree, member_id: UUID, unit: str
 
 
 def check_key(session: Session, tree: Tree, calendar: ParticipantCalendar, key: str) -> None:
-    """Unauthorized unless the key opens the calendar.
+    """Raise Unauthorized unless the key is valid for the calendar.
 
-    The key stops working when the member leaves, or moves out of the part of the organisation
-    where the calendar was created. Otherwise that part could still follow them.
+    The key stops working when the member leaves the party or moves out of the unit that created the
+    calendar. Otherwise that unit could keep tracking the member.
     """
     created_in = calendar.unit or ROOT
     unit = _unit_of_member(session, calendar.member_id) or ROOT
@@ -78,14 +81,14 @@ def delete_calendars(session: Session, members: Collection[UUID]) -> None:
 
 
 def calendar_entries(session: Session, tree: Tree, member_id: UUID) -> tuple[Occasion, ...]:
-    """The sessions in which the member has a place, oldest first."""
+    """Return the member's enrolled sessions as calendar entries, oldest first."""
     current_id = resolve_merged_ids(session, [member_id])[member_id]
     query = (
         select(CourseSession, Course)
         .join(Course, Course.id == CourseSession.course_id)
         .join(Enrolment, Enrolment.session_id == CourseSession.id)
         .where(Enrolment.member_id == current_id, Enrolment.state == "enrolled")
-        # A course that is always open has no day.
+        # Skip always-open courses, which have no date.
         .where(CourseSession.id != Course.id)
         .where(CourseSession.starts_on >= clock.today() - HISTORY_PERIOD)
         .order_by(CourseSession.starts_on.desc(), CourseSession.id.desc())

@@ -9,7 +9,11 @@ from services.training.events import TrainingFact
 
 @dataclass(frozen=True)
 class CompletionFact(TrainingFact):
-    """`unit` held the session. A course that is always open has a session with the course's id."""
+    """The fields shared by completion events.
+
+    `unit` is the unit that held the session. For an always-open course, `session_id` equals
+    `course_id`.
+    """
 
     session_id: UUID
     course_id: UUID
@@ -26,4 +30,7 @@ class CourseCompleted(CompletionFact, subject="session/{session_id}"):
 
 @dataclass(frozen=True)
 class CourseCompletionVoided(CompletionFact, subject="session/{session_id}"):
-    """A completion was a mistake. This takes back the `course_completed` with the same data."""
+    """A completion was voided as a mistake.
+
+    This reverses the `course_completed` event with the same data.
+    """

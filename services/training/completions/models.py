@@ -8,9 +8,10 @@ from infra.database.idempotent_create import Replayable
 
 
 class Completion(Replayable):
-    """A member completes a course once a year, in whatever number of its sessions they took part.
+    """A record that a member completed a course.
 
-    A completion that was a mistake is voided, and counts no more.
+    A member has at most one completion per course and year, however many sessions they attend. A
+    mistaken completion is voided and no longer counts.
     """
 
     __tablename__ = "completion"

@@ -23,7 +23,10 @@ class CompletionRoutes(Service):
     def complete_course(
         self, session_id: UUID, body: schemas.CompletionRequest
     ) -> Created[Completion]:
-        """Record that a member completed the session's course, once a year."""
+        """Record that a member completed the session's course.
+
+        A member can complete a course at most once per year.
+        """
         with self.database.transaction() as session:
             lock_known_members(session, [body.member_id])
             course_session = get_row(session, CourseSession, session_id, lock=True)
@@ -32,7 +35,7 @@ class CompletionRoutes(Service):
 
     @route("POST", "/completions/batch", "training:write")
     def complete_courses(self, body: Batch) -> BatchResponse:
-        """Record up to 1,000 completions, each with a result of its own."""
+        """Record up to 1,000 completions, and return a result for each."""
         return batch.store_items(schemas.SessionCompletionRequest, body.items, self._complete)
 
     @route(
@@ -44,7 +47,7 @@ class CompletionRoutes(Service):
     def void_completion(
         self, completion_id: UUID, body: schemas.CompletionVoidRequest
     ) -> Completion:
-        """Void a completion that was a mistake. The training may be owed again."""
+        """Void a mistaken completion. This may reopen the member's training obligation."""
         with self.database.transaction() as session:
             reaches = partial(self.caller.reaches, self.units.tree(session))
             return use_cases.void_completion(session, reaches, completion_id)

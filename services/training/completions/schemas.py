@@ -15,7 +15,10 @@ class CompletionRequest:
 
 @dataclass(frozen=True, kw_only=True)
 class SessionCompletionRequest(CompletionRequest):
-    """A course that is always open has a session with the id of the course."""
+    """One completion in a batch.
+
+    For an always-open course, use the course's id as `session_id`.
+    """
 
     session_id: Annotated[UUID, Id(required=True)]
 

@@ -1,4 +1,7 @@
-"""Records and voids completions. Without an offer, one meets the obligation of its kind."""
+"""Records and voids course completions.
+
+A completion fulfils the training obligation of the same kind, even if no offer was made.
+"""
 
 from collections.abc import Mapping, Sequence
 from datetime import date
@@ -30,22 +33,24 @@ from services.training.obligations.recompute import recompute_members
 from services.training.sessions.models import CourseSession
 
 COMPLETIONS_PER_PART = 2
-"""Few, because each completion takes many statements."""
+"""Chunks are small because each completion runs many SQL statements."""
 
 
 def complete_course(
     session: Session, reaches: Reaches, course_session: CourseSession, request: CompletionRequest
 ) -> tuple[Completion, bool]:
-    """Record that a member completed the course in a locked session; returns whether that is new.
+    """Record that a member completed the session's course.
 
-    The member must be locked. A refused request changes nothing.
+    Returns the completion and whether it is new. The caller must have locked the member and the
+    session. A rejected request changes nothing.
     """
     member_id = resolve_merged_ids(session, [request.member_id])[request.member_id]
     is_own = _is_within_reach(session, reaches, member_id)
     _check_reach(reaches, course_session, is_own)
     check_not_future("completed_on", request.completed_on)
     if not is_own:
-        # Before all else, which would tell what members of other units have completed.
+        # Check this first, because the later checks would reveal what members of other units have
+        # completed.
         _check_participant(session, course_session, member_id, request, is_own)
     earlier = _completion_in_year(session, member_id, course_session, request.completed_on)
     if earlier is not None:
@@ -72,7 +77,10 @@ def complete_course(
 def complete_courses(
     session: Session, reaches: Reaches, requests: Sequence[SessionCompletionRequest]
 ) -> list[Outcome[Completion]]:
-    """Record many completions; returns an outcome for each, in order. A bad one spoils no other."""
+    """Record several completions, and return their outcomes in request order.
+
+    An invalid request does not affect the others.
+    """
     lock_known_members(session, {request.member_id for request in requests})
     query = select(CourseSession).where(
         CourseSession.id.in_({each.session_id for each in requests})
@@ -95,10 +103,13 @@ def complete_courses(
 
 
 def void_completion(session: Session, reaches: Reaches, completion_id: UUID) -> Completion:
-    """Void a completion that was a mistake, once. The training may be owed again."""
+    """Void a mistaken completion, which may reopen the member's training obligation.
+
+    The call is idempotent.
+    """
     completion = get_row(session, Completion, completion_id)
     lock_known_members(session, [completion.member_id])
-    # Another request may have changed it while this one waited for the lock.
+    # Another request may have changed the completion while this one waited for the lock.
     session.refresh(completion)
     course_session = get_row(session, CourseSession, completion.session_id)
     member_id = completion.member_id
@@ -116,9 +127,9 @@ def void_completion(session: Session, reaches: Reaches, completion_id: UUID) -> 
 
 
 def reassign_completions(session: Session, current_ids: Mapping[UUID, UUID]) -> None:
-    """Give the completions of merged members to the members that they were merged into.
+    """Move the completions of merged members to the members they were merged into.
 
-    A course that both completed in one year stays as it is.
+    A completion is not moved if the target member completed the same course in the same year.
     """
     members = {*current_ids, *current_ids.values()}
     query = select(Completion).where(
@@ -165,7 +176,10 @@ def _is_within_reach(session: Session, reaches: Reaches, member_id: UUID) -> boo
 
 
 def _check_reach(reaches: Reaches, course_session: CourseSession, is_own: bool) -> None:
-    """A course that is always open is completed in the member's unit, others in the session's."""
+    """Raise Forbidden unless the caller's token covers the session's unit.
+
+    For an always-open course, a token that covers the member's unit is enough.
+    """
     if not (reaches(course_session.unit) or (course_session.always_open and is_own)):
         raise Forbidden("The token does not reach the session's unit. Use one that does.")
 
@@ -177,7 +191,10 @@ def _check_participant(
     request: CompletionRequest,
     is_own: bool,
 ) -> None:
-    """The member has a place. Callers need not enrol members of their own units first."""
+    """Check that the session has begun and the member is enrolled in it.
+
+    Eligible members of the caller's own units do not need an enrolment.
+    """
     if not course_session.always_open:
         starts_on = course_session.starts_on
         check_not_before("completed_on", request.completed_on, starts_on, "the session starts")

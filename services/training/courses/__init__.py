@@ -1,1 +1,1 @@
-"""Courses, and the courses they require."""
+"""Courses and their prerequisites."""

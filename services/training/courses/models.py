@@ -23,10 +23,10 @@ CourseKind = Annotated[str, one_of(COURSE_KINDS)]
 
 
 class Course(Replayable):
-    """A course that belongs to `unit`. Each change raises the version.
+    """A course owned by `unit`. Each change increments `version`.
 
-    A programme, such as the academy, is a course that requires its parts. A course that is
-    `always_open` needs no day: it has one session with its own id.
+    A programme, such as the academy, is a course that has its parts as prerequisites. An
+    `always_open` course has no dates. It has a single session with the same id as the course.
     """
 
     __tablename__ = "course"

@@ -12,7 +12,7 @@ from services.training.courses.schemas import CoursesQuery
 
 
 def required_courses(session: Session, course_ids: Collection[UUID]) -> dict[UUID, list[UUID]]:
-    """By course, the courses that it requires itself."""
+    """Return the ids of each course's direct prerequisites."""
     required: dict[UUID, list[UUID]] = {course_id: [] for course_id in course_ids}
     query = select(Requirement).where(Requirement.course_id.in_(course_ids))
     for requirement in session.scalars(query.order_by(Requirement.required_id)):
@@ -21,7 +21,7 @@ def required_courses(session: Session, course_ids: Collection[UUID]) -> dict[UUI
 
 
 def list_courses(session: Session, tree: Tree, query: CoursesQuery) -> Page[Course]:
-    """The courses of a unit and the units above and below it."""
+    """Return a page of the courses of a unit, its ancestors and its descendants."""
     courses = select(Course).where(
         is_related(Course.unit, tree, query.unit), *matches(Course, query, "kind")
     )

@@ -16,7 +16,7 @@ from services.training.enrolments.reviews import SUPPRESSED, grades_of_courses
 class CourseRoutes(Service):
     @route("POST", "/courses", "training:write")
     def create_course(self, body: schemas.CourseRequest) -> Created[schemas.CourseResponse]:
-        """Create a course, with the courses that it requires."""
+        """Create a course with its prerequisites."""
         with self.transaction_in(body.unit) as (session, tree):
             course, new = use_cases.create_course(session, tree, body)
             (response,) = _responses(session, [course])
@@ -24,7 +24,7 @@ class CourseRoutes(Service):
 
     @route("PATCH", "/courses/<uuid:course_id>", "training:write")
     def change_course(self, course_id: UUID, body: schemas.CourseChange) -> schemas.CourseResponse:
-        """Change the title, the description or the partners of a course, or open it always."""
+        """Change a course's title, description or partners, or make it always open."""
         with self.database.transaction() as session:
             course = self.get_reachable(session, Course, course_id, lock=True)
             use_cases.change_course(session, course, body)
@@ -44,18 +44,19 @@ class CourseRoutes(Service):
 
     @route("GET", "/courses", "training:read")
     def list_courses(self, query: schemas.CoursesQuery) -> Page[schemas.CourseResponse]:
-        """List the courses of a unit and the units above and below it."""
+        """List the courses of a unit, its ancestors and its descendants."""
         with self.read_only_in(query.unit) as (session, tree):
             page = queries.list_courses(session, tree, query)
             return Page(_responses(session, page.items), page.next)
 
     @route("GET", "/courses/<uuid:course_id>", "training:read")
     def read_course(self, course_id: UUID) -> schemas.CourseResponse:
-        """Read a course, with the courses that it requires."""
+        """Read a course with its prerequisites."""
         with self.database.read_only() as session:
             course = get_row(session, Course, course_id)
             tree = self.units.tree(session)
-            # Courses of the units above are for the caller's unit as well.
+            # The caller may also read courses of ancestor units, because they are open to the
+            # caller's unit.
             if not tree.within(self.caller.unit, course.unit):
                 self.caller.must_reach(tree, course.unit)
             (response,) = _responses(session, [course])

@@ -15,7 +15,7 @@ MAX_REQUIRED = 20
 
 
 class Required(Items):
-    """The ids of the courses that a course requires."""
+    """The ids of a course's prerequisites."""
 
     def __init__(self, **kwargs: Any) -> None:
         super().__init__(Id(), MAX_REQUIRED, distinct=True, **kwargs)
@@ -29,7 +29,7 @@ class Description(Text):
 
 
 class Partners(Items):
-    """The organisations that hold the course together with the party."""
+    """The organisations that run the course together with the party."""
 
     def __init__(self, **kwargs: Any) -> None:
         super().__init__(Text(high=100), 20, distinct=True, **kwargs)
@@ -37,9 +37,10 @@ class Partners(Items):
 
 @dataclass(frozen=True, kw_only=True)
 class CourseRequest:
-    """A course that is `always_open` needs no session: members begin it on any day.
+    """A course to create. Members can start an `always_open` course on any day.
 
-    It has a session with the id of the course. To enrol a member there is to begin the course.
+    An always-open course gets one session with the same id as the course. Enrolling in that session
+    starts the course.
     """
 
     id: Annotated[UUID, NewId()]
@@ -54,7 +55,7 @@ class CourseRequest:
 
 @dataclass(frozen=True, kw_only=True)
 class CourseChange:
-    """The fields to change. The others stay as they are."""
+    """The fields to change. Omitted fields keep their values."""
 
     title: Annotated[str, Text()] = UNSET
     description: Annotated[str | None, Description(allow_none=True)] = UNSET
@@ -64,7 +65,7 @@ class CourseChange:
 
 @dataclass(frozen=True, kw_only=True)
 class CourseResponse(CourseRequest):
-    """`grade` is the mean over all sessions; null if there are too few reviews."""
+    """A course. `grade` is the mean over all sessions, or null with too few reviews."""
 
     version: Annotated[int, Count(1)]
     grade: Annotated[float | None, fields.Float(allow_none=True, validate=validate.Range(1, 5))]

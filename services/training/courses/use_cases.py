@@ -16,10 +16,10 @@ from services.training.courses.schemas import CourseChange, CourseRequest
 from services.training.sessions.use_cases import open_always
 
 MAX_REQUIRED_IN_TOTAL = 500
-"""Courses that a course requires, directly and through others."""
+"""The maximum number of direct and indirect prerequisites of a course."""
 
 REQUIREMENTS_LOCK = 20191103
-"""The advisory lock on all requirements."""
+"""The key of the advisory lock that serialises changes to prerequisites."""
 
 
 values = attrgetter("kind", "title", "unit", "description", "partners", "always_open")
@@ -32,7 +32,8 @@ def create_course(session: Session, tree: Tree, request: CourseRequest) -> tuple
 
     def is_replay(stored: Course) -> bool:
         if stored.version > 1:
-            # After a change, the first values are not known any more.
+            # The course was edited and its original values are lost, so compare only the immutable
+            # fields.
             return (stored.kind, stored.unit) == (request.kind, request.unit)
         required = required_courses(session, [stored.id])[stored.id]
         return values(stored) == values(course) and set(required) == set(request.required)
@@ -68,8 +69,8 @@ def change_course(session: Session, course: Course, change: CourseChange) -> Non
 
 
 def require_courses(session: Session, course: Course, required: list[UUID]) -> None:
-    """Replace the courses that a course requires."""
-    # Two requests at once could otherwise make two courses require each other.
+    """Replace a course's prerequisites."""
+    # Without the lock, two concurrent requests could create a cycle of prerequisites.
     advisory_lock(session, REQUIREMENTS_LOCK)
     if set(required_courses(session, [course.id])[course.id]) == set(required):
         return
@@ -81,7 +82,7 @@ def require_courses(session: Session, course: Course, required: list[UUID]) -> N
 
 def _check_required(session: Session, course_id: UUID, required: list[UUID]) -> None:
     known = set(session.scalars(select(Course.id).where(Course.id.in_(required))))
-    # The course itself is new, or its circle is named below.
+    # Exclude the course's own id: it may not be stored yet, and the cycle check below reports it.
     if set(required) - known - {course_id}:
         raise invalid("required", "There is no such course.")
     total, latest = set(required), set(required)

@@ -1,1 +1,1 @@
-"""Which courses are within reach of each branch."""
+"""The courses that each branch can attend nearby or remotely."""

@@ -1,4 +1,4 @@
-"""Distances between municipalities, from main town to main town."""
+"""Distances between municipalities, measured between their main towns."""
 
 import csv
 from functools import cache
@@ -13,9 +13,10 @@ Point = tuple[float, float]
 
 
 def municipalities_within(code: str, max_km: float) -> list[tuple[int, str]]:
-    """The municipalities within a distance, with their kilometres, nearest first.
+    """Return (km, code) for each municipality within `max_km`, nearest first.
 
-    The municipality itself is the first, at 0. An unknown municipality has no others near it.
+    The list starts with the given municipality, at 0 km. For an unknown code, that is the only
+    entry.
     """
     start = _centres().get(code)
     if start is None:

@@ -22,16 +22,17 @@ CourseKey = tuple[str, UUID]
 """A course's kind and id."""
 
 LocalOffers = dict[CourseKey, dict[str, CoverageOffer]]
-"""By course and municipality, the next session there."""
+"""The next on-site session, keyed by course and then by municipality."""
 
 RemoteOffers = dict[CourseKey, CoverageOffer]
-"""By course, the next session that can be joined remotely."""
+"""The next session that can be joined remotely, keyed by course."""
 
 
 def find_coverage(session: Session, tree: Tree, query: CoverageQuery) -> Page[CoverageResponse]:
-    """For each branch of a unit, the nearest session of each course and the next remote one.
+    """Return each branch's nearest session and next remote session of every course.
 
-    For a unit below a branch, that branch.
+    The result covers all branches in `query.unit`. If that unit is below a branch, it covers that
+    branch.
     """
     units = (*tree.path(query.unit), *tree.subtree(query.unit))
     codes = [code for code in units if _is_branch(tree, code)]
@@ -81,7 +82,7 @@ def _next_sessions(
             course_session,
             kind=kind,
             session_id=course_session.id,
-            # A course that is always open can begin today.
+            # An always-open course can be started today.
             starts_on=max(course_session.starts_on, clock.today()),
             remote=False,
             km=None,
@@ -89,7 +90,7 @@ def _next_sessions(
         if course_session.mode != "physical":
             remote.setdefault(course, replace(offer, remote=True))
         if course_session.mode != "remote":
-            # Without a place, it is held in the branch of its unit. A district has none.
+            # A session without a place is held in its unit's branch. A district has no such branch.
             branches = (code for code in tree.path(offer.unit) if _is_branch(tree, code))
             place = course_session.place or next(branches, None)
             if place is not None:

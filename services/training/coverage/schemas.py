@@ -16,7 +16,7 @@ DEFAULT_KM = 50
 
 @dataclass(frozen=True, kw_only=True)
 class CoverageQuery(UnitPageQuery):
-    """`within` is in kilometres."""
+    """Filters for course coverage. `within` is the maximum distance in kilometres."""
 
     kind: Annotated[str | None, Word(*COURSE_KINDS, load_default=None)]
     course_id: Annotated[UUID | None, Id(load_default=None)]
@@ -25,7 +25,7 @@ class CoverageQuery(UnitPageQuery):
 
 @dataclass(frozen=True, kw_only=True)
 class CoverageOffer:
-    """An upcoming session that `unit` holds, `km` away or remotely."""
+    """An upcoming session held by `unit`, either `km` kilometres away or remote."""
 
     kind: Annotated[str, Word(*COURSE_KINDS)]
     course_id: Annotated[UUID, Id()]
@@ -38,7 +38,7 @@ class CoverageOffer:
 
 @dataclass(frozen=True, kw_only=True)
 class CoverageResponse:
-    """The sessions that the members of a branch can reach."""
+    """The sessions that a branch's members can attend nearby or remotely."""
 
     unit: Annotated[str, Code()]
     offers: Annotated[list[CoverageOffer], fields.List(nested(CoverageOffer))]

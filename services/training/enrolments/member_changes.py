@@ -19,12 +19,15 @@ from services.training.sessions.models import CourseSession
 
 
 def release_places(session: Session, members: Collection[UUID]) -> None:
-    """Withdraw these locked members from sessions that are not over."""
+    """Withdraw these members from sessions that have not ended.
+
+    The caller must have locked the members.
+    """
     _withdraw(session, _lock_sessions(session, members), members)
 
 
 def erase_participants(session: Session, members: Collection[UUID]) -> None:
-    """Withdraw these members from sessions to come, and erase their ids from all enrolments."""
+    """Withdraw these members from unfinished sessions, and anonymise their enrolments."""
     course_sessions = _lock_sessions(session, members)
     discount_independent_grades(session, course_sessions, members)
     _withdraw(session, course_sessions, members)
@@ -35,7 +38,8 @@ def erase_participants(session: Session, members: Collection[UUID]) -> None:
 def doubt_grades(session: Session, members: Collection[UUID]) -> None:
     """Stop counting the grades of merged or locally registered members as independent.
 
-    The sessions of all these locked members are locked together, to keep the order of ids.
+    The caller must have locked the members. Their sessions are locked together in id order, to
+    avoid deadlocks.
     """
     known = select(LocallyRegisteredMember.member_id)
     query = known.where(LocallyRegisteredMember.member_id.in_(members))
@@ -45,9 +49,10 @@ def doubt_grades(session: Session, members: Collection[UUID]) -> None:
 
 
 def reassign_enrolments(session: Session, current_ids: Mapping[UUID, UUID]) -> None:
-    """Give enrolments and completions of merged members to those that they were merged into.
+    """Move the enrolments and completions of merged members to the target members.
 
-    If both are enrolled in a session, the better of the two enrolments stays.
+    If both members have an enrolment in a session, the one with the better state is kept: enrolled,
+    then waiting, then withdrawn. The earlier enrolment wins a tie.
     """
     members = {*current_ids, *current_ids.values()}
     course_sessions = _lock_sessions(session, members)
@@ -62,7 +67,7 @@ def reassign_enrolments(session: Session, current_ids: Mapping[UUID, UUID]) -> N
         for duplicate in enrolments[1:]:
             duplicate.member_id, duplicate.state = None, "withdrawn"
             freed.add(session_id)
-    # First the duplicates: a member can be enrolled once in a session.
+    # Flush the cleared duplicates first, because a member can have only one enrolment per session.
     session.flush()
     for (_, current_id), enrolments in by_person.items():
         enrolments[0].member_id = current_id
@@ -76,7 +81,7 @@ def reassign_enrolments(session: Session, current_ids: Mapping[UUID, UUID]) -> N
 def _withdraw(
     session: Session, course_sessions: Iterable[CourseSession], members: Collection[UUID]
 ) -> None:
-    """Withdraw members from sessions that are not over, unless they have completed the course."""
+    """Withdraw members from unfinished sessions, unless they completed the course there."""
     open_sessions = {
         each.id: each for each in course_sessions if not each.is_over and each.status == "planned"
     }

@@ -10,11 +10,11 @@ STATES = ("enrolled", "waiting", "withdrawn")
 
 
 class Enrolment(Base):
-    """A member has a place in a session, or waits for one.
+    """A member's place in a session or on its waiting list.
 
-    `number` is the order of enrolment, from 1. `grade`, from 1 to 5, is the participant's review;
-    `review_id` recognises a replay of its request. `offer_id` is the offer of owed training that
-    the place was. An erased member has no id.
+    `number` is the order of enrolment, starting at 1. `grade` is the participant's rating from 1 to
+    5, and `review_id` detects a replay of that review. `offer_id` is the training offer recorded
+    for this place, if any. `member_id` is None after the member is erased.
     """
 
     __tablename__ = "enrolment"

@@ -1,7 +1,8 @@
-"""The participants' grades of a session.
+"""Participants' grades for a session.
 
-The mean is shown once there are enough grades, and changes only with enough new ones. Those that
-somebody may have made up do not count towards it. So nobody can work out the latest grade.
+The mean is first shown, and later updated, only after enough new grades arrive. Grades that a
+caller could have forged do not count towards that threshold. This prevents callers from inferring
+an individual grade from a change in the mean.
 """
 
 from collections.abc import Collection, Sequence
@@ -36,10 +37,10 @@ SUPPRESSED = Grade(None, None)
 def grade_session(
     session: Session, course_session: CourseSession, request: SessionReviewRequest
 ) -> tuple[Enrolment, bool]:
-    """Store a participant's grade of a locked session; returns the enrolment, and if it is new.
+    """Store a participant's grade, and return the enrolment and whether the grade is new.
 
-    Only the caller who sent the grade can replay the request, so nobody else learns the grade from
-    a replay.
+    The session must be locked. Only the original caller can replay the request, so other callers
+    cannot use replays to guess the grade.
     """
     member_id = resolve_merged_ids(session, [request.member_id])[request.member_id]
     review_id = uuid5(request.id, context.current().sender or "")
@@ -68,7 +69,11 @@ def grade_session(
 def discount_independent_grades(
     session: Session, course_sessions: Sequence[CourseSession], members: Collection[UUID]
 ) -> None:
-    """Call it before members are erased: a member who rejoins could grade a session twice."""
+    """Subtract these members' grades from each session's count of new independent grades.
+
+    Call this before erasing members, because an erased member could rejoin and grade the same
+    session twice.
+    """
     by_id = {each.id: each for each in course_sessions}
     for enrolment in queries.enrolments_of_members(session, course_sessions, members):
         if enrolment.grade is not None:
@@ -81,7 +86,10 @@ def grade_of_session(course_session: CourseSession) -> Grade:
 
 
 def grades_of_courses(session: Session, course_ids: Collection[UUID]) -> dict[UUID, Grade]:
-    """The mean grade of each course over its sessions with one; other courses are left out."""
+    """Return each course's mean grade over the sessions whose grades are shown.
+
+    Courses without such sessions are left out.
+    """
     query = (
         select(
             CourseSession.course_id,

@@ -22,10 +22,10 @@ from services.training.sessions.models import CourseSession
 class EnrolmentRoutes(Service):
     @route("POST", "/sessions/<uuid:session_id>/enrolments", "training:write")
     def enrol(self, session_id: UUID, body: schemas.EnrolRequest) -> schemas.EnrolledResponse:
-        """Enrol members, all or none. Members without a free place wait for one.
+        """Enrol members atomically. If the session is full, they join the waiting list.
 
-        Callers enrol members of their own units, also in open sessions of other units. To begin a
-        course that is always open, send the id of the course as `session_id`.
+        Callers can enrol members of their own units, including in open sessions of other units. To
+        start an always-open course, send the course's id as `session_id`.
         """
         with self.database.transaction() as session:
             current_ids = lock_known_members(session, body.member_ids)
@@ -73,7 +73,7 @@ class EnrolmentRoutes(Service):
     def review_session(
         self, session_id: UUID, body: schemas.SessionReviewRequest
     ) -> Created[schemas.SessionReviewResponse]:
-        """Store a participant's grade, once."""
+        """Store a participant's grade. Each participant can grade a session only once."""
         with self.database.transaction() as session:
             course_session = self.get_reachable(session, CourseSession, session_id, lock=True)
             enrolment, is_new = grade_session(session, course_session, body)
@@ -83,7 +83,10 @@ class EnrolmentRoutes(Service):
     def _authorise(
         self, session: Session, course_session: CourseSession, members: list[UUID]
     ) -> None:
-        """Callers enrol members of their own units, in an open session or in one of theirs."""
+        """Raise Forbidden unless the caller's token covers the unit of every member.
+
+        The token must also cover the session's unit, unless the session is open to other units.
+        """
         tree = self.unit_tree(session)
         if not course_session.open:
             self.caller.must_reach(tree, course_session.unit)

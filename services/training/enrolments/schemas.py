@@ -20,7 +20,7 @@ class EnrolRequest:
 
 @dataclass(frozen=True, kw_only=True)
 class EnrolmentResponse:
-    """`number` is the order of enrolment. An erased member has no id."""
+    """An enrolment. `number` is its order, and `member_id` is null for an erased member."""
 
     member_id: Annotated[UUID | None, Id(allow_none=True)]
     number: Annotated[int, Count(1)]
@@ -30,7 +30,7 @@ class EnrolmentResponse:
 
 @dataclass(frozen=True, kw_only=True)
 class EnrolledResponse:
-    """The enrolments in the order of the request."""
+    """The enrolments, in the same order as the members in the request."""
 
     items: Annotated[list[EnrolmentResponse], fields.List(nested(EnrolmentResponse))]
 
@@ -42,9 +42,10 @@ class EnrolmentsQuery(Paging):
 
 @dataclass(frozen=True, kw_only=True)
 class WithdrawEnrolmentRequest:
-    """A place in a course that the member is owed counts as an offer, also if they give it up.
+    """A request to withdraw an enrolment.
 
-    If the enrolment was a `mistake`, the offer is withdrawn as well.
+    A place in a course that the member is owed still counts as a training offer after withdrawal.
+    Set `mistake` to withdraw that offer as well.
     """
 
     mistake: Annotated[bool, Flag(load_default=False)]

@@ -31,15 +31,16 @@ ENROLMENTS_PER_PART = 200
 def enrol_members(
     session: Session, course_session: CourseSession, members: Sequence[UUID]
 ) -> list[Enrolment]:
-    """Enrol locked members in a locked session, all or none; returns their enrolments in order.
+    """Enrol members atomically, and return their enrolments in the order given.
 
-    Members for whom there is no place wait for one.
+    The members and the session must be locked. If the session is full, the remaining members join
+    the waiting list.
     """
     course_session.check_planned()
     enrolments = {
         each.member_id: each for each in enrolments_of_members(session, [course_session], members)
     }
-    # Two of the ids may belong to one person.
+    # Remove duplicates, because two requested ids may resolve to the same member after a merge.
     new = [
         member_id
         for member_id in dict.fromkeys(members)
@@ -67,11 +68,14 @@ def enrol_members(
 def find_obstacles(
     session: Session, course_session: CourseSession, members: Collection[UUID]
 ) -> dict[UUID, str]:
-    """Why members cannot take part in a session. Those who can are left out."""
+    """Return the reason why each ineligible member cannot attend the session.
+
+    Eligible members are left out.
+    """
     ends = last_membership_ends(session, members)
     required = required_courses(session, [course_session.course_id])[course_session.course_id]
     completed = completed_courses(session, members)
-    # A former member can be added only to a session that is over, for the record.
+    # A former member can be enrolled only in a past session, to record that they attended.
     day = course_session.starts_on if course_session.is_over else clock.today()
     obstacles = {}
     for member_id in members:
@@ -86,7 +90,10 @@ def find_obstacles(
 def withdraw_enrolment(
     session: Session, course_session: CourseSession, member_id: UUID
 ) -> Enrolment:
-    """Withdraw a member from a locked session, and give the place to the next who waits."""
+    """Withdraw a member, and give the place to the next member on the waiting list.
+
+    The session must be locked.
+    """
     member_id = resolve_merged_ids(session, [member_id])[member_id]
     enrolment = enrolment_of(session, course_session, member_id)
     if enrolment is None:
@@ -100,7 +107,7 @@ def withdraw_enrolment(
 
 
 def fill_free_places(session: Session, course_session: CourseSession) -> None:
-    """Give the free places of a locked session to those who have waited longest."""
+    """Fill a locked session's free places from its waiting list, in order of enrolment."""
     session.flush()
     waiting = (
         select(Enrolment)
@@ -115,10 +122,10 @@ def fill_free_places(session: Session, course_session: CourseSession) -> None:
 
 
 def fit_capacity(session: Session, course_session: CourseSession) -> None:
-    """Fill places that a change of a locked session made free.
+    """Validate a locked session after a change, and fill any new free places.
 
-    Raises Conflict if more members are enrolled than it now has places for, or if it was moved to
-    the future after a member had completed the course in it.
+    Raises Conflict if the enrolled members exceed the new capacity, or if a session with
+    completions was moved to the future.
     """
     if not course_session.has_begun and has_completions(session, course_session.id):
         raise Conflict(COMPLETED)
@@ -129,9 +136,9 @@ def fit_capacity(session: Session, course_session: CourseSession) -> None:
 
 
 def cancel_session(session: Session, course_session: CourseSession, reason: str) -> None:
-    """Cancel a locked session with all its enrolments.
+    """Cancel a locked session and withdraw all its enrolments.
 
-    Raises Conflict if a member has completed the course in it, or if it was cancelled for another
+    Raises Conflict if the session has completions, or was already cancelled with a different
     reason.
     """
     if not course_session.cancel(reason):
@@ -145,9 +152,9 @@ def cancel_session(session: Session, course_session: CourseSession, reason: str)
 def _offer_places(
     session: Session, course_session: CourseSession, enrolments: Sequence[Enrolment]
 ) -> None:
-    """Record the places of these enrolments as offers of the training that the members are owed.
+    """Record a training offer for each enrolled member who is owed this kind of course.
 
-    After the session it is too late for an offer. A completion may still meet the obligation.
+    No offers are recorded after the session has ended. A completion may still meet the obligation.
     """
     places = {
         each.member_id: each

@@ -1,1 +1,1 @@
-"""Training's records of members, built from membership's events."""
+"""The training service's member records, built from membership events."""

@@ -19,7 +19,7 @@ ELECTED_ROLE = "elected_post"
 
 
 class ElectedPost(AssignmentTerm, Base):
-    """An assignment to an elected post. Before any merge, `holder_id` held it."""
+    """An assignment to an elected post. `holder_id` is the holder before any merge."""
 
     __tablename__ = "post_seen"
 
@@ -31,10 +31,10 @@ class ElectedPost(AssignmentTerm, Base):
 
 @dataclass(frozen=True, slots=True)
 class ElectedOffice:
-    """All elected posts of one member together.
+    """A summary of all of one member's elected posts.
 
-    `since` is the start of the first post. `unit` is the unit of the current post that started
-    first, or of the last post if none is `current`.
+    `since` is the start date of the first post. `unit` is the unit of the oldest current post, or
+    of the latest post if none is `current`.
     """
 
     since: date
@@ -43,9 +43,9 @@ class ElectedOffice:
 
 
 def store_posts(session: Session, events: Iterable[Event]) -> dict[UUID, Event]:
-    """Store starts, ends and voids of elected posts; returns the members with their last event.
+    """Store elected posts from assignment events, and return each member's last event.
 
-    The posts of a merged member belong to the member that it was merged into.
+    A merged member's posts are assigned to the member they were merged into.
     """
     elected = [event for event in events if event.data["role"] == ELECTED_ROLE]
     members = {event.data["member_id"] for event in elected}
@@ -71,7 +71,7 @@ def store_posts(session: Session, events: Iterable[Event]) -> dict[UUID, Event]:
 
 
 def elected_offices(session: Session, members: Collection[UUID]) -> dict[UUID, ElectedOffice]:
-    """The office of each member who holds or held an elected post."""
+    """Return a summary of elected posts for each member who holds or has held one."""
     query = (
         select(ElectedPost)
         .where(ElectedPost.member_id.in_(members))

@@ -1,4 +1,4 @@
-"""Handlers of membership's events about members. Events may arrive in any order, and repeatedly."""
+"""Handlers for membership events. Events may arrive out of order or more than once."""
 
 from sqlalchemy.orm import Session
 
@@ -63,7 +63,7 @@ class MemberHandlers(Service):
 
     @subscribe("membership.member_erased.v1", schemas.ErasedData)
     def erase_members(self, session: Session, events: list[Event]) -> None:
-        """Keep only ids, days and kinds of training."""
+        """Erase the members' personal data, keeping only ids, dates and kinds of training."""
         members = {event.data["member_id"] for event in events}
         erase_participants(session, members)
         erase_offer_details(session, members)

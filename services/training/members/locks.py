@@ -1,4 +1,4 @@
-"""Locks on members. Take them before locks on course sessions and obligations."""
+"""Row locks on members. Acquire them before locking course sessions or obligations."""
 
 from collections.abc import Collection, Iterable
 from uuid import UUID
@@ -13,16 +13,20 @@ from services.training.members.queries import resolve_merged_ids
 
 
 def lock_members(session: Session, members: Collection[UUID]) -> None:
-    """Lock these members until the commit, also those that training does not know yet.
+    """Lock these members until the commit, creating rows for unknown members.
 
-    Without the lock, two replicas could handle a join and its leave without seeing each other.
+    Without the lock, two replicas could handle a member's join and leave concurrently and miss each
+    other's changes.
     """
     rows = [{"member_id": member_id} for member_id in members]
     upsert_all(session, KnownMember, rows, "member_id")
 
 
 def store_revisions(session: Session, events: Iterable[Event]) -> None:
-    """Void what earlier revisions said about these locked members."""
+    """Store each member's highest event revision, which voids data from earlier revisions.
+
+    The members must be locked.
+    """
     for event in events:
         revision = event.data["revision"]
         if revision:
@@ -32,7 +36,10 @@ def store_revisions(session: Session, events: Iterable[Event]) -> None:
 
 
 def lock_known_members(session: Session, members: Collection[UUID]) -> dict[UUID, UUID]:
-    """Lock these members until the commit, if training knows them; returns their current ids."""
+    """Lock these members until the commit, and return their ids after any merges.
+
+    Members unknown to the training service are not locked.
+    """
     current_ids = resolve_merged_ids(session, members)
     query = (
         select(KnownMember.member_id)
@@ -40,5 +47,6 @@ def lock_known_members(session: Session, members: Collection[UUID]) -> dict[UUID
         .order_by(KnownMember.member_id)
     )
     session.execute(for_update(session, query))
-    # Another transaction may have merged members before it released the locks.
+    # Resolve again, because another transaction may have merged members while this one waited for
+    # the locks.
     return resolve_merged_ids(session, members)

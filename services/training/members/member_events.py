@@ -30,9 +30,10 @@ LEAVE_FIELDS = ("member_id", "left_on", "revision")
 
 
 def follow_memberships(session: Session, events: Sequence[Event]) -> None:
-    """Apply joins and leaves of locked members to their places and calendars.
+    """Update enrolments and calendars after members join or leave.
 
-    A voided leave restores both. A rejoin restores neither.
+    The members must be locked. Voiding a leave restores the member's enrolments and calendars, but
+    rejoining does not.
     """
     changes = store_departures(session, MemberDeparture, events)
     if changes.left:
@@ -88,9 +89,9 @@ def apply_transfers(session: Session, transfers: Sequence[Event]) -> None:
 
 
 def apply_merges(session: Session, merges: Sequence[Event]) -> None:
-    """Cancel all obligations of merged members, met ones too.
+    """Cancel all obligations of merged members, including those already met.
 
-    Their enrolments, completions, offers and posts go to the member that they were merged into.
+    Their enrolments, completions, offers and posts move to the members they were merged into.
     """
     causes = {merge.data["member_id"]: merge for merge in merges}
     targets = {merge.data["member_id"]: merge.data["into_id"] for merge in merges}
@@ -110,7 +111,7 @@ def apply_merges(session: Session, merges: Sequence[Event]) -> None:
 
 
 def void_merges(session: Session, voids: Sequence[Event]) -> None:
-    """Give members who were merged by mistake their own obligations and records again."""
+    """Undo mistaken merges, restoring each member's own obligations and records."""
     causes = {void.data[name]: void for void in voids for name in ("member_id", "into_id")}
     lock_members(session, causes)
     store_revisions(session, voids)

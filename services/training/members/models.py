@@ -1,6 +1,6 @@
-"""Member data from membership's events, stored because events may arrive in any order.
+"""Member data from membership events, stored because events may arrive out of order.
 
-A higher revision voids what earlier ones said about a member.
+An event with a higher revision voids the member's data from earlier revisions.
 """
 
 from datetime import date
@@ -16,9 +16,9 @@ from infra.organisation.merges import Merge
 
 
 class KnownMember(Base):
-    """One row per member, to be locked by everything that changes what the member is owed.
+    """One row per member, locked by every transaction that changes their obligations.
 
-    `revision` is the highest one of the member's events.
+    `revision` is the highest revision among the member's events.
     """
 
     __tablename__ = "trainee"
@@ -44,15 +44,16 @@ class Leave(Base):
 
 
 class MergedMember(Merge, Base):
-    """`into_id` is null for merges from before this column existed."""
+    """A merged member. `into_id` is null for merges stored before that column existed."""
 
     __tablename__ = "double_seen"
 
 
 class Transfer(Base):
-    """A transfer to another unit. Within a day, the one with the higher event id is later.
+    """A member's transfer to another unit.
 
-    Event ids grow with time and are unique. Feed positions are reused after a restore.
+    Transfers on the same day are ordered by event id, because event ids are unique and increase
+    over time. Feed positions are unsuitable because they are reused after a restore.
     """
 
     __tablename__ = "move_seen"

@@ -24,7 +24,7 @@ def revisions_of(session: Session, members: Collection[UUID]) -> dict[UUID, int]
 
 
 def is_void(model: Any) -> ColumnElement[bool]:
-    """Whether a later revision of the member's events has voided a row."""
+    """Return the SQL condition for rows voided by a later revision of the member's events."""
     return exists().where(
         KnownMember.member_id == model.member_id, KnownMember.revision > model.revision
     )
@@ -56,13 +56,16 @@ def transfers_of(session: Session, members: Collection[UUID]) -> defaultdict[UUI
 
 
 def merged_ids(session: Session, members: Collection[UUID]) -> dict[UUID, UUID | None]:
-    """The merged ones of these members, each with the member that it was merged into."""
+    """Map each merged member to the member they were merged into.
+
+    Members who are not merged are left out.
+    """
     is_merged = MergedMember.into_id.is_distinct_from(MergedMember.member_id)
     query = select(MergedMember).where(MergedMember.member_id.in_(members), is_merged)
     return {merged.member_id: merged.into_id for merged in session.scalars(query)}
 
 
 def resolve_merged_ids(session: Session, members: Collection[UUID]) -> dict[UUID, UUID]:
-    """The current id of each member. A cycle of merges is followed once."""
+    """Map each member id to its current id after merges. Merge cycles do not cause a loop."""
     ends = follow_merges(session, MergedMember, members)
     return {member_id: end.last_id for member_id, end in ends.items()}

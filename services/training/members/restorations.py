@@ -1,4 +1,4 @@
-"""Records that a leave or a merge removed, stored so that a correction can restore them."""
+"""Tracks records removed by a leave or merge, so that a correction can restore them."""
 
 from collections.abc import Collection, Mapping
 from uuid import UUID
@@ -27,7 +27,7 @@ class ReleasedPlace(Base):
 
 
 class MovedRecord(Base):
-    """An offer, a completion or an enrolment that a merge took from a member."""
+    """An offer, completion or enrolment that a merge moved away from a member."""
 
     __tablename__ = "moved_record"
 
@@ -36,7 +36,7 @@ class MovedRecord(Base):
 
 
 def release_and_store_places(session: Session, members: Collection[UUID]) -> None:
-    """As `release_places`; `restore_places` can give the places back."""
+    """Call `release_places`, and record the withdrawn enrolments for `restore_places`."""
     held = select(Enrolment.id, Enrolment.member_id).where(
         Enrolment.member_id.in_(members), Enrolment.state != "withdrawn"
     )
@@ -48,9 +48,10 @@ def release_and_store_places(session: Session, members: Collection[UUID]) -> Non
 
 
 def restore_places(session: Session, members: Collection[UUID]) -> None:
-    """Enrol these locked members again where a leave withdrew them.
+    """Restore the enrolments that were withdrawn when these members left.
 
-    If the place has been taken, they are the first to wait for one.
+    The members must be locked. If a session is now full, the member goes to the front of its
+    waiting list.
     """
     released = select(ReleasedPlace.enrolment_id).where(ReleasedPlace.member_id.in_(members))
     enrolments = session.scalars(select(Enrolment).where(Enrolment.id.in_(released))).all()
@@ -72,7 +73,7 @@ def delete_released_places(session: Session, members: Collection[UUID]) -> None:
 
 
 def store_records(session: Session, current_ids: Mapping[UUID, UUID]) -> None:
-    """Store what these merged members have, before it goes to others."""
+    """Record the merged members' offers, completions and enrolments before they move."""
     for model in RECORDS:
         query = select(model.id.label("record_id"), model.member_id)
         merged = [member for member, current in current_ids.items() if member != current]
@@ -81,7 +82,7 @@ def store_records(session: Session, current_ids: Mapping[UUID, UUID]) -> None:
 
 
 def return_records(session: Session, member_id: UUID, into_id: UUID) -> None:
-    """Give back to a member what a merge gave to another."""
+    """Move back the records that a merge moved from `member_id` to `into_id`."""
     of_member = MovedRecord.member_id == member_id
     records = select(MovedRecord.record_id).where(of_member)
     for model in RECORDS:

@@ -1,10 +1,10 @@
-"""The fields that training reads from membership's events."""
+"""The fields that the training service reads from membership events."""
 
 from infra.validation.fields import Code, Count, Data, Day, Flag, Id, Text
 
 
 class MemberData(Data):
-    """Only a member's events with the highest revision count."""
+    """Event data for one member. Only events with the member's highest revision apply."""
 
     member_id = Id(required=True)
     revision = Count(load_default=0)

@@ -1,1 +1,1 @@
-"""The training that a member must be offered, with its deadline."""
+"""Obligations to offer training to members, and their deadlines."""

@@ -1,4 +1,4 @@
-"""Announces deadlines that come near, and marks obligations overdue."""
+"""Announces approaching deadlines and marks obligations overdue."""
 
 from datetime import date
 from typing import Any, cast
@@ -12,7 +12,7 @@ from infra.events.bulk_update import update_with_events
 from services.training.obligations.events import ObligationDueSoon, ObligationOverdue
 from services.training.obligations.models import DUE_SOON, DUE_VERY_SOON, Obligation
 
-# The table, not the class: through the ORM the statements take twice as long.
+# Use the Core table, because these statements take twice as long through the ORM.
 TABLE = cast("Table", Obligation.__table__)
 
 NO_REMINDERS = {"remind_on": None, "remind_last_on": None}
@@ -21,7 +21,10 @@ EVENT_FIELDS = ("member_id", "unit", "kind", "opened_on", "due_on", "status", "v
 
 
 def mark_overdue(session: Session, today: date, limit: int) -> int:
-    """Mark up to `limit` open obligations whose deadline was before `today`; returns how many."""
+    """Mark up to `limit` open obligations as overdue, and return the count.
+
+    An obligation is overdue if its deadline was before `today`.
+    """
     is_late = (TABLE.c.status == "open") & (TABLE.c.due_order < today)
     values = {"status": "overdue", "version": TABLE.c.version + 1, **NO_REMINDERS}
     change = _change_first(limit, is_late, TABLE.c.due_order, values)
@@ -29,12 +32,14 @@ def mark_overdue(session: Session, today: date, limit: int) -> int:
 
 
 def announce_deadlines(session: Session, today: date, limit: int) -> int:
-    """Publish up to `limit` deadlines that are 30 or 7 days away, each once; returns how many.
+    """Publish up to `limit` deadline reminders, and return the count.
 
-    If an obligation missed its announcement at 30 days, only the one at 7 days is published.
+    Each obligation gets one reminder 30 days before its deadline and one 7 days before. If both are
+    pending, only the 7-day reminder is published.
     """
     first, last = TABLE.c.remind_on, TABLE.c.remind_last_on
-    # Obligations that are opened after their deadline become overdue at once.
+    # An obligation opened after its deadline gets no reminder, because it becomes overdue
+    # immediately.
     not_late = TABLE.c.due_order >= today
     very_soon = _change_first(limit, (last <= today) & not_late, last, NO_REMINDERS)
     count = update_with_events(session, very_soon, ObligationDueSoon, days=DUE_VERY_SOON.days)

@@ -1,4 +1,4 @@
-"""The kinds of training that a join entitles to, and their deadlines."""
+"""The kinds of training that a new member is owed, and their deadlines."""
 
 from datetime import date
 
@@ -13,10 +13,11 @@ EDUCATION_MONTHS = 6
 
 
 def deadlines_of_join(joined_on: date, *, imported: bool, known_on: date) -> dict[str, date]:
-    """The kinds of training that a join opens, each with its deadline.
+    """Return the deadline for each kind of training that a joining member is owed.
 
-    An imported member is new, and owed the introduction, if they joined within six months before
-    `known_on`, when the join became known. A period that was over by then starts on that day.
+    `known_on` is the day the join was recorded. An imported member is owed the introduction only if
+    they joined within six months before that day. If an imported member's deadline had already
+    passed, its period restarts on `known_on`.
     """
     months = {INTRODUCTION: INTRODUCTION_MONTHS, EDUCATION: EDUCATION_MONTHS}
     deadlines = {kind: add_months(joined_on, count) for kind, count in months.items()}

@@ -15,10 +15,10 @@ Days = Annotated[int, between(7, 30)]
 
 @dataclass(frozen=True)
 class ObligationFact(TrainingFact):
-    """An obligation after a change.
+    """An obligation's state after a change.
 
-    Each change of its state raises `version` by one. The event with the higher version
-    is newer, in whatever order they arrive.
+    Each change increments `version`. Events may arrive out of order, so use `version` to find the
+    newest.
     """
 
     obligation_id: UUID
@@ -40,7 +40,7 @@ class ObligationOpened(ObligationFact, subject="obligation/{obligation_id}"):
 
 @dataclass(frozen=True)
 class ObligationMet(ObligationFact, subject="obligation/{obligation_id}"):
-    """The member was offered the training, `on_time` or not."""
+    """The member was offered the training. `on_time` says whether the deadline was met."""
 
 
 @dataclass(frozen=True)
@@ -55,16 +55,25 @@ class ObligationCancelled(ObligationFact, subject="obligation/{obligation_id}"):
 
 @dataclass(frozen=True)
 class ObligationDueSoon(ObligationFact, subject="obligation/{obligation_id}"):
-    """The deadline is 30 or 7 days away, or less. Each is published once and changes no state."""
+    """An obligation's deadline is at most `days` days away (30 or 7).
+
+    Each reminder is published once and does not change the obligation's state.
+    """
 
     days: Days = 30
 
 
 @dataclass(frozen=True)
 class ObligationReopened(ObligationFact, subject="obligation/{obligation_id}"):
-    """The training is owed again: its offer was withdrawn, or the member has a new elected post."""
+    """An obligation was reopened.
+
+    Either its offer was withdrawn, or the member has a new elected post.
+    """
 
 
 @dataclass(frozen=True)
 class ObligationMoved(ObligationFact, subject="obligation/{obligation_id}"):
-    """The obligation moved to the member's new unit, or an earlier elected post became known."""
+    """An obligation's unit or opening date changed.
+
+    Either the member moved to another unit, or an earlier elected post was recorded.
+    """

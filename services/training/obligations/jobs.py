@@ -4,7 +4,7 @@ from infra.service.job import job
 from services.training.obligations import deadline_run
 
 BATCH_SIZE = 1000
-"""Obligations per transaction: 30 ms of PostgreSQL's processor time."""
+"""Obligations per transaction. A batch takes about 30 ms of PostgreSQL CPU time."""
 
 SQLITE_BATCH_SIZE = 500
 

@@ -1,4 +1,4 @@
-"""Everything about a member that decides what they are owed."""
+"""The member data that determines a member's training obligations."""
 
 from collections.abc import Collection, Mapping, Sequence
 from dataclasses import dataclass
@@ -16,9 +16,10 @@ from services.training.offers.queries import offer_days
 
 @dataclass(frozen=True, slots=True)
 class MemberState:
-    """One member. `offer_days` and `completion_days` are by kind of training.
+    """The data needed to recompute one member's obligations.
 
-    Offers are in the order in which they were recorded, completions in the order of their days.
+    `offer_days` and `completion_days` are keyed by kind of training. Offers are in the order they
+    were recorded, and completions are sorted by date.
     """
 
     merged: bool

@@ -33,11 +33,11 @@ EVENT_OF_STATUS: Mapping[str, type[ObligationFact]] = {
 
 
 class Obligation(Base):
-    """Owed because of one join or, for leader education, because of the first elected post.
+    """Training that a member is owed after joining or taking their first elected post.
 
-    `previous_left_on` is the day on which the member had left before the join, if they rejoined.
-    `opened_in` is the unit of the join, and `revision` that of its event. Each change raises the
-    version by one.
+    If the member rejoined, `previous_left_on` is the day their previous membership ended.
+    `opened_in` is the unit they joined, and `revision` is the revision of the join event. Each
+    change increments `version`.
     """
 
     __tablename__ = "obligation"
@@ -54,10 +54,11 @@ class Obligation(Base):
     status: Mapped[str] = mapped_column(String(20))
     version: Mapped[int]
     revision: Mapped[int] = mapped_column(server_default="0")
-    # The days of the two reminders; null once they were published.
+    # The dates of the two reminders. Each is set to null once its reminder is published.
     remind_on: Mapped[date | None]
     remind_last_on: Mapped[date | None]
-    # Obligations without a deadline come last. A cursor cannot compare with null.
+    # Sort obligations without a deadline last. A placeholder date is needed because a cursor cannot
+    # compare with null.
     due_order: Mapped[date] = mapped_column(
         Computed("coalesce(due_on, '9999-12-31')", persisted=True)
     )
@@ -70,9 +71,10 @@ class Obligation(Base):
         return self.due_on is None or self.offered_on <= self.due_on
 
     def recompute(self, member: MemberState) -> type[ObligationFact] | None:
-        """Apply everything that is known about the member; returns the event to publish, if any.
+        """Update the obligation from the member's current state.
 
-        The result does not depend on the order in which it became known.
+        Returns the event class to publish, or None. The result does not depend on the order in
+        which the member's events arrived.
         """
         offered_before, place_before = self.offered_on, (self.unit, self.opened_on)
         self._update_place(member)
@@ -90,7 +92,7 @@ class Obligation(Base):
         return None
 
     def has_ended(self, member: MemberState) -> bool:
-        """Whether the membership or the elected office behind the obligation has ended."""
+        """Whether the membership or elected office that caused the obligation has ended."""
         if self._is_void(member):
             return True
         if self.kind == LEADERS:
@@ -120,7 +122,10 @@ class Obligation(Base):
         return self.status if self.status in OPEN_STATUSES else "open"
 
     def _first_offer(self, member: MemberState) -> date | None:
-        """The first recorded offer during the membership, or else the first completion."""
+        """Return the date of the first recorded offer during the membership, if any.
+
+        Without an offer, the date of the first completion is used.
+        """
         if self._is_void(member):
             return None
         end = self._membership_end(member)
@@ -132,7 +137,7 @@ class Obligation(Base):
         return None
 
     def _is_void(self, member: MemberState) -> bool:
-        """Whether the member was a duplicate, or the join a mistake."""
+        """Whether the member was merged as a duplicate, or the join was voided as a mistake."""
         return member.merged or (self.kind != LEADERS and self.revision < member.revision)
 
     def _membership_end(self, member: MemberState) -> date:
@@ -145,7 +150,7 @@ class Obligation(Base):
             if member.office is not None:
                 self.unit, self.opened_on = member.office.unit, member.office.since
             return
-        # Obligations from before the column existed have no `opened_in`.
+        # `opened_in` is null for obligations created before that column existed.
         self.unit = self.opened_in or self.unit
         end = self._membership_end(member)
         for transfer in member.transfers:
@@ -156,9 +161,9 @@ class Obligation(Base):
 def membership_end(
     joined_on: date, previous_left_on: date | None, leave_days: Iterable[date]
 ) -> date:
-    """The day on which a membership ended; `date.max` if it has not.
+    """Return the day a membership ended, or `date.max` if it has not ended.
 
-    `previous_left_on` is when the member had left before. It may be the day of the join.
+    `previous_left_on` is the day the member's previous membership ended. It may equal `joined_on`.
     """
     ends = [
         day

@@ -39,14 +39,14 @@ EXPORT_COLUMNS = (
 )
 
 StatusCount = Row[str, str, int, int]
-"""A unit, a status, the `total` of its obligations, and how many of them are `due_soon`."""
+"""A row of obligation counts: `unit`, `status`, `total` and `due_soon`."""
 
 Reaches = Callable[[str], bool]
 """Whether the caller may act in a unit."""
 
 
 def check_reach(reaches: Reaches, obligations: Iterable[Obligation]) -> None:
-    """Forbidden unless the caller may act in the unit of at least one obligation."""
+    """Raise Forbidden unless the caller may act in the unit of at least one obligation."""
     if not any(reaches(obligation.unit) for obligation in obligations):
         raise Forbidden("The token does not reach the member's unit. Use one that does.")
 
@@ -59,7 +59,7 @@ def list_obligations(session: Session, tree: Tree, query: ObligationsQuery) -> P
 
 
 def export_rows(session: Session, tree: Tree, query: ObligationsQuery) -> Page[list[Any]]:
-    """As `list_obligations`, as rows of `EXPORT_COLUMNS`."""
+    """Like `list_obligations`, but returns rows with the values of `EXPORT_COLUMNS`."""
     obligations = list_obligations(session, tree, query)
     rows = [[getattr(each, name) for name in EXPORT_COLUMNS] for each in obligations.items]
     return Page(rows, obligations.next)
@@ -68,7 +68,10 @@ def export_rows(session: Session, tree: Tree, query: ObligationsQuery) -> Page[l
 def describe_obligations(
     session: Session, obligations: Sequence[Obligation]
 ) -> list[ObligationResponse]:
-    """The obligations, with the unit in which the member completed a course that meets each."""
+    """Build the API responses for these obligations.
+
+    If a course completion met an obligation, `completed_in` is the unit that held the course.
+    """
     is_met_by_completion = and_(
         Completion.member_id == Obligation.member_id,
         Completion.completed_on == Obligation.offered_on,
@@ -115,12 +118,13 @@ def units_of_members(session: Session, members: Collection[UUID]) -> dict[UUID, 
 
 
 def last_membership_ends(session: Session, members: Collection[UUID]) -> dict[UUID, date]:
-    """The day on which each member last left; `date.max` for those who are members now.
+    """Return the day each member last left, or `date.max` for current members.
 
-    Merged members, and members whose join is not known, are left out.
+    Merged members and members without a known join are left out.
     """
     left, merged = leave_days(session, members), merged_ids(session, members)
-    # Columns, not obligations: the session must not hold obligations that are not locked yet.
+    # Select columns only, so that the ORM session does not cache obligations before they are
+    # locked.
     joins = select(Obligation.member_id, Obligation.opened_on, Obligation.previous_left_on).where(
         Obligation.member_id.in_(set(members) - set(merged)),
         Obligation.kind != LEADERS,
@@ -140,9 +144,9 @@ def summarise(session: Session, tree: Tree, query: SummaryQuery, today: date) ->
 def summarise_parts(
     session: Session, tree: Tree, query: SummaryQuery, today: date
 ) -> list[SummaryResponse]:
-    """The summary of each unit one level below `query.unit`.
+    """Return an obligation summary for each direct child of `query.unit`.
 
-    Obligations that belong to none of them come last, under the unit itself.
+    Obligations that belong to no child are summarised last, under `query.unit` itself.
     """
     parts: dict[str, list[StatusCount]] = {child: [] for child in tree.children(query.unit)}
     for row in _count_by_status(session, tree, query, today):

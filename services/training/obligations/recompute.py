@@ -1,4 +1,4 @@
-"""Brings obligations up to date with everything that is known about their members."""
+"""Recomputes obligations from their members' current state."""
 
 from collections import defaultdict
 from collections.abc import Collection, Mapping
@@ -24,12 +24,12 @@ class BatchResult(NamedTuple):
 
 
 Causes = Mapping[UUID, Event | None]
-"""Members, each with the event that changed something about them, if it was an event."""
+"""Maps each changed member's id to the event that caused the change, or to None."""
 
 
 def recompute_members(session: Session, causes: Causes) -> None:
     """Recompute all obligations of these members, and publish what changed."""
-    # Locked first: changes that another transaction commits while this one waits are read below.
+    # Lock before reading the members' state, so that changes committed during the wait are seen.
     obligations = lock_obligations(session, causes)
     recompute_obligations(
         session, [each for group in obligations.values() for each in group], causes
@@ -52,7 +52,10 @@ def recompute_obligations(
 def lock_obligations(
     session: Session, members: Collection[UUID]
 ) -> defaultdict[UUID, list[Obligation]]:
-    """Lock the members' obligations until the commit; returns those of each, oldest first."""
+    """Lock the members' obligations until the commit.
+
+    Returns the obligations grouped by member, oldest first.
+    """
     query = select(Obligation).where(Obligation.member_id.in_(members)).order_by(*LOCK_ORDER)
     obligations: defaultdict[UUID, list[Obligation]] = defaultdict(list)
     for obligation in session.scalars(for_update(session, query)):

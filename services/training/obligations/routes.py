@@ -12,38 +12,41 @@ from infra.validation.schema import dump, load
 from services.training.obligations import queries, schemas, use_cases
 
 BATCH_SIZE = 500
-"""Obligations per transaction: short transactions keep other requests waiting less."""
+"""Obligations per transaction. Short transactions reduce the wait for other requests."""
 
 
 class ObligationRoutes(Service):
     @route("GET", "/obligations", "training:read")
     def list_obligations(self, query: schemas.ObligationsQuery) -> Page[schemas.ObligationResponse]:
-        """List the obligations of a unit and all below it, the next deadline first."""
+        """List the obligations of a unit and its descendants, earliest deadline first."""
         with self.read_only_in(query.unit) as (session, tree):
             page = queries.list_obligations(session, tree, query)
             return Page(queries.describe_obligations(session, page.items), page.next)
 
     @route("GET", "/obligations.csv", "training:read")
     def export_obligations(self, query: schemas.ObligationsExportQuery) -> Raw:
-        """Export the obligations of a unit and all below it as CSV."""
+        """Export the obligations of a unit and its descendants as CSV."""
         read = self.whole_list(queries.export_rows, schemas.ObligationsQuery, query)
         return exports.as_csv(queries.EXPORT_COLUMNS, read)
 
     @route("GET", "/obligations.jsonl", "training:read")
     def export_obligation_lines(self, query: schemas.ObligationsExportQuery) -> Raw:
-        """Export the obligations of a unit and all below it as JSON Lines."""
+        """Export the obligations of a unit and its descendants as JSON Lines."""
         read = self.whole_list(queries.export_rows, schemas.ObligationsQuery, query)
         return exports.as_json_lines(queries.EXPORT_COLUMNS, read)
 
     @route("GET", "/obligations/summary", "training:read")
     def summarise_obligations(self, query: schemas.SummaryQuery) -> schemas.SummaryResponse:
-        """Count the obligations of a unit and all below it by status."""
+        """Count the obligations of a unit and its descendants by status."""
         with self.read_only_in(query.unit) as (session, tree):
             return queries.summarise(session, tree, query, clock.today())
 
     @rpc(scope="training:read")
     def get_obligations(self, member_id: Any) -> dict[str, Any]:
-        """As GET /obligations, for one member and the units that the caller reaches."""
+        """List one member's obligations in the units that the caller's token covers.
+
+        The response has the same format as GET /obligations.
+        """
         request = load(schemas.MemberRequest, {"member_id": member_id})
         with self.database.read_only() as session:
             tree = self.units.tree(session)
@@ -58,15 +61,16 @@ class ObligationRoutes(Service):
 
     @route("GET", "/obligations/summaries", "training:read")
     def sum_up_parts(self, query: schemas.SummaryQuery) -> Page[schemas.SummaryResponse]:
-        """Count obligations by status for each unit one level down, and for the unit's own."""
+        """Count obligations by status for each direct child unit, and for the unit itself."""
         with self.read_only_in(query.unit) as (session, tree):
             return Page(queries.summarise_parts(session, tree, query, clock.today()), None)
 
     @route("POST", "/obligations/open", "training:write")
     def open_introductions(self, body: schemas.OpeningRequest) -> schemas.OpeningResponse:
-        """Open the introduction for members who joined before a day; it is due in a month.
+        """Open introduction obligations for members who joined before a given day.
 
-        Each batch is committed. The same request after an interruption continues the work.
+        The obligations are due in one month. Each batch is committed separately, so repeating an
+        interrupted request resumes the work.
         """
         opened, limit = 0, body.most or sys.maxsize
         while True:

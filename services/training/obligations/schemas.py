@@ -14,9 +14,9 @@ from services.training.obligations.events import OBLIGATION_KINDS, STATUSES
 
 @dataclass(frozen=True, kw_only=True)
 class ObligationResponse:
-    """The fields of the obligation's events, and `id`, which is the same as `obligation_id`.
+    """An obligation, with the same fields as its events. `id` equals `obligation_id`.
 
-    `completed_in` is the unit that held the course, if the member completed one on `offered_on`.
+    If the member completed a course on `offered_on`, `completed_in` is the unit that held it.
     """
 
     id: Annotated[UUID, Id()]
@@ -50,9 +50,10 @@ class ObligationsQuery(ObligationsExportQuery, Paging):
 
 @dataclass(frozen=True, kw_only=True)
 class SummaryResponse:
-    """How many obligations of a unit and all below it have each status.
+    """Obligation counts by status for a unit and its descendants.
 
-    `on_time_share` is `met` divided by the sum of `met`, `met_late` and `overdue`; null if it is 0.
+    `on_time_share` is `met` divided by the sum of `met`, `met_late` and `overdue`. It is null if
+    that sum is 0.
     """
 
     unit: Annotated[str, Code()]
@@ -72,7 +73,10 @@ class MemberRequest:
 
 @dataclass(frozen=True, kw_only=True)
 class OpeningRequest:
-    """Opens introductions for at most `most` members; null for all of them."""
+    """A request to open introduction obligations for existing members.
+
+    `most` limits the number of members. Null means no limit.
+    """
 
     unit: Annotated[str, Code(load_default=ROOT)]
     kind: Annotated[str, Word(INTRODUCTION, required=True)]

@@ -30,13 +30,13 @@ from services.training.obligations.recompute import BatchResult, lock_obligation
 from services.training.obligations.schemas import OpeningRequest
 
 ID_NAMESPACE = UUID("6f1c1f6e-3d0b-5c0e-9d55-2f5a3c1c7b10")
-"""Obligations' ids are derived from it. A change would open every obligation a second time."""
+"""Obligation ids are derived from this namespace. Changing it would duplicate every obligation."""
 
 
 def open_obligations(session: Session, joins: Sequence[Event]) -> None:
-    """Open the obligations of each join, once.
+    """Open the obligations for each join event, idempotently.
 
-    They come out the same in whatever order joins, leaves, transfers and merges arrive.
+    The result does not depend on the order in which joins, leaves, transfers and merges arrive.
     """
     lock_members(session, {join.data["member_id"] for join in joins})
     store_revisions(session, joins)
@@ -46,7 +46,11 @@ def open_obligations(session: Session, joins: Sequence[Event]) -> None:
 
 
 def _renew_obligations(session: Session, joins: Sequence[Event]) -> None:
-    """Keep the obligations of joins that were published again, and cancel those of mistakes."""
+    """Apply corrected join events to existing obligations.
+
+    Obligations of republished joins move to the new revision. Obligations of voided joins are
+    cancelled.
+    """
     causes = {join.data["member_id"]: join for join in joins}
     obligations = lock_obligations(session, causes)
     for join in joins:
@@ -63,14 +67,14 @@ def _renew_obligations(session: Session, joins: Sequence[Event]) -> None:
 
 
 def recompute_leader_education(session: Session, causes: Mapping[UUID, Event]) -> None:
-    """Open, cancel or reopen leader education, which is owed once to each elected member.
+    """Open, cancel or reopen these members' leader education obligations.
 
-    The members must be locked.
+    Each elected member is owed leader education once. The members must be locked.
     """
     obligations = []
     for member_id, office in elected_offices(session, causes).items():
         obligation = _new_obligation(member_id, office.unit, LEADERS, office.since)
-        # Without the day: an earlier first post may become known later.
+        # The id leaves out the start date, because an earlier post may be recorded later.
         obligation.id = uuid5(ID_NAMESPACE, f"{member_id}/{LEADERS}")
         obligations.append((obligation, causes[member_id]))
     _insert(session, obligations)
@@ -80,10 +84,10 @@ def recompute_leader_education(session: Session, causes: Mapping[UUID, Event]) -
 def open_introductions(
     session: Session, tree: Tree, request: OpeningRequest, limit: int = 500
 ) -> BatchResult:
-    """Open the introduction, due in a month, for up to `limit` members who never had one.
+    """Open introduction obligations for up to `limit` members who have none.
 
-    If fewer than `limit` are selected, none is left. Members who have left since are selected, but
-    get nothing.
+    The obligations are due in one month. If fewer than `limit` members are selected, the work is
+    finished. Members who have since left count as selected, but get no open obligation.
     """
     today = clock.today()
     tree.check_active_on(request.unit, today)
@@ -126,9 +130,9 @@ def _educations_without_introduction(joined_before: date) -> Select[Obligation]:
 
 
 def _insert(session: Session, obligations: Sequence[tuple[Obligation, Event | None]]) -> set[UUID]:
-    """Recompute and insert the new ones of these obligations; returns their ids.
+    """Recompute and insert the obligations that do not exist yet, and return their ids.
 
-    Each comes with the event that caused it, if it was an event.
+    Each obligation is paired with the event that caused it, or with None.
     """
     states = member_states(session, {obligation.member_id for obligation, _ in obligations})
     rows: list[Obligation] = []
@@ -168,7 +172,8 @@ def _new_obligation(
     revision: int = 0,
 ) -> Obligation:
     obligation = Obligation(
-        # The same for the same join. A member can join twice on one day.
+        # The id is deterministic per join. It includes `previous_left_on` because a member can join
+        # twice on one day.
         id=uuid5(ID_NAMESPACE, f"{member_id}/{kind}/{opened_on}/{previous_left_on}"),
         member_id=member_id,
         unit=unit,

@@ -1,1 +1,1 @@
-"""Offers of training, which meet obligations."""
+"""Training offers. Making an offer to a member meets an obligation."""

@@ -11,9 +11,10 @@ REQUEST_FIELDS = ("member_id", "kind", "offered_on", "via")
 
 
 class Offer(Replayable):
-    """A member was offered a kind of training; `via` says how.
+    """A record that a member was offered a kind of training.
 
-    `obligation_id` is the obligation that the offer was recorded for.
+    `via` says how the offer was made. `obligation_id` is the obligation that the offer was recorded
+    for.
     """
 
     __tablename__ = "offer"

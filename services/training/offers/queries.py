@@ -12,7 +12,10 @@ from services.training.offers.models import Offer
 def offer_days(
     session: Session, members: Collection[UUID]
 ) -> defaultdict[UUID, defaultdict[str, list[date]]]:
-    """The days of each member's offers by kind, without withdrawn ones, in order of recording."""
+    """Return each member's offer dates by kind, in the order they were recorded.
+
+    Withdrawn offers are left out.
+    """
     query = (
         select(Offer.member_id, Offer.kind, Offer.offered_on)
         .where(Offer.member_id.in_(members), Offer.withdrawn_at.is_(None))

@@ -12,20 +12,20 @@ from services.training.offers import schemas, use_cases
 from services.training.offers.models import Offer
 
 BATCH_SIZE = 200
-"""Members per transaction: short transactions keep other requests waiting less."""
+"""Members per transaction. Short transactions reduce the wait for other requests."""
 
 
 class OfferRoutes(Service):
     @route("POST", "/offers", "training:offer", response=schemas.OfferResponse)
     def record_offer(self, body: schemas.OfferRequest) -> Created[Offer]:
-        """Record an offer. The first one meets the member's obligation of its kind."""
+        """Record a training offer. The first offer of a kind meets the member's obligation."""
         with self.database.transaction() as session:
             reaches = partial(self.caller.reaches, self.units.tree(session))
             return Created(*use_cases.record_offer(session, reaches, body))
 
     @route("POST", "/offers/batch", "training:write")
     def record_offers(self, body: Batch) -> BatchResponse:
-        """Record up to 1,000 offers, each with a result of its own."""
+        """Record up to 1,000 offers, and return a result for each."""
         return batch.store_items(schemas.OfferRequest, body.items, self._store_offers)
 
     def _store_offers(self, part: LoadedItems[schemas.OfferRequest]) -> list[Outcome[Offer]]:
@@ -35,9 +35,10 @@ class OfferRoutes(Service):
 
     @route("POST", "/offers/unit", "training:write")
     def offer_to_unit(self, body: schemas.UnitOfferRequest) -> schemas.UnitOfferResponse:
-        """Record an offer to every member of a unit, and of all below it, who is owed one.
+        """Record an offer for all members of a unit who are owed this kind of training.
 
-        Each batch is committed. The same request after an interruption continues the work.
+        Members of descendant units are included. Each batch is committed separately, so repeating
+        an interrupted request resumes the work.
         """
         offered = 0
         while True:
@@ -52,7 +53,7 @@ class OfferRoutes(Service):
         "POST", "/offers/<uuid:offer_id>/withdraw", "training:offer", response=schemas.OfferResponse
     )
     def withdraw_offer(self, offer_id: UUID, body: schemas.WithdrawalRequest) -> Offer:
-        """Withdraw an offer. Without another offer, the training is owed again."""
+        """Withdraw an offer. The obligation reopens unless another offer or completion meets it."""
         with self.database.transaction() as session:
             reaches = partial(self.caller.reaches, self.units.tree(session))
             offer, _ = use_cases.withdraw_offer(session, reaches, offer_id)

@@ -28,7 +28,7 @@ class OfferResponse(OfferRequest):
 
 @dataclass(frozen=True, kw_only=True)
 class UnitOfferRequest(OfferFields):
-    """An offer to every member of a unit, and of all below it, who is owed the kind."""
+    """An offer to all members of a unit and its descendants who are owed this training."""
 
     unit: Annotated[str, Code(required=True)]
 

@@ -1,4 +1,7 @@
-"""Records and withdraws offers. The first recorded offer meets the obligation of its kind."""
+"""Records and withdraws training offers.
+
+The first recorded offer of a kind meets the member's obligation of that kind.
+"""
 
 from collections.abc import Collection, Sequence
 from dataclasses import replace
@@ -41,9 +44,10 @@ def record_offer(session: Session, reaches: Reaches, request: OfferRequest) -> t
 def record_offers(
     session: Session, reaches: Reaches, requests: Sequence[OfferRequest]
 ) -> list[Outcome[Offer]]:
-    """Record many offers. Each request gets an outcome, in order; a bad one spoils no other.
+    """Record several offers, and return their outcomes in request order.
 
-    An offer to a merged member is recorded for the member that they were merged into.
+    An invalid request does not affect the others. An offer to a merged member is recorded for the
+    member they were merged into.
     """
     current_ids = lock_known_members(session, {each.member_id for each in requests})
     members = set(current_ids.values())
@@ -74,10 +78,10 @@ def record_offers(
 def offer_to_unit(
     session: Session, tree: Tree, request: UnitOfferRequest, limit: int = 500
 ) -> BatchResult:
-    """Record an offer for up to `limit` members of the unit, and of all below it, who are owed one.
+    """Record an offer for up to `limit` members who are owed this kind of training.
 
-    If fewer than `limit` are selected, none is left. Members who joined after the day of the offer
-    are left out.
+    Members come from the unit and its descendants. Members who joined after the offer date are
+    skipped. If fewer than `limit` members are selected, the work is finished.
     """
     check_not_future("offered_on", request.offered_on)
     tree.check_active_on(request.unit, request.offered_on)
@@ -87,7 +91,7 @@ def offer_to_unit(
         is_within(Obligation.unit, tree, request.unit),
     )
     members: list[UUID] = []
-    # One status at a time: the index has each status in order.
+    # Query one status at a time, because the index is sorted only within each status.
     for status in ("overdue", "open"):
         query = select(Obligation.member_id).where(*owed, Obligation.status == status)
         members += session.scalars(query.order_by(*LOCK_ORDER).limit(limit - len(members)))
@@ -102,7 +106,7 @@ def offer_owed(
     fields: OfferFields,
     *conditions: ColumnElement[bool],
 ) -> Collection[Offer]:
-    """Record an offer to each of these members who is owed the kind; returns the offers."""
+    """Record and return an offer for each member who is owed this kind of training."""
     owed = (
         select(Obligation)
         .where(Obligation.member_id.in_(members), Obligation.kind == fields.kind, *conditions)
@@ -118,12 +122,15 @@ def offer_owed(
 
 
 def withdraw_offer(session: Session, reaches: Reaches, offer_id: UUID) -> tuple[Offer, bool]:
-    """Withdraw an offer, once; returns it, and whether this request withdrew it."""
+    """Withdraw an offer idempotently.
+
+    Returns the offer and whether this call withdrew it.
+    """
     offer = get_row(session, Offer, offer_id)
     member_id = lock_known_members(session, [offer.member_id])[offer.member_id]
     obligations = _obligations_of_offer(offer, lock_obligations(session, [member_id])[member_id])
     check_reach(reaches, obligations)
-    # Another request may have withdrawn it while this one waited for the lock.
+    # Another request may have withdrawn the offer while this one waited for the lock.
     session.refresh(offer)
     if offer.withdrawn_at is not None:
         return offer, False
@@ -141,7 +148,10 @@ def erase_offer_details(session: Session, members: Collection[UUID]) -> None:
 def _choose_obligation(
     request: OfferRequest, obligations: Sequence[Obligation], state: MemberState, reaches: Reaches
 ) -> Obligation:
-    """The obligation, of those of the member that the caller reaches, that an offer is for."""
+    """Return the member's obligation that the offer applies to.
+
+    Only obligations in units that the caller's token covers are considered.
+    """
     check_not_future("offered_on", request.offered_on)
     if not obligations:
         raise invalid("member_id", "No training is owed to this member. Check the id.")
@@ -168,9 +178,9 @@ def _choose_obligation(
 
 
 def _obligations_of_offer(offer: Offer, obligations: Sequence[Obligation]) -> list[Obligation]:
-    """The obligations, of those of the member, that an offer may have met.
+    """Return the member's obligations that the offer may have met.
 
-    An offer that came with a merge is for any obligation of its kind.
+    An offer inherited through a merge matches any obligation of the same kind.
     """
     of_kind = [each for each in obligations if each.kind == offer.kind]
     return [each for each in of_kind if each.id == offer.obligation_id] or of_kind
@@ -190,10 +200,10 @@ def _new_offer(offer_id: UUID, obligation: Obligation, fields: OfferFields) -> O
 def _insert(
     session: Session, offers: Sequence[Offer], obligations: Collection[Obligation]
 ) -> dict[UUID, Offer]:
-    """Insert the offers whose ids are new, and recompute the obligations; returns those offers."""
+    """Insert and return the offers whose ids are new, and recompute the obligations."""
     now = clock.now()
     for index, offer in enumerate(offers):
-        # The first offer of a batch meets the obligation.
+        # Distinct timestamps keep the batch in order, so that its first offer meets the obligation.
         offer.recorded_at = now + index * timedelta.resolution
     new = insert_ignore(session, Offer, offers)
     recompute_obligations(session, obligations)

@@ -1,1 +1,1 @@
-"""Sessions in which courses are held."""
+"""Scheduled sessions of courses."""

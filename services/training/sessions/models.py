@@ -27,12 +27,13 @@ CHANGEABLE_FIELDS = (
 
 
 class CourseSession(Replayable):
-    """A unit holds a course, at certain hours or on a day whose hours are not known.
+    """A session of a course, held by a unit on a date and optionally at set times.
 
-    `place` is a municipality, by the code of its branch; `address` says where to go there. Members
-    of other units can take part if it is `open`. Each change raises the version. `grades` is the
-    number of participants' grades. The published mean is of `shown_grades`, which follow when there
-    are enough `new_independent_grades`.
+    `place` is the branch code of the municipality, and `address` is the venue there. Members of
+    other units can attend if the session is `open`. Each change increments `version`.
+
+    `grades` counts all grades received. The published mean uses `shown_grades`, which is updated
+    only after enough `new_independent_grades` arrive.
     """
 
     __tablename__ = "course_session"
@@ -60,7 +61,7 @@ class CourseSession(Replayable):
 
     @property
     def always_open(self) -> bool:
-        """Whether it is the session of a course that is always open, which has no day."""
+        """Whether this is the undated session of an always-open course."""
         return self.id == self.course_id
 
     @property
@@ -86,9 +87,9 @@ class CourseSession(Replayable):
             raise Conflict("The session was cancelled. Choose or create another one.")
 
     def planned_as(self, other: "CourseSession") -> bool:
-        """Whether it was planned with the values of `other`.
+        """Whether this session was created with the same values as `other`.
 
-        After a change, the first values of the changeable fields are not known any more.
+        After an edit the original values are lost, so only the immutable fields are compared.
         """
         if any(getattr(self, name) != getattr(other, name) for name in FIXED_FIELDS):
             return False
@@ -98,7 +99,7 @@ class CourseSession(Replayable):
         return all(getattr(self, name) == getattr(other, name) for name in CHANGEABLE_FIELDS)
 
     def change(self, changed: "CourseSession") -> None:
-        """Take the changeable fields of `changed`."""
+        """Copy the editable fields from `changed`, and increment the version."""
         self.check_has_day()
         self.check_planned()
         for name in CHANGEABLE_FIELDS:
@@ -106,7 +107,7 @@ class CourseSession(Replayable):
         self.version += 1
 
     def cancel(self, reason: str) -> bool:
-        """Cancel the session; returns False if it was cancelled for the same reason before."""
+        """Cancel the session. Returns False if it was already cancelled for the same reason."""
         self.check_has_day()
         if self.cancel_reason == reason:
             return False

@@ -27,7 +27,7 @@ class SessionRoutes(Service):
     def change_session(
         self, session_id: UUID, body: schemas.SessionChange
     ) -> schemas.SessionResponse:
-        """Change a session. Members who wait get new places."""
+        """Change a session. Any added places go to members on the waiting list."""
         with self.database.transaction() as session:
             course_session = get_row(session, CourseSession, session_id, lock=True)
             tree = self.authorise_unit(session, course_session.unit)
@@ -37,14 +37,14 @@ class SessionRoutes(Service):
 
     @route("GET", "/sessions", "training:read")
     def list_sessions(self, query: schemas.SessionsQuery) -> Page[schemas.SessionResponse]:
-        """List the sessions of a unit and all below it, the first day first."""
+        """List the sessions of a unit and its descendants, earliest first."""
         with self.read_only_in(query.unit) as (session, tree):
             page = queries.list_sessions(session, tree, query)
         return Page([_response(course_session) for course_session in page.items], page.next)
 
     @route("GET", "/sessions/<uuid:session_id>", "training:read")
     def read_session(self, session_id: UUID) -> schemas.SessionResponse:
-        """Read a session. Everyone can read an open one."""
+        """Read a session. Callers from any unit can read an open session."""
         with self.database.read_only() as session:
             course_session = get_row(session, CourseSession, session_id)
             if not course_session.open:

@@ -31,10 +31,10 @@ class SessionLink(Text):
 
 @dataclass(frozen=True, kw_only=True)
 class SessionRequest:
-    """A session has a day, or the time of its start and its end.
+    """A session to plan, with either a date or start and end times.
 
-    `place` is the code of a municipality's branch, and `address` says where to go there.
-    Members of all units can take part unless `open` is false.
+    `place` is the branch code of the municipality, and `address` is the venue there. Members of all
+    units can attend unless `open` is false.
     """
 
     id: Annotated[UUID, NewId()]
@@ -57,7 +57,7 @@ class SessionRequest:
 
 @dataclass(frozen=True, kw_only=True)
 class SessionChange:
-    """The fields to change. The others stay as they are."""
+    """The fields to change. Omitted fields keep their values."""
 
     starts_at: Annotated[datetime, SessionTime()] = UNSET
     ends_at: Annotated[datetime, SessionTime()] = UNSET
@@ -70,7 +70,7 @@ class SessionChange:
 
 @dataclass(frozen=True, kw_only=True)
 class SessionResponse(SessionRequest):
-    """`grade` is the mean of the reviews; null if there are too few."""
+    """A session. `grade` is the mean of its reviews, or null if there are too few."""
 
     status: Annotated[str, Word(*STATUSES)]
     cancel_reason: Annotated[str | None, Word(*CANCEL_REASONS, allow_none=True)]

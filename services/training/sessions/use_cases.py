@@ -31,10 +31,10 @@ def plan_session(
 
 
 def change_session(tree: Tree, course_session: CourseSession, change: SessionChange) -> bool:
-    """Change the provided fields of a locked session; returns whether any of them is new."""
+    """Apply the provided fields to a locked session, and return whether anything changed."""
     request = replace(from_attributes(SessionRequest, course_session), **provided_fields(change))
     if request.starts_at is not None:
-        # The day follows from the hours.
+        # Clear the date, so that it is derived from the start time.
         request = replace(request, starts_on=None)
     changed = _new_session(request)
     if course_session.has_details_of(changed):
@@ -45,7 +45,7 @@ def change_session(tree: Tree, course_session: CourseSession, change: SessionCha
 
 
 def open_always(session: Session, course: Course) -> None:
-    """Open or close the session of a course that can begin on any day, or could before."""
+    """Create, reopen or cancel the course's undated session to match `always_open`."""
     course_session = session.get(CourseSession, course.id)
     if course_session is not None:
         course_session.status = "planned" if course.always_open else "cancelled"
@@ -91,7 +91,7 @@ def _check(tree: Tree, planned: CourseSession) -> None:
     _check_times(planned)
     if planned.mode == "physical" and planned.link is not None:
         raise invalid("link", "A physical session has no link. Remove it.")
-    # The link may follow later, together with the hours.
+    # A session with only a date needs no link yet. The link can be added later with the times.
     if planned.mode != "physical" and planned.link is None and planned.starts_at is not None:
         raise invalid("link", "A remote or hybrid session needs a link.")
     for field in ("place", "address"):
@@ -116,7 +116,7 @@ def _check_times(planned: CourseSession) -> None:
         raise invalid("starts_on", problem)
     if ends_at <= starts_at:
         raise invalid("ends_at", "The session ends before it starts. Use a later end.")
-    # In calendar days: a day on which the clocks change has 23 or 25 hours.
+    # Compare calendar days, because a day with a daylight saving change has 23 or 25 hours.
     if clock.day_of(ends_at) - planned.starts_on > MAX_LENGTH:
         raise invalid(
             "ends_at",

@@ -1,1 +1,1 @@
-"""How often the units plan to hold each course in a term of four years."""
+"""Study plans: how often units plan to hold each course in a four-year term."""

@@ -6,15 +6,16 @@ from sqlalchemy.orm import Mapped, mapped_column
 from infra.database import Base
 
 LEVELS = ("party", "district", "branch", "association", "club")
-"""The kinds of units that hold courses, from the top."""
+"""The kinds of units that hold courses, from highest to lowest."""
 
 FIRST_YEAR, LAST_YEAR = 2019, 2098
 
 
 class PlannedCourse(Base):
-    """How often each unit of a level, the unit itself or those below it, plans to hold a course.
+    """The planned number of sessions of a course in one term.
 
-    `year` is the first of the term. With 0 `sessions`, the course is not in their plan.
+    The number applies to each unit of kind `level` at or below `unit`. `year` is the first year of
+    the term. Setting `sessions` to 0 removes the course from those units' plans.
     """
 
     __tablename__ = "planned_course"

@@ -13,7 +13,7 @@ class StudyPlanRoutes(Service):
     def plan_course(
         self, year: int, unit: str, course_id: UUID, body: schemas.PlannedCourseRequest
     ) -> schemas.PlannedCourseResponse:
-        """Set how often a unit plans to hold a course in the term of a year."""
+        """Set how often a unit plans to hold a course in the term that includes `year`."""
         with self.transaction_in(unit) as (session, tree):
             return use_cases.set_planned_sessions(session, tree, year, unit, course_id, body)
 
@@ -21,12 +21,12 @@ class StudyPlanRoutes(Service):
     def show_study_plan(
         self, year: int, query: schemas.StudyPlanQuery
     ) -> Page[schemas.StudyPlanResponse]:
-        """List the courses that a unit plans to hold in the term of a year."""
+        """List the courses that a unit plans to hold in the term that includes `year`."""
         with self.read_only_in(query.unit) as (session, tree):
             plan = use_cases.plan_of_unit(session, tree, year, query.unit, query.level)
         return Page(plan, None)
 
     @route("GET", "/coverage", "training:read")
     def show_coverage(self, query: CoverageQuery) -> Page[CoverageResponse]:
-        """List, for each branch, the nearest upcoming sessions and the remote ones."""
+        """List each branch's nearest upcoming sessions and its remote options."""
         return self.list_page(find_coverage, query)

@@ -12,16 +12,18 @@ MAX_SESSIONS = 1000
 
 @dataclass(frozen=True, kw_only=True)
 class StudyPlanQuery(UnitQuery):
-    """The unit's own plan or, with a `level`, the plan of each unit of that level below it."""
+    """Selects a unit's own study plan or, with `level`, its plan for units of that level."""
 
     level: Annotated[str | None, Word(*LEVELS, load_default=None)]
 
 
 @dataclass(frozen=True, kw_only=True)
 class PlannedCourseRequest:
-    """`sessions` is null to follow the units above, 0 to leave the course out.
+    """The planned number of sessions of a course.
 
-    `level` is the kind of units that the number is for; without it, the unit itself.
+    Set `sessions` to null to inherit the number from higher units, or to 0 to leave the course out.
+    `level` is the kind of unit that the number applies to. By default, it applies to the unit
+    itself.
     """
 
     sessions: Annotated[int | None, Count(0, MAX_SESSIONS, required=True, allow_none=True)]
@@ -30,7 +32,7 @@ class PlannedCourseRequest:
 
 @dataclass(frozen=True, kw_only=True)
 class PlannedCourseResponse(PlannedCourseRequest):
-    """`year` is the first of the term."""
+    """A stored study plan entry. `year` is the first year of the term."""
 
     year: Annotated[int, Count(FIRST_YEAR, LAST_YEAR)]
     unit: Annotated[str, Code()]
@@ -39,9 +41,10 @@ class PlannedCourseResponse(PlannedCourseRequest):
 
 @dataclass(frozen=True, kw_only=True)
 class StudyPlanResponse:
-    """A course that a unit plans to hold, as often as the unit `said_by` has decided.
+    """A course in a unit's study plan.
 
-    `held` and `to_come` count the sessions of the unit and of all below it in the term.
+    `sessions` is the planned number, and `said_by` is the unit that set it. `held` and `to_come`
+    count the term's past and upcoming sessions in the unit and its descendants.
     """
 
     course_id: Annotated[UUID, Id()]

@@ -18,11 +18,17 @@ from services.training.study_plans.models import FIRST_YEAR, LAST_YEAR, LEVELS, 
 TERM_YEARS = 4
 
 MAX_COURSES = 200
-"""Planned courses of a unit in a term. A plan has no pages."""
+"""The maximum number of planned courses per unit and term.
+
+The limit is needed because plans are not paginated.
+"""
 
 
 def term_of(year: int) -> int:
-    """The first year of a term, which is the year after a general election."""
+    """Return the first year of the term that includes `year`.
+
+    A term starts in the year after a general election.
+    """
     if not FIRST_YEAR <= year <= LAST_YEAR:
         raise invalid("year", f"Use a year from {FIRST_YEAR} to {LAST_YEAR}.")
     return year - (year - FIRST_YEAR) % TERM_YEARS
@@ -36,7 +42,7 @@ def set_planned_sessions(
     course_id: UUID,
     request: schemas.PlannedCourseRequest,
 ) -> schemas.PlannedCourseResponse:
-    """Set how often a unit plans to hold a course in a term, and return it."""
+    """Set how often a unit plans to hold a course in a term, and return the plan entry."""
     tree.check_active_on(unit, clock.today())
     planned = schemas.PlannedCourseResponse(
         year=term_of(year),
@@ -66,10 +72,10 @@ def set_planned_sessions(
 def plan_of_unit(
     session: Session, tree: Tree, year: int, unit: str, level: str | None = None
 ) -> list[schemas.StudyPlanResponse]:
-    """The courses that a unit plans to hold in a term, by kind and title.
+    """Return the courses that a unit plans to hold in a term, sorted by kind and title.
 
-    With a `level`, the courses that each unit of that level below it plans to hold. The nearest
-    unit that has set a number decides.
+    With `level`, return the plan that applies to each descendant unit of that level. The unit's own
+    number takes precedence, followed by that of its nearest ancestor.
     """
     first_year, level = term_of(year), _check_level(tree, unit, level)
     path = tree.path(unit)
@@ -104,7 +110,10 @@ def plan_of_unit(
 
 
 def _check_level(tree: Tree, unit: str, level: str | None) -> str:
-    """The level, or without one the unit's own; Invalid for one above the unit."""
+    """Return `level`, or the unit's own level if it is None.
+
+    Raises Invalid if the level is higher than the unit's.
+    """
     own_level = tree.check_known(unit).kind
     if level is None:
         return own_level
@@ -126,7 +135,7 @@ def _check_number_of_courses(session: Session, planned: schemas.PlannedCourseRes
 def _count_sessions(
     session: Session, tree: Tree, unit: str, first_year: int
 ) -> dict[UUID, tuple[int, int]]:
-    """By course, the sessions of a term until today, and those to come."""
+    """Count each course's sessions in the term, as (held up to today, upcoming)."""
     first_day, last_day = date(first_year, 1, 1), date(first_year + TERM_YEARS - 1, 12, 31)
     has_begun = CourseSession.starts_on <= clock.today()
     query = (

@@ -1,4 +1,4 @@
-"""What the tests of activities begin with, and how they see what was published."""
+"""Sample data and helpers for the activity tests."""
 
 import json
 from dataclasses import replace
@@ -40,7 +40,7 @@ UNITS = (
 
 
 def made(url: str) -> Database:
-    """A migrated database of campaign that knows a few units."""
+    """Create a migrated campaign database with the sample units."""
     database = new_database(url, "campaign")
     with database.transaction() as session:
         for code, kind, parent, is_open in UNITS:
@@ -52,12 +52,12 @@ def made(url: str) -> Database:
 
 
 def embedded(folder: Path) -> Database:
-    """The same in a file."""
+    """Create the sample database as a SQLite file in `folder`."""
     return made(f"sqlite:///{folder}/campaign.db")
 
 
 def planning_of(**changes: Any) -> ActivityRequest:
-    """A request to plan an activity of tomorrow evening."""
+    """Build a request to plan an activity for tomorrow evening."""
     request = ActivityRequest(
         id=uuid4(),
         unit="1280",
@@ -83,14 +83,14 @@ def planning_of(**changes: Any) -> ActivityRequest:
 
 
 def plan(session: Session, request: ActivityRequest | None = None, **changes: Any) -> Activity:
-    """A planned activity, as a route would take it."""
+    """Plan an activity and return its stored row."""
     tree = units.load_tree(session)
     activity, _ = plan_activity(session, tree, request or planning_of(**changes))
     return session.get_one(Activity, activity.id)
 
 
 def past(**changes: Any) -> Row:
-    """The times of an activity that was yesterday evening."""
+    """Return the start and end times for an activity yesterday evening."""
     times = {
         "starts_at": datetime(2026, 5, 31, 16, tzinfo=UTC),
         "ends_at": datetime(2026, 5, 31, 18, tzinfo=UTC),
@@ -99,7 +99,7 @@ def past(**changes: Any) -> Row:
 
 
 def join(session: Session, *members: UUID, unit: str = "1280") -> None:
-    """Store members, as their joins would."""
+    """Store members in a unit, as if their join events had been handled."""
     rows = [
         {"member_id": each, "event_id": uuid4(), "since": date(2020, 1, 1), "unit": unit}
         for each in members
@@ -108,7 +108,7 @@ def join(session: Session, *members: UUID, unit: str = "1280") -> None:
 
 
 def sign_up(session: Session, activity: Activity, **changes: Any) -> Signup:
-    """A sign-up, of a new member unless somebody is named."""
+    """Sign up for the activity. A new member is used unless `changes` names a person."""
     person = {"member_id": None if changes.get("prospect_id") else uuid4(), "prospect_id": None}
     request = SignupRequest(**{"id": uuid4(), "remote": None, **person, **changes})
     if request.member_id is not None:
@@ -118,7 +118,7 @@ def sign_up(session: Session, activity: Activity, **changes: Any) -> Signup:
 
 
 def came(session: Session, activity: Activity, *members: UUID, **changes: Any) -> None:
-    """Who came, as a route would say it."""
+    """Record that these members attended the activity."""
     join(session, *members)
     request = AttendanceRequest(
         members=list(members), prospects=[], guests=None, signatures=None, held_on=None
@@ -127,11 +127,11 @@ def came(session: Session, activity: Activity, *members: UUID, **changes: Any) -
 
 
 def published(session: Session) -> list[tuple[str, Row]]:
-    """The names and data of what waits for its position, in order."""
+    """Return the name and data of each event in the outbox, in order."""
     rows = session.scalars(select(OutboxRow).order_by(OutboxRow.id))
     return [(row.name, json.loads(row.body)["data"]) for row in rows]
 
 
 def names(session: Session) -> list[str]:
-    """The names alone."""
+    """Return the names of the events in the outbox, in order."""
     return [name for name, _ in published(session)]

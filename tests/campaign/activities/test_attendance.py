@@ -1,4 +1,4 @@
-"""Attendance: members once each, guests as a number, sent again or added to."""
+"""Tests for recording the attendance of members and guests at activities."""
 
 from collections.abc import Iterator
 from datetime import UTC, date, datetime
@@ -34,7 +34,7 @@ WEEK: Row = {
 
 @pytest.fixture(scope="module")
 def database(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Database]:
-    """A database that all tests here share, and leave as it was."""
+    """Yield a database shared by this module's tests. Each test rolls back its changes."""
     database = embedded(tmp_path_factory.mktemp("campaign"))
     yield database
     database.close()
@@ -42,7 +42,7 @@ def database(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Database]:
 
 @pytest.fixture
 def session(database: Database, monkeypatch: pytest.MonkeyPatch) -> Iterator[Session]:
-    """A transaction that comes to nothing, on a day in summer."""
+    """Yield a session that is rolled back afterwards, with the clock frozen at `NOW`."""
     monkeypatch.setattr(clock, "now", lambda: NOW)
     with database.transaction() as session:
         yield session
@@ -50,17 +50,17 @@ def session(database: Database, monkeypatch: pytest.MonkeyPatch) -> Iterator[Ses
 
 
 def counted(session: Session) -> list[Any]:
-    """The versions, members and guests of what was told to be held."""
+    """Return (version, members, guests) for each `activity_held` event."""
     held = [data for name, data in published(session) if name == "activity_held"]
     return [(data["version"], data["members"], data["guests"]) for data in held]
 
 
 def attended(session: Session) -> list[str]:
-    """Who was told to have been there, in order."""
+    """Return the member ids from the `activity_attended` events, in order."""
     return [data["member_id"] for name, data in published(session) if name == "activity_attended"]
 
 
-def test_an_attendance_makes_an_activity_held(session: Session) -> None:
+def test_recording_attendance_marks_activity_as_held(session: Session) -> None:
     activity = plan(session, **past())
 
     came(session, activity, ANNA, guests=3)
@@ -76,7 +76,7 @@ def test_an_attendance_makes_an_activity_held(session: Session) -> None:
     }
 
 
-def test_to_be_held_nobody_needs_to_come(session: Session) -> None:
+def test_activity_can_be_held_without_attendees(session: Session) -> None:
     activity = plan(session, **past())
 
     came(session, activity)
@@ -85,7 +85,7 @@ def test_to_be_held_nobody_needs_to_come(session: Session) -> None:
     assert (activity.status, counted(session)) == ("held", [(2, 0, 0)])
 
 
-def test_members_are_added_and_guests_replaced(session: Session) -> None:
+def test_repeated_attendance_adds_members_and_replaces_guest_count(session: Session) -> None:
     activity = plan(session, **past())
 
     came(session, activity, ANNA, ANNA, BO, guests=5)
@@ -97,7 +97,7 @@ def test_members_are_added_and_guests_replaced(session: Session) -> None:
     assert attended(session) == [str(member) for member in (ANNA, BO, CILLA)]
 
 
-def test_the_day_is_one_of_the_activitys_own(session: Session) -> None:
+def test_attendance_date_must_be_a_past_activity_day(session: Session) -> None:
     activity = plan(session, **WEEK)
 
     for day in (date(2026, 5, 27), date(2026, 6, 5), date(2026, 6, 2)):
@@ -113,7 +113,7 @@ def test_the_day_is_one_of_the_activitys_own(session: Session) -> None:
     ]
 
 
-def test_the_first_attendance_says_the_day(session: Session) -> None:
+def test_later_attendance_cannot_change_held_on(session: Session) -> None:
     activity = plan(session, **WEEK)
     came(session, activity, ANNA, held_on=date(2026, 5, 30))
 
@@ -124,13 +124,13 @@ def test_the_first_attendance_says_the_day(session: Session) -> None:
     assert counted(session) == [(2, 1, 0), (3, 2, 0)]
 
 
-def test_nobody_was_at_what_is_yet_to_come(session: Session) -> None:
+def test_attendance_for_future_activity_is_refused(session: Session) -> None:
     with pytest.raises(Invalid) as caught:
         came(session, plan(session), ANNA)
     assert set(caught.value.errors) == {"held_on"}
 
 
-def test_nobody_was_at_what_was_cancelled(session: Session) -> None:
+def test_attendance_for_cancelled_activity_is_refused(session: Session) -> None:
     activity = plan(session, **past())
     cancel_activity(session, activity, "weather")
 
@@ -138,7 +138,7 @@ def test_nobody_was_at_what_was_cancelled(session: Session) -> None:
         came(session, activity, ANNA)
 
 
-def test_a_thousand_come_at_once(session: Session) -> None:
+def test_one_request_can_record_a_thousand_attendees(session: Session) -> None:
     activity = plan(session, **past())
 
     came(session, activity, *(uuid4() for _ in range(1000)))

@@ -1,4 +1,4 @@
-"""What is planned is changed, and told of where its events say it."""
+"""Tests for changing planned activities, and for the events that changes publish."""
 
 from collections.abc import Iterator
 from dataclasses import replace
@@ -34,13 +34,13 @@ LINK = "https://mote.example.se"
 
 
 def at(text: str) -> datetime:
-    """An instant."""
+    """Parse an ISO 8601 timestamp."""
     return datetime.fromisoformat(text)
 
 
 @pytest.fixture(scope="module")
 def database(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Database]:
-    """A database that all tests here share, and leave as it was."""
+    """Yield a database shared by this module's tests. Each test rolls back its changes."""
     database = embedded(tmp_path_factory.mktemp("campaign"))
     yield database
     database.close()
@@ -48,7 +48,7 @@ def database(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Database]:
 
 @pytest.fixture
 def session(database: Database, monkeypatch: pytest.MonkeyPatch) -> Iterator[Session]:
-    """A transaction that comes to nothing, on a day in summer."""
+    """Yield a session that is rolled back afterwards, with the clock frozen at `NOW`."""
     monkeypatch.setattr(clock, "now", lambda: NOW)
     with database.transaction() as session:
         yield session
@@ -56,11 +56,11 @@ def session(database: Database, monkeypatch: pytest.MonkeyPatch) -> Iterator[Ses
 
 
 def change(session: Session, activity: Activity, **changes: Any) -> None:
-    """Change it as the route does."""
+    """Apply the changes as the route does."""
     change_activity(session, units.load_tree(session), activity, ActivityChange(**changes))
 
 
-def test_an_activity_is_moved_while_it_is_planned(session: Session) -> None:
+def test_activity_can_be_rescheduled_only_while_planned(session: Session) -> None:
     activity = plan(session)
     later = {
         "starts_at": at("2026-06-09T18:00:00+02:00"),
@@ -78,7 +78,7 @@ def test_an_activity_is_moved_while_it_is_planned(session: Session) -> None:
         change(session, activity, ends_at=at("2026-06-09T21:00:00Z"))
 
 
-def test_an_activity_is_not_moved_past_its_end(session: Session) -> None:
+def test_start_cannot_be_moved_past_end(session: Session) -> None:
     activity = plan(session)
     later = {"starts_at": at("2026-06-02T18:00:00Z")}
 
@@ -88,7 +88,7 @@ def test_an_activity_is_not_moved_past_its_end(session: Session) -> None:
     assert set(caught.value.errors) == {"ends_at"}
 
 
-def test_what_events_do_not_say_is_changed_in_silence(session: Session) -> None:
+def test_changing_unpublished_fields_publishes_no_event(session: Session) -> None:
     request = planning_of(partners=["abf"])
     activity = plan(session, request)
     changes: Row = {
@@ -107,20 +107,20 @@ def test_what_events_do_not_say_is_changed_in_silence(session: Session) -> None:
     assert stored == {**changes, "leader": {"group": "church"}}
     assert activity.version == 2
     assert [name for name, _ in published(session)] == ["activity_planned"]
-    again, new = plan_activity(session, units.load_tree(session), request)
-    assert (again, new) == (activity, False)
+    replayed, new = plan_activity(session, units.load_tree(session), request)
+    assert (replayed, new) == (activity, False)
     with pytest.raises(Conflict):
         plan_activity(session, units.load_tree(session), replace(request, title="Vården i Malmö"))
 
 
-def test_what_events_say_is_told_anew(session: Session) -> None:
+def test_changing_mode_or_openness_publishes_new_version(session: Session) -> None:
     activity = plan(session, place="Folkets hus")
 
     change(session, activity, mode="remote", place=None, link=LINK)
     change(session, activity, open=False, closed_reason="Få platser.")
 
-    told = [(data["mode"], data["open"], data["version"]) for _, data in published(session)]
-    assert told == [("physical", True, 1), ("remote", True, 2), ("remote", False, 3)]
+    events = [(data["mode"], data["open"], data["version"]) for _, data in published(session)]
+    assert events == [("physical", True, 1), ("remote", True, 2), ("remote", False, 3)]
 
 
 @pytest.mark.parametrize(
@@ -136,7 +136,7 @@ def test_what_events_say_is_told_anew(session: Session) -> None:
         ({"campaign_id": ANNA}, "campaign_id"),
     ],
 )
-def test_a_change_into_what_cannot_be_is_refused_by_name(
+def test_invalid_change_is_refused_with_field_error(
     session: Session, changes: Row, field: str
 ) -> None:
     activity = plan(session, place="Folkets hus")
@@ -148,7 +148,7 @@ def test_a_change_into_what_cannot_be_is_refused_by_name(
     assert activity.version == 1
 
 
-def test_an_evening_is_given_other_areas(session: Session) -> None:
+def test_door_knocking_activity_areas_can_be_changed(session: Session) -> None:
     activity = plan(session, kind="door_knocking")
     area, _ = create_area(session, units.load_tree(session), area_request())
 
@@ -157,14 +157,14 @@ def test_an_evening_is_given_other_areas(session: Session) -> None:
     assert list(map(UUID, activity.areas)) == [area.id]
 
 
-def test_who_waits_moves_up_when_there_are_more_places_and_nobody_loses_one(
+def test_changing_limit_promotes_waiting_signups_but_never_demotes(
     session: Session,
 ) -> None:
     activity = plan(session, limit=1)
-    everybody = [sign_up(session, activity) for _ in range(4)]
+    signups = [sign_up(session, activity) for _ in range(4)]
 
     def now() -> list[str]:
-        return [session.get_one(Signup, each.id).status for each in everybody]
+        return [session.get_one(Signup, each.id).status for each in signups]
 
     change(session, activity, limit=2)
     assert now() == ["signed_up", "signed_up", "waiting", "waiting"]
@@ -174,7 +174,7 @@ def test_who_waits_moves_up_when_there_are_more_places_and_nobody_loses_one(
     assert now() == ["signed_up"] * 4
 
 
-def test_who_signed_up_comes_by_the_link_once_there_is_no_room(session: Session) -> None:
+def test_switching_to_remote_mode_makes_existing_signups_remote(session: Session) -> None:
     activity = plan(session, mode="hybrid", link=LINK)
     signup = sign_up(session, activity)
 

@@ -1,4 +1,4 @@
-"""What callers are answered about activities, over HTTP."""
+"""HTTP tests for the activity routes."""
 
 from collections.abc import Iterator
 from datetime import timedelta
@@ -19,7 +19,7 @@ NOBODYS = "6f1d0f0e-8a37-4d0a-9f39-0d2b2c0c4a11"
 
 @pytest.fixture(scope="module")
 def campaign(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Running]:
-    """The service in a process of its own, which knows a few units."""
+    """Start the campaign service in its own process, with the sample units."""
     home = tmp_path_factory.mktemp("campaign")
     embedded(home).close()
     running = fork_server.start(["campaign"], home)
@@ -28,20 +28,20 @@ def campaign(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Running]:
 
 
 def post(campaign: Running, path: str, body: Any, **kwargs: Any) -> tuple[int, Row]:
-    """The status and the answer."""
+    """Send the request and return the status code and JSON body."""
     response = campaign.call("POST", "campaign", path, body, **kwargs)
     return response.status_code, response.json()
 
 
 def get(campaign: Running, path: str, **kwargs: Any) -> tuple[int, Row]:
-    """The status and the answer."""
+    """Send the request and return the status code and JSON body."""
     response = campaign.call("GET", "campaign", path, **kwargs)
     return response.status_code, response.json()
 
 
 def body(**changes: Any) -> Row:
-    """A request to plan an activity that has begun and goes on."""
-    given = {
+    """Build the request body for an activity that runs from yesterday to tomorrow."""
+    payload = {
         "id": str(uuid4()),
         "unit": "1280",
         "kind": "campaign_week",
@@ -50,20 +50,20 @@ def body(**changes: Any) -> Row:
         "starts_at": f"{YESTERDAY}T16:00:00Z",
         "ends_at": f"{TOMORROW}T18:00:00Z",
     }
-    return {**given, **changes}
+    return {**payload, **changes}
 
 
 def planned(campaign: Running, **changes: Any) -> str:
-    """The address of a new activity."""
+    """Create an activity and return its URL path."""
     status, activity = post(campaign, "/activities", body(**changes))
     assert status == 201, activity
     return f"/activities/{activity['id']}"
 
 
-def test_an_activity_is_planned_moved_held_and_evaluated(campaign: Running) -> None:
-    given = body(leader={"group": "municipal"}, partners=["abf"], other_partners=["Orkestern"])
-    (first, activity), (again, _) = (post(campaign, "/activities", given) for _ in range(2))
-    path = f"/activities/{given['id']}"
+def test_activity_can_be_planned_rescheduled_held_and_evaluated(campaign: Running) -> None:
+    payload = body(leader={"group": "municipal"}, partners=["abf"], other_partners=["Orkestern"])
+    (first, activity), (again, _) = (post(campaign, "/activities", payload) for _ in range(2))
+    path = f"/activities/{payload['id']}"
     later = {"ends_at": f"{TOMORROW}T19:00:00Z"}
     moved = campaign.call("PATCH", "campaign", path, later)
     _, held = post(campaign, f"{path}/attendance", {"members": [str(ANNA), str(BO)], "guests": 4})
@@ -71,20 +71,20 @@ def test_an_activity_is_planned_moved_held_and_evaluated(campaign: Running) -> N
     evaluated = [post(campaign, f"{path}/evaluation", evaluation) for _ in range(2)]
 
     assert (first, again, moved.status_code) == (201, 200, 200)
-    assert {name: activity[name] for name in given} == given
+    assert {name: activity[name] for name in payload} == payload
     assert (activity["open"], activity["status"], activity["version"]) == (True, "planned", 1)
     assert moved.json() == {**activity, **later, "version": 2}
-    news = {"status": "held", "members": 2, "guests": 4, "version": 3}
-    assert held == {**moved.json(), **news}
+    held_fields = {"status": "held", "members": 2, "guests": 4, "version": 3}
+    assert held == {**moved.json(), **held_fields}
     assert evaluated[0] == (200, {**held, **evaluation})
     assert evaluated[1] == evaluated[0]
     assert post(campaign, f"{path}/evaluation", {"grade": 1})[0] == 409
     assert post(campaign, f"{path}/cancel", {"reason": "other"})[0] == 409
     assert get(campaign, path) == evaluated[0]
-    assert post(campaign, "/activities", given) == evaluated[0]
+    assert post(campaign, "/activities", payload) == evaluated[0]
 
 
-def test_a_cancelled_activity_takes_no_attendance(campaign: Running) -> None:
+def test_cancelled_activity_refuses_attendance_and_signups(campaign: Running) -> None:
     path = planned(campaign)
 
     cancelled = [post(campaign, f"{path}/cancel", {"reason": "weather"}) for _ in range(2)]
@@ -96,13 +96,13 @@ def test_a_cancelled_activity_takes_no_attendance(campaign: Running) -> None:
     assert post(campaign, f"{path}/signups", {"member_id": str(ANNA)})[0] == 409
 
 
-def test_a_waiting_list_moves_up(campaign: Running) -> None:
+def test_cancelling_signup_promotes_next_on_waiting_list(campaign: Running) -> None:
     path = planned(campaign, limit=1)
-    given = {"id": str(uuid4()), "member_id": str(ANNA)}
+    payload = {"id": str(uuid4()), "member_id": str(ANNA)}
 
-    first, again = (post(campaign, f"{path}/signups", given) for _ in range(2))
+    first, again = (post(campaign, f"{path}/signups", payload) for _ in range(2))
     _, waiting = post(campaign, f"{path}/signups", {"prospect_id": str(BO)})
-    cancel = f"{path}/signups/{given['id']}/cancel"
+    cancel = f"{path}/signups/{payload['id']}/cancel"
     cancelled = [post(campaign, cancel, {}) for _ in range(2)]
     _, listed = get(campaign, f"{path}/signups")
 
@@ -114,14 +114,14 @@ def test_a_waiting_list_moves_up(campaign: Running) -> None:
     assert get(campaign, f"{path}/signups?status=waiting")[1]["items"] == []
 
 
-def test_activities_are_listed_in_the_order_of_their_days(campaign: Running) -> None:
+def test_activities_are_listed_in_date_order(campaign: Running) -> None:
     late = planned(campaign, unit="skane", kind="petition", starts_at=f"{TOMORROW}T10:00:00Z")
     early = planned(campaign, kind="petition")
 
-    found = get(campaign, "/activities?unit=skane&kind=petition")[1]["items"]
+    items = get(campaign, "/activities?unit=skane&kind=petition")[1]["items"]
     from_tomorrow = get(campaign, f"/activities?kind=petition&from={TOMORROW}")[1]["items"]
 
-    assert [f"/activities/{each['id']}" for each in found] == [early, late]
+    assert [f"/activities/{each['id']}" for each in items] == [early, late]
     assert [f"/activities/{each['id']}" for each in from_tomorrow] == [late]
 
 
@@ -151,7 +151,7 @@ def test_activities_are_listed_in_the_order_of_their_days(campaign: Running) -> 
         ({"name": "Anna"}, "name"),
     ],
 )
-def test_what_no_activity_can_be_is_refused_by_name(
+def test_invalid_activity_returns_422_with_field_error(
     campaign: Running, changes: Row, field: str
 ) -> None:
     status, problem = post(campaign, "/activities", body(**changes))
@@ -175,7 +175,7 @@ def test_what_no_activity_can_be_is_refused_by_name(
         ("signups", {"member_id": NOBODYS, "remote": True}, "remote"),
     ],
 )
-def test_what_cannot_be_done_is_refused_by_name(
+def test_invalid_activity_action_returns_422_with_field_error(
     campaign: Running, action: str, given: Row, field: str
 ) -> None:
     path = planned(campaign)
@@ -186,24 +186,24 @@ def test_what_cannot_be_done_is_refused_by_name(
     assert get(campaign, path)[1]["version"] == 1
 
 
-def test_an_activity_is_of_its_part_of_the_organisation(campaign: Running) -> None:
+def test_branch_token_cannot_access_closed_district_activity(campaign: Running) -> None:
     token = campaign.token(unit="1280")
     path = planned(campaign, unit="skane", open=False, closed_reason="Styrelsen")
 
     assert post(campaign, "/activities", body(unit="skane"), token=token)[0] == 403
     assert get(campaign, path, token=token)[0] == 403
-    for action, given in (
+    for action, payload in (
         ("attendance", {}),
         ("cancel", {"reason": "other"}),
         ("evaluation", {"grade": 3}),
         ("signups", {"member_id": NOBODYS}),
     ):
-        assert post(campaign, f"{path}/{action}", given, token=token)[0] == 403
+        assert post(campaign, f"{path}/{action}", payload, token=token)[0] == 403
     assert get(campaign, f"{path}/signups", token=token)[0] == 403
     assert get(campaign, f"/activities/{NOBODYS}")[0] == 404
 
 
-def test_a_petition_has_signatures(campaign: Running) -> None:
+def test_only_petitions_accept_signatures(campaign: Running) -> None:
     petition, meeting = planned(campaign, kind="petition"), planned(campaign)
     signed = post(campaign, f"{petition}/attendance", {"signatures": 412})
     refused = post(campaign, f"{meeting}/attendance", {"signatures": 412})
@@ -211,7 +211,7 @@ def test_a_petition_has_signatures(campaign: Running) -> None:
     assert (refused[0], set(refused[1]["errors"])) == (422, {"signatures"})
 
 
-def test_what_is_open_is_read_and_joined_from_other_units(campaign: Running) -> None:
+def test_other_units_can_view_and_join_open_activity(campaign: Running) -> None:
     token = campaign.token(unit="1280")
     path = planned(campaign, unit="skane", description="En forskare berättar.")
     signups = f"{path}/signups"
@@ -231,7 +231,7 @@ def test_what_is_open_is_read_and_joined_from_other_units(campaign: Running) -> 
     assert post(campaign, f"{path}/attendance", {"guests": 3}, token=token)[0] == 403
 
 
-def test_the_party_adds_kinds_for_all(campaign: Running) -> None:
+def test_adding_activity_kind_requires_party_wide_token(campaign: Running) -> None:
     kind = {"word": "book_circle", "label": "Bokcirkel"}
     token = campaign.token(unit="1280")
 

@@ -1,4 +1,4 @@
-"""Activities are planned, moved, held, cancelled and evaluated by rules of their own."""
+"""Tests for planning, rescheduling, cancelling, evaluating and listing activities."""
 
 from collections.abc import Iterator
 from dataclasses import replace
@@ -37,13 +37,13 @@ PAGE: Row = {"limit": 100, "cursor": None}
 
 
 def at(text: str) -> datetime:
-    """An instant."""
+    """Parse an ISO 8601 timestamp."""
     return datetime.fromisoformat(text)
 
 
 @pytest.fixture(scope="module")
 def database(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Database]:
-    """A database that all tests here share, and leave as it was."""
+    """Yield a database shared by this module's tests. Each test rolls back its changes."""
     database = embedded(tmp_path_factory.mktemp("campaign"))
     yield database
     database.close()
@@ -51,7 +51,7 @@ def database(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Database]:
 
 @pytest.fixture
 def session(database: Database, monkeypatch: pytest.MonkeyPatch) -> Iterator[Session]:
-    """A transaction that comes to nothing, on a day in summer."""
+    """Yield a session that is rolled back afterwards, with the clock frozen at `NOW`."""
     monkeypatch.setattr(clock, "now", lambda: NOW)
     with database.transaction() as session:
         yield session
@@ -59,24 +59,24 @@ def session(database: Database, monkeypatch: pytest.MonkeyPatch) -> Iterator[Ses
 
 
 def refused(session: Session, **changes: Any) -> dict[str, list[str]]:
-    """The fields at fault."""
+    """Assert that the request raises Invalid, and return the invalid fields."""
     with pytest.raises(Invalid) as caught:
         plan(session, **changes)
     return caught.value.errors
 
 
 def listed(session: Session, **query: Any) -> list[Activity]:
-    """The activities that a query finds."""
+    """Return the activities that match the query."""
     page = list_activities(
         session, units.load_tree(session), ActivitiesQuery(**{**ALL, **PAGE, **query})
     )
     return list(page.items)
 
 
-def test_a_planned_activity_is_told_of(session: Session) -> None:
+def test_planning_activity_publishes_activity_planned(session: Session) -> None:
     activity = plan(session)
 
-    told = {
+    expected = {
         "activity_id": str(activity.id),
         "unit": "1280",
         "kind": "theme_meeting",
@@ -87,10 +87,10 @@ def test_a_planned_activity_is_told_of(session: Session) -> None:
         "guests": 0,
         "version": 1,
     }
-    assert published(session) == [("activity_planned", told)]
+    assert published(session) == [("activity_planned", expected)]
 
 
-def test_the_same_request_again_is_the_stored_activity_even_when_it_was_moved(
+def test_replay_returns_stored_activity_even_after_rescheduling(
     session: Session,
 ) -> None:
     tree, request = (
@@ -101,9 +101,9 @@ def test_the_same_request_again_is_the_stored_activity_even_when_it_was_moved(
     later = ActivityChange(ends_at=at("2026-06-02T19:00:00+00:00"))
     change_activity(session, tree, activity, later)
 
-    again, new = plan_activity(session, tree, request)
+    replayed, new = plan_activity(session, tree, request)
 
-    assert (again.id, new, again.version) == (activity.id, False, 2)
+    assert (replayed.id, new, replayed.version) == (activity.id, False, 2)
     with pytest.raises(Conflict):
         plan_activity(session, tree, replace(request, title="Vården i Malmö"))
 
@@ -133,12 +133,14 @@ def test_the_same_request_again_is_the_stored_activity_even_when_it_was_moved(
     ],
     ids=lambda value: value if isinstance(value, str) else next(iter(value)),
 )
-def test_what_cannot_be_is_refused_by_name(session: Session, changes: Row, field: str) -> None:
+def test_validation_error_names_the_invalid_field(
+    session: Session, changes: Row, field: str
+) -> None:
     assert set(refused(session, **changes)) == {field}
     assert published(session) == []
 
 
-def test_the_areas_of_an_evening_are_the_units_own_or_of_one_below_it(session: Session) -> None:
+def test_activity_areas_must_belong_to_unit_or_descendant(session: Session) -> None:
     tree = units.load_tree(session)
     own, above = (
         create_area(session, tree, area_request(unit=unit))[0].id for unit in ("1280", "skane")
@@ -146,17 +148,17 @@ def test_the_areas_of_an_evening_are_the_units_own_or_of_one_below_it(session: S
     evening: Row = {"kind": "door_knocking", "areas": [own]}
 
     assert plan(session, **evening).areas == plan(session, unit="skane", **evening).areas
-    for unheard_of in (above, ANNA):
-        assert set(refused(session, **{**evening, "areas": [own, unheard_of]})) == {"areas"}
+    for invalid_id in (above, ANNA):
+        assert set(refused(session, **{**evening, "areas": [own, invalid_id]})) == {"areas"}
 
 
-def test_a_decision_meeting_is_closed_and_others_with_a_reason(session: Session) -> None:
+def test_activity_is_open_unless_decision_meeting_or_explicitly_closed(session: Session) -> None:
     assert not plan(session, kind="decision_meeting").open
     assert not plan(session, open=False, closed_reason="Lokalen är liten.").open
     assert plan(session, kind="social").open
 
 
-def test_a_fortnight_is_the_longest_that_an_activity_lasts(session: Session) -> None:
+def test_activity_can_last_fourteen_calendar_days(session: Session) -> None:
     activity = plan(session, ends_at=at("2026-06-16T21:59:00+00:00"))
 
     assert activity.ends_at - activity.starts_at > timedelta(days=14)
@@ -165,13 +167,13 @@ def test_a_fortnight_is_the_longest_that_an_activity_lasts(session: Session) -> 
 @pytest.mark.parametrize(
     ("starts_at", "ends_at", "hours"),
     [
-        # At two the clock is three, and at three it is two.
+        # Clocks jump from 02:00 to 03:00 in March, and from 03:00 back to 02:00 in October.
         ("2026-03-29T01:30:00+01:00", "2026-03-29T03:30:00+02:00", 1),
         ("2026-10-25T02:30:00+02:00", "2026-10-25T02:30:00+01:00", 1),
         ("2026-10-17T12:00:00+02:00", "2026-10-31T12:00:00+01:00", 14 * 24 + 1),
     ],
 )
-def test_across_a_change_of_summer_time_instants_decide(
+def test_duration_is_correct_across_daylight_saving_changes(
     session: Session, starts_at: str, ends_at: str, hours: int
 ) -> None:
     activity = plan(session, starts_at=at(starts_at), ends_at=at(ends_at))
@@ -181,7 +183,7 @@ def test_across_a_change_of_summer_time_instants_decide(
     assert activity.held_on == date.fromisoformat(starts_at[:10])
 
 
-def test_the_end_may_not_come_first_whatever_the_clock_on_the_wall_says(session: Session) -> None:
+def test_end_before_start_is_refused_across_daylight_saving_change(session: Session) -> None:
     backwards = {
         "starts_at": at("2026-10-25T02:10:00+01:00"),
         "ends_at": at("2026-10-25T02:50:00+02:00"),
@@ -190,7 +192,7 @@ def test_the_end_may_not_come_first_whatever_the_clock_on_the_wall_says(session:
     assert set(refused(session, **backwards)) == {"ends_at"}
 
 
-def test_the_day_is_the_one_in_stockholm(session: Session) -> None:
+def test_held_on_uses_stockholm_date(session: Session) -> None:
     late: Row = {
         "starts_at": at("2026-06-02T22:30:00+00:00"),
         "ends_at": at("2026-06-02T23:00:00+00:00"),
@@ -199,7 +201,7 @@ def test_the_day_is_the_one_in_stockholm(session: Session) -> None:
     assert plan(session, **late).held_on == date(2026, 6, 3)
 
 
-def test_a_cancelled_activity_stays_cancelled_for_its_reason(session: Session) -> None:
+def test_cancelling_is_idempotent_and_reason_cannot_change(session: Session) -> None:
     activity = plan(session)
 
     cancel_activity(session, activity, "weather")
@@ -213,7 +215,7 @@ def test_a_cancelled_activity_stays_cancelled_for_its_reason(session: Session) -
         cancel_activity(session, activity, "no_venue")
 
 
-def test_a_held_activity_is_not_cancelled(session: Session) -> None:
+def test_held_activity_cannot_be_cancelled(session: Session) -> None:
     activity = plan(session, **past())
     came(session, activity)
 
@@ -221,7 +223,7 @@ def test_a_held_activity_is_not_cancelled(session: Session) -> None:
         cancel_activity(session, activity, "weather")
 
 
-def test_what_was_held_is_evaluated_once(session: Session) -> None:
+def test_evaluation_requires_held_activity_and_cannot_change(session: Session) -> None:
     activity = plan(session, **past())
     with pytest.raises(Conflict):
         activity.evaluate(**EVALUATION)
@@ -235,7 +237,7 @@ def test_what_was_held_is_evaluated_once(session: Session) -> None:
         activity.evaluate(**{**EVALUATION, "grade": 5})
 
 
-def test_activities_are_listed_by_unit_kind_status_and_day(session: Session) -> None:
+def test_activities_can_be_filtered_by_unit_kind_status_and_date(session: Session) -> None:
     first = plan(session, **past())
     second = plan(session, kind="social")
     third = plan(session, unit="skane", starts_at=at("2026-06-02T15:00:00+00:00"))
@@ -249,6 +251,6 @@ def test_activities_are_listed_by_unit_kind_status_and_day(session: Session) -> 
     assert set(listed(session, first_day=day, last_day=day)) == {second, third}
 
 
-def test_what_is_not_there_is_not_found(session: Session) -> None:
+def test_unknown_id_is_not_found(session: Session) -> None:
     with pytest.raises(NotFound):
         get_activity(session, uuid4(), lock=True)

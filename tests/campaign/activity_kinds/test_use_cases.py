@@ -1,4 +1,4 @@
-"""The party's list of kinds of activity."""
+"""The party-wide list of activity kinds."""
 
 from collections.abc import Iterator
 from dataclasses import replace
@@ -29,7 +29,7 @@ def session(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Iterator[Session
     database.close()
 
 
-def test_the_party_adds_kinds(session: Session) -> None:
+def test_added_kind_can_be_used_for_new_activities(session: Session) -> None:
     added = ActivityKindRequest(word="book_circle", label="Bokcirkel")
 
     assert add_kind(session, added)[1]
@@ -40,7 +40,7 @@ def test_the_party_adds_kinds(session: Session) -> None:
         add_kind(session, replace(added, label="Läsecirkel"))
 
 
-def test_the_list_begins_with_the_kinds_of_the_contract(session: Session) -> None:
+def test_kind_list_is_seeded_with_default_kinds(session: Session) -> None:
     kinds = list_kinds(session, Paging(limit=100, cursor=None)).items
 
     assert len(kinds) == 18

@@ -1,4 +1,4 @@
-"""Areas come back by themselves, and who has one is reminded, once each."""
+"""Tests that assignments expire and send reminders exactly once."""
 
 from collections.abc import Iterator
 from pathlib import Path
@@ -27,23 +27,23 @@ from tests.servers import PostgresServer
 
 @pytest.fixture(scope="module")
 def server(databases: PostgresServer) -> Iterator[Database]:
-    """A database of campaign on PostgreSQL; shared."""
-    made_there = made_on_server(databases, "campaign_area_returns")
-    yield made_there
-    made_there.close()
+    """Yield a PostgreSQL campaign database shared by this module's tests."""
+    database = made_on_server(databases, "campaign_area_returns")
+    yield database
+    database.close()
 
 
 @pytest.fixture
 def alone(tmp_path: Path) -> Iterator[Database]:
-    """A database of campaign on SQLite."""
-    made_here = made(tmp_path)
-    yield made_here
-    made_here.close()
+    """Yield a campaign database on SQLite."""
+    database = made(tmp_path)
+    yield database
+    database.close()
 
 
 @pytest.fixture(params=["alone", "server"])
 def database(request: pytest.FixtureRequest, monkeypatch: pytest.MonkeyPatch) -> Database:
-    """A database on each of both, in which nothing waits to be done; it is NOW."""
+    """A SQLite or PostgreSQL database with no pending work, and the clock frozen at NOW."""
     found: Database = request.getfixturevalue(request.param)
     tick(found, 400)
     names_published(found, forget=True)
@@ -52,7 +52,10 @@ def database(request: pytest.FixtureRequest, monkeypatch: pytest.MonkeyPatch) ->
 
 
 def tick(database: Database, days: float, limit: int = 100) -> tuple[int, int]:
-    """What the timer does so many days from NOW: how many it ended, and looked at to remind."""
+    """Run expiry and reminders as of NOW + `days`.
+
+    Return the number of assignments ended and the number of reminders due.
+    """
     with database.transaction() as session:
         instant = NOW + days * DAY
         ended = expire_assignments(session, instant, limit)
@@ -60,17 +63,17 @@ def tick(database: Database, days: float, limit: int = 100) -> tuple[int, int]:
 
 
 def given_out(database: Database, column: int, days: float) -> UUID:
-    """A new area that somebody has for so many days; its assignment."""
+    """Create an area, assign it for `days` days, and return the assignment id."""
     area_id = drawn(database, column, exclusive=False)
     return assign(database, area_id, until=NOW + days * DAY)[0].id
 
 
 def told(database: Database, name: str) -> list[str]:
-    """The assignments of which that was told."""
+    """Return the assignment ids from the published events with this name."""
     return [data["assignment_id"] for _, data in published(database, name)]
 
 
-def test_the_return_is_told_once_and_the_reminder_a_day_before(database: Database) -> None:
+def test_reminder_and_expiry_are_each_published_once_on_time(database: Database) -> None:
     assignment_id = str(given_out(database, 0, 3))
 
     counts = [tick(database, days) for days in (0, 1.99, 2, 2, 2.99, 3, 3, 4)]
@@ -82,7 +85,7 @@ def test_the_return_is_told_once_and_the_reminder_a_day_before(database: Databas
     assert (data["assignment_id"], data["reason"]) == (assignment_id, "expired")
 
 
-def test_after_a_long_rest_of_the_timer_nobody_is_reminded_of_what_is_over(
+def test_late_job_sends_no_reminder_for_expired_assignment(
     database: Database,
 ) -> None:
     given_out(database, 0, 3)
@@ -91,7 +94,7 @@ def test_after_a_long_rest_of_the_timer_nobody_is_reminded_of_what_is_over(
     assert names_published(database) == ["area_assigned", "area_released"]
 
 
-def test_who_gave_an_area_back_is_not_reminded_of_it(database: Database) -> None:
+def test_released_assignment_gets_no_reminder(database: Database) -> None:
     area_id = drawn(database, exclusive=False)
     assign(database, area_id, until=NOW + 3 * DAY)
     release(database, area_id)
@@ -101,7 +104,7 @@ def test_who_gave_an_area_back_is_not_reminded_of_it(database: Database) -> None
     assert names_published(database) == ["area_assigned", "area_released"]
 
 
-def test_what_the_next_one_made_free_is_not_returned_again(
+def test_job_skips_assignment_already_ended_by_reassignment(
     database: Database, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     area_id = drawn(database, exclusive=False)
@@ -113,7 +116,7 @@ def test_what_the_next_one_made_free_is_not_returned_again(
     assert told(database, "area_released") == [str(first.id)]
 
 
-def test_the_work_is_done_in_turns_the_oldest_first(database: Database) -> None:
+def test_assignments_expire_in_batches_earliest_first(database: Database) -> None:
     ids = [str(given_out(database, number, days)) for number, days in enumerate((5, 3, 4))]
     sooner = [ids[1], ids[2], ids[0]]
 

@@ -1,4 +1,4 @@
-"""The jobs that end assignments and send reminders."""
+"""Tests for the jobs that expire assignments and send reminders."""
 
 from collections.abc import Iterator
 from pathlib import Path
@@ -13,15 +13,15 @@ from tests.campaign.areas.sample_areas import DAY, NOW, assign, at, drawn, made,
 
 @pytest.fixture
 def service(tmp_path: Path) -> Iterator[Any]:
-    """The service in this process, over a database of its own."""
-    found: Any = AreaAssignmentJobs()
-    found.name = "campaign"
-    found.database = made(tmp_path)
-    yield found
-    found.database.close()
+    """An in-process service instance with its own database."""
+    jobs: Any = AreaAssignmentJobs()
+    jobs.name = "campaign"
+    jobs.database = made(tmp_path)
+    yield jobs
+    jobs.database.close()
 
 
-def test_the_timer_does_all_there_is_to_do_a_few_at_a_time(
+def test_jobs_process_all_due_assignments_in_batches(
     service: Any, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setattr("services.campaign.area_assignments.jobs.BATCH_SIZE", 2)
@@ -32,19 +32,19 @@ def test_the_timer_does_all_there_is_to_do_a_few_at_a_time(
         at(monkeypatch, NOW + days * DAY)
         run(service)
 
-    told = ["area_assigned", "area_expiring", "area_released"]
-    assert names_published(service.database) == [name for name in told for _ in range(5)]
+    event_names = ["area_assigned", "area_expiring", "area_released"]
+    assert names_published(service.database) == [name for name in event_names for _ in range(5)]
 
 
-def test_the_timer_outlives_a_database_that_is_away(service: Any, tmp_path: Path) -> None:
-    home = service.database
+def test_jobs_survive_database_outage(service: Any, tmp_path: Path) -> None:
+    original = service.database
     service.database = Database(f"sqlite:///{tmp_path}/nowhere/campaign.db", "campaign")
     run(service)
-    service.database = home
+    service.database = original
     run(service)
 
 
 def run(service: Any) -> None:
-    """Both jobs, once."""
+    """Run the reminder job and the expiry job once each."""
     service.send_reminders()
     service.expire_assignments()

@@ -1,4 +1,4 @@
-"""At the door everybody gets an area that nobody has."""
+"""Tests for handing out the next free area to a volunteer."""
 
 from collections.abc import Iterator
 from pathlib import Path
@@ -34,17 +34,17 @@ from tests.campaign.campaigns import sample_campaigns
 
 @pytest.fixture
 def database(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Iterator[Database]:
-    """A database of campaign; it is NOW."""
+    """A campaign database, with the clock frozen at NOW."""
     made_here = made(tmp_path)
     at(monkeypatch, NOW)
     yield made_here
     made_here.close()
 
 
-def test_the_oldest_free_area_comes_first_until_there_is_none(
+def test_free_areas_are_handed_out_in_order_until_exhausted(
     database: Database, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    # Drawn at one instant, they come in the order of their ids.
+    # The areas have the same creation time, so they are handed out in id order.
     first, second, third = sorted(drawn(database, column) for column in range(3))
     drawn(database, 9, unit="1281")
     assign(database, second)
@@ -56,7 +56,7 @@ def test_the_oldest_free_area_comes_first_until_there_is_none(
     assert hand_out(database, until=NOW + DAY)[0].area_id == first
 
 
-def test_what_nobody_has_begun_comes_before_what_is_unfinished(database: Database) -> None:
+def test_untouched_area_is_handed_out_before_unfinished_area(database: Database) -> None:
     first, second = drawn(database, 0), drawn(database, 1)
     assign(database, first)
     release(database, first, reason="unfinished")
@@ -64,7 +64,7 @@ def test_what_nobody_has_begun_comes_before_what_is_unfinished(database: Databas
     assert [hand_out(database)[0].area_id for _ in range(2)] == [second, first]
 
 
-def test_an_evening_is_for_its_own_campaign_until_that_is_over(
+def test_assignment_inherits_activity_campaign_until_campaign_ends(
     database: Database, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     today = clock.today()
@@ -88,7 +88,7 @@ def test_an_evening_is_for_its_own_campaign_until_that_is_over(
     assert (elsewhere.campaign_id, late.campaign_id) == (None, None)
 
 
-def test_what_is_done_comes_back_in_the_next_round(database: Database) -> None:
+def test_done_area_is_not_handed_out_until_next_round(database: Database) -> None:
     first, second = drawn(database, 0), drawn(database, 1)
     assign(database, first)
     release(database, first, reason="done")
@@ -105,7 +105,7 @@ def test_what_is_done_comes_back_in_the_next_round(database: Database) -> None:
     assert (assignment.area_id, assignment.round) == (first, 2)
 
 
-def test_an_earlier_round_comes_before_a_later_one(database: Database) -> None:
+def test_area_in_earlier_round_is_handed_out_first(database: Database) -> None:
     ahead, behind = drawn(database, 0), drawn(database, 1)
     assign(database, behind)
     release(database, behind)
@@ -114,17 +114,17 @@ def test_an_earlier_round_comes_before_a_later_one(database: Database) -> None:
     assert [hand_out(database)[0].area_id for _ in range(2)] == [behind, ahead]
 
 
-def test_who_asks_again_with_the_same_id_is_given_the_same_area(
+def test_replayed_hand_out_returns_same_assignment(
     database: Database, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     drawn(database)
     request = asking(unit="1280", id=uuid4())
     first, new = hand_out(database, **request)
 
-    again, new_again = hand_out(database, **request)
+    replayed, new_again = hand_out(database, **request)
 
     assert (new, new_again) == (True, False)
-    assert again.id == first.id
+    assert replayed.id == first.id
     with pytest.raises(Conflict):
         hand_out(database, **{**request, "mode": "tally"})
     at(monkeypatch, NOW + DAY)
@@ -132,17 +132,17 @@ def test_who_asks_again_with_the_same_id_is_given_the_same_area(
 
 
 def evening(database: Database, *areas: UUID, **changes: Any) -> UUID:
-    """A door-knocking evening with these areas."""
+    """Plan a door-knocking activity with these areas and return its id."""
 
     def plan(session: Any) -> UUID:
-        about: dict[str, Any] = {"kind": "door_knocking", "areas": list(areas), **changes}
-        return sample_activities.plan(session, **about).id
+        fields: dict[str, Any] = {"kind": "door_knocking", "areas": list(areas), **changes}
+        return sample_activities.plan(session, **fields).id
 
-    found: UUID = done(database, plan)
-    return found
+    activity_id: UUID = done(database, plan)
+    return activity_id
 
 
-def test_at_an_evening_its_own_areas_alone_are_handed_out(database: Database) -> None:
+def test_activity_hands_out_only_its_own_areas(database: Database) -> None:
     drawn(database, 0)
     own = [drawn(database, 1), drawn(database, 2, unit="1281")]
     activity_id = evening(database, *own, unit="skane")
@@ -154,8 +154,8 @@ def test_at_an_evening_its_own_areas_alone_are_handed_out(database: Database) ->
     assert {first.area_id, second.area_id} == set(own)
     assert {first.unit, second.unit} == {"1280", "1281"}
     assert first.activity_id == second.activity_id == activity_id
-    again, new = hand_out(database, **request)
-    assert (again.id, new) == (first.id, False)
+    replayed, new = hand_out(database, **request)
+    assert (replayed.id, new) == (first.id, False)
     for other in ({"activity_id": evening(database, *own, unit="skane")}, {"assignee": "v-2"}):
         with pytest.raises(Conflict, match="taken"):
             hand_out(database, **{**request, **other})
@@ -164,7 +164,7 @@ def test_at_an_evening_its_own_areas_alone_are_handed_out(database: Database) ->
     assert hand_out(database)[0].activity_id is None
 
 
-def test_an_evening_without_areas_or_that_is_cancelled_hands_none_out(database: Database) -> None:
+def test_cancelled_activity_or_one_without_areas_refuses_hand_out(database: Database) -> None:
     cancelled = evening(database, drawn(database))
 
     def cancel(session: Any) -> None:
@@ -183,7 +183,7 @@ def test_an_evening_without_areas_or_that_is_cancelled_hands_none_out(database: 
     ("changes", "field"),
     [({"unit": "nowhere"}, "unit"), ({"unit": "1282"}, "unit"), ({"until": NOW}, "until")],
 )
-def test_what_cannot_be_asked_for_is_refused_by_name(
+def test_invalid_hand_out_is_refused_with_field_error(
     database: Database, changes: dict[str, Any], field: str
 ) -> None:
     with pytest.raises(Invalid) as raised:

@@ -1,4 +1,4 @@
-"""Many who want the same at the same instant: one gets it, the others are told why not."""
+"""Tests for race conditions when areas are created, assigned and released."""
 
 from collections import Counter
 from collections.abc import Callable, Iterator, Sequence
@@ -55,15 +55,15 @@ WHERE wait_event_type = 'Lock' AND datname = current_database()
 
 @pytest.fixture(scope="module")
 def server(databases: PostgresServer) -> Iterator[Database]:
-    """A database of campaign on PostgreSQL; shared."""
-    made_there = made_on_server(databases, NAME)
-    yield made_there
-    made_there.close()
+    """Yield a PostgreSQL campaign database shared by this module's tests."""
+    database = made_on_server(databases, NAME)
+    yield database
+    database.close()
 
 
 @pytest.fixture
 def postgresql(server: Database) -> Database:
-    """The same without areas."""
+    """The shared PostgreSQL database, with its areas and outbox emptied."""
     with server.transaction() as session:
         session.execute(text("TRUNCATE area, outbox CASCADE"))
     return server
@@ -71,21 +71,21 @@ def postgresql(server: Database) -> Database:
 
 @pytest.fixture
 def sqlite(tmp_path: Path) -> Iterator[Database]:
-    """A database of campaign on SQLite."""
-    made_here = made(tmp_path)
-    yield made_here
-    made_here.close()
+    """Yield a campaign database on SQLite."""
+    database = made(tmp_path)
+    yield database
+    database.close()
 
 
 @pytest.fixture(params=["sqlite", "postgresql"])
 def either(request: pytest.FixtureRequest) -> Database:
-    """A database without areas, on each of both."""
-    found: Database = request.getfixturevalue(request.param)
-    return found
+    """A database without areas. Each test runs on both SQLite and PostgreSQL."""
+    result: Database = request.getfixturevalue(request.param)
+    return result
 
 
 def at_once(works: Sequence[Callable[[], Any]]) -> list[Any]:
-    """What each answers, or the problem that it raises; all are begun at one moment."""
+    """Run the callables concurrently. Return each one's result, or the Problem it raised."""
     barrier = Barrier(len(works))
 
     def begin(work: Callable[[], Any]) -> Any:
@@ -102,7 +102,10 @@ def at_once(works: Sequence[Callable[[], Any]]) -> list[Any]:
 def during(
     database: Database, first: Callable[[Any], Any], second: Callable[[], Any]
 ) -> Future[Any]:
-    """Do `first`, start `second` before it commits, commit once the second waits for it."""
+    """Run `second` while the transaction of `first` is still open.
+
+    The transaction commits once `second` blocks on a lock. Returns the future of `second`.
+    """
     with ThreadPoolExecutor(1) as pool:
         with database.transaction() as session:
             first(session)
@@ -119,19 +122,19 @@ def _waits(database: Database) -> bool:
 
 
 def soon(**changes: Any) -> dict[str, Any]:
-    """A request for an area, as of now."""
+    """Return the fields of an assignment request that ends three hours from now."""
     return asking(until=clock.now() + 3 * HOUR, **changes)
 
 
-def test_of_two_hundred_who_want_one_area_at_once_exactly_one_gets_it(either: Database) -> None:
+def test_exactly_one_concurrent_request_gets_the_area(either: Database) -> None:
     for column in range(TIMES):
         area_id = drawn(either, column)
-        asked = [soon(assignee=f"v-{number}") for number in range(CROWD)]
+        requests = [soon(assignee=f"v-{number}") for number in range(CROWD)]
 
-        found = at_once([partial(assign, either, area_id, **each) for each in asked])
+        result = at_once([partial(assign, either, area_id, **each) for each in requests])
 
-        lost = [each for each in found if isinstance(each, Problem)]
-        ((won, new),) = [each for each in found if not isinstance(each, Problem)]
+        lost = [each for each in result if isinstance(each, Problem)]
+        ((won, new),) = [each for each in result if not isinstance(each, Problem)]
         assert (len(lost), new) == (CROWD - 1, True)
         assert {type(each) for each in lost} == {Conflict}
         assert {each.detail for each in lost} == {assigned_conflict(won).detail}
@@ -139,69 +142,69 @@ def test_of_two_hundred_who_want_one_area_at_once_exactly_one_gets_it(either: Da
     assert len(published(either, "area_assigned")) == TIMES
 
 
-def test_whoever_sends_the_same_at_once_is_told_the_same(either: Database) -> None:
+def test_concurrent_replays_create_one_assignment(either: Database) -> None:
     area_id, request = drawn(either), soon()
 
-    found = at_once([lambda: assign(either, area_id, **request)] * 50)
+    result = at_once([lambda: assign(either, area_id, **request)] * 50)
 
-    assert Counter(new for _, new in found) == {True: 1, False: 49}
-    assert {assignment.id for assignment, _ in found} == {request["id"]}
+    assert Counter(new for _, new in result) == {True: 1, False: 49}
+    assert {assignment.id for assignment, _ in result} == {request["id"]}
 
 
-def test_a_crowd_at_the_door_is_given_one_area_each_until_there_is_none(either: Database) -> None:
+def test_concurrent_hand_outs_assign_each_area_once(either: Database) -> None:
     ids = {drawn(either, column) for column in range(30)}
 
-    found = at_once([lambda: hand_out(either, **soon()) for _ in range(60)])
+    result = at_once([lambda: hand_out(either, **soon()) for _ in range(60)])
 
-    given = [each[0].area_id for each in found if not isinstance(each, Problem)]
-    assert len(given) == len(ids)
-    assert set(given) == ids
+    assigned_ids = [each[0].area_id for each in result if not isinstance(each, Problem)]
+    assert len(assigned_ids) == len(ids)
+    assert set(assigned_ids) == ids
 
 
-def test_two_crowds_one_at_an_evening_and_one_of_its_unit_share_no_area(either: Database) -> None:
+def test_concurrent_activity_and_unit_hand_outs_never_share_areas(either: Database) -> None:
     ids = [drawn(either, column) for column in range(20)]
     with either.transaction() as session:
-        about: dict[str, Any] = {"unit": "skane", "kind": "door_knocking", "areas": ids}
-        evening = sample_activities.plan(session, **about).id
-    asked = [soon(activity_id=evening), soon()] * 20
+        fields: dict[str, Any] = {"unit": "skane", "kind": "door_knocking", "areas": ids}
+        evening = sample_activities.plan(session, **fields).id
+    requests = [soon(activity_id=evening), soon()] * 20
 
-    found = at_once([partial(hand_out, either, **{**each, "id": uuid4()}) for each in asked])
+    result = at_once([partial(hand_out, either, **{**each, "id": uuid4()}) for each in requests])
 
-    given = [each[0].area_id for each in found if not isinstance(each, Problem)]
-    assert len(given) == len(ids)
-    assert set(given) == set(ids)
+    assigned_ids = [each[0].area_id for each in result if not isinstance(each, Problem)]
+    assert len(assigned_ids) == len(ids)
+    assert set(assigned_ids) == set(ids)
 
 
-def test_who_asks_twice_at_once_at_the_door_is_given_one_area(either: Database) -> None:
+def test_concurrent_hand_out_replays_assign_one_area(either: Database) -> None:
     for column in range(4):
         drawn(either, column)
     request = soon(unit="1280")
 
-    found = at_once([lambda: hand_out(either, **request)] * 8)
+    result = at_once([lambda: hand_out(either, **request)] * 8)
 
-    assert len({assignment.area_id for assignment, _ in found}) == 1
-    assert Counter(new for _, new in found) == {True: 1, False: 7}
+    assert len({assignment.area_id for assignment, _ in result}) == 1
+    assert Counter(new for _, new in result) == {True: 1, False: 7}
     assert len(published(either, "area_assigned")) == 1
 
 
-def test_of_areas_that_cross_and_are_drawn_at_once_one_is_kept(either: Database) -> None:
+def test_only_one_of_concurrent_overlapping_areas_is_created(either: Database) -> None:
     squares = [square(shift / 100) for shift in range(20)]
 
-    found = at_once([partial(draw, either, polygon=each) for each in squares])
+    result = at_once([partial(draw, either, polygon=each) for each in squares])
 
-    lost = [each for each in found if isinstance(each, Problem)]
+    lost = [each for each in result if isinstance(each, Problem)]
     assert len(lost) == 19
     assert {type(each) for each in lost} == {Invalid}
     assert {tuple(each.errors) for each in lost} == {("polygon",)}
 
 
-def test_neighbours_that_are_drawn_at_once_are_all_kept(either: Database) -> None:
-    found = at_once([partial(drawn, either, column) for column in range(20)])
+def test_adjacent_areas_can_be_created_concurrently(either: Database) -> None:
+    result = at_once([partial(drawn, either, column) for column in range(20)])
 
-    assert len(set(found)) == 20
+    assert len(set(result)) == 20
 
 
-def test_whoever_draws_across_an_area_waits_until_that_is_kept(postgresql: Database) -> None:
+def test_overlap_check_waits_for_uncommitted_area(postgresql: Database) -> None:
     first = area_request()
 
     def draw_first(session: Any) -> None:
@@ -212,7 +215,7 @@ def test_whoever_draws_across_an_area_waits_until_that_is_kept(postgresql: Datab
     assert isinstance(later.exception(), Invalid)
 
 
-def test_who_asks_while_the_area_is_being_returned_gets_it(
+def test_area_can_be_assigned_while_expiry_job_runs(
     postgresql: Database, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     area_id = drawn(postgresql)
@@ -226,11 +229,11 @@ def test_who_asks_while_the_area_is_being_returned_gets_it(
     )
 
     assert later.result()[1]
-    (told,) = [data["assignment_id"] for _, data in published(postgresql, "area_released")]
-    assert told == str(first.id)
+    (released,) = [data["assignment_id"] for _, data in published(postgresql, "area_released")]
+    assert released == str(first.id)
 
 
-def test_the_timer_passes_by_what_the_next_one_is_returning(
+def test_expiry_job_skips_assignment_locked_by_request(
     postgresql: Database, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     area_id, other = drawn(postgresql), drawn(postgresql, 1)
@@ -250,7 +253,7 @@ def test_the_timer_passes_by_what_the_next_one_is_returning(
     assert len(published(postgresql, "area_released")) == 2
 
 
-def test_of_two_replicas_each_returns_what_the_other_does_not(postgresql: Database) -> None:
+def test_two_replicas_never_expire_the_same_assignment(postgresql: Database) -> None:
     for column in range(2):
         assign(postgresql, drawn(postgresql, column), **soon())
     over = clock.now() + 4 * HOUR
@@ -260,11 +263,11 @@ def test_of_two_replicas_each_returns_what_the_other_does_not(postgresql: Databa
         with postgresql.transaction() as other:
             assert expire_assignments(other, over, 100) == 1
 
-    told = [data["assignment_id"] for _, data in published(postgresql, "area_released")]
-    assert len(set(told)) == len(told) == 2
+    released = [data["assignment_id"] for _, data in published(postgresql, "area_released")]
+    assert len(set(released)) == len(released) == 2
 
 
-def test_who_asks_while_the_next_round_begins_is_in_that_round(postgresql: Database) -> None:
+def test_assignment_racing_with_round_change_gets_new_round(postgresql: Database) -> None:
     area_id = drawn(postgresql)
 
     def begin(session: Any) -> None:
@@ -277,7 +280,7 @@ def test_who_asks_while_the_next_round_begins_is_in_that_round(postgresql: Datab
     assert assignment.round == 2
 
 
-def test_of_two_who_give_an_area_back_one_does(postgresql: Database) -> None:
+def test_concurrent_releases_publish_one_event(postgresql: Database) -> None:
     area_id = drawn(postgresql)
     assign(postgresql, area_id, **soon())
     request = ReleaseRequest(assignment_id=None, reason=None)
@@ -292,11 +295,11 @@ def test_of_two_who_give_an_area_back_one_does(postgresql: Database) -> None:
     assert len(published(postgresql, "area_released")) == 1
 
 
-def test_an_id_is_of_one_area_even_if_two_are_asked_for_at_once(postgresql: Database) -> None:
+def test_concurrent_requests_cannot_reuse_id_for_different_areas(postgresql: Database) -> None:
     request = {**soon(), "id": uuid4()}
     ids = [drawn(postgresql, column) for column in range(2)]
 
-    found = at_once([partial(assign, postgresql, area_id, **request) for area_id in ids])
+    result = at_once([partial(assign, postgresql, area_id, **request) for area_id in ids])
 
-    assert sorted(isinstance(each, Conflict) for each in found) == [False, True]
+    assert sorted(isinstance(each, Conflict) for each in result) == [False, True]
     assert len(published(postgresql, "area_assigned")) == 1

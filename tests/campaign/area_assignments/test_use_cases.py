@@ -1,4 +1,4 @@
-"""Who has an area: one at a time, until it is released or its time is over."""
+"""Tests for assigning and releasing areas. An area has one assignee at a time."""
 
 from collections.abc import Iterator
 from datetime import UTC, datetime, timedelta, timezone
@@ -40,7 +40,7 @@ OVER_BEFORE = "The assignment ends before it begins. Use a later instant."
 
 @pytest.fixture
 def database(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Iterator[Database]:
-    """A database of campaign; it is NOW."""
+    """A campaign database, with the clock frozen at NOW."""
     made_here = made(tmp_path)
     at(monkeypatch, NOW)
     yield made_here
@@ -49,27 +49,27 @@ def database(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Iterator[Databa
 
 @pytest.fixture
 def area_id(database: Database) -> UUID:
-    """An area that nobody has had."""
+    """The id of an area that has never been assigned."""
     return drawn(database)
 
 
 def had(database: Database, area_id: UUID, instant: datetime) -> UUID | None:
-    """The assignment in which the area was at an instant."""
+    """Return the id of the area's assignment at `instant`, or None."""
     with database.read_only() as session:
-        found = assignment_at(assignments_of_areas(session, [area_id]).get(area_id, []), instant)
-    return found.id if found else None
+        assignment = assignment_at(
+            assignments_of_areas(session, [area_id]).get(area_id, []), instant
+        )
+    return assignment.id if assignment else None
 
 
 def faults(database: Database, area_id: UUID, **changes: Any) -> dict[str, list[str]]:
-    """The fields that are wrong."""
+    """Expect the request to raise Invalid, and return its field errors."""
     with pytest.raises(Invalid) as raised:
         assign(database, area_id, **changes)
     return raised.value.errors
 
 
-def test_an_area_is_given_to_somebody_and_nobody_is_told_to_whom(
-    database: Database, area_id: UUID
-) -> None:
+def test_assigning_area_publishes_event_without_assignee(database: Database, area_id: UUID) -> None:
     assignment, new = assign(database, area_id, until=NOW + HOUR - MINUTE, mode="tally")
 
     assert new
@@ -86,7 +86,7 @@ def test_an_area_is_given_to_somebody_and_nobody_is_told_to_whom(
     assert published(database) == [("area_assigned", told)]
 
 
-def test_while_somebody_has_an_area_another_is_told_until_when_and_not_who(
+def test_assigned_area_conflict_shows_end_time_but_not_assignee(
     database: Database, area_id: UUID
 ) -> None:
     assign(database, area_id)
@@ -98,7 +98,7 @@ def test_while_somebody_has_an_area_another_is_told_until_when_and_not_who(
     assert names_published(database) == ["area_assigned", "area_expiring"]
 
 
-def test_an_assignment_sent_again_is_the_one_that_is_stored(
+def test_replayed_request_returns_stored_assignment(
     database: Database, area_id: UUID, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     request = asking()
@@ -115,7 +115,7 @@ def test_an_assignment_sent_again_is_the_one_that_is_stored(
     assert names_published(database) == ["area_assigned", "area_expiring"]
 
 
-def test_until_may_be_told_in_any_zone(database: Database, area_id: UUID) -> None:
+def test_until_accepts_any_time_zone(database: Database, area_id: UUID) -> None:
     request = asking(until=(NOW + 2 * HOUR).astimezone(timezone(timedelta(hours=9))))
     assign(database, area_id, **request)
 
@@ -136,14 +136,14 @@ def test_until_may_be_told_in_any_zone(database: Database, area_id: UUID) -> Non
         ),
     ],
 )
-def test_an_end_in_the_past_or_too_far_away_is_refused(
+def test_until_in_past_or_beyond_ninety_days_is_refused(
     database: Database, area_id: UUID, until: datetime, message: str
 ) -> None:
     assert faults(database, area_id, until=until) == {"until": [message]}
     assert find_holder(database, area_id) is None
 
 
-def test_an_area_is_had_for_ninety_days_at_the_most(database: Database, area_id: UUID) -> None:
+def test_assignment_can_last_ninety_days(database: Database, area_id: UUID) -> None:
     assert assign(database, area_id, until=NOW + 90 * DAY)[1]
 
 
@@ -156,7 +156,7 @@ def test_an_area_is_had_for_ninety_days_at_the_most(database: Database, area_id:
         (DAY + MINUTE, ["area_assigned"]),
     ],
 )
-def test_who_has_an_area_for_a_day_at_most_is_reminded_at_once(
+def test_short_assignment_gets_its_reminder_immediately(
     database: Database, area_id: UUID, span: timedelta, told: list[str]
 ) -> None:
     assignment, _ = assign(database, area_id, until=NOW + span)
@@ -165,7 +165,7 @@ def test_who_has_an_area_for_a_day_at_most_is_reminded_at_once(
     assert assignment.remind_at == (NOW + MINUTE if span > DAY else None)
 
 
-def test_an_area_is_free_at_the_very_instant_and_its_return_is_told_by_the_next(
+def test_area_can_be_reassigned_the_instant_it_expires(
     database: Database, area_id: UUID, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     first, _ = assign(database, area_id)
@@ -185,7 +185,7 @@ def test_an_area_is_free_at_the_very_instant_and_its_return_is_told_by_the_next(
     assert had(database, area_id, first.until) == second.id
 
 
-def test_an_area_is_given_back_early_once(
+def test_early_release_frees_area_and_is_idempotent(
     database: Database, area_id: UUID, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     assignment, _ = assign(database, area_id, until=NOW + 3 * DAY)
@@ -193,7 +193,7 @@ def test_an_area_is_given_back_early_once(
 
     released, new = release(database, area_id, reason="done")
     at(monkeypatch, NOW + 2 * HOUR)
-    again = [
+    replays = [
         release(database, area_id, reason="done", assignment_id=named)
         for named in (None, assignment.id)
     ]
@@ -201,7 +201,7 @@ def test_an_area_is_given_back_early_once(
     assert new
     assert (released.ended_at, released.end_reason) == (NOW + HOUR, "released")
     assert released.remind_at is None
-    assert [(each.ended_at, new) for each, new in again] == [(NOW + HOUR, False)] * 2
+    assert [(each.ended_at, new) for each, new in replays] == [(NOW + HOUR, False)] * 2
     ((_, told),) = published(database, "area_released")
     assert told == {
         "area_id": str(area_id),
@@ -216,9 +216,7 @@ def test_an_area_is_given_back_early_once(
     assert assign(database, area_id, assignee="volontär 8")[1]
 
 
-def test_a_release_sent_late_leaves_alone_who_has_the_area_since(
-    database: Database, area_id: UUID
-) -> None:
+def test_late_release_does_not_affect_newer_assignment(database: Database, area_id: UUID) -> None:
     first, _ = assign(database, area_id)
     release(database, area_id)
     second, _ = assign(database, area_id)
@@ -227,7 +225,7 @@ def test_a_release_sent_late_leaves_alone_who_has_the_area_since(
     assert holder(database, area_id).id == second.id
 
 
-def test_what_is_over_or_never_was_is_not_given_back(
+def test_expired_or_unknown_assignment_cannot_be_released(
     database: Database, area_id: UUID, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     elsewhere, _ = assign(database, drawn(database, 1))
@@ -244,7 +242,7 @@ def test_what_is_over_or_never_was_is_not_given_back(
     assert published(database, "area_released") == []
 
 
-def test_at_an_instant_who_had_the_area_is_known_in_every_zone(
+def test_assignment_at_works_in_any_time_zone(
     database: Database, area_id: UUID, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     first, _ = assign(database, area_id)
@@ -258,7 +256,7 @@ def test_at_an_instant_who_had_the_area_is_known_in_every_zone(
         assert had(database, area_id, (NOW + 2 * HOUR).astimezone(zone)) is None
 
 
-def test_where_two_clocks_overlap_the_later_assignment_is_meant(
+def test_later_assignment_wins_when_clock_skew_causes_overlap(
     database: Database, area_id: UUID, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     assign(database, area_id)
@@ -270,7 +268,7 @@ def test_where_two_clocks_overlap_the_later_assignment_is_meant(
     assert had(database, area_id, NOW + MINUTE / 2) == second.id
 
 
-def test_a_unit_that_was_closed_since_gives_nothing_away(database: Database, area_id: UUID) -> None:
+def test_area_of_closed_unit_cannot_be_assigned(database: Database, area_id: UUID) -> None:
     def move(session: Any) -> None:
         get_row(session, Area, area_id).unit = "1282"
 
@@ -279,7 +277,7 @@ def test_a_unit_that_was_closed_since_gives_nothing_away(database: Database, are
     assert set(faults(database, area_id)) == {"unit"}
 
 
-def test_of_who_is_erased_nothing_is_kept_and_what_they_had_is_free(
+def test_erasing_member_releases_areas_and_anonymises_assignments(
     database: Database, area_id: UUID
 ) -> None:
     first, _ = assign(database, area_id, assignee=str(MEMBER))
@@ -296,13 +294,11 @@ def test_of_who_is_erased_nothing_is_kept_and_what_they_had_is_free(
     assert names_published(database) == ["area_released"]
     with database.read_only() as session:
         for each in (first, second):
-            kept = session.get_one(AreaAssignment, each.id)
-            assert (kept.assignee, kept.end_reason) == ("forgotten", "released")
+            stored = session.get_one(AreaAssignment, each.id)
+            assert (stored.assignee, stored.end_reason) == ("forgotten", "released")
 
 
-def test_who_is_merged_into_another_has_what_the_other_has(
-    database: Database, area_id: UUID
-) -> None:
+def test_merge_moves_assignments_to_target_member(database: Database, area_id: UUID) -> None:
     assign(database, area_id, assignee=str(MEMBER))
 
     done(database, lambda session: reassign_areas(session, MEMBER, OTHER))
@@ -310,7 +306,7 @@ def test_who_is_merged_into_another_has_what_the_other_has(
     assert holder(database, area_id).assignee == str(OTHER)
 
 
-def test_work_of_the_past_week_is_entered_afterwards(database: Database, area_id: UUID) -> None:
+def test_assignment_can_be_backdated(database: Database, area_id: UUID) -> None:
     saturday = {"assigned_at": NOW - 2 * DAY, "until": NOW - 2 * DAY + 3 * HOUR}
     request = asking(**saturday)
 
@@ -325,7 +321,7 @@ def test_work_of_the_past_week_is_entered_afterwards(database: Database, area_id
         assign(database, area_id, **{**request, "assigned_at": NOW - DAY})
 
 
-def test_an_assignment_begins_within_a_week_and_after_the_one_before(
+def test_backdating_cannot_exceed_one_week_or_overlap_previous_assignment(
     database: Database, area_id: UUID
 ) -> None:
     for instant in (NOW - 7 * DAY - MINUTE, NOW + MINUTE):
@@ -339,7 +335,7 @@ def test_an_assignment_begins_within_a_week_and_after_the_one_before(
     assert assign(database, area_id, assigned_at=NOW - 6 * DAY)[1]
 
 
-def test_a_phone_whose_clock_is_ten_minutes_wrong_is_within_the_assignment(
+def test_assignment_lookup_tolerates_ten_minutes_of_clock_skew(
     database: Database, area_id: UUID
 ) -> None:
     first = assign(database, area_id, until=NOW + HOUR)[0].id

@@ -1,4 +1,4 @@
-"""What the tests of areas begin with: a few units and squares on their map; what they see after."""
+"""Sample units, square areas and helpers for the area tests."""
 
 import json
 from collections.abc import Callable
@@ -44,7 +44,7 @@ MINUTE = timedelta(minutes=1)
 HOUR = timedelta(hours=1)
 DAY = timedelta(days=1)
 SIDE = 0.01
-"""Of a square, in degrees: some kilometres."""
+"""The side of a sample square in degrees, roughly one kilometre."""
 
 UNITS = (
     {"code": "SE", "kind": "party", "parent": None},
@@ -56,22 +56,25 @@ UNITS = (
 
 
 def made(folder: Path) -> Database:
-    """A migrated database of campaign, in `folder`, that knows a few units."""
+    """Create a migrated campaign database in `folder`, with the sample units."""
     return _ready(f"sqlite:///{folder}/campaign.db")
 
 
 def made_on_server(server: PostgresServer, name: str) -> Database:
-    """The same on PostgreSQL."""
+    """Create a campaign database on PostgreSQL, with the sample units."""
     return _ready(copied(server, name, "campaign"))
 
 
 def at(monkeypatch: pytest.MonkeyPatch, instant: datetime) -> None:
-    """It is `instant` now."""
+    """Freeze the clock at `instant`."""
     monkeypatch.setattr(clock, "now", lambda: instant)
 
 
 def square(column: float = 0, row: float = 0, side: float = SIDE) -> Row:
-    """A square in Skåne; those of whole numbers touch, and don't cross."""
+    """Return a GeoJSON square on a grid in Skåne.
+
+    Squares at integer positions share borders but do not overlap.
+    """
     west, south = 13 + column * SIDE, 55.5 + row * SIDE
     east, north = 13 + (column + side / SIDE) * SIDE, 55.5 + (row + side / SIDE) * SIDE
     ring = [[west, south], [east, south], [east, north], [west, north], [west, south]]
@@ -79,7 +82,7 @@ def square(column: float = 0, row: float = 0, side: float = SIDE) -> Row:
 
 
 def drawing(**changes: Any) -> Row:
-    """The fields of a request to draw an area."""
+    """Return the fields of a request to create an area."""
     request: Row = {
         "id": uuid4(),
         "unit": "1280",
@@ -95,25 +98,25 @@ def drawing(**changes: Any) -> Row:
 
 
 def area_request(**changes: Any) -> AreaRequest:
-    """The same as a request."""
+    """Build an AreaRequest from the sample fields."""
     fields = drawing(**changes)
     polygon = fields["polygon"] and GeoPolygon(**fields["polygon"])
     return AreaRequest(**{**fields, "polygon": polygon})
 
 
 def draw(database: Database, **changes: Any) -> tuple[Area, bool]:
-    """Draw an area as the service does."""
+    """Create an area in its own transaction. Return the area and whether it is new."""
     with database.transaction() as session:
         return create_area(session, units.load_tree(session), area_request(**changes))
 
 
 def drawn(database: Database, column: int = 0, **changes: Any) -> UUID:
-    """A new area."""
+    """Create a square area in the given grid column and return its id."""
     return draw(database, polygon=square(column), **changes)[0].id
 
 
 def asking(**changes: Any) -> Row:
-    """The fields of a request for an area for three hours."""
+    """Return the fields of a request for a three-hour assignment."""
     request: Row = {
         "id": uuid4(),
         "assignee": "volontär 7",
@@ -125,7 +128,7 @@ def asking(**changes: Any) -> Row:
 
 
 def assign(database: Database, area_id: UUID, **changes: Any) -> tuple[AreaAssignment, bool]:
-    """Ask for an area as the service does."""
+    """Assign an area in its own transaction, as the route does."""
     with database.transaction() as session:
         area = get_row(session, Area, area_id, lock=True)
         return assign_area(
@@ -134,7 +137,7 @@ def assign(database: Database, area_id: UUID, **changes: Any) -> tuple[AreaAssig
 
 
 def release(database: Database, area_id: UUID, **changes: Any) -> tuple[AreaAssignment, bool]:
-    """Give an area back as the service does."""
+    """Release an area in its own transaction, as the route does."""
     request = replace(ReleaseRequest(assignment_id=None, reason=None), **changes)
     with database.transaction() as session:
         area = get_row(session, Area, area_id, lock=True)
@@ -142,9 +145,9 @@ def release(database: Database, area_id: UUID, **changes: Any) -> tuple[AreaAssi
 
 
 def hand_out(database: Database, **changes: Any) -> tuple[AreaAssignment, bool]:
-    """Ask for any area as the service does: of a unit, unless it is of an activity."""
-    about = {"unit": None if "activity_id" in changes else "1280", "activity_id": None}
-    request = HandOutRequest(**asking(**{**about, **changes}))
+    """Hand out the next free area of the unit, or of the activity if one is given."""
+    defaults = {"unit": None if "activity_id" in changes else "1280", "activity_id": None}
+    request = HandOutRequest(**asking(**{**defaults, **changes}))
     with database.transaction() as session:
         tree = units.load_tree(session)
         if request.unit is not None:
@@ -154,38 +157,38 @@ def hand_out(database: Database, **changes: Any) -> tuple[AreaAssignment, bool]:
 
 
 def done(database: Database, work: Callable[[Session], Any]) -> Any:
-    """What some work answers, in a transaction of its own."""
+    """Run `work` in its own transaction and return its result."""
     with database.transaction() as session:
         return work(session)
 
 
 def find_holder(database: Database, area_id: UUID) -> AreaAssignment | None:
-    """Who has the area, if anybody has."""
+    """Return the area's active assignment, or None."""
     with database.read_only() as session:
         return current_assignment(session, area_id)
 
 
 def holder(database: Database, area_id: UUID) -> AreaAssignment:
-    """Who has the area, which is assigned."""
+    """Return the area's active assignment, asserting that it has one."""
     assignment = find_holder(database, area_id)
     assert assignment is not None
     return assignment
 
 
 def published(database: Database, *names: str) -> list[tuple[str, Row]]:
-    """The facts that wait for their position, those of some names or all: names and data."""
+    """Return the name and data of each outbox event, optionally filtered by `names`."""
     with database.read_only() as session:
         rows = session.scalars(select(OutboxRow).order_by(OutboxRow.id)).all()
-    found = [(row.name, json.loads(row.body)["data"]) for row in rows]
-    return [(name, data) for name, data in found if not names or name in names]
+    events = [(row.name, json.loads(row.body)["data"]) for row in rows]
+    return [(name, data) for name, data in events if not names or name in names]
 
 
 def names_published(database: Database, *, forget: bool = False) -> list[str]:
-    """The names of those facts; told once, if they are to be forgotten."""
-    found = [name for name, _ in published(database)]
+    """Return the names of the outbox events. With `forget`, also empty the outbox."""
+    events = [name for name, _ in published(database)]
     if forget:
         done(database, lambda session: session.execute(delete(OutboxRow)))
-    return found
+    return events
 
 
 def _ready(url: str) -> Database:

@@ -1,4 +1,4 @@
-"""An area can be a list of entrances, whose doors are its households."""
+"""Tests for areas defined by entrances, where each door is a household."""
 
 from collections.abc import Iterator
 from dataclasses import asdict, replace
@@ -35,7 +35,7 @@ TWO = [Entrance(label="12 A", floors=2, doors=1), Entrance(label="12 B", floors=
 
 @pytest.fixture
 def database(tmp_path: Path) -> Iterator[Database]:
-    """A database of campaign."""
+    """A campaign database with a few sample units."""
     made_here = made(tmp_path)
     yield made_here
     made_here.close()
@@ -53,20 +53,20 @@ def faults(database: Database, **changes: Any) -> set[str]:
     return set(refused.value.errors)
 
 
-def test_each_door_of_an_entrance_is_a_household(database: Database) -> None:
+def test_each_entrance_door_becomes_a_household(database: Database) -> None:
     request = drawing(polygon=None, households=None, entrances=TWO)
 
     area, new = draw(database, **request)
-    again = draw(database, **request)
+    replay = draw(database, **request)
 
-    assert (new, again[1], area.households) == (True, False, 5)
+    assert (new, replay[1], area.households) == (True, False, 5)
     assert next_doors(database, area.id) == ["1.1.1", "1.2.1", "2.1.1", "2.1.2", "2.1.3"]
 
 
-def test_a_volunteer_gets_all_doors_of_a_large_area(
+def test_volunteer_gets_all_doors_of_large_area(
     database: Database, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    """The phone shows doors that are not in the list as done."""
+    """The phone app would show any door missing from the list as already visited."""
     at(monkeypatch, NOW)
     tower = Entrance(label="Tornet", floors=25, doors=40)
     area_id = draw(database, polygon=None, households=None, entrances=[tower])[0].id
@@ -84,7 +84,7 @@ def test_held_areas_are_all_listed(database: Database, monkeypatch: pytest.Monke
         assert len(list_held_areas(session, units.load_tree(session), "1280", "volontär 7")) == 21
 
 
-def test_entrances_change_until_somebody_has_been_at_the_doors(
+def test_doors_cannot_change_once_area_is_assigned_or_visited(
     database: Database, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     at(monkeypatch, NOW)
@@ -112,10 +112,13 @@ def test_entrances_change_until_somebody_has_been_at_the_doors(
     assert next_doors(database, area_id) == ["1.1.1"]
 
 
-def test_a_late_visit_to_a_door_that_was_removed_is_refused_because_of_its_area(
+def test_late_visit_to_removed_door_fails_on_area_id(
     database: Database, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    """So the phone reports the conversation without the area. Otherwise it would be lost."""
+    """An `area_id` error makes the phone resend the conversation without the area.
+
+    With any other error, the conversation would be lost.
+    """
     at(monkeypatch, NOW)
     area_id = draw(database, polygon=None, households=None, entrances=TWO)[0].id
     assign(database, area_id)
@@ -129,13 +132,13 @@ def test_a_late_visit_to_a_door_that_was_removed_is_refused_because_of_its_area(
     assert sample_visits.logged(database, late) == [{"area_id"}]
 
 
-def test_areas_without_a_polygon_are_in_nobodys_way(database: Database) -> None:
+def test_areas_without_polygon_never_overlap(database: Database) -> None:
     for _ in range(2):
         assert draw(database, polygon=None, entrances=TWO)[1]
     assert draw(database)[1]
 
 
-def test_an_area_has_doors_and_no_more_than_one_can_knock_on(database: Database) -> None:
+def test_invalid_household_and_entrance_combinations_are_refused(database: Database) -> None:
     assert faults(database, households=4, entrances=TWO) == {"households"}
     tower = Entrance(label="Tornet", floors=50, doors=10)
     assert faults(database, households=None, entrances=[tower] * 3) == {"entrances"}

@@ -1,4 +1,4 @@
-"""What is a polygon in Sweden, what is none, and where two of them cross."""
+"""Tests for polygon validation and overlap detection."""
 
 import math
 from typing import Any
@@ -15,25 +15,25 @@ BOW = [[13.0, 55.5], [13.1, 55.6], [13.1, 55.5], [13.0, 55.6], [13.0, 55.5]]
 
 
 def hole(west: float, south: float) -> list[list[float]]:
-    """A small ring with its corner there."""
+    """Return a small square ring with its south-west corner at the given point."""
     steps = ((0, 0), (0.01, 0), (0.01, 0.01), (0, 0.01), (0, 0))
     return [[west + x, south + y] for x, y in steps]
 
 
 def circle(points: int) -> list[list[float]]:
-    """A closed ring of so many points."""
-    turns = [2 * math.pi * number / (points - 1) for number in range(points - 1)]
-    ring = [[15 + 0.1 * math.cos(turn), 60 + 0.1 * math.sin(turn)] for turn in turns]
+    """Return a closed circular ring with the given number of points."""
+    angles = [2 * math.pi * number / (points - 1) for number in range(points - 1)]
+    ring = [[15 + 0.1 * math.cos(angle), 60 + 0.1 * math.sin(angle)] for angle in angles]
     return [*ring, ring[0]]
 
 
 def moved(at: int, point: object) -> list[list[object]]:
-    """The outer ring with another point."""
+    """Return the outer ring with the point at index `at` replaced."""
     return [[*OUTER[:at], point, *OUTER[at + 1 :]]]
 
 
 def refused(rings: list[list[object]]) -> str:
-    """What is said of such rings."""
+    """Expect `read_polygon` to reject the rings, and return the error message."""
     with pytest.raises(Invalid) as raised:
         read_polygon(rings)
     ((field, (message,)),) = raised.value.errors.items()
@@ -74,13 +74,11 @@ def refused(rings: list[list[object]]) -> str:
         (square(side=0.00001)["coordinates"], "Is smaller than a square metre."),
     ],
 )
-def test_what_is_no_polygon_in_sweden_is_refused_by_name_and_place(
-    rings: Any, message: str
-) -> None:
+def test_invalid_polygon_is_refused_with_specific_message(rings: Any, message: str) -> None:
     assert message in refused(rings)
 
 
-def test_too_many_points_are_refused_before_any_is_looked_at() -> None:
+def test_point_limit_is_checked_before_points_are_validated() -> None:
     assert refused([["no point"] * 100_000]) == "Has 100000 points. Send 1 to 500."
 
 
@@ -95,18 +93,18 @@ def test_too_many_points_are_refused_before_any_is_looked_at() -> None:
         [[[20.2, 67.8], [20.3, 67.8], [20.3, 67.9], [20.2, 67.8]]],
     ],
 )
-def test_a_polygon_in_sweden_is_read(rings: Any) -> None:
+def test_valid_polygon_in_sweden_is_accepted(rings: Any) -> None:
     assert read_polygon(rings).is_valid
 
 
-def test_square_metres_are_those_of_the_ground() -> None:
+def test_square_metres_matches_real_ground_area() -> None:
     # A hundredth of a degree at 55.5 degrees north is 1,113 m by 631 m.
-    found = read_polygon(square()["coordinates"])
-    assert square_metres(found) == pytest.approx(1113.2 * 630.4, rel=0.001)
+    polygon = read_polygon(square()["coordinates"])
+    assert square_metres(polygon) == pytest.approx(1113.2 * 630.4, rel=0.001)
 
 
 def shape(column: float, row: float = 0.0) -> Polygon:
-    """A square."""
+    """Return the square polygon at this grid position."""
     return read_polygon(square(column, row)["coordinates"])
 
 
@@ -114,18 +112,18 @@ def shape(column: float, row: float = 0.0) -> Polygon:
     ("column", "row"),
     [(1, 0), (1, 1), (0, 1), (5, 5), (1 - 1e-7, 0), (1 - 1e-3, 0)],
 )
-def test_neighbours_do_not_cross_not_even_by_a_hair(column: float, row: float) -> None:
+def test_touching_or_barely_overlapping_polygons_have_no_overlap(column: float, row: float) -> None:
     assert find_overlap(shape(0), shape(column, row)) is None
 
 
-def test_where_two_cross_is_told() -> None:
+def test_find_overlap_returns_point_inside_overlap() -> None:
     assert find_overlap(shape(0), shape(0.5)) == "13.00750, 55.50500"
     assert find_overlap(shape(0), shape(0)) == "13.00500, 55.50500"
     assert find_overlap(shape(0), shape(1 - 2e-3)) is not None
 
 
-def test_a_corner_that_snapped_to_a_long_border_crosses_nothing() -> None:
-    # Half-way along five kilometres, a straight line on the map is 25 cm off the border.
+def test_corner_snapped_to_long_border_is_not_an_overlap() -> None:
+    # At the midpoint of a 5 km border, a straight line on the map is 25 cm off the border.
     start, end, corner = (13.0, 55.6), (13.05622, 55.63176), (13.02811, 55.6158832)
     one = Polygon([start, end, (13.0, 55.65)])
     other = Polygon([start, corner, end, (13.05, 55.6)])

@@ -1,4 +1,4 @@
-"""How far areas are: shares of their households, and the sums of a unit."""
+"""Tests for door-knocking progress per area and per unit."""
 
 from collections.abc import Iterator
 from pathlib import Path
@@ -28,19 +28,19 @@ from tests.campaign.visits.sample_visits import (
 
 @pytest.fixture
 def database(tmp_path: Path) -> Iterator[Database]:
-    """A database of campaign that knows a few units."""
+    """Yield a campaign database with the sample units."""
     database = made(tmp_path)
     yield database
     database.close()
 
 
 def sums(database: Database, unit: str) -> UnitProgressResponse:
-    """The progress of a unit."""
+    """Return the combined progress of the unit's areas."""
     with database.read_only() as session:
         return unit_progress(session, units.load_tree(session), unit)
 
 
-def test_a_round_has_its_share_of_the_households(database: Database) -> None:
+def test_each_round_reports_share_of_households_visited(database: Database) -> None:
     with database.transaction() as session:
         area_id = area(session, 3, current=2)
         assign(session, area_id)
@@ -49,27 +49,27 @@ def test_a_round_has_its_share_of_the_households(database: Database) -> None:
     logged(database, visit(area_id, "a", "declined", 25))
 
     with database.read_only() as session:
-        found = area_progress(session, get_area_summary(session, area_id))
+        progress = area_progress(session, get_area_summary(session, area_id))
 
     first = RoundResponse(round=1, doors=2, reached=1, conversations=1, share=0.6667)
     second = RoundResponse(round=2, doors=1, reached=1, conversations=0, share=0.3333)
-    assert found == AreaProgressResponse(
+    assert progress == AreaProgressResponse(
         area_id=area_id, unit="1280", households=3, round=2, rounds=[first, second]
     )
 
 
-def test_no_more_than_all_are_done_of_an_area_that_has_grown_smaller(database: Database) -> None:
+def test_share_never_exceeds_one_after_area_shrinks(database: Database) -> None:
     area_id = assigned(database, 2)
     logged(database, *(visit(area_id, name, "declined") for name in "ab"))
 
     with database.read_only() as session:
-        ground = get_area_summary(session, area_id)
+        summary = get_area_summary(session, area_id)
         for number, share in ((1, 1.0), (0, 0.0)):
-            smaller = AreaSummary(ground.id, ground.unit, number, ground.round)
+            smaller = AreaSummary(summary.id, summary.unit, number, summary.round)
             assert area_progress(session, smaller).rounds[0].share == share
 
 
-def test_a_unit_has_the_sums_of_all_areas_below_it(database: Database) -> None:
+def test_unit_progress_sums_all_areas_in_subtree(database: Database) -> None:
     with database.transaction() as session:
         areas = [area(session, 4, unit) for unit in ("1280", "1280", "1281", "0180")]
         for each in areas:

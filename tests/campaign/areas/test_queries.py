@@ -1,4 +1,4 @@
-"""Areas are listed beside who has them, in pages, those of a unit and all below it."""
+"""Tests for listing areas: unit filters, pagination and current assignments."""
 
 from collections.abc import Iterator
 from dataclasses import replace
@@ -18,7 +18,7 @@ from tests.campaign.areas.sample_areas import HOUR, NOW, assign, at, drawn, made
 
 @pytest.fixture
 def database(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Iterator[Database]:
-    """A database of campaign; it is NOW."""
+    """A campaign database, with the clock frozen at NOW."""
     made_here = made(tmp_path)
     at(monkeypatch, NOW)
     yield made_here
@@ -26,14 +26,14 @@ def database(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Iterator[Databa
 
 
 def listed(database: Database, **changes: Any) -> tuple[list[UUID], str | None]:
-    """The ids of a page, and its cursor."""
+    """Return the area ids on one page, and the next cursor."""
     query = replace(AreasQuery(unit="SE", free=None, limit=100, cursor=None), **changes)
     with database.read_only() as session:
-        found = list_areas(session, units.load_tree(session), query)
-    return [each.id for each in found.items], found.next
+        result = list_areas(session, units.load_tree(session), query)
+    return [each.id for each in result.items], result.next
 
 
-def test_areas_are_listed_by_unit_the_oldest_first(
+def test_areas_are_filtered_by_unit_and_sorted_oldest_first(
     database: Database, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     ids = []
@@ -47,16 +47,16 @@ def test_areas_are_listed_by_unit_the_oldest_first(
     assert listed(database, unit="1282") == ([], None)
 
 
-def test_areas_are_listed_page_by_page(database: Database) -> None:
+def test_area_list_is_paginated(database: Database) -> None:
     ids = sorted(drawn(database, column) for column in range(5))
-    found, cursor = [], None
+    result, cursor = [], None
     for _ in range(3):
-        some, cursor = listed(database, limit=2, cursor=cursor)
-        found += some
-    assert (found, cursor) == (ids, None)
+        page_ids, cursor = listed(database, limit=2, cursor=cursor)
+        result += page_ids
+    assert (result, cursor) == (ids, None)
 
 
-def test_the_free_ones_are_told_from_those_that_somebody_has(
+def test_free_filter_separates_free_and_assigned_areas(
     database: Database, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     free, held = drawn(database, 0), drawn(database, 1)
@@ -69,19 +69,21 @@ def test_the_free_ones_are_told_from_those_that_somebody_has(
     assert listed(database, free=False)[0] == []
 
 
-def test_beside_an_area_stands_who_has_it_now_whatever_its_number(database: Database) -> None:
+def test_areas_and_their_assignments_load_in_two_queries(database: Database) -> None:
     for column in range(6):
         area_id = drawn(database, column)
         if column % 2:
             assign(database, area_id, assignee=f"volontär {column}")
-    asked: list[str] = []
-    event.listen(database.engine, "before_cursor_execute", lambda *given: asked.append(given[2]))
+    statements: list[str] = []
+    event.listen(
+        database.engine, "before_cursor_execute", lambda *given: statements.append(given[2])
+    )
     with database.read_only() as session:
         tree = units.load_tree(session)
-        asked.clear()
+        statements.clear()
         query = AreasQuery(unit="1280", free=None, limit=100, cursor=None)
-        found = list_areas(session, tree, query).items
+        result = list_areas(session, tree, query).items
 
-    holders = [each.assignment.assignee for each in found if each.assignment]
+    holders = [each.assignment.assignee for each in result if each.assignment]
     assert sorted(holders) == ["volontär 1", "volontär 3", "volontär 5"]
-    assert len(asked) == 2
+    assert len(statements) == 2

@@ -1,4 +1,4 @@
-"""Rounds begin one after the other, while nobody has the area."""
+"""Tests that rounds begin in sequence, and only while the area is unassigned."""
 
 from collections.abc import Iterator
 from pathlib import Path
@@ -16,7 +16,7 @@ from tests.campaign.areas.sample_areas import NOW, assign, at, drawn, made, rele
 
 @pytest.fixture
 def database(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Iterator[Database]:
-    """A database of campaign; it is NOW."""
+    """A campaign database, with the clock frozen at NOW."""
     made_here = made(tmp_path)
     at(monkeypatch, NOW)
     yield made_here
@@ -24,32 +24,32 @@ def database(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Iterator[Databa
 
 
 def begin(database: Database, area_id: UUID, number: int) -> int:
-    """Begin a round; the one that the area is in then."""
+    """Begin round `number` and return the area's resulting round."""
     with database.transaction() as session:
         area = get_row(session, Area, area_id, lock=True)
         begin_round(session, area, number)
         return area.round
 
 
-def test_an_election_day_has_three_rounds_each_with_its_assignments(database: Database) -> None:
+def test_assignment_belongs_to_current_round_of_area(database: Database) -> None:
     area_id = drawn(database)
-    found = []
+    rounds = []
     for number in (1, 2, 3):
         if number > 1:
             assert [begin(database, area_id, number) for _ in range(2)] == [number] * 2
-        found.append(assign(database, area_id)[0].round)
+        rounds.append(assign(database, area_id)[0].round)
         release(database, area_id)
-    assert found == [1, 2, 3]
+    assert rounds == [1, 2, 3]
 
 
 @pytest.mark.parametrize("number", [3, 4, 100])
-def test_no_round_is_left_out(database: Database, number: int) -> None:
+def test_round_cannot_be_skipped(database: Database, number: int) -> None:
     area_id = drawn(database)
     with pytest.raises(Conflict, match="The next round is 2"):
         begin(database, area_id, number)
 
 
-def test_no_round_begins_anew(database: Database) -> None:
+def test_earlier_round_cannot_be_restarted(database: Database) -> None:
     area_id = drawn(database)
     begin(database, area_id, 2)
     begin(database, area_id, 3)
@@ -57,7 +57,7 @@ def test_no_round_begins_anew(database: Database) -> None:
         begin(database, area_id, 2)
 
 
-def test_no_round_begins_while_somebody_has_the_area(
+def test_round_cannot_begin_while_area_is_assigned(
     database: Database, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     area_id = drawn(database)

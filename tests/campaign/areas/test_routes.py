@@ -1,4 +1,4 @@
-"""What callers are answered about areas, over HTTP."""
+"""HTTP tests for the area routes."""
 
 import json
 from collections.abc import Iterator
@@ -27,20 +27,20 @@ READ_AND_WRITE = "campaign:read campaign:write"
 
 @pytest.fixture(scope="module")
 def campaign(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Running]:
-    """Campaign in a process of its own, beside membership, so that campaign knows the units."""
+    """Runs the campaign service together with membership, which supplies the units."""
     running = fork_server.start(["membership", "campaign"], tmp_path_factory.mktemp("areas"))
     yield running
     running.close()
 
 
 def post(campaign: Running, path: str, body: Any, **kwargs: Any) -> tuple[int, Row]:
-    """The status and the answer."""
+    """Send the request and return the status code and JSON body."""
     response = campaign.call("POST", "campaign", path, body, **kwargs)
     return response.status_code, response.json()
 
 
 def get(campaign: Running, path: str, **kwargs: Any) -> Row:
-    """The answer to a good question."""
+    """Send a GET request, assert status 200, and return the JSON body."""
     response = campaign.call("GET", "campaign", path, **kwargs)
     assert response.status_code == 200, response.text
     answer: Row = response.json()
@@ -48,7 +48,7 @@ def get(campaign: Running, path: str, **kwargs: Any) -> Row:
 
 
 def drawing(**changes: Any) -> Row:
-    """A body to draw an area of its own."""
+    """Build the request body for a new area that overlaps no other."""
     body = {
         "id": str(uuid4()),
         "unit": "1280",
@@ -60,20 +60,20 @@ def drawing(**changes: Any) -> Row:
 
 
 def drawn(campaign: Running, **changes: Any) -> str:
-    """A new area's id."""
+    """Create an area and return its id."""
     status, area = post(campaign, "/areas", drawing(**changes))
     assert status == 201, area
     return str(area["id"])
 
 
 def asking(**changes: Any) -> Row:
-    """A body to have an area for two hours."""
+    """Build the request body for a two-hour assignment."""
     until = clock.now() + timedelta(hours=2)
     body = {"id": str(uuid4()), "assignee": "v-1", "until": clock.rfc3339(until), "mode": "visits"}
     return {**body, **changes}
 
 
-def test_an_area_is_drawn_assigned_released_and_begun_again(campaign: Running) -> None:
+def test_area_lifecycle_from_creation_to_second_round(campaign: Running) -> None:
     body, ask = drawing(unit="1261"), asking(assignee="v-7")
     path = f"/areas/{body['id']}"
     first, again = (post(campaign, "/areas", body) for _ in range(2))
@@ -86,22 +86,22 @@ def test_an_area_is_drawn_assigned_released_and_begun_again(campaign: Running) -
 
     assert (first[0], again) == (201, (200, first[1]))
     more: Row = {"exclusive": True, "campaign_id": None, "entrances": [], "mode": "tally"}
-    shown = {**body, **more, "round": 1, "created_at": first[1]["created_at"]}
-    assert first[1] == {**shown, "assignment": None}
+    expected = {**body, **more, "round": 1, "created_at": first[1]["created_at"]}
+    assert first[1] == {**expected, "assignment": None}
     assert [status for status, _ in assigned] == [201, 200]
     assignment = assigned[0][1]
     assert assigned[1][1] == assignment
     assert {name: assignment[name] for name in ask} == ask
-    assert held == {**shown, "assignment": assignment, "rounds": []}
+    assert held == {**expected, "assignment": assignment, "rounds": []}
     assert free == []
     assert early[0] == 409
     assert [status for status, _ in released] == [200, 200]
     assert released[0][1]["end_reason"] == "released"
-    assert begun == [(200, {**shown, "round": 2, "assignment": None})] * 2
+    assert begun == [(200, {**expected, "round": 2, "assignment": None})] * 2
     assert get(campaign, "/areas?unit=1261&free=true")["items"] == [begun[0][1]]
 
 
-def test_an_evening_takes_four_calls_an_area_and_one_for_each_phone(campaign: Running) -> None:
+def test_volunteer_gets_area_reports_visits_and_releases_it(campaign: Running) -> None:
     began = clock.today().isoformat()
     text = {"text": "Fråga vad som är viktigt.", "topics": ["skola", "vård"]}
     autumn = {"unit": "1262", "name": "Höst", "method": "door_knocking", "starts_on": began, **text}
@@ -144,7 +144,7 @@ def test_an_evening_takes_four_calls_an_area_and_one_for_each_phone(campaign: Ru
     assert elsewhere == []
 
 
-def test_an_area_is_mended(campaign: Running) -> None:
+def test_patch_updates_area_name_and_households(campaign: Running) -> None:
     body = drawing()
     _, area = post(campaign, "/areas", body)
     path = f"/areas/{body['id']}"
@@ -156,7 +156,7 @@ def test_an_area_is_mended(campaign: Running) -> None:
     assert campaign.call("PATCH", "campaign", path, {"unit": "1281"}).status_code == 422
 
 
-def test_of_two_hundred_requests_for_one_area_one_is_answered_201(campaign: Running) -> None:
+def test_only_one_concurrent_assignment_request_returns_201(campaign: Running) -> None:
     path, token = f"/areas/{drawn(campaign)}/assignments", campaign.token()
     url, headers = campaign.url("campaign") + path, {"Authorization": f"Bearer {token}"}
 
@@ -164,28 +164,28 @@ def test_of_two_hundred_requests_for_one_area_one_is_answered_201(campaign: Runn
         return requests.post(url, json=asking(assignee=f"v-{number}"), headers=headers, timeout=90)
 
     with ThreadPoolExecutor(CROWD) as pool:
-        answers = list(pool.map(ask, range(CROWD)))
+        responses = list(pool.map(ask, range(CROWD)))
 
-    (won,) = [answer.json() for answer in answers if answer.status_code == 201]
-    lost = [answer for answer in answers if answer.status_code == 409]
+    (won,) = [answer.json() for answer in responses if answer.status_code == 201]
+    lost = [answer for answer in responses if answer.status_code == 409]
     assert len(lost) == CROWD - 1
     assert {answer.json()["detail"] for answer in lost} == {
         f"The area is assigned until {won['until']}."
     }
 
 
-def test_areas_are_handed_out_at_the_door(campaign: Running) -> None:
+def test_hand_out_returns_409_once_all_areas_are_assigned(campaign: Running) -> None:
     ids = {drawn(campaign, unit="1262") for _ in range(2)}
-    answers = [
+    responses = [
         post(campaign, "/areas/hand-out", asking(unit="1262", assignee=f"v-{number}"))
         for number in range(3)
     ]
 
-    assert [status for status, _ in answers] == [201, 201, 409]
-    assert {answer["area_id"] for _, answer in answers[:2]} == ids
+    assert [status for status, _ in responses] == [201, 201, 409]
+    assert {answer["area_id"] for _, answer in responses[:2]} == ids
 
 
-def test_an_evening_hands_out_its_own_areas_to_its_own_part(campaign: Running) -> None:
+def test_activity_hand_out_is_limited_to_its_areas_and_unit(campaign: Running) -> None:
     area_id, _ = (drawn(campaign, unit="1264") for _ in range(2))
     evening = {
         "unit": "1264",
@@ -200,11 +200,11 @@ def test_an_evening_hands_out_its_own_areas_to_its_own_part(campaign: Running) -
     ask = asking(activity_id=activity["id"])
 
     foreign, _ = post(campaign, "/areas/hand-out", ask, token=campaign.token(unit="1280"))
-    status, given = post(campaign, "/areas/hand-out", ask, token=campaign.token(unit="1264"))
+    status, assignment = post(campaign, "/areas/hand-out", ask, token=campaign.token(unit="1264"))
     both = post(campaign, "/areas/hand-out", asking(activity_id=activity["id"], unit="1264"))
 
-    assert (foreign, status, given["area_id"]) == (403, 201, area_id)
-    assert (given["activity_id"], given["unit"]) == (activity["id"], "1264")
+    assert (foreign, status, assignment["area_id"]) == (403, 201, area_id)
+    assert (assignment["activity_id"], assignment["unit"]) == (activity["id"], "1264")
     assert (both[0], set(both[1]["errors"])) == (422, {"unit"})
     assert post(campaign, "/areas/hand-out", asking(activity_id=activity["id"]))[0] == 409
 
@@ -225,7 +225,7 @@ def test_an_evening_hands_out_its_own_areas_to_its_own_part(campaign: Running) -
     ],
     ids=range(10),
 )
-def test_what_is_no_polygon_is_refused_by_name(campaign: Running, polygon: Any) -> None:
+def test_invalid_polygon_returns_422_with_field_error(campaign: Running, polygon: Any) -> None:
     body = drawing(unit="1263", polygon=polygon)
     status, answer = post(campaign, "/areas", body)
 
@@ -244,14 +244,14 @@ def test_what_is_no_polygon_is_refused_by_name(campaign: Running, polygon: Any) 
         ("Polygon", "polygon"),
     ],
 )
-def test_what_is_not_geojson_is_refused_by_name(
+def test_malformed_geojson_returns_422_with_field_error(
     campaign: Running, polygon: Any, field: str
 ) -> None:
     status, answer = post(campaign, "/areas", drawing(polygon=polygon))
     assert (status, set(answer["errors"])) == (422, {field})
 
 
-def test_a_polygon_that_fills_more_than_a_body_is_refused_unread(campaign: Running) -> None:
+def test_polygon_exceeding_body_size_limit_returns_413(campaign: Running) -> None:
     ring = [[13.0, 55.5]] * (MAX_BODY // 10)
     body = json.dumps(drawing(polygon={"type": "Polygon", "coordinates": [ring]}))
     headers = {
@@ -279,7 +279,7 @@ def test_a_polygon_that_fills_more_than_a_body_is_refused_unread(campaign: Runni
         ("rounds", {"round": 101}, "round"),
     ],
 )
-def test_what_is_wrong_is_refused_by_name(
+def test_invalid_input_returns_422_with_field_error(
     campaign: Running, path: str, body: Row, field: str
 ) -> None:
     if path:
@@ -290,10 +290,10 @@ def test_what_is_wrong_is_refused_by_name(
     assert (status, set(answer["errors"])) == (422, {field})
 
 
-def test_areas_are_for_those_whose_part_of_the_organisation_they_are_in(campaign: Running) -> None:
+def test_unit_scoped_token_cannot_access_areas_of_other_units(campaign: Running) -> None:
     area_id = drawn(campaign)
     near, far = (campaign.token(READ_AND_WRITE, unit) for unit in ("skane", "1281"))
-    asked: tuple[tuple[str, str, Row | None], ...] = (
+    calls: tuple[tuple[str, str, Row | None], ...] = (
         ("GET", f"/areas/{area_id}", None),
         ("PATCH", f"/areas/{area_id}", {}),
         ("POST", f"/areas/{area_id}/assignments", asking()),
@@ -302,8 +302,10 @@ def test_areas_are_for_those_whose_part_of_the_organisation_they_are_in(campaign
         ("POST", "/areas/hand-out", asking(unit="1280")),
         ("POST", "/areas", drawing()),
     )
-    refused = {campaign.call(m, "campaign", path, body, far).status_code for m, path, body in asked}
-    taken = {campaign.call(m, "campaign", path, body, near).status_code for m, path, body in asked}
+    refused = {campaign.call(m, "campaign", path, body, far).status_code for m, path, body in calls}
+    accepted = {
+        campaign.call(m, "campaign", path, body, near).status_code for m, path, body in calls
+    }
 
     assert refused == {403}
-    assert taken <= {200, 201}
+    assert accepted <= {200, 201}

@@ -1,4 +1,4 @@
-"""Areas are drawn once, and exclusive ones of a unit do not cross."""
+"""Tests for creating and changing areas, including the overlap check."""
 
 from collections.abc import Iterator
 from pathlib import Path
@@ -34,20 +34,20 @@ from tests.campaign.campaigns import sample_campaigns
 
 @pytest.fixture
 def database(tmp_path: Path) -> Iterator[Database]:
-    """A database of campaign."""
+    """A campaign database with a few sample units."""
     made_here = made(tmp_path)
     yield made_here
     made_here.close()
 
 
 def faults(database: Database, **changes: Any) -> dict[str, list[str]]:
-    """The fields that are wrong."""
+    """Expect the request to raise Invalid, and return its field errors."""
     with pytest.raises(Invalid) as raised:
         draw(database, **changes)
     return raised.value.errors
 
 
-def test_an_area_is_kept_as_it_was_drawn(
+def test_created_area_stores_all_request_fields(
     database: Database, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     at(monkeypatch, NOW)
@@ -63,13 +63,13 @@ def test_an_area_is_kept_as_it_was_drawn(
         assert (stored.west, stored.south) == (13.0, 55.5)
 
 
-def test_an_area_sent_again_is_the_one_that_is_stored(database: Database) -> None:
+def test_replayed_request_returns_stored_area(database: Database) -> None:
     request = drawing()
     first, _ = draw(database, **request)
 
-    again, new = draw(database, **request)
+    replayed, new = draw(database, **request)
 
-    assert (again.id, new) == (first.id, False)
+    assert (replayed.id, new) == (first.id, False)
     for changes in ({"name": "Annat"}, {"polygon": square(7)}, {"exclusive": False}):
         with pytest.raises(Conflict):
             draw(database, **{**request, **changes})
@@ -80,7 +80,7 @@ def change(session: Session, area_id: UUID, request: AreaChange) -> None:
     change_area(session, units.load_tree(session), area, request)
 
 
-def test_an_area_is_for_a_campaign_that_goes_on_where_it_is(
+def test_area_campaign_must_be_ongoing_and_include_its_unit(
     database: Database, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     at(monkeypatch, NOW)
@@ -104,7 +104,7 @@ def test_an_area_is_for_a_campaign_that_goes_on_where_it_is(
     assert assign(database, area.id)[0].campaign_id is None
 
 
-def test_a_corrected_polygon_crosses_no_other_but_may_lie_where_it_was(database: Database) -> None:
+def test_changed_polygon_is_checked_only_against_other_areas(database: Database) -> None:
     area_id, neighbour = draw(database)[0].id, draw(database, polygon=square(1))[0].id
 
     def correct(column: float) -> None:
@@ -122,26 +122,26 @@ def test_a_corrected_polygon_crosses_no_other_but_may_lie_where_it_was(database:
     assert draw(database, polygon=square(0.5, side=0.005))[1]
 
 
-def test_an_area_sent_again_after_it_was_mended_stays_mended(database: Database) -> None:
+def test_replayed_create_does_not_undo_later_changes(database: Database) -> None:
     request = drawing()
     area_id = draw(database, **request)[0].id
     changes: Row = {"name": "Herrgården", "households": 7}
-    mended = AreaChange(**changes)
-    done(database, lambda session: change(session, area_id, mended))
+    update = AreaChange(**changes)
+    done(database, lambda session: change(session, area_id, update))
 
-    again, new = draw(database, **request)
+    replayed, new = draw(database, **request)
 
-    assert (again.name, again.households, new) == ("Herrgården", 7, False)
+    assert (replayed.name, replayed.households, new) == ("Herrgården", 7, False)
     with pytest.raises(Conflict):
         draw(database, **{**request, **changes})
 
 
-def test_an_exclusive_area_crosses_no_other_of_its_unit(database: Database) -> None:
+def test_exclusive_areas_of_same_unit_cannot_overlap(database: Database) -> None:
     first, _ = draw(database)
 
-    crossing = faults(database, polygon=square(0.5))
+    errors = faults(database, polygon=square(0.5))
 
-    assert crossing == {
+    assert errors == {
         "polygon": [
             f"Overlaps the exclusive area {first.id} at 13.00750, 55.50500. Move the border there."
         ]
@@ -160,7 +160,7 @@ def test_an_exclusive_area_crosses_no_other_of_its_unit(database: Database) -> N
         {"exclusive": False},
     ],
 )
-def test_a_neighbour_and_what_is_of_others_may_be_drawn(
+def test_overlap_check_ignores_neighbours_other_units_and_nonexclusive_areas(
     database: Database, changes: dict[str, Any]
 ) -> None:
     draw(database)
@@ -168,13 +168,13 @@ def test_a_neighbour_and_what_is_of_others_may_be_drawn(
     assert draw(database, **changes)[1]
 
 
-def test_what_is_not_exclusive_is_in_nobodys_way(database: Database) -> None:
+def test_exclusive_area_may_overlap_non_exclusive_area(database: Database) -> None:
     draw(database, exclusive=False)
 
     assert draw(database)[1]
 
 
-def test_a_polygon_inside_the_hole_of_another_is_not_in_its_way(database: Database) -> None:
+def test_area_may_lie_inside_hole_of_another_area(database: Database) -> None:
     outer, inner = square(0)["coordinates"][0], square(0.4, 0.4, side=0.002)
     ring = {"type": "Polygon", "coordinates": [outer, inner["coordinates"][0]]}
     draw(database, polygon=ring)
@@ -183,23 +183,23 @@ def test_a_polygon_inside_the_hole_of_another_is_not_in_its_way(database: Databa
 
 
 @pytest.mark.parametrize("unit", ["nowhere", "1282"])
-def test_a_unit_that_is_closed_or_unknown_has_no_areas(database: Database, unit: str) -> None:
+def test_area_for_closed_or_unknown_unit_is_refused(database: Database, unit: str) -> None:
     assert set(faults(database, unit=unit)) == {"unit"}
 
 
-def test_what_is_refused_leaves_nothing_behind(database: Database) -> None:
+def test_id_of_refused_request_can_be_reused(database: Database) -> None:
     wrong = drawing(polygon={"type": "Polygon", "coordinates": [[[13, 55.5], [13.1, 55.5]]]})
     assert set(faults(database, **wrong)) == {"polygon"}
 
     assert draw(database, id=wrong["id"])[1]
 
 
-def test_there_is_no_area_with_an_id_of_nothing(database: Database) -> None:
+def test_unknown_area_id_raises_not_found(database: Database) -> None:
     with pytest.raises(NotFound), database.read_only() as session:
         get_row(session, Area, uuid4())
 
 
-def test_doors_are_reported_only_where_there_are_entrances(database: Database) -> None:
+def test_visits_mode_requires_entrances(database: Database) -> None:
     area, _ = draw(database)
     with database.transaction() as session, pytest.raises(Invalid) as refused:
         change(session, area.id, AreaChange(mode="visits"))

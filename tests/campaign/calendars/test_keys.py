@@ -1,4 +1,4 @@
-"""Keys to calendars."""
+"""Tests for the access keys of calendar feeds."""
 
 from collections.abc import Iterator
 from pathlib import Path
@@ -15,19 +15,19 @@ from tests.campaign.wheel.sample_wheel import opened, tree
 
 @pytest.fixture
 def session(tmp_path: Path) -> Iterator[Session]:
-    """One transaction."""
+    """Yield a session on a database with the sample units."""
     with opened(tmp_path) as session:
         yield session
 
 
-def test_a_key_is_told_once_and_opens_one_calendar(session: Session) -> None:
+def test_key_is_returned_once_and_valid_for_one_calendar(session: Session) -> None:
     key_id = uuid4()
-    made, key = create_key(session, tree(session), "1280", key_id)
-    again, told = create_key(session, tree(session), "1280", key_id)
+    created, key = create_key(session, tree(session), "1280", key_id)
+    replayed, replayed_key = create_key(session, tree(session), "1280", key_id)
 
     assert key is not None
-    assert (again.id, told) == (made.id, None)
-    assert key.encode() not in made.digest
+    assert (replayed.id, replayed_key) == (created.id, None)
+    assert key.encode() not in created.digest
     check_key(session, key, "1280")
     for unit in ("1281", "1280-by", "skane", "SE", ""):
         with pytest.raises(Unauthorized):
@@ -38,23 +38,23 @@ def test_a_key_is_told_once_and_opens_one_calendar(session: Session) -> None:
         create_key(session, tree(session), "1281", key_id)
 
 
-def test_a_revoked_key_opens_nothing_and_another_goes_on(session: Session) -> None:
-    made, key = create_key(session, tree(session), "1280", uuid4())
+def test_revoking_key_leaves_other_keys_valid(session: Session) -> None:
+    created, key = create_key(session, tree(session), "1280", uuid4())
     _, other = create_key(session, tree(session), "1280", uuid4())
     assert key is not None
     assert other is not None
     assert key != other
 
-    revoked = revoke_key(session, made.id).revoked_at
+    revoked = revoke_key(session, created.id).revoked_at
     session.flush()
 
-    assert revoke_key(session, made.id).revoked_at == revoked is not None
+    assert revoke_key(session, created.id).revoked_at == revoked is not None
     check_key(session, other, "1280")
     with pytest.raises(Unauthorized):
         check_key(session, key, "1280")
 
 
-def test_keys_are_listed_with_their_units(session: Session) -> None:
+def test_keys_are_listed_for_unit_and_its_descendants(session: Session) -> None:
     for unit in ("1280", "0180", "SE"):
         create_key(session, tree(session), unit, uuid4())
 
@@ -66,7 +66,7 @@ def test_keys_are_listed_with_their_units(session: Session) -> None:
     assert seen("skane") == ["1280"]
 
 
-def test_there_is_no_calendar_of_nowhere_and_no_key_that_was_not_made(session: Session) -> None:
+def test_unknown_unit_or_key_is_refused(session: Session) -> None:
     with pytest.raises(Invalid):
         create_key(session, tree(session), "nowhere", uuid4())
     with pytest.raises(NotFound):

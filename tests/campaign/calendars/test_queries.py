@@ -1,4 +1,4 @@
-"""What is in the calendar of a unit."""
+"""Tests for the contents of a unit's calendar."""
 
 from collections.abc import Iterator
 from datetime import UTC, date, datetime, timedelta
@@ -28,20 +28,20 @@ TODAY = date(2027, 3, 10)
 
 @pytest.fixture
 def session(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Iterator[Session]:
-    """One transaction, in March 2027."""
+    """A database session, with the date frozen in March 2027."""
     monkeypatch.setattr(clock, "today", lambda: TODAY)
     with opened(tmp_path) as session:
         yield session
 
 
 def shown(session: Session, unit: str) -> dict[str, Occasion]:
-    """What is in the unit's calendar, by title."""
+    """Return the unit's calendar entries, keyed by title."""
     return {found.title: found for found in calendar_entries(session, tree(session), unit)}
 
 
-def test_windows_of_published_wheels_are_whole_days_to_the_last(session: Session) -> None:
+def test_published_wheel_entry_appears_as_all_day_event(session: Session) -> None:
     plan = wheel(session)
-    made = entry(session, plan.id, units=["skane"])
+    created = entry(session, plan.id, units=["skane"])
     assert shown(session, "1280") == {}
     published(session, plan.id)
 
@@ -49,43 +49,43 @@ def test_windows_of_published_wheels_are_whole_days_to_the_last(session: Session
 
     assert (found.starts, found.ends) == (date(2027, 3, 1), date(2027, 4, 1))
     assert (found.sequence, found.cancelled, found.about) == (0, False, "Lyssna")
-    assert str(made.id) in found.uid
+    assert str(created.id) in found.uid
     assert shown(session, "0180") == {}
 
 
-def test_a_window_stays_itself_through_every_change(session: Session) -> None:
+def test_wheel_entry_changes_keep_uid_and_increase_sequence(session: Session) -> None:
     plan = wheel(session)
-    made = entry(session, plan.id)
+    created = entry(session, plan.id)
     published(session, plan.id)
-    known = tree(session)
+    unit_tree = tree(session)
 
     def now() -> Occasion:
         session.flush()
-        (found,) = calendar_entries(session, known, "1280")
+        (found,) = calendar_entries(session, unit_tree, "1280")
         return found
 
     def adapt(unit: str, **changes: Any) -> Occasion:
-        adapt_entry(session, known, plan, made.id, unit, adapting(**changes))
+        adapt_entry(session, unit_tree, plan, created.id, unit, adapting(**changes))
         return now()
 
-    seen = [
+    versions = [
         now(),
         adapt("skane", title="Skånes möte"),
         adapt("skane", title="Hela Skånes möte"),
         adapt("1280", from_on=date(2027, 3, 8)),
         adapt("1280", dropped=True),
     ]
-    withdraw_entry(session, plan.id, made.id)
-    seen.append(now())
+    withdraw_entry(session, plan.id, created.id)
+    versions.append(now())
 
-    assert len({found.uid for found in seen}) == 1
-    assert [found.sequence for found in seen] == [0, 1, 2, 3, 4, 5]
-    assert [found.cancelled for found in seen] == [False, False, False, False, True, True]
-    assert seen[2].title == "Hela Skånes möte"
-    assert (seen[3].title, seen[3].starts) == ("Temamöte i mars", date(2027, 3, 8))
+    assert len({found.uid for found in versions}) == 1
+    assert [found.sequence for found in versions] == [0, 1, 2, 3, 4, 5]
+    assert [found.cancelled for found in versions] == [False, False, False, False, True, True]
+    assert versions[2].title == "Hela Skånes möte"
+    assert (versions[3].title, versions[3].starts) == ("Temamöte i mars", date(2027, 3, 8))
 
 
-def test_the_unit_s_own_activities_and_those_above_are_shown_if_open(session: Session) -> None:
+def test_calendar_shows_open_activities_of_unit_and_ancestors(session: Session) -> None:
     for unit in ("1280", "skane", "SE", "1280-by", "1281"):
         activity(session, unit=unit, title=unit)
     activity(session, title="Styrelsen", open=False, closed_reason="Bara styrelsen")
@@ -100,7 +100,7 @@ def test_the_unit_s_own_activities_and_those_above_are_shown_if_open(session: Se
     assert found["skane"].about == "Skane"
 
 
-def test_what_is_over_for_a_year_is_left_out(session: Session) -> None:
+def test_entries_older_than_one_year_are_left_out(session: Session) -> None:
     edge = datetime(2026, 3, 9, 23, tzinfo=UTC)
     activity(session, title="Nyss", starts_at=edge)
     activity(session, title="Länge sedan", starts_at=edge - timedelta(seconds=1))
@@ -116,7 +116,9 @@ def test_what_is_over_for_a_year_is_left_out(session: Session) -> None:
     assert set(shown(session, "1280")) == {"Nyss", "Till i dag"}
 
 
-def test_of_too_many_the_last_are_shown(session: Session, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_full_calendar_keeps_latest_entries_and_adds_notice(
+    session: Session, monkeypatch: pytest.MonkeyPatch
+) -> None:
     monkeypatch.setattr("services.campaign.calendars.queries.MAX_ENTRIES", 2)
     plan = wheel(session)
     for day in range(1, 4):
@@ -132,7 +134,7 @@ def test_of_too_many_the_last_are_shown(session: Session, monkeypatch: pytest.Mo
     ]
 
 
-def test_times_are_those_of_the_clocks_in_stockholm_and_never_twice(session: Session) -> None:
+def test_times_use_stockholm_zone_or_utc_when_ambiguous(session: Session) -> None:
     summer = activity(session, title="Mars", starts_at=datetime(2027, 3, 28, 0, 30, tzinfo=UTC))
     summer.ends_at = datetime(2027, 3, 28, 1, 30, tzinfo=UTC)
     winter = activity(session, title="Oktober", starts_at=datetime(2027, 10, 31, 0, 30, tzinfo=UTC))
@@ -146,7 +148,7 @@ def test_times_are_those_of_the_clocks_in_stockholm_and_never_twice(session: Ses
         "2027-03-28 01:30:00+01:00",
         "2027-03-28 03:30:00+02:00",
     )
-    # Between 2 and 3 the clocks showed the same twice: only UTC tells which.
+    # Local times from 02:00 to 03:00 occur twice that night, so only UTC is unambiguous.
     assert (str(october.starts), str(october.ends)) == (
         "2027-10-31 00:30:00+00:00",
         "2027-10-31 01:15:00+00:00",

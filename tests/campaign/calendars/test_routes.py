@@ -1,4 +1,4 @@
-"""Calendars, as the programs of those who subscribe to them ask for them."""
+"""HTTP tests for calendar feeds, as calendar apps request them."""
 
 from collections.abc import Iterator
 from datetime import UTC, timedelta
@@ -19,7 +19,7 @@ SOON = clock.now().replace(microsecond=0) + timedelta(days=30)
 
 @pytest.fixture(scope="module")
 def campaign(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Running]:
-    """The service in a process of its own, which knows a few units."""
+    """Start the campaign service in its own process, with the sample units."""
     home = tmp_path_factory.mktemp("calendars")
     sample_wheel.ready(f"sqlite:///{home}/campaign.db").close()
     running = fork_server.start(["campaign"], home)
@@ -28,19 +28,19 @@ def campaign(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Running]:
 
 
 def address(campaign: Running, unit: str) -> str:
-    """A new address of the unit's calendar."""
-    made = campaign.call("POST", "campaign", f"/units/{unit}/calendar", {})
-    assert made.status_code == 201, made.text
-    return str(made.json()["address"])
+    """Create a calendar key for the unit and return the feed's URL path."""
+    created = campaign.call("POST", "campaign", f"/units/{unit}/calendar", {})
+    assert created.status_code == 201, created.text
+    return str(created.json()["address"])
 
 
 def ask(campaign: Running, path: str, **headers: str) -> requests.Response:
-    """As a calendar program does: without a token."""
+    """Send a GET request without a token, as a calendar app does."""
     return requests.get(campaign.url("campaign") + path, headers=headers, timeout=90)
 
 
 def plan(campaign: Running, **changes: Any) -> str:
-    """A new activity's id."""
+    """Create an activity and return its id."""
     body = {
         "unit": "1280",
         "kind": "theme_meeting",
@@ -51,32 +51,32 @@ def plan(campaign: Running, **changes: Any) -> str:
         "ends_at": f"{SOON + timedelta(hours=2):%Y-%m-%dT%H:%M:%SZ}",
         **changes,
     }
-    made = campaign.call("POST", "campaign", "/activities", body)
-    assert made.status_code == 201, made.text
-    return str(made.json()["id"])
+    created = campaign.call("POST", "campaign", "/activities", body)
+    assert created.status_code == 201, created.text
+    return str(created.json()["id"])
 
 
-def test_an_activity_is_in_the_calendar_and_cancelled_there(campaign: Running) -> None:
+def test_calendar_shows_activity_and_its_cancellation(campaign: Running) -> None:
     path = address(campaign, "1280")
     activity = plan(campaign)
     plan(campaign, unit="0180", title="Någon annanstans")
 
-    answer = ask(campaign, path)
-    (before,) = Calendar.from_ical(answer.content).events
+    response = ask(campaign, path)
+    (before,) = Calendar.from_ical(response.content).events
     reason = {"reason": "weather"}
     campaign.call("POST", "campaign", f"/activities/{activity}/cancel", reason)
     (after,) = Calendar.from_ical(ask(campaign, path).content).events
 
-    assert answer.status_code == 200
-    assert answer.headers["Content-Type"] == "text/calendar; charset=utf-8"
+    assert response.status_code == 200
+    assert response.headers["Content-Type"] == "text/calendar; charset=utf-8"
     assert before.decoded("DTSTART").astimezone(UTC) == SOON
-    assert "hemligt" not in answer.text
+    assert "hemligt" not in response.text
     assert (str(before["STATUS"]), str(after["STATUS"])) == ("CONFIRMED", "CANCELLED")
     assert before["UID"] == after["UID"]
     assert int(str(after["SEQUENCE"])) > int(str(before["SEQUENCE"]))
 
 
-def test_who_has_it_already_is_told_just_that(campaign: Running) -> None:
+def test_unchanged_calendar_returns_304_for_matching_etag(campaign: Running) -> None:
     path = address(campaign, "1281")
     tag = ask(campaign, path).headers["ETag"]
 
@@ -88,22 +88,26 @@ def test_who_has_it_already_is_told_just_that(campaign: Running) -> None:
     assert (other.status_code, other.headers["ETag"] == tag) == (200, False)
 
 
-def test_a_key_opens_its_own_calendar_until_it_is_revoked(campaign: Running) -> None:
+def test_key_gives_access_to_one_calendar_until_revoked(campaign: Running) -> None:
     body = {"id": str(uuid4())}
-    made, again = (
+    created, replayed = (
         campaign.call("POST", "campaign", "/units/1280-by/calendar", body) for _ in range(2)
     )
-    path = made.json()["address"]
+    path = created.json()["address"]
     elsewhere = path.replace("1280-by", "1281")
     listed = campaign.call("GET", "campaign", "/calendars?unit=1280-by").json()["items"]
 
-    assert (made.status_code, again.status_code, again.json()["address"]) == (201, 200, None)
+    assert (created.status_code, replayed.status_code, replayed.json()["address"]) == (
+        201,
+        200,
+        None,
+    )
     assert [row["id"] for row in listed] == [body["id"]]
     assert "address" not in listed[0]
     assert ask(campaign, path).status_code == 200
     assert ask(campaign, elsewhere).status_code == 401
     assert campaign.call("POST", "campaign", "/units/1281/calendar", body).status_code == 409
-    # It opens nothing else, and no list.
+    # The key gives no access to other routes.
     key = path.split("=")[1]
     assert ask(campaign, f"/calendars?key={key}").status_code == 401
     assert ask(campaign, "/activities", Authorization=f"Bearer {key}").status_code == 401
@@ -130,15 +134,15 @@ def test_a_key_opens_its_own_calendar_until_it_is_revoked(campaign: Running) -> 
         ("?token=" + "x" * 32, 401),
     ],
 )
-def test_without_a_good_key_there_is_no_calendar(
+def test_calendar_request_without_valid_key_is_refused(
     campaign: Running, query: str, status: int
 ) -> None:
-    answer = ask(campaign, f"/units/1280/calendar.ics{query}")
-    assert answer.status_code == status
-    assert answer.headers["Content-Type"] == "application/problem+json"
+    response = ask(campaign, f"/units/1280/calendar.ics{query}")
+    assert response.status_code == status
+    assert response.headers["Content-Type"] == "application/problem+json"
 
 
-def test_a_token_opens_the_calendars_of_its_part(campaign: Running) -> None:
+def test_unit_scoped_token_is_limited_to_its_own_calendars(campaign: Running) -> None:
     def status(path: str, unit: str, scopes: str = "campaign:read", method: str = "GET") -> int:
         token = campaign.token(scopes, unit)
         body: dict[str, str] | None = None if method == "GET" else {}
@@ -154,11 +158,11 @@ def test_a_token_opens_the_calendars_of_its_part(campaign: Running) -> None:
     assert status("/calendars?unit=1280", "1280") == 200
 
 
-def test_the_key_is_in_no_log(campaign: Running) -> None:
+def test_key_never_appears_in_logs_or_metrics(campaign: Running) -> None:
     path = address(campaign, "0180")
     key = path.split("=")[1]
-    for asked in (path, path.replace("0180", "1280"), f"/nowhere?key={key}", f"{path}&x=1"):
-        ask(campaign, asked)
+    for url in (path, path.replace("0180", "1280"), f"/nowhere?key={key}", f"{path}&x=1"):
+        ask(campaign, url)
     series = ask(campaign, "/prometheus").text
 
     log = campaign.log.read_text(encoding="utf-8")

@@ -1,4 +1,4 @@
-"""What the tests of campaigns begin with, and how they see what was published."""
+"""Sample data and helpers for the campaign tests."""
 
 from dataclasses import replace
 from datetime import date
@@ -26,7 +26,7 @@ from tests.databases import new_database
 Row = dict[str, Any]
 
 TODAY = date(2026, 11, 18)
-"""A Wednesday, of the week 2026-W47."""
+"""A Wednesday in week 2026-W47."""
 
 START = date(2026, 9, 1)
 
@@ -45,7 +45,7 @@ CLOSED = {"0181": date(2026, 10, 1)}
 
 
 def registered(code: str, kind: str, parent: str | None, version: int = 1) -> Event:
-    """A unit as membership tells of it."""
+    """Build a `unit_registered` event from the membership service."""
     data = {
         "code": code,
         "name": code.title(),
@@ -61,7 +61,7 @@ def registered(code: str, kind: str, parent: str | None, version: int = 1) -> Ev
 
 
 def made(url: str) -> Database:
-    """A migrated database of campaign that knows a few units."""
+    """Create a migrated campaign database with the sample units."""
     database = new_database(url, "campaign")
     with database.transaction() as session:
         units.copy(session, [registered(*each) for each in ORGANISATION])
@@ -69,23 +69,23 @@ def made(url: str) -> Database:
 
 
 def made_in(folder: Path) -> Database:
-    """The same in a file of that folder."""
+    """Create the sample database as a SQLite file in `folder`."""
     return made(f"sqlite:///{folder}/campaign.db")
 
 
 def campaign(session: Session, **changes: Any) -> UUID:
-    """A new campaign of the party."""
+    """Create a campaign, party-wide by default, and return its id."""
     return created(session, **changes)[0].id
 
 
 def created(session: Session, **changes: Any) -> tuple[Campaign, bool]:
-    """What comes of a request to create a campaign."""
+    """Create a campaign. Return the campaign and whether it is new."""
     campaign, new = create_campaign(session, units.load_tree(session), request(**changes))
     return session.get_one(Campaign, campaign.id), new
 
 
 def request(**changes: Any) -> CampaignRequest:
-    """A request to create a campaign."""
+    """Build a request to create a campaign."""
     request = CampaignRequest(
         id=uuid4(),
         unit="SE",
@@ -100,13 +100,13 @@ def request(**changes: Any) -> CampaignRequest:
 
 
 def workplace(session: Session, name: str, unit: str = "1280") -> None:
-    """A workplace on the list."""
+    """Add a workplace to the workplace list."""
     request = WorkplaceRequest(id=uuid4(), unit=unit, name=name)
     add_workplace(session, units.load_tree(session), request)
 
 
 def report(**changes: Any) -> ConversationRequest:
-    """A report of one conversation today."""
+    """Build a report of one conversation held today."""
     request = ConversationRequest(
         id=uuid4(),
         unit="1280",
@@ -122,11 +122,11 @@ def report(**changes: Any) -> ConversationRequest:
 
 
 def log(session: Session, **changes: Any) -> UUID:
-    """The id of what is logged."""
+    """Log a conversation and return its id."""
     return log_conversation(session, units.load_tree(session), report(**changes))[0].id
 
 
 def published(session: Session, name: str) -> list[Row]:
-    """The data of the facts of that name that wait for their position, in order."""
+    """Return the data of the outbox events with this name, in order."""
     rows = session.scalars(select(OutboxRow).where(OutboxRow.name == name).order_by(OutboxRow.id))
     return [orjson.loads(row.body)["data"] for row in rows]

@@ -1,4 +1,4 @@
-"""Branches that have gone silent in a campaign: since when, or always."""
+"""Tests for listing the branches without recent conversations in a campaign."""
 
 from collections.abc import Iterator
 from datetime import timedelta
@@ -23,7 +23,7 @@ ALWAYS = (TODAY - START).days
 
 @pytest.fixture
 def session(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Iterator[Session]:
-    """One transaction on a database of campaign, on a day that stands still."""
+    """Yield a session on a campaign database, with the date frozen at `TODAY`."""
     monkeypatch.setattr(clock, "today", lambda: TODAY)
     database = made_in(tmp_path)
     with database.transaction() as session:
@@ -32,14 +32,14 @@ def session(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Iterator[Session
 
 
 def silent(session: Session, key: UUID, unit: str = "SE", days: int = 14) -> list[tuple[str, int]]:
-    """The branches and for how many days."""
-    found = list_inactive_branches(
+    """Return (unit, days inactive) for each inactive branch."""
+    branches = list_inactive_branches(
         session, load_tree(session), get_row(session, Campaign, key), unit, days
     )
-    return [(row.unit, row.days) for row in found]
+    return [(row.unit, row.days) for row in branches]
 
 
-def test_a_branch_is_silent_from_the_day_on_that_is_asked_for(session: Session) -> None:
+def test_branch_is_listed_once_inactive_for_requested_days(session: Session) -> None:
     key = campaign(session)
     log(session, campaign_id=key, unit="1280", held_on=TODAY - 13 * DAY)
     log(session, campaign_id=key, unit="1281", held_on=TODAY - 14 * DAY)
@@ -50,22 +50,22 @@ def test_a_branch_is_silent_from_the_day_on_that_is_asked_for(session: Session) 
     assert silent(session, key, "skane") == [("1281", 14)]
 
 
-def test_one_that_never_said_anything_has_no_day_and_comes_first(session: Session) -> None:
+def test_branch_without_any_conversation_is_listed_first(session: Session) -> None:
     key = campaign(session)
     log(session, campaign_id=key, unit="0180", held_on=START)
 
-    found = list_inactive_branches(
+    branches = list_inactive_branches(
         session, load_tree(session), get_row(session, Campaign, key), "SE", 14
     )
 
-    assert [(row.unit, row.since) for row in found] == [
+    assert [(row.unit, row.since) for row in branches] == [
         ("1280", None),
         ("1281", None),
         ("0180", START),
     ]
 
 
-def test_an_association_speaks_for_its_branch_but_a_district_does_not(session: Session) -> None:
+def test_branch_activity_includes_its_associations_but_not_its_district(session: Session) -> None:
     key = campaign(session)
     log(session, campaign_id=key, unit="1280-rosengard")
     log(session, campaign_id=key, unit="skane")
@@ -74,7 +74,7 @@ def test_an_association_speaks_for_its_branch_but_a_district_does_not(session: S
     assert silent(session, key, "skane") == [("1281", ALWAYS)]
 
 
-def test_what_is_taken_back_was_not_said(session: Session) -> None:
+def test_voided_conversation_is_ignored(session: Session) -> None:
     key = campaign(session, unit="1280")
     log(session, campaign_id=key, held_on=TODAY - 30 * DAY)
     void_conversation(session, log(session, campaign_id=key), "mistake")
@@ -82,7 +82,7 @@ def test_what_is_taken_back_was_not_said(session: Session) -> None:
     assert silent(session, key) == [("1280", 30)]
 
 
-def test_nobody_is_silent_longer_than_the_campaign_lasts(session: Session) -> None:
+def test_inactive_days_are_limited_to_campaign_period(session: Session) -> None:
     begun = campaign(session, starts_on=TODAY - 13 * DAY)
     coming = campaign(session, starts_on=TODAY + DAY)
     over = campaign(session, unit="1280", ends_on=START + 20 * DAY)
@@ -92,7 +92,7 @@ def test_nobody_is_silent_longer_than_the_campaign_lasts(session: Session) -> No
     assert silent(session, over) == [("1280", 20)]
 
 
-def test_a_unit_that_the_campaign_is_none_of_is_refused(session: Session) -> None:
+def test_unit_outside_campaign_is_refused(session: Session) -> None:
     with pytest.raises(Invalid) as refused:
         silent(session, campaign(session, unit="1280"), "1281")
 

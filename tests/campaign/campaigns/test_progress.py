@@ -1,4 +1,4 @@
-"""How far a campaign is: conversations against goals, volunteers, workplaces."""
+"""Tests for campaign progress: conversations, goals, volunteers and workplaces."""
 
 from collections import Counter
 from collections.abc import Iterator
@@ -32,7 +32,7 @@ from tests.campaign.campaigns.sample_campaigns import (
 
 @pytest.fixture
 def session(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Iterator[Session]:
-    """One transaction on a database of campaign, on a day that stands still."""
+    """Yield a session on a campaign database, with the date frozen at `TODAY`."""
     monkeypatch.setattr(clock, "today", lambda: TODAY)
     database = made_in(tmp_path)
     with database.transaction() as session:
@@ -41,17 +41,17 @@ def session(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Iterator[Session
 
 
 def progress(session: Session, key: UUID, unit: str = "SE") -> CampaignProgressResponse:
-    """What is answered."""
-    found = get_row(session, Campaign, key)
-    return campaign_progress(session, load_tree(session), found, unit)
+    """Return the campaign's progress for the unit."""
+    result = get_row(session, Campaign, key)
+    return campaign_progress(session, load_tree(session), result, unit)
 
 
 def aim(session: Session, key: UUID, unit: str, target: int) -> None:
-    """Set a goal."""
+    """Set the unit's goal in the campaign."""
     set_campaign_goal(session, load_tree(session), get_row(session, Campaign, key), unit, target)
 
 
-def test_a_unit_counts_all_below_it_against_its_own_goal(session: Session) -> None:
+def test_conversations_of_descendants_count_towards_unit_goal(session: Session) -> None:
     key = campaign(session)
     log(session, campaign_id=key, unit="1280-rosengard", count=30)
     log(session, campaign_id=key, unit="1280", count=10)
@@ -62,28 +62,28 @@ def test_a_unit_counts_all_below_it_against_its_own_goal(session: Session) -> No
     aim(session, key, "1280", 1000)
     aim(session, key, "1280", 20)
 
-    found = progress(session, key, "skane")
+    result = progress(session, key, "skane")
 
-    assert (found.target, found.conversations, found.share) == (90, 45, 0.5)
-    assert found.children == [
+    assert (result.target, result.conversations, result.share) == (90, 45, 0.5)
+    assert result.children == [
         CampaignChildResponse(unit="1280", name="1280", target=20, conversations=40, share=2.0),
         CampaignChildResponse(unit="1281", name="1281", target=None, conversations=0, share=None),
     ]
 
 
-def test_the_party_counts_its_districts_and_no_side_organisation(session: Session) -> None:
+def test_party_progress_lists_districts_but_not_side_organisations(session: Session) -> None:
     key = campaign(session)
     log(session, campaign_id=key, unit="0180", count=2)
     log(session, campaign_id=key, unit="SE", count=3)
 
-    found = progress(session, key)
+    result = progress(session, key)
 
-    assert (found.conversations, found.target, found.share) == (5, None, None)
-    counts = {child.unit: child.conversations for child in found.children}
+    assert (result.conversations, result.target, result.share) == (5, None, None)
+    counts = {child.unit: child.conversations for child in result.children}
     assert counts == {"skane": 0, "stockholms-lan": 2}
 
 
-def test_a_unit_above_the_campaign_shows_only_the_way_to_it(session: Session) -> None:
+def test_progress_lists_only_children_involved_in_campaign(session: Session) -> None:
     key = campaign(session, unit="1280")
     log(session, campaign_id=key, unit="1280-rosengard", count=4)
 
@@ -96,7 +96,7 @@ def test_a_unit_above_the_campaign_shows_only_the_way_to_it(session: Session) ->
         assert set(refused.value.errors) == {"unit"}
 
 
-def test_volunteers_are_different_people_however_much_and_wherever_they_log(
+def test_each_volunteer_is_counted_once_across_units(
     session: Session,
 ) -> None:
     key = campaign(session)
@@ -106,12 +106,12 @@ def test_volunteers_are_different_people_however_much_and_wherever_they_log(
     log(session, campaign_id=key, logged_by=None)
     log(session, logged_by="d")
 
-    found = {unit: progress(session, key, unit).volunteers for unit in ("SE", "skane", "1281")}
+    result = {unit: progress(session, key, unit).volunteers for unit in ("SE", "skane", "1281")}
 
-    assert found == {"SE": 3, "skane": 2, "1281": 2}
+    assert result == {"SE": 3, "skane": 2, "1281": 2}
 
 
-def test_workplaces_are_counted_once_each(session: Session) -> None:
+def test_each_workplace_is_counted_once(session: Session) -> None:
     key = campaign(session)
     for name in ("Hamnen", "Sjukhuset", "Skolan"):
         workplace(session, name)
@@ -123,50 +123,50 @@ def test_workplaces_are_counted_once_each(session: Session) -> None:
     assert progress(session, key, "skane").workplaces == 1
 
 
-def test_what_is_taken_back_is_counted_no_more_and_only_once(session: Session) -> None:
+def test_voided_conversation_is_subtracted_exactly_once(session: Session) -> None:
     key = campaign(session)
     workplace(session, "Hamnen")
-    kept: dict[str, Any] = {"campaign_id": key, "logged_by": "a", "count": 3}
-    log(session, **kept)
-    mistake = log(session, **{**kept, "logged_by": "b", "workplace": "Hamnen"})
+    fields: dict[str, Any] = {"campaign_id": key, "logged_by": "a", "count": 3}
+    log(session, **fields)
+    mistake = log(session, **{**fields, "logged_by": "b", "workplace": "Hamnen"})
     for _ in range(2):
         void_conversation(session, mistake, "mistake")
 
-    found = progress(session, key)
+    result = progress(session, key)
 
-    assert (found.conversations, found.volunteers, found.workplaces) == (3, 1, 0)
+    assert (result.conversations, result.volunteers, result.workplaces) == (3, 1, 0)
 
 
-def test_the_sums_are_those_of_the_reports_whatever_was_sent_and_taken_back(
+def test_totals_match_reports_after_random_replays_and_voids(
     session: Session,
 ) -> None:
-    chance = Random(5)
+    rng = Random(5)
     keys = [campaign(session) for _ in range(2)]
     sent = [
         report(
-            campaign_id=chance.choice(keys),
-            unit=chance.choice(("1280", "1280-rosengard", "1281", "0180")),
-            logged_by=chance.choice(("a", "b", None)),
-            count=chance.randint(1, 500),
+            campaign_id=rng.choice(keys),
+            unit=rng.choice(("1280", "1280-rosengard", "1281", "0180")),
+            logged_by=rng.choice(("a", "b", None)),
+            count=rng.randint(1, 500),
         )
         for _ in range(60)
     ]
     for _ in range(40):
-        log_conversations(session, load_tree(session), chance.choices(sent, k=5))
-    known = log_conversations(session, load_tree(session), sent)
-    gone = {outcome.id for outcome in known if chance.random() < 0.3}
-    for key in gone:
+        log_conversations(session, load_tree(session), rng.choices(sent, k=5))
+    outcomes = log_conversations(session, load_tree(session), sent)
+    voided = {outcome.id for outcome in outcomes if rng.random() < 0.3}
+    for key in voided:
         void_conversation(session, key, None)
 
-    left: Counter[UUID] = Counter()
+    expected: Counter[UUID] = Counter()
     for each in sent:
-        if each.campaign_id is not None and each.id not in gone:
-            left[each.campaign_id] += each.count
-    assert {key: progress(session, key).conversations for key in keys} == dict(left)
+        if each.campaign_id is not None and each.id not in voided:
+            expected[each.campaign_id] += each.count
+    assert {key: progress(session, key).conversations for key in keys} == dict(expected)
 
 
 @pytest.mark.parametrize("unit", ["SE", "1281", "ssu", "nowhere"])
-def test_a_goal_is_of_a_unit_of_the_campaign(session: Session, unit: str) -> None:
+def test_goal_for_unit_outside_campaign_is_refused(session: Session, unit: str) -> None:
     key = campaign(session, unit="1280")
 
     with pytest.raises(Invalid) as refused:

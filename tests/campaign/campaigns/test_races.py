@@ -1,4 +1,4 @@
-"""Campaigns on PostgreSQL: what is read there, and two at once."""
+"""Tests for campaign queries and race conditions on PostgreSQL."""
 
 from collections.abc import Callable, Iterator
 from concurrent.futures import Future, ThreadPoolExecutor
@@ -52,15 +52,15 @@ COUNTED = "late_report, volunteer_count"
 
 @pytest.fixture(scope="module")
 def shared(databases: PostgresServer) -> Iterator[Database]:
-    """A database of campaign on a real server."""
-    found = made(copied(databases, NAME, "campaign"))
-    yield found
-    found.close()
+    """Yield a campaign database on PostgreSQL."""
+    result = made(copied(databases, NAME, "campaign"))
+    yield result
+    result.close()
 
 
 @pytest.fixture
 def database(shared: Database, monkeypatch: pytest.MonkeyPatch) -> Database:
-    """The same with nothing in it, on a day that stands still."""
+    """The shared database with its campaign data cleared, and the date frozen at TODAY."""
     monkeypatch.setattr(clock, "today", lambda: TODAY)
     with shared.transaction() as session:
         session.execute(text(f"TRUNCATE {FILLED}, {COUNTED}"))
@@ -71,7 +71,10 @@ def database(shared: Database, monkeypatch: pytest.MonkeyPatch) -> Database:
 def during(
     database: Database, first: Callable[[Session], Any], second: Callable[[Session], Any]
 ) -> Future[Any]:
-    """Do `first`, start `second`, commit once the second waits for it."""
+    """Run `second` while the transaction of `first` is still open.
+
+    The transaction commits once `second` blocks on a lock. Returns the future of `second`.
+    """
 
     def later() -> Any:
         with database.transaction() as session:
@@ -84,30 +87,30 @@ def during(
     with ThreadPoolExecutor(1) as pool:
         with database.transaction() as session:
             first(session)
-            done = pool.submit(later)
-            eventually(lambda: done.done() or waits(), "the second waits")
-            assert not done.done()
-        done.exception(timeout=90)
-    return done
+            future = pool.submit(later)
+            eventually(lambda: future.done() or waits(), "the second waits")
+            assert not future.done()
+        future.exception(timeout=90)
+    return future
 
 
 def progress(database: Database, key: UUID, unit: str = "SE") -> CampaignProgressResponse:
-    """How far a campaign is."""
+    """Return the campaign's progress for the unit."""
     with database.read_only() as session:
-        found = get_row(session, Campaign, key)
-        return campaign_progress(session, load_tree(session), found, unit)
+        result = get_row(session, Campaign, key)
+        return campaign_progress(session, load_tree(session), result, unit)
 
 
-def test_everything_is_read_there_as_well(database: Database) -> None:
+def test_campaign_queries_work_on_postgresql(database: Database) -> None:
     with database.transaction() as session:
         key = campaign(session, topics=["skola"])
         workplace(session, "Hamnen")
-        given: dict[str, Any] = {"campaign_id": key, "workplace": "Hamnen", "topics": ["skola"]}
+        fields: dict[str, Any] = {"campaign_id": key, "workplace": "Hamnen", "topics": ["skola"]}
         for unit, by in (("1280", "a"), ("1280-rosengard", "b"), ("1281", "a"), ("1281", None)):
-            log(session, unit=unit, logged_by=by, held_on=LAST, count=5, **given)
-        tree, found = load_tree(session), get_row(session, Campaign, key)
-        set_campaign_goal(session, tree, found, "skane", 40)
-        quiet = list_inactive_branches(session, tree, found, "SE", 7)
+            log(session, unit=unit, logged_by=by, held_on=LAST, count=5, **fields)
+        tree, result = load_tree(session), get_row(session, Campaign, key)
+        set_campaign_goal(session, tree, result, "skane", 40)
+        inactive = list_inactive_branches(session, tree, result, "SE", 7)
         reached = workplaces_reached(session, tree, "skane", 2026)
         campaigns = CampaignsQuery(unit="1280", method=None, limit=9, cursor=None)
         workplaces = UnitPageQuery(unit="1280", limit=9, cursor=None)
@@ -116,14 +119,14 @@ def test_everything_is_read_there_as_well(database: Database) -> None:
             list_workplaces(session, tree, workplaces),
         ]
 
-    shown = progress(database, key, "skane")
+    totals = progress(database, key, "skane")
 
-    assert (shown.conversations, shown.share, shown.volunteers) == (20, 0.5, 2)
-    assert (shown.workplaces, [row.conversations for row in shown.children]) == (
+    assert (totals.conversations, totals.share, totals.volunteers) == (20, 0.5, 2)
+    assert (totals.workplaces, [row.conversations for row in totals.children]) == (
         1,
         [10, 10],
     )
-    assert [(row.unit, row.since, row.days) for row in quiet] == [
+    assert [(row.unit, row.since, row.days) for row in inactive] == [
         ("0180", None, (TODAY - START).days),
         ("1280", LAST, 7),
         ("1281", LAST, 7),
@@ -132,20 +135,22 @@ def test_everything_is_read_there_as_well(database: Database) -> None:
     assert [len(page.items) for page in listed] == [1, 1]
 
 
-def test_one_volunteer_who_sends_twice_at_once_has_both_counted(database: Database) -> None:
+def test_concurrent_reports_from_one_volunteer_are_both_counted(database: Database) -> None:
     with database.transaction() as session:
         key = campaign(session)
-    given: dict[str, Any] = {"campaign_id": key, "logged_by": "a"}
+    fields: dict[str, Any] = {"campaign_id": key, "logged_by": "a"}
 
-    done = during(
-        database, lambda one: log(one, **given, count=2), lambda other: log(other, **given, count=3)
+    future = during(
+        database,
+        lambda one: log(one, **fields, count=2),
+        lambda other: log(other, **fields, count=3),
     )
 
-    assert done.exception() is None
+    assert future.exception() is None
     assert progress(database, key).conversations == 5
 
 
-def test_a_report_taken_back_twice_at_once_is_taken_off_once(database: Database) -> None:
+def test_concurrent_voids_subtract_report_once(database: Database) -> None:
     with database.transaction() as session:
         key = campaign(session)
         mistake = log(session, campaign_id=key, logged_by="a", count=2)
@@ -158,7 +163,7 @@ def test_a_report_taken_back_twice_at_once_is_taken_off_once(database: Database)
     assert progress(database, key).conversations == 3
 
 
-def test_batches_that_meet_in_many_sums_do_not_block_each_other_for_good(
+def test_concurrent_batches_in_opposite_order_do_not_deadlock(
     database: Database,
 ) -> None:
     with database.transaction() as session:
@@ -177,22 +182,22 @@ def test_batches_that_meet_in_many_sums_do_not_block_each_other_for_good(
     assert [progress(database, key).conversations for key in keys] == [120, 120, 120]
 
 
-def test_two_who_add_a_workplace_at_once_get_it_on_the_list_once(database: Database) -> None:
-    done = during(
+def test_adding_same_workplace_concurrently_raises_conflict(database: Database) -> None:
+    future = during(
         database,
         lambda one: workplace(one, "Hamnen"),
         lambda other: workplace(other, "Hamnen", "0180"),
     )
 
-    assert isinstance(done.exception(), Conflict)
+    assert isinstance(future.exception(), Conflict)
 
 
 def count(session: Session) -> int:
-    """The week before, as the timer counts it."""
+    """Count last week's volunteers, as the scheduled job does."""
     return count_week(session, load_tree(session), WEEK)
 
 
-def test_of_two_replicas_that_count_one_publishes(database: Database) -> None:
+def test_two_replicas_publish_volunteer_counts_only_once(database: Database) -> None:
     with database.transaction() as session:
         log(session, logged_by="a", held_on=LAST)
 
@@ -201,7 +206,7 @@ def test_of_two_replicas_that_count_one_publishes(database: Database) -> None:
         assert len(published(session, "volunteers_counted")) == 3
 
 
-def test_a_report_that_commits_while_its_week_is_counted_is_counted_next(
+def test_report_committed_during_weekly_count_triggers_recount(
     database: Database,
 ) -> None:
     with database.transaction() as session:
@@ -214,15 +219,15 @@ def test_a_report_that_commits_while_its_week_is_counted_is_counted_next(
     with database.transaction() as session:
         assert weeks_to_count(session, NOW) == [WEEK]
         count(session)
-        found = published(session, "volunteers_counted")[3:]
-    assert [(data["unit"], data["volunteers"], data["version"]) for data in found] == [
+        result = published(session, "volunteers_counted")[3:]
+    assert [(data["unit"], data["volunteers"], data["version"]) for data in result] == [
         ("1281", 1, 1),
         ("SE", 2, 2),
         ("skane", 2, 2),
     ]
 
 
-def test_a_report_of_the_same_id_sent_at_once_is_summed_once(database: Database) -> None:
+def test_concurrent_replay_of_report_is_counted_once(database: Database) -> None:
     with database.transaction() as session:
         key = campaign(session)
     sent = report(campaign_id=key, logged_by="a", id=uuid4(), count=7)

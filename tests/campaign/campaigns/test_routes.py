@@ -1,4 +1,4 @@
-"""Campaigns, workplaces and what they reach, as callers have them over HTTP."""
+"""HTTP tests for the campaign and workplace routes."""
 
 from collections.abc import Iterator
 from datetime import timedelta
@@ -20,7 +20,7 @@ NOTHING = "6f1d0f0e-8a37-4d0a-9f39-0d2b2c0c4a11"
 
 @pytest.fixture(scope="module")
 def running(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Running]:
-    """The service alone, with a few units and a report of a week that is over."""
+    """The campaign service, with a few units and one conversation from a past week."""
     home = tmp_path_factory.mktemp("campaign")
     database = made_in(home)
     with database.transaction() as session:
@@ -33,20 +33,20 @@ def running(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Running]:
 
 @pytest.fixture
 def call(running: Running) -> Any:
-    """One request, answered with its status and JSON."""
+    """A function that sends a request and returns the status code and JSON body."""
 
     def send(
         method: str, path: str, body: Any = None, unit: str = "SE", scopes: str | None = None
     ) -> tuple[int, Row]:
         token = running.token(scopes or "campaign:read campaign:write", unit)
-        answer = running.call(method, "campaign", path, body, token)
-        return answer.status_code, answer.json()
+        response = running.call(method, "campaign", path, body, token)
+        return response.status_code, response.json()
 
     return send
 
 
 def asking(**changes: Any) -> Row:
-    """A body for a campaign."""
+    """Build the request body for a campaign."""
     body = {
         "id": str(uuid4()),
         "unit": "skane",
@@ -60,17 +60,17 @@ def asking(**changes: Any) -> Row:
 
 
 def telling(**changes: Any) -> Row:
-    """A body for a conversation."""
+    """Build the request body for a conversation report."""
     body = {"unit": "1280", "arena": "door", "held_on": str(TODAY), "logged_by": "v-1"}
     return {"id": str(uuid4()), **body, **changes}
 
 
 def refused(answer: tuple[int, Row]) -> tuple[int, set[str]]:
-    """The status and the fields that are named."""
+    """Return the status code and the names of the fields with errors."""
     return answer[0], set(answer[1].get("errors", {}))
 
 
-def test_a_campaign_is_made_shown_listed_and_ended(call: Any) -> None:
+def test_campaign_can_be_created_shown_listed_and_ended(call: Any) -> None:
     body = asking()
     first, again = (call("POST", "/campaigns", body) for _ in range(2))
     path = f"/campaigns/{body['id']}"
@@ -102,11 +102,11 @@ def test_a_campaign_is_made_shown_listed_and_ended(call: Any) -> None:
         ({"goal": 5}, "goal"),
     ],
 )
-def test_a_bad_campaign_is_refused_by_name(call: Any, changes: Row, field: str) -> None:
+def test_invalid_campaign_returns_422_with_field_error(call: Any, changes: Row, field: str) -> None:
     assert refused(call("POST", "/campaigns", asking(**changes))) == (422, {field})
 
 
-def test_progress_goals_and_silence_follow_the_conversations(call: Any) -> None:
+def test_progress_and_inactive_branches_reflect_reported_conversations(call: Any) -> None:
     body = asking()
     call("POST", "/campaigns", body)
     path = f"/campaigns/{body['id']}"
@@ -149,7 +149,7 @@ def test_progress_goals_and_silence_follow_the_conversations(call: Any) -> None:
     }
 
 
-def test_a_conversation_that_is_in_no_such_campaign_or_workplace_is_refused(call: Any) -> None:
+def test_conversation_with_invalid_campaign_or_workplace_is_refused(call: Any) -> None:
     body = asking(ends_on=None)
     call("POST", "/campaigns", body)
     key = body["id"]
@@ -166,16 +166,16 @@ def test_a_conversation_that_is_in_no_such_campaign_or_workplace_is_refused(call
 
 
 @pytest.mark.parametrize("target", [0, -1, 1.5, "7", True, None, 10**9 + 1])
-def test_a_bad_target_is_refused(call: Any, target: Any) -> None:
+def test_invalid_goal_target_returns_422(call: Any, target: Any) -> None:
     body = asking()
     call("POST", "/campaigns", body)
 
-    answer = call("PUT", f"/campaigns/{body['id']}/goals/1280", {"target": target})
+    response = call("PUT", f"/campaigns/{body['id']}/goals/1280", {"target": target})
 
-    assert refused(answer) == (422, {"target"})
+    assert refused(response) == (422, {"target"})
 
 
-def test_the_list_of_workplaces_is_one(call: Any) -> None:
+def test_workplace_name_must_be_valid_and_unique(call: Any) -> None:
     body = {"id": str(uuid4()), "unit": "1280", "name": "Hamnen"}
     first, again = (call("POST", "/workplaces", body) for _ in range(2))
     other = call("POST", "/workplaces", {**body, "id": str(uuid4())})
@@ -190,18 +190,18 @@ def test_the_list_of_workplaces_is_one(call: Any) -> None:
         assert refused(call("POST", "/workplaces", {**body, "name": name})) == (422, {"name"})
 
 
-def test_volunteers_are_told_of_by_the_timer(call: Any) -> None:
+def test_scheduled_job_publishes_weekly_volunteer_counts(call: Any) -> None:
     def told() -> list[Row]:
         _, page = call("GET", "/events?limit=5000", scopes="events:read")
         return [e["data"] for e in page["items"] if e["type"] == "campaign.volunteers_counted.v1"]
 
     year, number, _ = START.isocalendar()
     week = {"week": f"{year}-W{number:02}", "volunteers": 1, "version": 1}
-    found = eventually(told, "the timer tells of the week")
-    assert found == [{"unit": unit, **week} for unit in ("0180", "SE", "stockholms-lan")]
+    result = eventually(told, "the timer tells of the week")
+    assert result == [{"unit": unit, **week} for unit in ("0180", "SE", "stockholms-lan")]
 
 
-def test_who_may_act_in_a_branch_acts_there_and_sees_what_holds_there(call: Any) -> None:
+def test_branch_token_is_limited_to_its_branch(call: Any) -> None:
     of_district, of_other = asking(), asking(unit="1281")
     for body in (of_district, of_other):
         assert call("POST", "/campaigns", body)[0] == 201
@@ -209,8 +209,8 @@ def test_who_may_act_in_a_branch_acts_there_and_sees_what_holds_there(call: Any)
     ending = {"ended_on": str(TODAY)}
 
     def status(method: str, path: str, body: Any = None) -> int:
-        found: int = call(method, path, body, unit="1280")[0]
-        return found
+        result: int = call(method, path, body, unit="1280")[0]
+        return result
 
     assert status("GET", above) == 200
     assert status("GET", beside) == 403
@@ -227,7 +227,7 @@ def test_who_may_act_in_a_branch_acts_there_and_sees_what_holds_there(call: Any)
     assert status("POST", "/workplaces", {"unit": "1281", "name": "Skolan"}) == 403
 
 
-def test_what_is_not_there_is_not_found(call: Any) -> None:
+def test_unknown_id_is_not_found(call: Any) -> None:
     for method, path, body in (
         ("GET", "", None),
         ("GET", "/progress", None),
@@ -252,5 +252,5 @@ def test_what_is_not_there_is_not_found(call: Any) -> None:
         "/workplaces/reached?unit=nowhere",
     ],
 )
-def test_a_bad_query_is_refused(call: Any, path: str) -> None:
+def test_invalid_query_is_rejected(call: Any, path: str) -> None:
     assert call("GET", path)[0] == 422

@@ -1,4 +1,4 @@
-"""Campaigns: whose they are, when they are open, and which conversations may be in them."""
+"""Tests for the campaign lifecycle, and for logging conversations in a campaign."""
 
 from collections.abc import Iterator
 from dataclasses import replace
@@ -35,7 +35,7 @@ DAY = timedelta(days=1)
 
 @pytest.fixture
 def session(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Iterator[Session]:
-    """One transaction on a database of campaign, on a day that stands still."""
+    """Yield a session on a campaign database, with the date frozen at `TODAY`."""
     monkeypatch.setattr(clock, "today", lambda: TODAY)
     database = made_in(tmp_path)
     with database.transaction() as session:
@@ -44,18 +44,18 @@ def session(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Iterator[Session
 
 
 def wrong(session: Session, **changes: Any) -> set[str]:
-    """The fields that are named when a report is refused."""
+    """Expect the report to be refused, and return the names of the invalid fields."""
     with pytest.raises(Invalid) as refused:
         log(session, **changes)
     return set(refused.value.errors)
 
 
-def test_a_campaign_sent_again_is_the_stored_one_and_another_is_refused(session: Session) -> None:
+def test_campaign_replay_is_idempotent_and_changed_request_conflicts(session: Session) -> None:
     key = uuid4()
     first, new = created(session, id=key)
-    again, second = created(session, id=key)
+    replayed, second = created(session, id=key)
 
-    assert (new, second, again.id) == (True, False, first.id)
+    assert (new, second, replayed.id) == (True, False, first.id)
     with pytest.raises(Conflict):
         created(session, id=key, method="petition")
 
@@ -69,7 +69,7 @@ def test_a_campaign_sent_again_is_the_stored_one_and_another_is_refused(session:
         ({"ends_on": START - DAY}, "ends_on"),
     ],
 )
-def test_a_campaign_that_cannot_be_is_refused(
+def test_campaign_with_invalid_unit_or_period_is_refused(
     session: Session, changes: dict[str, Any], field: str
 ) -> None:
     with pytest.raises(Invalid) as refused:
@@ -78,22 +78,22 @@ def test_a_campaign_that_cannot_be_is_refused(
     assert set(refused.value.errors) == {field}
 
 
-def test_a_campaign_is_ended_once(session: Session) -> None:
-    made, _ = created(session)
+def test_ending_campaign_is_idempotent_and_date_cannot_change(session: Session) -> None:
+    stored, _ = created(session)
 
-    made.end(TODAY - DAY)
-    made.end(TODAY - DAY)
-    assert made.ended_on == TODAY - DAY
+    stored.end(TODAY - DAY)
+    stored.end(TODAY - DAY)
+    assert stored.ended_on == TODAY - DAY
     with pytest.raises(Conflict):
-        made.end(TODAY)
+        stored.end(TODAY)
 
 
 @pytest.mark.parametrize("on", [START - DAY, TODAY - DAY, TODAY + DAY])
-def test_a_campaign_ends_with_a_day_that_it_had(session: Session, on: date) -> None:
-    made, _ = created(session, ends_on=TODAY - 2 * DAY)
+def test_ended_on_must_be_within_campaign_period(session: Session, on: date) -> None:
+    stored, _ = created(session, ends_on=TODAY - 2 * DAY)
 
     with pytest.raises(Invalid) as refused:
-        made.end(on)
+        stored.end(on)
 
     assert set(refused.value.errors) == {"ended_on"}
 
@@ -102,34 +102,36 @@ def topics(session: Session, conversation_id: UUID) -> list[str]:
     return session.get_one(Conversation, conversation_id).topics
 
 
-def test_a_campaign_goes_on_for_longer_under_another_name(session: Session) -> None:
+def test_campaign_can_be_renamed_and_extended_until_ended(session: Session) -> None:
     tree, key = load_tree(session), uuid4()
-    made, _ = created(session, id=key, ends_on=TODAY - DAY)
+    stored, _ = created(session, id=key, ends_on=TODAY - DAY)
     changes = CampaignChange(name="Vinterns samtal", ends_on=None, topics=["skola"])
 
-    change_campaign(session, tree, made, changes)
+    change_campaign(session, tree, stored, changes)
 
-    assert topics(session, log(session, campaign_id=made.id, topics=["vård", "skola"])) == ["skola"]
-    assert created(session, id=key, ends_on=TODAY - DAY) == (made, False)
-    for impossible, field in (
+    assert topics(session, log(session, campaign_id=stored.id, topics=["vård", "skola"])) == [
+        "skola"
+    ]
+    assert created(session, id=key, ends_on=TODAY - DAY) == (stored, False)
+    for invalid_change, field in (
         (CampaignChange(ends_on=START - DAY), "ends_on"),
         (CampaignChange(topics=["x"]), "topics.0"),
     ):
         with pytest.raises(Invalid) as refused:
-            change_campaign(session, tree, made, impossible)
+            change_campaign(session, tree, stored, invalid_change)
         assert set(refused.value.errors) == {field}
-    made.end(TODAY)
-    change_campaign(session, tree, made, changes)
+    stored.end(TODAY)
+    change_campaign(session, tree, stored, changes)
     with pytest.raises(Conflict):
-        change_campaign(session, tree, made, CampaignChange(name="Vårens samtal"))
+        change_campaign(session, tree, stored, CampaignChange(name="Vårens samtal"))
 
 
-def test_a_campaign_that_is_not_there_is_not_found(session: Session) -> None:
+def test_unknown_campaign_raises_not_found(session: Session) -> None:
     with pytest.raises(NotFound):
         get_row(session, Campaign, uuid4())
 
 
-def test_a_conversation_is_in_a_campaign_of_its_unit_or_of_one_above(session: Session) -> None:
+def test_conversation_unit_must_be_within_campaign_unit(session: Session) -> None:
     of_party, of_district = campaign(session), campaign(session, unit="skane")
 
     for unit in ("1280", "1280-rosengard", "skane"):
@@ -140,27 +142,27 @@ def test_a_conversation_is_in_a_campaign_of_its_unit_or_of_one_above(session: Se
     assert wrong(session, campaign_id=uuid4()) == {"campaign_id"}
 
 
-def test_a_conversation_is_of_a_day_of_its_campaign(session: Session) -> None:
-    made, _ = created(session, ends_on=TODAY - DAY)
+def test_conversation_date_must_be_within_campaign_period(session: Session) -> None:
+    stored, _ = created(session, ends_on=TODAY - DAY)
 
-    log(session, campaign_id=made.id, held_on=START)
-    log(session, campaign_id=made.id, held_on=TODAY - DAY)
+    log(session, campaign_id=stored.id, held_on=START)
+    log(session, campaign_id=stored.id, held_on=TODAY - DAY)
     for day in (START - DAY, TODAY):
-        assert wrong(session, campaign_id=made.id, held_on=day) == {"campaign_id"}
-    made.end(TODAY - 2 * DAY)
-    assert wrong(session, campaign_id=made.id, held_on=TODAY - DAY) == {"campaign_id"}
+        assert wrong(session, campaign_id=stored.id, held_on=day) == {"campaign_id"}
+    stored.end(TODAY - 2 * DAY)
+    assert wrong(session, campaign_id=stored.id, held_on=TODAY - DAY) == {"campaign_id"}
 
 
-def test_a_report_sent_again_after_the_end_is_the_stored_one(session: Session) -> None:
-    made, _ = created(session)
-    sent = report(campaign_id=made.id)
+def test_report_can_be_replayed_after_campaign_ends(session: Session) -> None:
+    stored, _ = created(session)
+    sent = report(campaign_id=stored.id)
     log_conversation(session, load_tree(session), sent)
-    made.end(TODAY - DAY)
+    stored.end(TODAY - DAY)
 
     assert log_conversation(session, load_tree(session), sent)[1] is False
 
 
-def test_a_campaign_with_topics_of_its_own_has_no_others(session: Session) -> None:
+def test_topics_outside_campaign_list_are_dropped_from_report(session: Session) -> None:
     own, free = campaign(session, topics=["skola", "vård"]), campaign(session)
 
     sent = report(campaign_id=own, topics=["hyra", "vård", "skola"])
@@ -173,7 +175,7 @@ def test_a_campaign_with_topics_of_its_own_has_no_others(session: Session) -> No
     assert log_conversation(session, tree, replace(sent, topics=["vård", "skola"]))[1] is False
 
 
-def test_one_bad_campaign_spoils_no_other_report_of_a_batch(session: Session) -> None:
+def test_unknown_campaign_fails_only_that_report_in_batch(session: Session) -> None:
     reports = [report(campaign_id=key) for key in (campaign(session), uuid4(), None)]
 
     outcomes = log_conversations(session, load_tree(session), reports)
@@ -181,26 +183,28 @@ def test_one_bad_campaign_spoils_no_other_report_of_a_batch(session: Session) ->
     assert [outcome.created for outcome in outcomes] == [True, False, True]
 
 
-def test_a_report_asks_for_campaigns_and_workplaces_only_when_it_names_them(
+def test_report_without_campaign_or_workplace_skips_their_queries(
     session: Session,
 ) -> None:
-    asked: list[str] = []
-    event.listen(session.get_bind(), "before_cursor_execute", lambda *each: asked.append(each[2]))
+    statements: list[str] = []
+    event.listen(
+        session.get_bind(), "before_cursor_execute", lambda *each: statements.append(each[2])
+    )
     log_conversations(session, load_tree(session), [report(logged_by="v-1") for _ in range(3)])
 
     tables = ("campaign ", "workplace ", "participation ", "late_report ")
-    assert asked
-    assert not [text for text in asked for table in tables if f"FROM {table}" in text]
-    assert not [text for text in asked for table in tables if f"INTO {table}" in text]
+    assert statements
+    assert not [text for text in statements for table in tables if f"FROM {table}" in text]
+    assert not [text for text in statements for table in tables if f"INTO {table}" in text]
 
 
 def listed(session: Session, unit: str, method: str | None = None) -> list[UUID]:
-    """The ids of a list."""
+    """Return the ids of the rows that the list query returns."""
     query = CampaignsQuery(unit=unit, method=method, limit=100, cursor=None)
     return [each.id for each in list_campaigns(session, load_tree(session), query).items]
 
 
-def test_campaigns_are_listed_where_they_hold_and_where_something_below_has_them(
+def test_list_includes_campaigns_of_ancestors_and_descendants(
     session: Session,
 ) -> None:
     party = campaign(session)

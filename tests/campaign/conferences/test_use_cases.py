@@ -1,4 +1,4 @@
-"""The yearly conference: one a year, and who was there."""
+"""Tests for the yearly conference and its attendance."""
 
 from collections.abc import Iterator
 from datetime import UTC, date, datetime, timedelta
@@ -36,7 +36,7 @@ NEXT_YEAR = datetime(2027, 5, 20, 8, tzinfo=UTC)
 
 @pytest.fixture
 def session(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Iterator[Session]:
-    """One transaction at noon."""
+    """Yield a session with the clock frozen at noon."""
     monkeypatch.setattr(clock, "now", lambda: NOW)
     database: Database = sqlite(tmp_path)
     with database.transaction() as session:
@@ -45,53 +45,53 @@ def session(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Iterator[Session
 
 
 def conference(session: Session, starts_at: datetime = MAY, **changes: Any) -> Activity:
-    """A conference of the party."""
+    """Plan an eight-hour party conference."""
     times: Row = {"starts_at": starts_at, "ends_at": starts_at + timedelta(hours=8)}
     return plan(session, unit="SE", kind="conference", **times, **changes)
 
 
 def move(session: Session, activity: Activity, starts_at: datetime) -> None:
-    """Another time."""
+    """Reschedule the conference to begin at `starts_at`."""
     later = ActivityChange(starts_at=starts_at, ends_at=starts_at + timedelta(hours=8))
     locked = get_activity(session, activity.id, lock=True)
     change_activity(session, units.load_tree(session), locked, later)
 
 
 def attend(session: Session, activity_id: UUID, *codes: str) -> None:
-    """These were there."""
+    """Record that these units attended, as a caller with a unit-scoped token."""
     attend_conference(session, units.load_tree(session), activity_id, codes, by_party=False)
 
 
 def told(session: Session) -> list[Row]:
-    """Who was told to be there."""
+    """Return the data of the published `conference_attended` events."""
     return [data for name, data in published(session) if name == "conference_attended"]
 
 
 def shown(session: Session, unit: str = "SE", year: int = 2026) -> ConferenceReply:
-    """The conference of a year."""
+    """Return the year's conference, with attendance for the unit."""
     return conference_of_year(session, units.load_tree(session), year, unit)
 
 
-def test_there_is_one_conference_a_year(session: Session) -> None:
+def test_only_one_conference_per_year_is_allowed(session: Session) -> None:
     request = planning_of(unit="SE", kind="conference", starts_at=MAY, ends_at=NOW)
     tree = units.load_tree(session)
     first, _ = plan_activity(session, tree, request)
 
-    again, new = plan_activity(session, tree, request)
-    assert (again.id, new) == (first.id, False)
+    second, new = plan_activity(session, tree, request)
+    assert (second.id, new) == (first.id, False)
     assert conference(session, NEXT_YEAR).held_on.year == 2027
     with pytest.raises(Conflict):
         conference(session, MAY + timedelta(days=90))
 
 
-def test_a_cancelled_one_leaves_its_year_to_another(session: Session) -> None:
+def test_cancelled_conference_frees_its_year(session: Session) -> None:
     cancel_activity(session, conference(session), "no_venue")
-    again = conference(session)
+    second = conference(session)
 
-    assert shown(session).activity_id == again.id
+    assert shown(session).activity_id == second.id
 
 
-def test_one_that_moves_takes_the_year_to_which_it_moves(session: Session) -> None:
+def test_rescheduled_conference_reserves_new_year_and_frees_old(session: Session) -> None:
     moving, other = conference(session), conference(session, NEXT_YEAR)
     with pytest.raises(Conflict), session.begin_nested():
         move(session, moving, NEXT_YEAR + timedelta(days=1))
@@ -104,28 +104,28 @@ def test_one_that_moves_takes_the_year_to_which_it_moves(session: Session) -> No
         shown(session)
 
 
-def test_each_unit_is_told_once(session: Session) -> None:
-    found = conference(session)
-    attend(session, found.id, "0001", "norr", "0001")
-    attend(session, found.id, "norr", "0003")
+def test_attendance_is_published_once_per_unit(session: Session) -> None:
+    activity = conference(session)
+    attend(session, activity.id, "0001", "norr", "0001")
+    attend(session, activity.id, "norr", "0003")
 
-    about = {"activity_id": str(found.id), "held_on": "2026-05-20"}
-    assert told(session) == [{**about, "unit": unit} for unit in ("0001", "norr", "0003")]
+    fields = {"activity_id": str(activity.id), "held_on": "2026-05-20"}
+    assert told(session) == [{**fields, "unit": unit} for unit in ("0001", "norr", "0003")]
 
 
 @pytest.mark.parametrize("unit", ["SE", "0001-by", "ssu", "nowhere", "0002"])
-def test_who_is_no_open_branch_or_district_is_not_called(session: Session, unit: str) -> None:
-    gone = registered("0002", "branch", "norr", open=False, version=2, valid_from=DAY)
-    units.copy(session, [gone])
-    found = conference(session)
+def test_only_open_branches_and_districts_can_attend(session: Session, unit: str) -> None:
+    closed_unit = registered("0002", "branch", "norr", open=False, version=2, valid_from=DAY)
+    units.copy(session, [closed_unit])
+    activity = conference(session)
     with pytest.raises(Invalid) as refused:
-        attend(session, found.id, "0001", unit)
+        attend(session, activity.id, "0001", unit)
 
     assert list(refused.value.errors) == ["units.1"]
     assert told(session) == []
 
 
-def test_no_branch_marks_a_conference_as_held_before_it_begins(session: Session) -> None:
+def test_branch_cannot_record_attendance_before_conference_begins(session: Session) -> None:
     today = conference(session, NOW + timedelta(minutes=1))
     with pytest.raises(Conflict, match="not begun"):
         attend(session, today.id, "0001")
@@ -133,7 +133,7 @@ def test_no_branch_marks_a_conference_as_held_before_it_begins(session: Session)
     cancel_activity(session, today, "no_venue")
 
 
-def test_the_party_can_cancel_a_conference_that_is_not_over_though_a_branch_is_there(
+def test_ongoing_conference_can_be_cancelled_despite_branch_attendance(
     session: Session,
 ) -> None:
     running = conference(session, NOW - timedelta(minutes=1))
@@ -142,12 +142,12 @@ def test_the_party_can_cancel_a_conference_that_is_not_over_though_a_branch_is_t
     assert running.status == "cancelled"
 
 
-def test_nobody_was_there_before_the_day_or_at_one_that_was_cancelled(session: Session) -> None:
-    later, off = conference(session, NEXT_YEAR), conference(session)
-    cancel_activity(session, off, "no_venue")
+def test_attendance_at_future_cancelled_or_unknown_conference_is_refused(session: Session) -> None:
+    later, cancelled = conference(session, NEXT_YEAR), conference(session)
+    cancel_activity(session, cancelled, "no_venue")
     meeting = plan(session, unit="norr")
 
-    for activity_id in (later.id, off.id):
+    for activity_id in (later.id, cancelled.id):
         with pytest.raises(Conflict):
             attend(session, activity_id, "0001")
     for unknown in (meeting.id, uuid4()):
@@ -155,22 +155,22 @@ def test_nobody_was_there_before_the_day_or_at_one_that_was_cancelled(session: S
             attend(session, unknown, "0001")
 
 
-def test_where_units_have_been_was_held_and_is_neither_moved_nor_cancelled(
+def test_held_conference_cannot_be_rescheduled_or_cancelled(
     session: Session,
 ) -> None:
-    found = conference(session)
-    attend(session, found.id, "0001")
-    attend(session, found.id, "0003")
+    activity = conference(session)
+    attend(session, activity.id, "0001")
+    attend(session, activity.id, "0003")
     held = [data["version"] for name, data in published(session) if name == "activity_held"]
 
     assert held == [2]
     with pytest.raises(Conflict):
-        move(session, found, NEXT_YEAR)
+        move(session, activity, NEXT_YEAR)
     with pytest.raises(Conflict):
-        cancel_activity(session, found, "no_venue")
+        cancel_activity(session, activity, "no_venue")
 
 
-def test_it_shows_who_was_there_and_who_was_not_and_what_is_planned_on_it(
+def test_conference_lists_present_units_absent_units_and_wheels(
     session: Session,
 ) -> None:
     after = DAY + timedelta(days=1)
@@ -182,16 +182,16 @@ def test_it_shows_who_was_there_and_who_was_not_and_what_is_planned_on_it(
             registered("0004", "branch", "norr", **closed, valid_from=DAY),
         ],
     )
-    found = conference(session)
-    attend(session, found.id, "0001", "norr", "0003")
+    activity = conference(session)
+    attend(session, activity.id, "0001", "norr", "0003")
     span = {"starts_on": date(2027, 1, 1), "ends_on": date(2027, 12, 31)}
-    about = {"unit": "SE", "title": "Årshjul", "phases": [], "created_at": NOW}
-    wheel = Wheel(id=uuid4(), **about, **span, conference_id=found.id, digest=b"")
+    fields = {"unit": "SE", "title": "Årshjul", "phases": [], "created_at": NOW}
+    wheel = Wheel(id=uuid4(), **fields, **span, conference_id=activity.id, digest=b"")
     session.add(wheel)
 
     assert shown(session) == ConferenceReply(
         year=2026,
-        activity_id=found.id,
+        activity_id=activity.id,
         held_on=DAY,
         status="held",
         present=["0001", "0003", "norr"],

@@ -1,4 +1,4 @@
-"""What the tests of consultations, policy inputs and conferences begin with."""
+"""Sample data and helpers for the consultation, policy input and conference tests."""
 
 import json
 from collections.abc import Sequence
@@ -43,17 +43,17 @@ MEMBERS = {
     code: [UUID(int=1000 * number + each) for each in range(1, 400)]
     for number, (code, _, _) in enumerate(UNITS, start=1)
 }
-"""Members whom campaign knows, by unit."""
+"""The ids of the sample members, by unit."""
 _next_members = {code: cycle(members) for code, members in MEMBERS.items()}
 
 
 def someone(unit: str = "0001") -> UUID:
-    """Another member of the unit each time."""
+    """Return a different sample member of the unit on each call."""
     return next(_next_members.get(unit, _next_members["0001"]))
 
 
 def migrated(url: str) -> Database:
-    """A database of campaign that knows a few units and their members."""
+    """Create a migrated campaign database with sample units and members."""
     database = new_database(url, "campaign")
     with database.transaction() as session:
         units.copy(session, [registered(*unit) for unit in UNITS])
@@ -70,13 +70,16 @@ def _template() -> bytes:
 
 
 def sqlite(folder: Path) -> Database:
-    """The same in a folder; migrated once for all tests."""
+    """Create the sample database as a SQLite file in `folder`.
+
+    The file is copied from a cached template, so migrations run only once.
+    """
     (folder / "campaign.db").write_bytes(_template())
     return Database(f"sqlite:///{folder}/campaign.db", "campaign")
 
 
 def registered(code: str, kind: str, parent: str | None, **changes: Any) -> Event:
-    """A unit as it was registered, or has changed."""
+    """Build a `unit_registered` event for a new or changed unit."""
     unit = {"code": code, "name": code.title(), "kind": kind, "parent": parent, "population": None}
     since = {"open": True, "version": 1, "valid_from": date(2015, 1, 1)}
     data = {**unit, **since, **changes}
@@ -85,14 +88,14 @@ def registered(code: str, kind: str, parent: str | None, **changes: Any) -> Even
 
 
 def published(session: Session) -> list[tuple[str, Row]]:
-    """The facts that wait for their position: names and data, in order."""
+    """Return the events in the outbox as (name, data) pairs, in order."""
     session.flush()
     rows = session.scalars(select(OutboxRow).order_by(OutboxRow.id)).all()
     return [(row.name, json.loads(row.body)["data"]) for row in rows]
 
 
 def asking(**changes: Any) -> ConsultationRequest:
-    """A request to ask all members, open from an hour ago to an hour from now."""
+    """Build a party-wide consultation request, open from one hour before NOW to one after."""
     request = ConsultationRequest(
         id=uuid4(),
         unit="SE",
@@ -106,7 +109,7 @@ def asking(**changes: Any) -> ConsultationRequest:
 
 
 def ask(session: Session, **changes: Any) -> Consultation:
-    """A new consultation."""
+    """Create a consultation and return its stored row."""
     created, _ = plan_consultation(session, units.load_tree(session), asking(**changes))
     return session.get_one(Consultation, created.id)
 
@@ -114,20 +117,20 @@ def ask(session: Session, **changes: Any) -> Consultation:
 def answering(
     unit: str = "0001", member_id: UUID | None = None, **changes: Any
 ) -> tuple[ConsultationAnswerRequest, UUID]:
-    """A request to answer and its member: another one of the unit each time."""
+    """Return an answer request and a member id, by default the unit's next sample member."""
     request = ConsultationAnswerRequest(id=uuid4(), option=0)
     return replace(request, **changes), member_id or someone(unit)
 
 
 def answer(session: Session, consultation_id: UUID, **changes: Any) -> Answer:
-    """A new answer."""
+    """Answer the consultation and return the stored answer."""
     tree = units.load_tree(session)
     created, _ = answer_consultation(session, tree, consultation_id, *answering(**changes))
     return session.get_one(Answer, created.id)
 
 
 def answer_all(session: Session, consultation_id: UUID, unit: str, counts: Sequence[int]) -> None:
-    """So many answers of a unit for each option."""
+    """Submit `counts[i]` answers for each option `i`, from members of the unit."""
     tree = units.load_tree(session)
     for option, count in enumerate(counts):
         for _ in range(count):

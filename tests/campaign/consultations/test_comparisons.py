@@ -1,6 +1,7 @@
-"""Who asks the same members again does not learn how a few others answered.
+"""Tests that comparing two consultations cannot reveal how a few members answered.
 
-Here, all others answer as before. So the difference of two results would tell it.
+In these tests, all other members answer the same way twice. Subtracting the results would therefore
+expose the few.
 """
 
 from collections.abc import Iterator
@@ -39,7 +40,7 @@ from tests.switches import count_switches
 
 @pytest.fixture
 def session(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Iterator[Session]:
-    """One transaction, an hour before the first consultation closes."""
+    """A session, with the clock frozen one hour before the first consultation closes."""
     monkeypatch.setattr(clock, "now", lambda: NOW)
     database = sqlite(tmp_path)
     with database.transaction() as session:
@@ -55,7 +56,7 @@ def ask_twice(session: Session, unit: str = "0001") -> tuple[Consultation, Consu
 def answer_as_before(
     session: Session, asked: Consultation, members: list[UUID], unit: str = "0001"
 ) -> None:
-    """Every second member answers yes, each time."""
+    """Submit alternating yes and no answers, in the same pattern on every call."""
     for number, member in enumerate(members):
         answer(session, asked.id, member_id=member, unit=unit, option=number % 2)
 
@@ -70,37 +71,37 @@ def is_shown(asked: Consultation, unit: str = "0001") -> bool:
     return asked.results[unit][1] is not None
 
 
-def test_a_member_whom_the_branch_registered_is_protected_too(
+def test_results_are_suppressed_to_protect_locally_registered_member(
     session: Session, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    first, again = ask_twice(session)
+    first, second = ask_twice(session)
     members, new = [someone() for _ in range(40)], someone()
     insert_ignore(session, LocallyRegisteredMember, [{"member_id": new}], "member_id")
     answer_as_before(session, first, members)
-    answer_as_before(session, again, [*members, new])
+    answer_as_before(session, second, [*members, new])
     close(session, first, monkeypatch)
-    close(session, again, monkeypatch)
+    close(session, second, monkeypatch)
     assert is_shown(first)
-    assert not is_shown(again)
+    assert not is_shown(second)
 
 
-def test_a_member_who_was_erased_is_protected_too(
+def test_results_are_suppressed_to_protect_erased_member(
     session: Session, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    first, again = ask_twice(session)
+    first, second = ask_twice(session)
     members, gone = [someone() for _ in range(40)], someone()
     answer_as_before(session, first, [*members, gone])
     close(session, first, monkeypatch)
     erase_members(session, {gone})
-    answer_as_before(session, again, members)
-    close(session, again, monkeypatch)
-    assert not is_shown(again)
+    answer_as_before(session, second, members)
+    close(session, second, monkeypatch)
+    assert not is_shown(second)
 
 
-def test_members_who_were_merged_and_separated_are_no_others(
+def test_unmerged_members_do_not_count_as_new_respondents(
     session: Session, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    first, again = ask_twice(session)
+    first, second = ask_twice(session)
     members, new, service = [someone() for _ in range(40)], someone(), CampaignService()
     answer_as_before(session, first, members)
     close(session, first, monkeypatch)
@@ -108,16 +109,16 @@ def test_members_who_were_merged_and_separated_are_no_others(
         data = {"member_id": member, "into_id": members[20], "revision": revision}
         service.merge_members(session, [Event(uuid4(), "membership", "", "", data, 1, "one")])
         void_merge(session, member, revision + 1)
-    answer_as_before(session, again, [*members, new])
-    close(session, again, monkeypatch)
-    assert not is_shown(again)
+    answer_as_before(session, second, [*members, new])
+    close(session, second, monkeypatch)
+    assert not is_shown(second)
 
 
-def test_members_who_moved_within_the_district_are_no_others(
+def test_members_who_changed_branch_are_not_new_respondents(
     session: Session, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     units.copy(session, [registered("0004", "branch", "norr")])
-    first, again = ask_twice(session, "norr")
+    first, second = ask_twice(session, "norr")
     members = {unit: [someone(unit) for _ in range(40)] for unit in ("0001", "0002")}
     third = [someone() for _ in range(41)]
     move(session, third, "0004")
@@ -127,14 +128,14 @@ def test_members_who_moved_within_the_district_are_no_others(
         answer_as_before(session, first, each, unit)
     close(session, first, monkeypatch)
     move(session, moving, "0002")
-    answer_as_before(session, again, third, "0004")
-    answer_as_before(session, again, [m for m in members["0001"] if m not in moving + gone])
-    answer_as_before(session, again, [*members["0002"], *moving], "0002")
-    close(session, again, monkeypatch)
-    assert not all(is_shown(again, unit) for unit in ("norr", "0001", "0002"))
+    answer_as_before(session, second, third, "0004")
+    answer_as_before(session, second, [m for m in members["0001"] if m not in moving + gone])
+    answer_as_before(session, second, [*members["0002"], *moving], "0002")
+    close(session, second, monkeypatch)
+    assert not all(is_shown(second, unit) for unit in ("norr", "0001", "0002"))
 
 
-def test_two_branches_that_were_asked_apart_reveal_nothing_when_they_are_asked_together(
+def test_district_results_are_suppressed_after_separate_branch_consultations(
     session: Session, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     together = ask(session, unit="norr", options=["Ja", "Nej"], closes_at=NOW + 2 * HOUR)
@@ -156,23 +157,23 @@ def move(session: Session, members: list[UUID], unit: str) -> None:
     insert_ignore(session, MemberUnit, rows, "event_id")
 
 
-def test_other_requests_run_during_a_comparison(
+def test_comparison_yields_to_other_requests_between_chunks(
     session: Session, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    first, again = ask_twice(session)
+    first, second = ask_twice(session)
     members = [someone() for _ in range(23)]
     answer_as_before(session, first, members[:21])
-    answer_as_before(session, again, members[1:])
+    answer_as_before(session, second, members[1:])
     close(session, first, monkeypatch)
     monkeypatch.setattr(comparisons, "ANSWERS_PER_PART", 5)
     with count_switches() as switches:
-        assert comparisons.count_others(session, again) == {("0001", True): 3, ("0001", False): 0}
-    # Between five parts of answers, and between two consultations.
+        assert comparisons.count_others(session, second) == {("0001", True): 3, ("0001", False): 0}
+    # Four switches between the five chunks of answers, and one between the two consultations.
     assert switches.call_count == 4 + 1
 
 
-def test_an_open_consultation_is_counted_without_looking_up_members(session: Session) -> None:
-    asked = ask(session)
-    answer_as_before(session, asked, [someone() for _ in range(3)])
+def test_open_consultation_is_counted_without_member_lookup(session: Session) -> None:
+    consultation = ask(session)
+    answer_as_before(session, consultation, [someone() for _ in range(3)])
     session.execute(text(f"DROP TABLE {LocallyRegisteredMember.__tablename__}"))
-    assert show_results(session, units.load_tree(session), asked, "SE").answers == 3
+    assert show_results(session, units.load_tree(session), consultation, "SE").answers == 3

@@ -1,4 +1,4 @@
-"""Two at once at a consultation or a conference, on PostgreSQL: one gets it, both are told."""
+"""Tests for race conditions in consultations and conferences, on PostgreSQL."""
 
 from collections.abc import Callable, Iterator
 from datetime import UTC, datetime, timedelta
@@ -36,15 +36,15 @@ TABLES = "consultation, consultation_unit, consultation_answer, activity, confer
 
 @pytest.fixture(scope="module")
 def server(databases: PostgresServer) -> Iterator[Database]:
-    """A database of campaign on a real server."""
-    made = migrated(copied(databases, NAME, "campaign"))
-    yield made
-    made.close()
+    """Yield a campaign database on PostgreSQL."""
+    database = migrated(copied(databases, NAME, "campaign"))
+    yield database
+    database.close()
 
 
 @pytest.fixture
 def postgresql(server: Database, monkeypatch: pytest.MonkeyPatch) -> Database:
-    """The same with nothing in it, at noon."""
+    """The shared database with its test data cleared, and the clock frozen at NOW."""
     monkeypatch.setattr(clock, "now", lambda: NOW)
     with server.transaction() as session:
         session.execute(text(f"TRUNCATE {TABLES} CASCADE"))
@@ -52,13 +52,13 @@ def postgresql(server: Database, monkeypatch: pytest.MonkeyPatch) -> Database:
 
 
 def asked(database: Database, **changes: Any) -> UUID:
-    """A consultation."""
+    """Create a consultation in its own transaction and return its id."""
     with database.transaction() as session:
         return ask(session, **changes).id
 
 
 def work(consultation_id: UUID, **changes: Any) -> Callable[[Session], Any]:
-    """The work of answering, as the service does it."""
+    """Return a function that submits an answer, as the service does."""
     request = answering(**changes)
 
     def answer(session: Session) -> Any:
@@ -68,48 +68,48 @@ def work(consultation_id: UUID, **changes: Any) -> Callable[[Session], Any]:
 
 
 def turn(session: Session) -> bool:
-    """What the timer does once."""
+    """Open or close the next due consultation, as one step of the scheduled job does."""
     return open_or_close_one(session, units.load_tree(session))
 
 
 def told(database: Database) -> list[str]:
-    """The names of what was published."""
+    """Return the names of the published events, in order."""
     with database.read_only() as session:
         return [name for name, _ in published(session)]
 
 
-def test_of_two_answers_of_a_member_at_once_one_is_taken(postgresql: Database) -> None:
-    found, member_id = asked(postgresql), someone()
-    one, other = (work(found, member_id=member_id, option=option) for option in (0, 1))
+def test_second_concurrent_answer_from_same_member_conflicts(postgresql: Database) -> None:
+    consultation_id, member_id = asked(postgresql), someone()
+    one, other = (work(consultation_id, member_id=member_id, option=option) for option in (0, 1))
 
     assert isinstance(during(postgresql, one, other).exception(), Conflict)
     assert told(postgresql) == ["consultation_opened", "consultation_answered"]
 
 
-def test_one_answer_sent_twice_at_once_is_taken_once(postgresql: Database) -> None:
+def test_concurrent_replay_of_answer_is_stored_once(postgresql: Database) -> None:
     same = work(asked(postgresql), member_id=someone())
 
     assert during(postgresql, same, same).result()[1] is False
     assert told(postgresql) == ["consultation_opened", "consultation_answered"]
 
 
-def test_the_first_two_answers_at_once_open_it_once(
+def test_concurrent_first_answers_open_consultation_once(
     postgresql: Database, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    found = asked(postgresql, opens_at=NOW + HOUR, closes_at=NOW + 2 * HOUR)
+    consultation_id = asked(postgresql, opens_at=NOW + HOUR, closes_at=NOW + 2 * HOUR)
     monkeypatch.setattr(clock, "now", lambda: NOW + HOUR)
 
-    assert during(postgresql, work(found), work(found)).exception() is None
+    assert during(postgresql, work(consultation_id), work(consultation_id)).exception() is None
     answered = ["consultation_answered"] * 2
     assert told(postgresql) == ["consultation_opened", *answered]
 
 
-def test_it_is_closed_once_by_replicas_and_after_the_answer_in_hand(
+def test_consultation_closes_once_after_pending_answer_commits(
     postgresql: Database, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    found = asked(postgresql)
+    consultation_id = asked(postgresql)
     with postgresql.transaction() as session:
-        work(found)(session)
+        work(consultation_id)(session)
         monkeypatch.setattr(clock, "now", lambda: NOW + HOUR)
         with postgresql.transaction() as other:
             assert not turn(other)
@@ -121,10 +121,10 @@ def test_it_is_closed_once_by_replicas_and_after_the_answer_in_hand(
     assert told(postgresql)[1:] == ["consultation_answered", "consultation_closed"]
 
 
-def test_replicas_do_not_close_two_consultations_at_once(
+def test_replicas_do_not_close_two_consultations_concurrently(
     postgresql: Database, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    """Each would miss the results of the other one, with which it must be compared."""
+    """If two consultations closed concurrently, their results would never be compared."""
     for _ in range(2):
         asked(postgresql)
     monkeypatch.setattr(clock, "now", lambda: NOW + HOUR)
@@ -137,22 +137,22 @@ def test_replicas_do_not_close_two_consultations_at_once(
     assert sorted(told(postgresql)) == ["consultation_closed"] * 2 + ["consultation_opened"] * 2
 
 
-def test_an_answer_that_waits_for_the_closing_is_refused(
+def test_answer_is_refused_if_consultation_closes_concurrently(
     postgresql: Database, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    found = asked(postgresql)
+    consultation_id = asked(postgresql)
 
     def close(session: Session) -> None:
         monkeypatch.setattr(clock, "now", lambda: NOW + HOUR)
         assert turn(session)
-        # The clock of another replica is behind.
+        # Simulate another replica whose clock is behind.
         monkeypatch.setattr(clock, "now", lambda: NOW)
 
-    assert isinstance(during(postgresql, close, work(found)).exception(), Conflict)
+    assert isinstance(during(postgresql, close, work(consultation_id)).exception(), Conflict)
     assert told(postgresql) == ["consultation_opened", "consultation_closed"]
 
 
-def test_of_two_conferences_of_a_year_at_once_one_is_planned(postgresql: Database) -> None:
+def test_second_concurrent_conference_in_same_year_conflicts(postgresql: Database) -> None:
     def plan(month: int) -> Callable[[Session], Any]:
         starts_at = datetime(2026, month, 20, 8, tzinfo=UTC)
         times = {"starts_at": starts_at, "ends_at": starts_at + timedelta(hours=8)}

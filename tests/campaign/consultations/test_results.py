@@ -1,4 +1,4 @@
-"""Results of consultations: nothing but their number until they close, then no small counts."""
+"""Tests for consultation results and their small-cell suppression."""
 
 import csv
 import io
@@ -40,7 +40,7 @@ OPTIONS = ["Ja", "Nej"]
 
 @pytest.fixture
 def session(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Iterator[Session]:
-    """One transaction at noon."""
+    """Yield a session with the clock frozen at noon."""
     monkeypatch.setattr(clock, "now", lambda: NOW)
     database: Database = sqlite(tmp_path)
     with database.transaction() as session:
@@ -50,36 +50,34 @@ def session(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Iterator[Session
 
 @pytest.fixture
 def asked(session: Session) -> Consultation:
-    """A consultation of all, with a few answers in the south."""
-    found = ask(session, options=OPTIONS)
-    answer_all(session, found.id, "0001", (9, 9))
-    answer_all(session, found.id, "0001-by", (5, 0))
-    answer_all(session, found.id, "0003", (6, 2))
-    return found
+    """A party-wide consultation, with only a few answers in the district `syd`."""
+    result = ask(session, options=OPTIONS)
+    answer_all(session, result.id, "0001", (9, 9))
+    answer_all(session, result.id, "0001-by", (5, 0))
+    answer_all(session, result.id, "0003", (6, 2))
+    return result
 
 
 def shown(session: Session, asked: Consultation, unit: str) -> dict[str, tuple[Any, ...]]:
-    """How many answered and what, by unit, that one first."""
-    found = show_results(session, units.load_tree(session), asked, unit)
-    return {row.unit: (row.answers, *row.counts) for row in (found, *found.children)}
+    """Return (total answers, *counts per option) for the unit and each of its children."""
+    result = show_results(session, units.load_tree(session), asked, unit)
+    return {row.unit: (row.answers, *row.counts) for row in (result, *result.children)}
 
 
 def listed(session: Session, unit: str, status: str | None = None) -> list[Any]:
-    """The ids of a list."""
+    """Return the ids of the rows that the list query returns."""
     query = ConsultationsQuery(unit=unit, status=status, limit=100, cursor=None)
     page = list_consultations(session, units.load_tree(session), query)
     return [each.id for each in page.items]
 
 
 def close(session: Session, asked: Consultation, monkeypatch: pytest.MonkeyPatch) -> None:
-    """What the timer does when the time has come."""
+    """Move the clock to `closes_at` and close the consultation, as the scheduled job does."""
     monkeypatch.setattr(clock, "now", lambda: asked.closes_at)
     assert open_or_close_one(session, units.load_tree(session))
 
 
-def test_while_it_is_open_only_the_number_of_answers_is_shown(
-    session: Session, asked: Consultation
-) -> None:
+def test_open_consultation_shows_only_answer_totals(session: Session, asked: Consultation) -> None:
     assert shown(session, asked, "SE") == {
         "SE": (31, None, None),
         "norr": (23, None, None),
@@ -87,7 +85,7 @@ def test_while_it_is_open_only_the_number_of_answers_is_shown(
     }
 
 
-def test_once_it_is_closed_small_counts_are_hidden(
+def test_closed_consultation_suppresses_small_counts(
     session: Session, asked: Consultation, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     answer_all(session, asked.id, "0002", (7, 8))
@@ -101,7 +99,7 @@ def test_once_it_is_closed_small_counts_are_hidden(
     assert shown(session, asked, "0001") == {"0001": (23, None, None), "0001-by": (5, None, None)}
 
 
-def test_what_was_published_never_changes(
+def test_published_results_do_not_change_when_units_move(
     session: Session, asked: Consultation, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     answer_all(session, asked.id, "0002", (7, 8))
@@ -113,7 +111,7 @@ def test_what_was_published_never_changes(
     assert shown(session, asked, "SE") == before
 
 
-def test_results_of_before_the_upgrade_are_stored_without_another_event(
+def test_backfilling_results_of_closed_consultation_publishes_no_event(
     session: Session, asked: Consultation, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     answer_all(session, asked.id, "0002", (7, 8))
@@ -125,24 +123,24 @@ def test_results_of_before_the_upgrade_are_stored_without_another_event(
     assert len(published(session)) == count
 
 
-def test_units_that_are_not_asked_are_left_out(session: Session) -> None:
-    found = ask(session, units=["0001"])
-    assert list(shown(session, found, "SE")) == ["SE", "norr"]
-    assert list(shown(session, found, "norr")) == ["norr", "0001"]
-    assert list(shown(session, found, "0001")) == ["0001", "0001-by"]
+def test_results_omit_units_that_were_not_consulted(session: Session) -> None:
+    result = ask(session, units=["0001"])
+    assert list(shown(session, result, "SE")) == ["SE", "norr"]
+    assert list(shown(session, result, "norr")) == ["norr", "0001"]
+    assert list(shown(session, result, "0001")) == ["0001", "0001-by"]
     with pytest.raises(Invalid):
-        shown(session, found, "nowhere")
+        shown(session, result, "nowhere")
 
 
-def test_no_cell_of_the_table_is_a_formula(
+def test_csv_export_is_protected_against_formula_injection(
     session: Session, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     units.copy(session, [registered("syd", "district", "SE", name="@syd", version=2)])
-    found = ask(session, options=["=1+1", "-2", "Nej, tack"])
-    answer_all(session, found.id, "0003", (6, 5, 7))
-    close(session, found, monkeypatch)
+    result = ask(session, options=["=1+1", "-2", "Nej, tack"])
+    answer_all(session, result.id, "0003", (6, 5, 7))
+    close(session, result, monkeypatch)
     tree = units.load_tree(session)
-    table = results_as_csv(show_results(session, tree, found, "SE")).decode()
+    table = results_as_csv(show_results(session, tree, result, "SE")).decode()
 
     assert list(csv.reader(io.StringIO(table))) == [
         ["unit", "name", "answers", "'=1+1", "'-2", "Nej, tack"],
@@ -152,15 +150,15 @@ def test_no_cell_of_the_table_is_a_formula(
     ]
 
 
-def test_what_is_hidden_is_an_empty_cell(session: Session, asked: Consultation) -> None:
-    found = show_results(session, units.load_tree(session), asked, "syd")
-    assert results_as_csv(found).decode().splitlines()[1:] == [
+def test_suppressed_counts_are_empty_csv_cells(session: Session, asked: Consultation) -> None:
+    result = show_results(session, units.load_tree(session), asked, "syd")
+    assert results_as_csv(result).decode().splitlines()[1:] == [
         "syd,Syd,8,,",
         "0003,0003,8,,",
     ]
 
 
-def test_a_unit_sees_what_its_members_are_asked_above_and_below_it(session: Session) -> None:
+def test_list_includes_consultations_of_ancestors_and_descendants(session: Session) -> None:
     all_ = ask(session).id
     north = ask(session, unit="norr", opens_at=NOW - 2 * HOUR).id
     some = ask(session, units=["0002", "syd"], opens_at=NOW - 3 * HOUR).id
@@ -171,9 +169,7 @@ def test_a_unit_sees_what_its_members_are_asked_above_and_below_it(session: Sess
     assert listed(session, "0003") == [all_, some]
 
 
-def test_a_list_is_of_what_is_planned_open_or_closed_by_now(
-    session: Session, monkeypatch: pytest.MonkeyPatch
-) -> None:
+def test_list_filters_by_current_status(session: Session, monkeypatch: pytest.MonkeyPatch) -> None:
     later = ask(session, opens_at=NOW + HOUR, closes_at=NOW + 3 * HOUR).id
     now = ask(session, closes_at=NOW + HOUR).id
 
@@ -187,28 +183,28 @@ def test_a_list_is_of_what_is_planned_open_or_closed_by_now(
     assert listed(session, "SE", "withdrawn") == [now]
 
 
-def test_a_branch_does_not_learn_an_answer_with_those_that_it_made_up(
+def test_branch_cannot_expose_an_answer_by_adding_fake_members(
     session: Session, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     asked = ask(session, unit="0001", options=OPTIONS)
     answer_all(session, asked.id, "0001", (1, 0))
-    invented = [someone("0001") for _ in range(27)]
-    rows = [{"member_id": each} for each in invented]
+    fake = [someone("0001") for _ in range(27)]
+    rows = [{"member_id": each} for each in fake]
     insert_ignore(session, LocallyRegisteredMember, rows, "member_id")
-    for number, each in enumerate(invented):
+    for number, each in enumerate(fake):
         answer(session, asked.id, member_id=each, option=number % 2)
     close(session, asked, monkeypatch)
     assert shown(session, asked, "0001")["0001"] == (28, None, None)
 
 
-def test_a_join_that_arrives_after_the_answer_still_says_who_registered_the_member(
+def test_late_join_event_still_marks_answer_as_possibly_forged(
     session: Session, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     asked = ask(session, unit="0001", options=OPTIONS)
     answer_all(session, asked.id, "0001", (5, 4))
-    invented = someone("0001")
-    answer(session, asked.id, member_id=invented, option=1)
-    insert_ignore(session, LocallyRegisteredMember, [{"member_id": invented}], "member_id")
+    fake = someone("0001")
+    answer(session, asked.id, member_id=fake, option=1)
+    insert_ignore(session, LocallyRegisteredMember, [{"member_id": fake}], "member_id")
     close(session, asked, monkeypatch)
     assert shown(session, asked, "0001")["0001"] == (10, None, None)
 
@@ -223,7 +219,7 @@ def test_a_join_that_arrives_after_the_answer_still_says_who_registered_the_memb
         pytest.param(3, 2, (21, 20), id="enough others"),
     ],
 )
-def test_who_asks_the_same_members_again_does_not_learn_how_a_few_others_answered(
+def test_repeat_consultation_is_suppressed_unless_enough_respondents_differ(
     session: Session,
     monkeypatch: pytest.MonkeyPatch,
     new: int,
@@ -231,22 +227,22 @@ def test_who_asks_the_same_members_again_does_not_learn_how_a_few_others_answere
     counts: tuple[int | None, ...],
 ) -> None:
     first = ask(session, unit="0001", options=OPTIONS)
-    again = ask(session, unit="0001", options=OPTIONS, closes_at=NOW + 2 * HOUR)
+    second = ask(session, unit="0001", options=OPTIONS, closes_at=NOW + 2 * HOUR)
     members = [someone("0001") for _ in range(40)]
     newer = [someone("0001") for _ in range(new)]
     for number, member in enumerate(members):
         answer(session, first.id, member_id=member, option=number % 2)
     for number, member in enumerate(members[gone * 2 :: 2] + members[1::2]):
-        answer(session, again.id, member_id=member, option=number >= 20 - gone)
+        answer(session, second.id, member_id=member, option=number >= 20 - gone)
     for member in newer:
-        answer(session, again.id, member_id=member, option=0)
+        answer(session, second.id, member_id=member, option=0)
     close(session, first, monkeypatch)
-    close(session, again, monkeypatch)
+    close(session, second, monkeypatch)
     assert shown(session, first, "0001")["0001"] == (40, 20, 20)
-    assert shown(session, again, "0001")["0001"] == (40 + new - gone, *counts)
+    assert shown(session, second, "0001")["0001"] == (40 + new - gone, *counts)
 
 
-def test_merges_do_not_let_one_member_answer_for_five(
+def test_answering_repeatedly_through_merges_cannot_defeat_suppression(
     session: Session, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     asked = ask(session, unit="0001", options=OPTIONS)
@@ -260,7 +256,7 @@ def test_merges_do_not_let_one_member_answer_for_five(
     assert shown(session, asked, "0001")["0001"] == (10, None, None)
 
 
-def test_who_was_erased_and_joined_again_does_not_answer_for_two(
+def test_suppression_threshold_ignores_answers_of_erased_members(
     session: Session, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     asked = ask(session, unit="0001", options=OPTIONS)

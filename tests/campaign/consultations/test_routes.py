@@ -1,4 +1,4 @@
-"""What callers are answered about consultations, policy inputs and the conference, over HTTP."""
+"""HTTP tests for the consultation, policy input and conference routes."""
 
 import json
 import sqlite3
@@ -22,7 +22,7 @@ TODAY = clock.today()
 
 @pytest.fixture(scope="module")
 def campaign(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Running]:
-    """The service in a process of its own, which knows a few units."""
+    """Start the campaign service in its own process, with the sample units."""
     home = tmp_path_factory.mktemp("consulted")
     sqlite(home).close()
     running = fork_server.start(["campaign"], home)
@@ -31,61 +31,61 @@ def campaign(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Running]:
 
 
 def post(campaign: Running, path: str, body: Any, **kwargs: Any) -> tuple[int, Row]:
-    """The status and the answer."""
+    """Send the request and return the status code and JSON body."""
     response = campaign.call("POST", "campaign", path, body, **kwargs)
     return response.status_code, response.json()
 
 
 def get(campaign: Running, path: str, **kwargs: Any) -> tuple[int, Row]:
-    """The status and the answer."""
+    """Send the request and return the status code and JSON body."""
     response = campaign.call("GET", "campaign", path, **kwargs)
     return response.status_code, response.json()
 
 
 def asking(**changes: Any) -> Row:
-    """A question to the north, open now."""
+    """Build the request body for a currently open consultation in the district `norr`."""
     now = clock.now()
     times = {"opens_at": clock.rfc3339(now - DAY), "closes_at": clock.rfc3339(now + DAY)}
     return {"unit": "norr", "question": "Vilket?", "options": ["=A", "B"], **times, **changes}
 
 
 def ask(campaign: Running, **changes: Any) -> str:
-    """The address of a new consultation."""
-    status, found = post(campaign, "/consultations", asking(**changes))
-    assert status == 201, found
-    return f"/consultations/{found['id']}"
+    """Create a consultation and return its URL path."""
+    status, result = post(campaign, "/consultations", asking(**changes))
+    assert status == 201, result
+    return f"/consultations/{result['id']}"
 
 
 def answer(
     campaign: Running, path: str, member_id: UUID | None = None, **changes: Any
 ) -> tuple[int, Row]:
-    """Answer as the member, or as another one each time."""
+    """Submit an answer as `member_id`, or by default as a different member on each call."""
     token = answer_token(member_id or someone(), path[-36:])
     return post(campaign, f"{path}/answers", {"option": 0, **changes}, token=token)
 
 
 def events(campaign: Running, path: str) -> list[str]:
-    """What is told of a consultation, in order."""
+    """Return the names of the events published for the consultation, in order."""
     items = get(campaign, "/events?after=0&limit=5000")[1]["items"]
     return [e["type"].split(".")[1] for e in items if f"/{e['subject']}".endswith(path[-36:])]
 
 
-def test_a_consultation_is_asked_answered_and_counted(campaign: Running) -> None:
+def test_consultation_can_be_created_answered_and_counted(campaign: Running) -> None:
     path = ask(campaign)
     member_id, answer_id = someone(), str(uuid4())
     replies = [answer(campaign, path, member_id, id=answer_id) for _ in range(2)]
     other = answer(campaign, path, member_id, id=answer_id, option=1)
     for option in (0, 0, 0, 0, 1, 1, 1, 1, 1):
         answer(campaign, path, option=option)
-    _, found = get(campaign, f"{path}/results?unit=norr")
+    _, result = get(campaign, f"{path}/results?unit=norr")
     table = campaign.call("GET", "campaign", f"{path}/results.csv?unit=norr")
     _, listed = get(campaign, "/consultations?unit=0001-by&status=open")
 
     assert ([status for status, _ in replies], other[0]) == ([201, 200], 409)
     assert replies[0][1] == replies[1][1]
     assert replies[0][1]["id"] == answer_id
-    assert (found["answers"], found["counts"], found["status"]) == (10, [None, None], "open")
-    assert [(row["unit"], row["counts"]) for row in found["children"]] == [
+    assert (result["answers"], result["counts"], result["status"]) == (10, [None, None], "open")
+    assert [(row["unit"], row["counts"]) for row in result["children"]] == [
         ("0001", [None, None]),
         ("0002", [None, None]),
     ]
@@ -99,15 +99,15 @@ def test_a_consultation_is_asked_answered_and_counted(campaign: Running) -> None
     assert path.endswith(listed["items"][0]["id"])
 
 
-def test_a_consultation_is_shown_to_those_it_concerns(campaign: Running) -> None:
+def test_consultation_is_visible_only_to_involved_units(campaign: Running) -> None:
     path = ask(campaign)
 
-    seen = {
+    statuses = {
         unit: get(campaign, path, token=campaign.token(unit=unit))[0]
         for unit in ("SE", "norr", "0001", "syd")
     }
 
-    assert seen == {"SE": 200, "norr": 200, "0001": 200, "syd": 403}
+    assert statuses == {"SE": 200, "norr": 200, "0001": 200, "syd": 403}
     assert get(campaign, path)[1]["question"] == "Vilket?"
     south = campaign.token(unit="syd")
     for results in ("results", "results.csv"):
@@ -117,12 +117,12 @@ def test_a_consultation_is_shown_to_those_it_concerns(campaign: Running) -> None
 
 
 @pytest.mark.long
-def test_one_that_closes_is_told_by_the_timer_and_takes_no_more(campaign: Running) -> None:
+def test_job_closes_consultation_and_later_answers_are_refused(campaign: Running) -> None:
     soon = clock.rfc3339(clock.now() + timedelta(seconds=1))
     path = ask(campaign, closes_at=soon)
     assert answer(campaign, path)[0] == 201
-    told = ["consultation_opened", "consultation_answered", "consultation_closed"]
-    eventually(lambda: events(campaign, path) == told, "its closing is told")
+    expected = ["consultation_opened", "consultation_answered", "consultation_closed"]
+    eventually(lambda: events(campaign, path) == expected, "its closing is told")
 
     status, refused = answer(campaign, path)
     assert (status, "is closed" in refused["detail"]) == (409, True)
@@ -130,7 +130,7 @@ def test_one_that_closes_is_told_by_the_timer_and_takes_no_more(campaign: Runnin
     assert (results["answers"], results["counts"]) == (1, [None, None])
 
 
-def test_no_answer_tells_in_an_event_or_the_log_who_gave_it(campaign: Running) -> None:
+def test_respondent_id_never_appears_in_events_or_logs(campaign: Running) -> None:
     member_id = str(someone())
     assert answer(campaign, ask(campaign), UUID(member_id))[0] == 201
     feed = get(campaign, "/events?after=0&limit=5000")[1]["items"]
@@ -138,10 +138,10 @@ def test_no_answer_tells_in_an_event_or_the_log_who_gave_it(campaign: Running) -
 
     assert "consultation_answered" in json.dumps(feed)
     assert member_id not in json.dumps(feed) + log
-    # It is in the table alone: the search would find it.
+    # As a control, check that the member id was stored in the answers table.
     with closing(sqlite3.connect(Path(campaign.env["SAMTAL_HOME"]) / "campaign.db")) as database:
-        found = database.execute("SELECT lower(member_id) FROM consultation_answer").fetchall()
-    assert (member_id.replace("-", ""),) in found
+        result = database.execute("SELECT lower(member_id) FROM consultation_answer").fetchall()
+    assert (member_id.replace("-", ""),) in result
 
 
 @pytest.mark.parametrize(
@@ -159,17 +159,17 @@ def test_no_answer_tells_in_an_event_or_the_log_who_gave_it(campaign: Running) -
         ({"member_id": "x"}, "member_id"),
     ],
 )
-def test_a_question_that_cannot_be_asked_is_refused_by_name(
+def test_invalid_consultation_returns_422_with_field_error(
     campaign: Running, changes: Row, field: str
 ) -> None:
     status, refused = post(campaign, "/consultations", asking(**changes))
     assert (status, list(refused["errors"])) == (422, [field])
 
 
-def test_an_input_is_answered_and_its_branch_sees_the_answer_of_its_own(campaign: Running) -> None:
-    said = {"topic": "skola", "text": "Mindre klasser.", "from": "meeting"}
+def test_branch_sees_answers_only_to_its_own_policy_inputs(campaign: Running) -> None:
+    body = {"topic": "skola", "text": "Mindre klasser.", "from": "meeting"}
     inputs = [
-        post(campaign, "/policy-inputs", {**said, "unit": unit})[1]["id"]
+        post(campaign, "/policy-inputs", {**body, "unit": unit})[1]["id"]
         for unit in ("0001", "0002")
     ]
     statuses = [post(campaign, f"/policy-inputs/{each}/take-up", {})[0] for each in inputs]
@@ -186,24 +186,24 @@ def test_an_input_is_answered_and_its_branch_sees_the_answer_of_its_own(campaign
     assert (answered[1]["status"], answered[1]["from"]) == ("answered", "meeting")
 
 
-def test_the_conference_has_its_year_and_those_who_were_there(campaign: Running) -> None:
+def test_conference_attendance_is_recorded_and_shown_by_year(campaign: Running) -> None:
     midnight = datetime.combine(TODAY, time(), clock.STOCKHOLM)
     times = {
         "starts_at": clock.rfc3339(midnight),
         "ends_at": clock.rfc3339(midnight + timedelta(minutes=10)),
     }
-    what = {"kind": "conference", "title": "Konferens", "mode": "physical"}
-    planned = {"unit": "SE", **what, **times}
+    fields = {"kind": "conference", "title": "Konferens", "mode": "physical"}
+    planned = {"unit": "SE", **fields, **times}
     status, conference = post(campaign, "/activities", planned)
     second = post(campaign, "/activities", {**planned, "title": "En till"})
     path = f"/conferences/{conference['id']}/attendance"
     north = campaign.token(unit="norr")
-    there = post(campaign, path, {"units": ["0001", "norr"]}, token=north)
+    attendance = post(campaign, path, {"units": ["0001", "norr"]}, token=north)
     foreign = post(campaign, path, {"units": ["0001", "syd"]}, token=north)
     local = post(campaign, path, {"units": ["0001-by"]})
     _, shown = get(campaign, f"/conferences/{TODAY.year}")
 
-    assert (status, second[0], there[0], foreign[0], local[0]) == (201, 409, 200, 403, 422)
+    assert (status, second[0], attendance[0], foreign[0], local[0]) == (201, 409, 200, 403, 422)
     assert (shown["present"], shown["absent"]) == (["0001", "norr"], ["0002", "0003", "syd"])
     assert list(local[1]["errors"]) == ["units.0"]
     for year in ("2015", "0", "9" * 40):

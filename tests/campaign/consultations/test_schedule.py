@@ -1,4 +1,4 @@
-"""Consultations open and close in time, each told once, whatever stood still meanwhile."""
+"""Tests for the job that opens and closes consultations."""
 
 from collections.abc import Iterator
 from datetime import timedelta
@@ -24,7 +24,7 @@ from tests.campaign.consultations.sample_consultations import (
 
 @pytest.fixture
 def session(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Iterator[Session]:
-    """One transaction at noon."""
+    """Yield a session with the clock frozen at noon."""
     monkeypatch.setattr(clock, "now", lambda: NOW)
     database: Database = sqlite(tmp_path)
     with database.transaction() as session:
@@ -33,43 +33,43 @@ def session(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Iterator[Session
 
 
 def turn(session: Session) -> int:
-    """What the timer does; how many were opened or closed."""
-    tree, turns = units.load_tree(session), 0
+    """Open or close all due consultations, and return the number of state changes."""
+    tree, count = units.load_tree(session), 0
     while open_or_close_one(session, tree):
-        turns += 1
-    return turns
+        count += 1
+    return count
 
 
 def told(session: Session, name: str) -> list[Row]:
-    """The data of the events of that name."""
+    """Return the data of all events with this name."""
     return [data for each, data in published(session) if each == name]
 
 
-def test_nothing_turns_before_its_time(session: Session) -> None:
+def test_job_does_nothing_when_no_consultation_is_due(session: Session) -> None:
     ask(session)
     ask(session, opens_at=NOW + HOUR, closes_at=NOW + 2 * HOUR)
     assert turn(session) == 0
 
 
-def test_one_opens_once_when_its_time_has_come(
+def test_consultation_opens_once_when_due(
     session: Session, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    asked = ask(session, opens_at=NOW + HOUR, closes_at=NOW + 2 * HOUR)
+    consultation = ask(session, opens_at=NOW + HOUR, closes_at=NOW + 2 * HOUR)
     monkeypatch.setattr(clock, "now", lambda: NOW + HOUR)
 
     assert (turn(session), turn(session)) == (1, 0)
-    opened = {"consultation_id": str(asked.id), "unit": "SE"}
+    opened = {"consultation_id": str(consultation.id), "unit": "SE"}
     assert told(session, "consultation_opened") == [opened]
 
 
-def test_the_results_are_told_by_district_without_small_counts(
+def test_closing_publishes_results_for_party_and_districts(
     session: Session, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    asked = ask(session)
-    answer_all(session, asked.id, "0001", (7, 8, 6))
-    answer_all(session, asked.id, "0002", (5, 6, 7))
-    answer_all(session, asked.id, "0003", (6, 5, 6))
-    monkeypatch.setattr(clock, "now", lambda: asked.closes_at)
+    consultation = ask(session)
+    answer_all(session, consultation.id, "0001", (7, 8, 6))
+    answer_all(session, consultation.id, "0002", (5, 6, 7))
+    answer_all(session, consultation.id, "0003", (6, 5, 6))
+    monkeypatch.setattr(clock, "now", lambda: consultation.closes_at)
 
     assert (turn(session), turn(session)) == (1, 0)
     counts = {"SE": (18, 19, 19), "norr": (12, 14, 13), "syd": (6, 5, 6)}
@@ -78,18 +78,23 @@ def test_the_results_are_told_by_district_without_small_counts(
         for unit, row in counts.items()
         for option, count in enumerate(row)
     ]
-    closed = {"consultation_id": str(asked.id), "unit": "SE", "answers": 56, "results": results}
+    closed = {
+        "consultation_id": str(consultation.id),
+        "unit": "SE",
+        "answers": 56,
+        "results": results,
+    }
     assert told(session, "consultation_closed") == [closed]
 
 
-def test_a_district_with_a_small_count_is_left_out_with_the_next(
+def test_small_count_suppresses_its_district_and_next_smallest(
     session: Session, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    asked = ask(session, options=["Ja", "Nej"])
-    answer_all(session, asked.id, "0001", (9, 9))
-    answer_all(session, asked.id, "0002", (8, 9))
-    answer_all(session, asked.id, "0003", (6, 2))
-    monkeypatch.setattr(clock, "now", lambda: asked.closes_at)
+    consultation = ask(session, options=["Ja", "Nej"])
+    answer_all(session, consultation.id, "0001", (9, 9))
+    answer_all(session, consultation.id, "0002", (8, 9))
+    answer_all(session, consultation.id, "0003", (6, 2))
+    monkeypatch.setattr(clock, "now", lambda: consultation.closes_at)
     turn(session)
 
     (closed,) = told(session, "consultation_closed")
@@ -97,7 +102,7 @@ def test_a_district_with_a_small_count_is_left_out_with_the_next(
     assert [cell["count"] for cell in closed["results"]] == [23, 20]
 
 
-def test_what_should_have_opened_and_closed_while_nobody_looked_is_told_in_order(
+def test_overdue_consultation_is_opened_and_then_closed(
     session: Session, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     ask(session, opens_at=NOW + HOUR, closes_at=NOW + 2 * HOUR)

@@ -1,4 +1,4 @@
-"""Nothing that is shown tells how a few answered, however it is added and subtracted."""
+"""Tests that adding and subtracting published counts never reveals a small group."""
 
 from collections import Counter
 from datetime import date
@@ -13,15 +13,15 @@ from services.campaign.consultations.suppression import SuppressedCounts, suppre
 from tests.example_counts import tried
 
 Own = dict[str, tuple[Numbers, Numbers]]
-"""The answers of each branch: those of its members, and those that it may have made up."""
+"""Maps each branch to two sets of counts: genuine answers and possibly forged answers."""
 
 DISTRICTS = "abc"
 
 
 def seen(own: Own) -> dict[str, SuppressedCounts]:
-    """What is shown when the branches answered so; `a1` is a branch of the district `a`.
+    """Return the counts that remain after suppression, assuming no earlier consultation.
 
-    Nobody has answered an earlier consultation.
+    Branch codes start with their district's code: `a1` is in district `a`.
     """
     counts = {unit: within(own, unit) for unit in units(own)}
     others = {
@@ -32,20 +32,23 @@ def seen(own: Own) -> dict[str, SuppressedCounts]:
 
 
 def units(own: Own) -> list[str]:
-    """Everywhere that somebody answered."""
+    """Return the units that have at least one answer in their subtree."""
     return [unit for unit in sorted(node.code for node in TREE) if within(own, unit)]
 
 
 def within(own: Own, unit: str) -> dict[str | None, Numbers]:
-    """The answers of a unit and all below it, by the branch that may have made them up."""
+    """Return the answer counts in a unit's subtree, keyed by source.
+
+    The source is the branch that could have forged the answers, or None for genuine answers.
+    """
     counts: dict[str | None, Numbers] = {}
-    for branch, (of_members, made_up) in own.items():
+    for branch, (genuine, forged) in own.items():
         if TREE.within(branch, unit):
-            if any(of_members):
-                others = counts.get(None, (0,) * len(of_members))
-                counts[None] = tuple(map(sum, zip(others, of_members, strict=True)))
-            if any(made_up):
-                counts[branch] = made_up
+            if any(genuine):
+                others = counts.get(None, (0,) * len(genuine))
+                counts[None] = tuple(map(sum, zip(others, genuine, strict=True)))
+            if any(forged):
+                counts[branch] = forged
     return counts
 
 
@@ -63,7 +66,7 @@ TREE = Tree(
 
 
 def alike(**counts: Numbers) -> Own:
-    """The members of both branches of each district answered so."""
+    """Give two branches in each named district the same genuine answer counts."""
     return {
         f"{district}{n}": (each, (0,) * len(each))
         for district, each in counts.items()
@@ -71,27 +74,27 @@ def alike(**counts: Numbers) -> Own:
     }
 
 
-def test_a_small_count_hides_its_unit_and_the_next_smallest_beside_it() -> None:
+def test_small_count_suppresses_its_unit_and_next_smallest_sibling() -> None:
     shown = seen(alike(a=(2, 20), b=(9, 16), c=(20, 30)))
 
     assert shown["SE"] == (62, 132)
     assert shown.keys() == {"SE", "c", "c0", "c1"}
 
 
-def test_nothing_is_hidden_where_nothing_is_small() -> None:
+def test_nothing_is_suppressed_without_small_counts() -> None:
     own = alike(a=(5, 20), b=(9, 16), c=(20, 30))
 
     assert seen(own) == {unit: total(within(own, unit)) for unit in units(own)}
 
 
-def test_an_option_that_few_chose_is_hidden_everywhere_and_the_next_smallest_beside_it() -> None:
+def test_rare_option_and_next_smallest_are_suppressed_everywhere() -> None:
     shown = seen(alike(a=(20, 6, 0), b=(30, 7, 0), c=(40, 8, 1)))
 
     assert shown["SE"] == (180, None, None)
     assert shown["a"] == (40, None, None)
 
 
-def test_answers_that_one_branch_made_up_do_not_reveal_those_of_a_few_others() -> None:
+def test_forged_answers_cannot_expose_small_count_of_sibling_branch() -> None:
     others = alike(b=(20, 20), c=(20, 20))
 
     own: Own = {"a0": ((0, 0), (500, 500)), "a1": ((1, 0), (0, 0))}
@@ -99,18 +102,18 @@ def test_answers_that_one_branch_made_up_do_not_reveal_those_of_a_few_others() -
     assert seen(own) == {}
 
 
-def test_a_branch_that_asks_its_own_members_sees_what_enough_of_them_answered() -> None:
+def test_branch_results_are_shown_only_with_enough_genuine_answers() -> None:
     assert seen({"a0": ((9, 5), (0, 0))}) == dict.fromkeys(("SE", "a", "a0"), (9, 5))
     assert seen({"a0": ((9, 5), (1, 0))}) == dict.fromkeys(("SE", "a", "a0"), (10, 5))
     assert seen({"a0": ((9, 4), (0, 500))}) == {}
 
 
-def test_answers_that_several_branches_may_have_made_up_vouch_for_each_other() -> None:
+def test_forgeable_answers_from_several_branches_are_published_as_total() -> None:
     own: Own = {f"a{n}": ((0, 0), (5, 5)) for n in range(2)}
     assert seen(own) == {"SE": (10, 10), "a": (10, 10)}
 
 
-def test_of_no_answers_nothing_is_shown() -> None:
+def test_no_answers_give_empty_results() -> None:
     assert suppress_small_counts(TREE, {}, {}) == {}
 
 
@@ -120,12 +123,14 @@ BRANCHES = [f"{district}{n}" for district in DISTRICTS for n in range(3)]
 
 @given(st.dictionaries(st.sampled_from(BRANCHES), COUNTS), st.sampled_from(BRANCHES))
 @tried(200)
-def test_no_adding_and_subtracting_of_what_is_shown_tells_of_a_few(own: Own, known: str) -> None:
-    """Not even a caller who made up all that one branch can make up."""
+def test_adding_and_subtracting_published_counts_reveals_no_small_group(
+    own: Own, known: str
+) -> None:
+    """Suppression must hold even if the attacker knows all of one branch's forged answers."""
     shown = seen(own)
     options = {o for row in shown.values() for o, count in enumerate(row) if count is not None}
-    hidden = set(range(3)) - options
-    published = [{option} for option in options] + ([hidden] if hidden else [])
+    suppressed = set(range(3)) - options
+    published = [{option} for option in options] + ([suppressed] if suppressed else [])
     attacked = [unit for unit in shown if unit in ("SE", *DISTRICTS, known)]
     for signs in product((-1, 0, 1), repeat=len(attacked)):
         times: Counter[str] = Counter()

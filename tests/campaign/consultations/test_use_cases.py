@@ -1,4 +1,4 @@
-"""Consultations: asked of some units, answered once by each member, while they are open."""
+"""Tests for planning, answering and withdrawing consultations."""
 
 from collections.abc import Iterator
 from dataclasses import replace
@@ -44,7 +44,7 @@ LATER = timedelta(days=367)
 
 @pytest.fixture
 def session(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Iterator[Session]:
-    """One transaction at noon."""
+    """Yield a session with the clock frozen at noon."""
     monkeypatch.setattr(clock, "now", lambda: NOW)
     database: Database = sqlite(tmp_path)
     with database.transaction() as session:
@@ -53,29 +53,29 @@ def session(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Iterator[Session
 
 
 def at(monkeypatch: pytest.MonkeyPatch, instant: datetime) -> None:
-    """It is another time."""
+    """Freeze the clock at `instant`."""
     monkeypatch.setattr(clock, "now", lambda: instant)
 
 
 def answers(session: Session) -> list[tuple[UUID | None, int]]:
-    """Who answered what."""
-    found = session.execute(select(Answer.member_id, Answer.option).order_by(Answer.option))
-    return [(member_id, option) for member_id, option in found]
+    """Return (member id, option) for each stored answer, sorted by option."""
+    rows = session.execute(select(Answer.member_id, Answer.option).order_by(Answer.option))
+    return [(member_id, option) for member_id, option in rows]
 
 
-def test_a_consultation_is_asked_once(session: Session) -> None:
+def test_planning_consultation_is_idempotent(session: Session) -> None:
     tree, request = units.load_tree(session), asking(id=uuid4())
     first, new = plan_consultation(session, tree, request)
-    again, newer = plan_consultation(session, tree, request)
+    replayed, newer = plan_consultation(session, tree, request)
 
     assert (new, newer) == (True, False)
-    assert again.id == first.id
+    assert replayed.id == first.id
     assert (first.units, first.status) == (["SE"], "open")
     with pytest.raises(Conflict):
         plan_consultation(session, tree, replace(request, question="En annan?"))
 
 
-def test_one_whose_time_has_come_is_told_at_once_and_another_later(session: Session) -> None:
+def test_consultation_opens_immediately_only_if_opens_at_has_passed(session: Session) -> None:
     now = ask(session, unit="norr")
     later = ask(session, opens_at=NOW + HOUR, closes_at=NOW + 2 * HOUR)
 
@@ -100,7 +100,7 @@ def test_one_whose_time_has_come_is_told_at_once_and_another_later(session: Sess
         ({"units": ["0001", "nowhere"]}, "units.1"),
     ],
 )
-def test_units_and_times_that_cannot_be_are_named(
+def test_invalid_units_or_times_are_refused_with_field_error(
     session: Session, changes: dict[str, Any], field: str
 ) -> None:
     with pytest.raises(Invalid) as refused:
@@ -108,63 +108,63 @@ def test_units_and_times_that_cannot_be_are_named(
     assert list(refused.value.errors) == [field]
 
 
-def test_a_member_answers_once_and_nothing_tells_who(session: Session) -> None:
-    asked = ask(session, unit="norr", units=["0001", "0002"])
+def test_answer_is_idempotent_and_its_event_is_anonymous(session: Session) -> None:
+    consultation = ask(session, unit="norr", units=["0001", "0002"])
     request = answering(id=uuid4(), unit="0001-by", option=2)
     tree = units.load_tree(session)
-    first, new = answer_consultation(session, tree, asked.id, *request)
-    again, newer = answer_consultation(session, tree, asked.id, *request)
+    first, new = answer_consultation(session, tree, consultation.id, *request)
+    replayed, newer = answer_consultation(session, tree, consultation.id, *request)
 
     assert (new, newer) == (True, False)
-    assert again.id == first.id
-    told = {"consultation_id": str(asked.id), "unit": "0001-by"}
-    assert published(session)[1:] == [("consultation_answered", told)]
+    assert replayed.id == first.id
+    expected = {"consultation_id": str(consultation.id), "unit": "0001-by"}
+    assert published(session)[1:] == [("consultation_answered", expected)]
 
 
 @pytest.mark.parametrize("changes", [{}, {"option": 1}])
-def test_a_second_answer_of_a_member_is_a_conflict_whatever_it_says(
+def test_second_answer_from_same_member_conflicts(
     session: Session, changes: dict[str, Any]
 ) -> None:
-    asked, member_id = ask(session), someone()
-    answer(session, asked.id, member_id=member_id)
+    consultation, member_id = ask(session), someone()
+    answer(session, consultation.id, member_id=member_id)
 
     with pytest.raises(Conflict, match="already answered"):
-        answer(session, asked.id, member_id=member_id, **changes)
+        answer(session, consultation.id, member_id=member_id, **changes)
     assert answers(session) == [(member_id, 0)]
     assert len(published(session)) == 2
 
 
-def test_only_the_caller_who_sent_an_answer_learns_that_a_repeat_matches(
+def test_other_callers_cannot_discover_an_answer_by_replaying_it(
     session: Session, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    asked, tree = ask(session), units.load_tree(session)
+    consultation, tree = ask(session), units.load_tree(session)
     request = answering(option=1)
     with working_on(Context(caller="anna")):
-        answer_consultation(session, tree, asked.id, *request)
+        answer_consultation(session, tree, consultation.id, *request)
 
     for instant, reason in ((NOW, "already answered"), (NOW + HOUR, "closed")):
         at(monkeypatch, instant)
         with working_on(Context(caller="anna")):
-            assert not answer_consultation(session, tree, asked.id, *request)[1]
+            assert not answer_consultation(session, tree, consultation.id, *request)[1]
         for option in range(3):
             for request_id in (request[0].id, uuid4()):
                 guess = answering(member_id=request[1], id=request_id, option=option)
                 with working_on(Context(caller="bo")), pytest.raises(Conflict, match=reason):
-                    answer_consultation(session, tree, asked.id, *guess)
+                    answer_consultation(session, tree, consultation.id, *guess)
 
 
-def test_the_id_of_one_answer_is_not_another_members(session: Session) -> None:
-    asked, key = ask(session), uuid4()
-    answer(session, asked.id, id=key)
+def test_answer_id_cannot_be_reused_by_another_member(session: Session) -> None:
+    consultation, key = ask(session), uuid4()
+    answer(session, consultation.id, id=key)
     with pytest.raises(Conflict):
-        answer(session, asked.id, id=key)
+        answer(session, consultation.id, id=key)
 
 
 @pytest.mark.parametrize("unit", ["0002", "0003", "norr"])
-def test_member_of_unit_that_is_not_asked_cannot_answer(session: Session, unit: str) -> None:
-    asked = ask(session, unit="norr", units=["0001", "0001-by"])
+def test_member_outside_consulted_units_cannot_answer(session: Session, unit: str) -> None:
+    consultation = ask(session, unit="norr", units=["0001", "0001-by"])
     with pytest.raises(Forbidden, match="does not ask"):
-        answer(session, asked.id, unit=unit)
+        answer(session, consultation.id, unit=unit)
     assert answers(session) == []
 
 
@@ -175,41 +175,41 @@ def test_answer_with_unknown_option_is_refused(session: Session) -> None:
     assert answers(session) == []
 
 
-def test_no_answer_before_opening_nor_after_closing(
+def test_answers_are_refused_before_opening_and_after_closing(
     session: Session, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    asked, request = ask(session, opens_at=NOW + HOUR, closes_at=NOW + 2 * HOUR), answering()
+    consultation, request = ask(session, opens_at=NOW + HOUR, closes_at=NOW + 2 * HOUR), answering()
     tree = units.load_tree(session)
     with pytest.raises(Conflict, match="planned"):
-        answer(session, asked.id)
+        answer(session, consultation.id)
     at(monkeypatch, NOW + HOUR)
-    first, _ = answer_consultation(session, tree, asked.id, *request)
+    first, _ = answer_consultation(session, tree, consultation.id, *request)
     at(monkeypatch, NOW + 2 * HOUR)
     with pytest.raises(Conflict, match="closed"):
-        answer(session, asked.id)
+        answer(session, consultation.id)
 
-    # What was taken is answered alike to a telephone that sends it late once more.
-    again, new = answer_consultation(session, tree, asked.id, *request)
-    assert (again.id, new) == (first.id, False)
+    # A phone that replays an accepted answer after closing still gets the stored answer.
+    replayed, new = answer_consultation(session, tree, consultation.id, *request)
+    assert (replayed.id, new) == (first.id, False)
     with pytest.raises(NotFound):
         answer(session, uuid4())
 
 
-def test_the_opening_is_told_before_the_first_answer_even_if_no_timer_ran(
+def test_first_answer_publishes_opened_event_if_job_is_late(
     session: Session, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    asked = ask(session, opens_at=NOW + HOUR, closes_at=NOW + 2 * HOUR)
+    consultation = ask(session, opens_at=NOW + HOUR, closes_at=NOW + 2 * HOUR)
     at(monkeypatch, NOW + HOUR)
-    answer(session, asked.id)
-    answer(session, asked.id)
+    answer(session, consultation.id)
+    answer(session, consultation.id)
 
     names = [name for name, _ in published(session)]
     assert names == ["consultation_opened", "consultation_answered", "consultation_answered"]
 
 
-def test_an_erased_member_is_forgotten_and_the_answer_counts(session: Session) -> None:
-    asked, member_id = ask(session), someone()
-    answer(session, asked.id, member_id=member_id)
+def test_erasing_member_keeps_answer_but_anonymises_it(session: Session) -> None:
+    consultation, member_id = ask(session), someone()
+    answer(session, consultation.id, member_id=member_id)
     store_erased(session, {member_id})
     erase_respondents(session, {member_id})
     session.expire_all()
@@ -219,37 +219,37 @@ def test_an_erased_member_is_forgotten_and_the_answer_counts(session: Session) -
         answer(session, ask(session).id, member_id=member_id)
 
 
-def test_a_merged_members_answer_is_the_others(session: Session) -> None:
-    asked, member_id, into_id = ask(session), someone(), someone()
+def test_merge_moves_answer_to_target_member(session: Session) -> None:
+    consultation, member_id, into_id = ask(session), someone(), someone()
     request = answering(id=uuid4(), member_id=member_id)
     tree = units.load_tree(session)
-    first, _ = answer_consultation(session, tree, asked.id, *request)
+    first, _ = answer_consultation(session, tree, consultation.id, *request)
     store_merge(session, member_id, into_id)
     reassign_answers(session, member_id, into_id)
     session.expire_all()
 
     assert answers(session) == [(into_id, 0)]
-    again, new = answer_consultation(session, tree, asked.id, *request)
-    assert (again.id, new) == (first.id, False)
+    replayed, new = answer_consultation(session, tree, consultation.id, *request)
+    assert (replayed.id, new) == (first.id, False)
     with pytest.raises(Conflict):
-        answer(session, asked.id, member_id=member_id, option=1)
+        answer(session, consultation.id, member_id=member_id, option=1)
 
 
-def test_of_two_answers_of_one_who_was_two_one_stays_unless_it_is_published(
+def test_merge_deletes_duplicate_answer_unless_consultation_is_closed(
     session: Session, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     member_id, into_id = someone(), someone()
     open_, closing = ask(session, closes_at=NOW + 2 * HOUR), ask(session)
-    for asked in (open_, closing):
-        answer(session, asked.id, member_id=member_id, option=0)
-        answer(session, asked.id, member_id=into_id, option=1)
+    for consultation in (open_, closing):
+        answer(session, consultation.id, member_id=member_id, option=0)
+        answer(session, consultation.id, member_id=into_id, option=1)
     at(monkeypatch, NOW + HOUR)
     reassign_answers(session, member_id, into_id)
 
     assert answers(session) == [(None, 0), (into_id, 1), (into_id, 1)]
 
 
-def test_a_withdrawn_consultation_has_no_answers_and_no_results(
+def test_withdrawn_consultation_has_no_answers_or_results(
     session: Session, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     tree, consultation = units.load_tree(session), ask(session)
@@ -272,7 +272,7 @@ def test_a_withdrawn_consultation_has_no_answers_and_no_results(
     assert names == ["consultation_opened", "consultation_answered", "consultation_withdrawn"]
 
 
-def test_a_planned_consultation_can_be_withdrawn_and_a_closed_one_not(
+def test_consultation_can_be_withdrawn_when_planned_but_not_closed(
     session: Session, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     planned = ask(session, opens_at=NOW + HOUR, closes_at=NOW + 2 * HOUR)

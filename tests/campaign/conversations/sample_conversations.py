@@ -1,4 +1,4 @@
-"""What the tests of conversations begin with, and how they see what was published."""
+"""Sample data and helpers for the conversation tests."""
 
 from dataclasses import replace
 from datetime import date
@@ -35,7 +35,7 @@ CLOSED = {"0181": date(2025, 1, 1)}
 
 
 def registered(code: str, kind: str, parent: str | None) -> Event:
-    """A unit as membership tells of it."""
+    """Build a `unit_registered` event from the membership service."""
     data = {
         "code": code,
         "name": code.title(),
@@ -51,7 +51,7 @@ def registered(code: str, kind: str, parent: str | None) -> Event:
 
 
 def made(url: str) -> Database:
-    """A migrated database of campaign that knows a few units."""
+    """Create a migrated campaign database with the sample units."""
     database = new_database(url, "campaign")
     with database.transaction() as session:
         units.copy(session, [registered(*each) for each in ORGANISATION])
@@ -59,7 +59,7 @@ def made(url: str) -> Database:
 
 
 def report(**changes: Any) -> ConversationRequest:
-    """A report with an id of its own."""
+    """Build a report request with a new id."""
     request = ConversationRequest(
         id=uuid4(),
         unit="1280",
@@ -75,14 +75,14 @@ def report(**changes: Any) -> ConversationRequest:
 
 
 def log(session: Session, **changes: Any) -> Conversation:
-    """A new report."""
+    """Log a new conversation report."""
     conversation, new = log_conversation(session, units.load_tree(session), report(**changes))
     assert new
     return conversation
 
 
 def published(session: Session, after: int = 0) -> list[tuple[str, Row]]:
-    """The names and data of what waits in the outbox, in order, after the first few."""
+    """Return the outbox events as (name, data) pairs, skipping the first `after` events."""
     bodies = session.scalars(select(OutboxRow.body).order_by(OutboxRow.id).offset(after))
-    found = [orjson.loads(body) for body in bodies]
-    return [(each["type"].split(".")[1], each["data"]) for each in found]
+    events = [orjson.loads(body) for body in bodies]
+    return [(each["type"].split(".")[1], each["data"]) for each in events]

@@ -1,4 +1,4 @@
-"""What is left of a volunteer's part in a campaign when the member is erased or merged."""
+"""Tests for campaign participation totals after a volunteer is erased or merged."""
 
 from collections.abc import Iterator
 from pathlib import Path
@@ -22,7 +22,7 @@ BO = UUID("22222222-2222-4222-8222-222222222222")
 
 @pytest.fixture
 def session(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Iterator[Session]:
-    """One transaction on a database of campaign, in which two have logged."""
+    """Yield a session with two campaigns, in which Anna and Bo have logged reports."""
     monkeypatch.setattr(clock, "today", lambda: TODAY)
     database = made_in(tmp_path)
     with database.transaction() as session:
@@ -36,27 +36,27 @@ def session(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Iterator[Session
 
 
 def sums(session: Session) -> set[tuple[str, str, int]]:
-    """The rows, which are alike for both campaigns."""
+    """Return the participation rows, and assert that both campaigns have the same ones."""
     columns = (Participation.unit, Participation.volunteer, Participation.conversations)
     rows = [(unit, by, count) for unit, by, count in session.execute(select(*columns))]
     assert sorted(rows) == sorted([*set(rows)] * 2)
     return set(rows)
 
 
-def test_what_an_erased_member_logged_is_nobodys(session: Session) -> None:
+def test_erasure_makes_participation_anonymous(session: Session) -> None:
     for _ in range(2):
         erase_volunteers(session, {ANNA})
 
     assert sums(session) == {("1280", "", 7), ("1281", "", 3), ("1280", str(BO), 4)}
 
 
-def test_all_may_be_forgotten_at_once(session: Session) -> None:
+def test_several_volunteers_can_be_erased_in_one_call(session: Session) -> None:
     erase_volunteers(session, [ANNA, BO])
 
     assert sums(session) == {("1280", "", 11), ("1281", "", 3)}
 
 
-def test_what_a_merged_member_logged_is_the_others(session: Session) -> None:
+def test_merge_moves_participation_to_target_member(session: Session) -> None:
     for _ in range(2):
         reassign_conversations(session, ANNA, BO)
 

@@ -1,4 +1,4 @@
-"""Whatever telephones send, in whatever order, what is counted is what a plain model says."""
+"""Stateful test that compares conversation totals with a simple reference model."""
 
 from collections import Counter
 from dataclasses import dataclass, field
@@ -36,11 +36,11 @@ SIGNS = {"conversation_logged": 1, "conversation_voided": -1}
 REASONS = st.sampled_from([None, *VOID_REASONS])
 
 Sums = Counter[tuple[str, int]]
-"""Conversations by unit and year."""
+"""Conversation totals by unit and year."""
 
 REPORTS = st.builds(
     report,
-    # Of few, so that one comes again with another report.
+    # Use a small id range, so that different reports sometimes share an id.
     id=st.integers(1, 400).map(lambda number: UUID(int=number, version=4)),
     unit=st.sampled_from(UNITS),
     held_on=DAYS,
@@ -53,7 +53,7 @@ REPORTS = st.builds(
 
 @dataclass
 class Kept:
-    """What the model knows of a report: what it said, and whether it stands."""
+    """A report in the reference model: its request and whether it is voided."""
 
     said: ConversationRequest
     void: bool = False
@@ -63,12 +63,12 @@ class Kept:
 
 @dataclass
 class Model:
-    """The rules in plain Python."""
+    """An in-memory reference model of logging, voiding and correcting reports."""
 
     kept: dict[UUID, Kept] = field(default_factory=dict)
 
     def log(self, said: ConversationRequest, corrects: UUID | None = None) -> str:
-        """What becomes of a report."""
+        """Log a report and return the expected status."""
         known = self.kept.get(said.id)
         if known is None:
             self.kept[said.id] = Kept(said, corrects=corrects)
@@ -76,7 +76,7 @@ class Model:
         return "exists" if known.said == said else "refused"
 
     def void(self, wanted: UUID, reason: str | None) -> str:
-        """What becomes of taking one back."""
+        """Void a report and return the expected status."""
         known = self.kept[wanted]
         if known.void:
             return "exists" if known.reason == reason else "refused"
@@ -84,7 +84,7 @@ class Model:
         return "created"
 
     def correct(self, wanted: UUID, said: ConversationRequest) -> str:
-        """What becomes of a correction."""
+        """Correct a report and return the expected status."""
         other = self.kept.get(said.id)
         if other is not None:
             same = other.said == said and other.corrects == wanted
@@ -95,20 +95,20 @@ class Model:
         return self.log(said, wanted)
 
     def sums(self) -> Sums:
-        """What stands."""
-        found: Sums = Counter()
+        """Return the conversation totals, excluding voided reports."""
+        totals: Sums = Counter()
         for each in self.kept.values():
             if not each.void:
-                found[each.said.unit, each.said.held_on.year] += each.said.count
-        return found
+                totals[each.said.unit, each.said.held_on.year] += each.said.count
+        return totals
 
 
 class Telephones(RuleBasedStateMachine):
-    """Reports on their way from many telephones, to the database and to the model."""
+    """A state machine that sends the same requests to the database and the model."""
 
     def __init__(self, database: Database) -> None:
         super().__init__()
-        # One transaction that is not kept: the next example begins with nothing as well.
+        # The transaction is never committed, so each example starts with no reports.
         self.looking = database.read_only()
         self.session = self.looking.__enter__()
         self.tree = units.load_tree(self.session)
@@ -117,15 +117,15 @@ class Telephones(RuleBasedStateMachine):
         self.heard = len(published(self.session))
 
     def teardown(self) -> None:
-        """Leave nothing behind."""
+        """Roll back the example's transaction."""
         self.looking.__exit__(None, None, None)
 
     def any_of(self, data: st.DataObject) -> Kept:
-        """One of the reports that were sent."""
+        """Draw one of the stored reports."""
         return data.draw(st.sampled_from(list(self.model.kept.values())))
 
     def done(self, work: Any) -> str:
-        """What became of one transaction."""
+        """Run `work` in a savepoint and return "created", "exists" or "refused"."""
         try:
             with self.session.begin_nested():
                 return "created" if work()[1] else "exists"
@@ -134,40 +134,40 @@ class Telephones(RuleBasedStateMachine):
 
     @rule(said=REPORTS)
     def log_one(self, said: ConversationRequest) -> None:
-        """One report, perhaps with an id that another has."""
-        done = self.done(lambda: log_conversation(self.session, self.tree, said))
-        assert done == self.model.log(said)
+        """Log one report, whose id may already be in use."""
+        status = self.done(lambda: log_conversation(self.session, self.tree, said))
+        assert status == self.model.log(said)
 
     @rule(said=st.lists(REPORTS, max_size=6), data=st.data())
     def sync(self, said: list[ConversationRequest], data: st.DataObject) -> None:
-        """What a telephone kept, late, with some of what was sent before, in any order."""
+        """Log a shuffled batch of new reports and replays, like a phone that was offline."""
         before = [each.said for each in self.model.kept.values()]
         again = data.draw(st.lists(st.sampled_from(before), max_size=4)) if before else []
         sent = data.draw(st.permutations(said + again))
         with self.session.begin_nested():
             outcomes = log_conversations(self.session, self.tree, sent)
         for each, outcome in zip(sent, outcomes, strict=True):
-            done = "refused" if outcome.problem else "created" if outcome.created else "exists"
-            assert done == self.model.log(each)
+            status = "refused" if outcome.problem else "created" if outcome.created else "exists"
+            assert status == self.model.log(each)
 
     @precondition(lambda self: self.model.kept)
     @rule(data=st.data(), reason=REASONS)
     def void(self, data: st.DataObject, reason: str | None) -> None:
-        """One is taken back, perhaps again."""
-        wanted = self.any_of(data).said.id
-        done = self.done(lambda: void_conversation(self.session, wanted, reason))
-        assert done == self.model.void(wanted, reason)
+        """Void a report, which may already be voided."""
+        report_id = self.any_of(data).said.id
+        status = self.done(lambda: void_conversation(self.session, report_id, reason))
+        assert status == self.model.void(report_id, reason)
 
     @precondition(lambda self: self.model.kept)
     @rule(data=st.data(), said=REPORTS)
     def correct(self, data: st.DataObject, said: ConversationRequest) -> None:
-        """One is corrected, perhaps with an id that another has."""
+        """Correct a report, with a replacement whose id may already be in use."""
         self.correct_with(self.any_of(data).said.id, said)
 
     @precondition(lambda self: any(each.corrects for each in self.model.kept.values()))
     @rule(data=st.data())
     def correct_again(self, data: st.DataObject) -> None:
-        """A correction is sent again."""
+        """Replay an earlier correction."""
         sent = [each for each in self.model.kept.values() if each.corrects]
         again = data.draw(st.sampled_from(sent))
         assert again.corrects is not None
@@ -176,19 +176,19 @@ class Telephones(RuleBasedStateMachine):
     @precondition(lambda self: self.model.kept)
     @rule(data=st.data())
     def correct_with_what_was_sent(self, data: st.DataObject) -> None:
-        """One is corrected by what came as something else: a report, or another's correction."""
+        """Correct a report by reusing an earlier report or correction as the replacement."""
         corrections = [each for each in self.model.kept.values() if each.corrects]
         sent = data.draw(st.sampled_from(corrections)) if corrections else self.any_of(data)
         self.correct_with(self.any_of(data).said.id, sent.said)
 
     def correct_with(self, wanted: UUID, said: ConversationRequest) -> None:
-        """The same to both."""
-        done = self.done(lambda: correct_conversation(self.session, self.tree, wanted, said))
-        assert done == self.model.correct(wanted, said)
+        """Apply the correction to the database and the model, and compare the results."""
+        status = self.done(lambda: correct_conversation(self.session, self.tree, wanted, said))
+        assert status == self.model.correct(wanted, said)
 
     @invariant()
     def events_and_table_say_what_the_model_says(self) -> None:
-        """By unit and year."""
+        """Check that the events, the table and the model have the same totals."""
         expected = self.model.sums()
         self.hear()
         assert all(amount >= 0 for amount in self.told.values())
@@ -196,24 +196,24 @@ class Telephones(RuleBasedStateMachine):
         assert self.in_the_table() == expected
 
     def hear(self) -> None:
-        """Add up the events that are new."""
-        told = published(self.session, self.heard)
-        self.heard += len(told)
-        for name, data in told:
+        """Add newly published events to the running totals."""
+        events = published(self.session, self.heard)
+        self.heard += len(events)
+        for name, data in events:
             self.told[data["unit"], int(data["held_on"][:4])] += SIGNS[name] * data["count"]
 
     def in_the_table(self) -> Sums:
-        """What the reports that stand add up to."""
-        found: Sums = Counter()
+        """Return the conversation totals from the table, excluding voided reports."""
+        totals: Sums = Counter()
         columns = (Conversation.unit, Conversation.held_on, Conversation.count)
         query = select(*columns).where(Conversation.voided_at.is_(None))
         for unit, held_on, count in self.session.execute(query):
-            found[unit, held_on.year] += count
-        return found
+            totals[unit, held_on.year] += count
+        return totals
 
 
 @pytest.mark.tried
-def test_any_interleaving_of_log_resend_void_correct_and_late_equals_the_model(
+def test_random_operation_sequences_match_reference_model(
     tmp_path: Path,
 ) -> None:
     database = made(f"sqlite:///{tmp_path}/campaign.db")

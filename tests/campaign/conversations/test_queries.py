@@ -1,4 +1,4 @@
-"""Lists of reports hold what was asked for, in order."""
+"""Tests for filtering and ordering conversation reports."""
 
 from collections.abc import Iterator
 from datetime import date
@@ -30,7 +30,7 @@ ALL: dict[str, Any] = {
 
 @pytest.fixture
 def session(tmp_path: Path) -> Iterator[Session]:
-    """One transaction on a database with a few reports, numbered by their counts."""
+    """Yield a session with five reports. Each report's `count` is its index."""
     database = made(f"sqlite:///{tmp_path}/campaign.db")
     reports: list[dict[str, Any]] = [
         {"held_on": date(2023, 3, 1), "arena": "online", "campaign_id": OURS},
@@ -62,7 +62,7 @@ def session(tmp_path: Path) -> Iterator[Session]:
     ],
     ids=["all", "district", "branch", "arena", "campaign", "both", "days", "none"],
 )
-def test_a_list_and_its_export_are_of_what_was_asked_for(
+def test_list_and_export_apply_query_filters(
     session: Session, asked: dict[str, Any], expected: list[int]
 ) -> None:
     tree, query = units.load_tree(session), ConversationsQuery(**{**ALL, **asked})

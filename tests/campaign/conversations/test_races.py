@@ -1,4 +1,4 @@
-"""Two at once, on PostgreSQL: one waits for the other, and both are told the truth."""
+"""Tests for race conditions between two concurrent transactions on PostgreSQL."""
 
 import threading
 from collections.abc import Callable, Iterator
@@ -32,7 +32,7 @@ from tests.servers import PostgresServer
 
 @pytest.fixture(scope="module")
 def database(databases: PostgresServer) -> Iterator[Database]:
-    """A database of campaign on a real server that knows a few units."""
+    """Yield a campaign database on PostgreSQL with the sample units."""
     database = made(copied(databases, "conversation_races", "campaign"))
     yield database
     database.close()
@@ -40,7 +40,7 @@ def database(databases: PostgresServer) -> Iterator[Database]:
 
 @pytest.fixture(scope="module")
 def tree(database: Database) -> Tree:
-    """The few units."""
+    """Return the tree of sample units."""
     with database.read_only() as session:
         return units.load_tree(session)
 
@@ -48,12 +48,15 @@ def tree(database: Database) -> Tree:
 def during(
     database: Database, first: Callable[[Session], Any], second: Callable[[Session], Any]
 ) -> Any:
-    """Do `first`, start `second` before the first commits; what becomes of the second."""
+    """Run `second` while the transaction of `first` is open, and return its result.
+
+    Asserts that `second` blocks until `first` commits.
+    """
     begun = threading.Event()
 
     def later() -> Any:
         with database.transaction() as session:
-            # As a route does, which looks whose it is before anything is locked.
+            # Signal that the second transaction is open, before it takes any lock.
             begun.set()
             return second(session)
 
@@ -68,33 +71,33 @@ def during(
 
 
 def waits(database: Database) -> bool:
-    """Whether a transaction waits for another's lock."""
+    """Return whether any transaction is waiting for a lock."""
     with database.read_only() as session:
         query = "SELECT count(*) FROM pg_locks WHERE NOT granted"
         return bool(session.scalar(text(query)))
 
 
 def events_of(database: Database, *ids: Any) -> list[str]:
-    """The names of what was published of some reports."""
+    """Return the names of the events published for these report ids."""
     with database.read_only() as session:
-        told = published(session)
+        events = published(session)
     wanted = {str(each) for each in ids}
-    return [name for name, data in told if data["conversation_id"] in wanted]
+    return [name for name, data in events if data["conversation_id"] in wanted]
 
 
 def voiding(conversation_id: Any, reason: str) -> Callable[[Session], Any]:
-    """As the route: whose it is, then taken back."""
+    """Return a function that reads a report and then voids it, as the route does."""
 
     def work(session: Session) -> Any:
-        looked_at = get_row(session, Conversation, conversation_id)
+        loaded = get_row(session, Conversation, conversation_id)
         voided, new = void_conversation(session, conversation_id, reason)
-        assert voided is looked_at
+        assert voided is loaded
         return new
 
     return work
 
 
-def test_two_take_a_report_back_at_once_and_it_is_taken_back_once(database: Database) -> None:
+def test_concurrent_voids_publish_one_event(database: Database) -> None:
     with database.transaction() as session:
         wanted = log(session).id
     first, again = voiding(wanted, "mistake"), voiding(wanted, "mistake")
@@ -105,7 +108,7 @@ def test_two_take_a_report_back_at_once_and_it_is_taken_back_once(database: Data
         voiding(wanted, "duplicate")(session)
 
 
-def test_a_correction_sent_twice_at_once_is_made_once(database: Database, tree: Tree) -> None:
+def test_concurrent_identical_corrections_are_applied_once(database: Database, tree: Tree) -> None:
     with database.transaction() as session:
         wrong = log(session).id
     right = report(count=7)
@@ -122,7 +125,7 @@ def test_a_correction_sent_twice_at_once_is_made_once(database: Database, tree: 
     ]
 
 
-def test_two_corrections_at_once_leave_one(database: Database, tree: Tree) -> None:
+def test_second_concurrent_correction_raises_conflict(database: Database, tree: Tree) -> None:
     with database.transaction() as session:
         wrong = log(session).id
     ids = [uuid4(), uuid4()]
@@ -138,7 +141,7 @@ def test_two_corrections_at_once_leave_one(database: Database, tree: Tree) -> No
     assert len(events_of(database, wrong, *ids)) == 3
 
 
-def test_a_correction_whose_id_is_logged_meanwhile_changes_nothing(
+def test_correction_rolls_back_if_its_id_is_taken_concurrently(
     database: Database, tree: Tree
 ) -> None:
     with database.transaction() as session:
@@ -156,15 +159,13 @@ def test_a_correction_whose_id_is_logged_meanwhile_changes_nothing(
         assert get_row(session, Conversation, wrong).voided_at is None
 
 
-def test_a_report_that_waits_for_an_erasure_forgets_the_volunteer(
-    database: Database, tree: Tree
-) -> None:
-    gone = uuid4()
-    wanted = report(held_on=clock.today(), logged_by=str(gone))
+def test_report_logged_during_erasure_is_stored_anonymously(database: Database, tree: Tree) -> None:
+    erased = uuid4()
+    wanted = report(held_on=clock.today(), logged_by=str(erased))
 
     conversation, new = during(
         database,
-        lambda session: store_erased(session, [gone]),
+        lambda session: store_erased(session, [erased]),
         lambda session: log_conversation(session, tree, wanted),
     )
 
@@ -172,13 +173,13 @@ def test_a_report_that_waits_for_an_erasure_forgets_the_volunteer(
     assert conversation.logged_by is None
 
 
-def test_a_member_is_forgotten_and_taken_over(database: Database, tree: Tree) -> None:
-    gone, merged, into = uuid4(), uuid4(), uuid4()
+def test_erasure_clears_and_merge_replaces_logged_by(database: Database, tree: Tree) -> None:
+    erased, merged, into = uuid4(), uuid4(), uuid4()
     with database.transaction() as session:
-        first = log(session, logged_by=str(gone)).id
+        first = log(session, logged_by=str(erased)).id
         second = log(session, logged_by=str(merged)).id
     with database.transaction() as session:
-        erase_volunteers(session, [gone])
+        erase_volunteers(session, [erased])
         reassign_conversations(session, merged, into)
     with database.read_only() as session:
         assert get_row(session, Conversation, first).logged_by is None

@@ -1,4 +1,4 @@
-"""Conversations and topics as their callers reach them."""
+"""Tests for the conversation and topic routes."""
 
 import csv
 import io
@@ -25,7 +25,7 @@ MANY = 2500
 
 @pytest.fixture(scope="module")
 def campaign(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Running]:
-    """The service alone; the branch 0180 has many reports."""
+    """Start the campaign service, with `MANY` reports in branch 0180."""
     home = tmp_path_factory.mktemp("campaign")
     database = made(f"sqlite:///{home}/campaign.db")
     with database.transaction() as session:
@@ -39,28 +39,28 @@ def campaign(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Running]:
 
 
 def body(**changes: Any) -> Row:
-    """A good report as it is sent."""
+    """Build a valid request body for a report."""
     sent = {"id": str(uuid4()), "unit": "1280", "arena": "door", "held_on": "2025-05-06"}
     return {**sent, **changes}
 
 
 def post(campaign: Running, path: str, sent: Any, token: str | None = None) -> tuple[int, Any]:
-    answer = campaign.call("POST", "campaign", path, sent, token)
-    return answer.status_code, answer.json()
+    response = campaign.call("POST", "campaign", path, sent, token)
+    return response.status_code, response.json()
 
 
 def listed(campaign: Running, query: str) -> list[Row]:
-    answer = campaign.call("GET", "campaign", f"/conversations?{query}")
-    assert answer.status_code == 200, answer.text
-    items: list[Row] = answer.json()["items"]
+    response = campaign.call("GET", "campaign", f"/conversations?{query}")
+    assert response.status_code == 200, response.text
+    items: list[Row] = response.json()["items"]
     return items
 
 
 def exported(campaign: Running, query: str) -> list[dict[str, str]]:
-    answer = campaign.call("GET", "campaign", f"/conversations.csv?{query}")
-    assert answer.status_code == 200, answer.text
-    assert answer.headers["Content-Type"] == "text/csv; charset=utf-8"
-    return list(csv.DictReader(io.StringIO(answer.content.decode(), newline="")))
+    response = campaign.call("GET", "campaign", f"/conversations.csv?{query}")
+    assert response.status_code == 200, response.text
+    assert response.headers["Content-Type"] == "text/csv; charset=utf-8"
+    return list(csv.DictReader(io.StringIO(response.content.decode(), newline="")))
 
 
 BAD: list[tuple[Row, str]] = [
@@ -81,15 +81,15 @@ BAD: list[tuple[Row, str]] = [
 
 
 @pytest.mark.parametrize("way", ["one", "batch", "correction"])
-def test_bad_input_is_refused_by_name_and_nothing_comes_of_it(campaign: Running, way: str) -> None:
+def test_invalid_report_returns_field_error_and_is_not_stored(campaign: Running, way: str) -> None:
     unit = {"one": "1280", "batch": "1281", "correction": "skane"}[way]
     _, stored = post(campaign, "/conversations", body(unit=unit))
     assert stored.pop("dropped_topics") == []
     for changes, field in BAD:
         sent = body(unit=unit, **changes)
         if way == "batch":
-            _, answer = post(campaign, "/conversations/batch", {"items": [sent]})
-            (refusal,) = answer["results"]
+            _, response = post(campaign, "/conversations/batch", {"items": [sent]})
+            (refusal,) = response["results"]
         else:
             path = f"/conversations/{stored['id']}/correct" if way == "correction" else ""
             status, refusal = post(campaign, path or "/conversations", sent)
@@ -98,7 +98,7 @@ def test_bad_input_is_refused_by_name_and_nothing_comes_of_it(campaign: Running,
     assert [row for row in listed(campaign, f"unit={unit}") if row["unit"] == unit] == [stored]
 
 
-def test_a_list_and_its_export_are_of_a_unit_an_arena_and_some_days(campaign: Running) -> None:
+def test_list_and_export_filter_by_unit_arena_and_date(campaign: Running) -> None:
     for changes in (
         {"held_on": "2023-03-01", "arena": "online"},
         {"held_on": "2023-03-02", "arena": "online"},
@@ -122,7 +122,7 @@ def test_a_list_and_its_export_are_of_a_unit_an_arena_and_some_days(campaign: Ru
     assert len(listed(campaign, "from=2023-03-02&to=2023-03-02")) == 2
 
 
-def test_the_export_has_every_report_and_no_formula(campaign: Running) -> None:
+def test_csv_export_includes_all_reports_and_escapes_formulas(campaign: Running) -> None:
     rows = exported(campaign, "unit=0180")
 
     assert len({row["id"] for row in rows}) == len(rows) == MANY
@@ -130,17 +130,17 @@ def test_the_export_has_every_report_and_no_formula(campaign: Running) -> None:
     assert (rows[0]["count"], rows[0]["voided_at"]) == ("3", "")
 
 
-def test_the_export_is_sent_as_it_is_read(campaign: Running) -> None:
+def test_csv_export_is_streamed(campaign: Running) -> None:
     url = f"{campaign.url('campaign')}/conversations.csv?unit=0180"
     token = {"Authorization": f"Bearer {campaign.token()}"}
-    with campaign.http.get(url, headers=token, stream=True, timeout=90) as answer:
-        assert answer.headers["Transfer-Encoding"] == "chunked"
-        assert "Content-Length" not in answer.headers
-        pieces = list(answer.raw.read_chunked())
+    with campaign.http.get(url, headers=token, stream=True, timeout=90) as response:
+        assert response.headers["Transfer-Encoding"] == "chunked"
+        assert "Content-Length" not in response.headers
+        pieces = list(response.raw.read_chunked())
     assert len(pieces) == 5
 
 
-def test_a_correction_stands_in_the_place_of_what_it_corrects(campaign: Running) -> None:
+def test_correction_replaces_original_report(campaign: Running) -> None:
     _, wrong = post(campaign, "/conversations", body(held_on="2022-02-02", count=50))
     right = body(held_on="2022-02-02", count=5, topics=["skola"])
     path = f"/conversations/{wrong['id']}/correct"
@@ -161,7 +161,7 @@ def test_a_correction_stands_in_the_place_of_what_it_corrects(campaign: Running)
     assert set(post(campaign, path, {**right, "id": None})[1]["errors"]) == {"id"}
 
 
-def test_who_may_act_in_a_district_acts_there_alone(campaign: Running) -> None:
+def test_district_token_is_limited_to_its_district(campaign: Running) -> None:
     token = campaign.token("campaign:read campaign:write", "skane")
     _, here = post(campaign, "/conversations", body())
     _, there = post(campaign, "/conversations", body(unit="0180", arena="door"))
@@ -191,7 +191,9 @@ def test_who_may_act_in_a_district_acts_there_alone(campaign: Running) -> None:
         ("POST", "/topics", "campaign:read"),
     ],
 )
-def test_every_route_needs_its_scope(campaign: Running, method: str, path: str, scope: str) -> None:
+def test_every_route_requires_its_scope(
+    campaign: Running, method: str, path: str, scope: str
+) -> None:
     without = campaign.http.request(method, campaign.url("campaign") + path, timeout=90)
     lacking = campaign.call(method, "campaign", path, {}, campaign.token(scope))
 
@@ -201,27 +203,30 @@ def test_every_route_needs_its_scope(campaign: Running, method: str, path: str, 
 @pytest.mark.parametrize(
     "query", ["unit=nowhere", "arena=bar", "from=igår", "campaign_id=7", "limit=5", "cursor=x"]
 )
-def test_a_bad_query_of_the_export_is_refused(campaign: Running, query: str) -> None:
-    answer = campaign.call("GET", "campaign", f"/conversations.csv?{query}")
+def test_export_rejects_invalid_query(campaign: Running, query: str) -> None:
+    response = campaign.call("GET", "campaign", f"/conversations.csv?{query}")
 
-    assert (answer.status_code, set(answer.json()["errors"])) == (422, {query.partition("=")[0]})
+    assert (response.status_code, set(response.json()["errors"])) == (
+        422,
+        {query.partition("=")[0]},
+    )
 
 
 @pytest.mark.parametrize(
     "path", ["/conversations", "/conversations.csv", "/conversations/topics", "/activities"]
 )
-def test_days_that_end_before_they_begin_are_refused(campaign: Running, path: str) -> None:
-    answer = campaign.call("GET", "campaign", f"{path}?from=2026-03-02&to=2026-03-01")
+def test_reversed_date_range_is_rejected(campaign: Running, path: str) -> None:
+    response = campaign.call("GET", "campaign", f"{path}?from=2026-03-02&to=2026-03-01")
 
-    assert (answer.status_code, set(answer.json()["errors"])) == (422, {"to"})
+    assert (response.status_code, set(response.json()["errors"])) == (422, {"to"})
 
 
-def test_a_topic_is_dropped_and_named_until_the_party_adds_it(campaign: Running) -> None:
+def test_unknown_topic_is_returned_in_dropped_topics(campaign: Running) -> None:
     early, sent = body(topics=["skola", "badhus"]), body(topics=["badhus"])
-    status, answer = post(campaign, "/conversations", early)
+    status, response = post(campaign, "/conversations", early)
     _, batch = post(campaign, "/conversations/batch", {"items": [early, body(), {}]})
 
-    assert (status, answer["dropped_topics"]) == (201, ["badhus"])
+    assert (status, response["dropped_topics"]) == (201, ["badhus"])
     results = [(each["status"], each.get("dropped_topics")) for each in batch["results"]]
     assert results == [("exists", ["badhus"]), ("created", None), ("rejected", None)]
     added = post(campaign, "/topics", {"words": ["badhus", "skola"]})
@@ -239,16 +244,14 @@ def test_a_topic_is_dropped_and_named_until_the_party_adds_it(campaign: Running)
 @pytest.mark.parametrize(
     "words", [[], ["Skola"], ["070 174"], ["a@b"], [""], ["x" * 51], ["ord"] * 101, "skola", None]
 )
-def test_a_bad_word_is_refused(campaign: Running, words: Any) -> None:
+def test_invalid_topic_is_rejected(campaign: Running, words: Any) -> None:
     status, problem = post(campaign, "/topics", {"words": words})
 
     assert status == 422
     assert {name.partition(".")[0] for name in problem["errors"]} == {"words"}
 
 
-def test_an_import_answers_every_row_and_again_changes_nothing(
-    campaign: Running, tmp_path: Path
-) -> None:
+def test_import_lists_rejected_rows_and_is_idempotent(campaign: Running, tmp_path: Path) -> None:
     good = f"{uuid4()};1281;door;2021-03-01;2;vård|skola;v-1"
     bad = {
         f"{uuid4()};1281;door;2021-03-01;2;vård|070;": "topics.1",
@@ -262,17 +265,17 @@ def test_an_import_answers_every_row_and_again_changes_nothing(
     file.write_text("\n".join([header, good, *bad]), encoding="utf-8")
     for summary in ("1 created, 0 exists, 5 rejected", "0 created, 1 exists, 5 rejected"):
         command = ["import", "conversations", str(file), "--rejects", str(rejects)]
-        done = fork_server.samtal(command, tmp_path, campaign.env, ok=False)
-        assert summary in done.stdout
+        result = fork_server.samtal(command, tmp_path, campaign.env, ok=False)
+        assert summary in result.stdout
         with rejects.open(encoding="utf-8", newline="") as kept:
-            found = [row["problem"].partition(":")[0] for row in csv.DictReader(kept)]
-        assert found == [*bad.values()]
+            values = [row["problem"].partition(":")[0] for row in csv.DictReader(kept)]
+        assert values == [*bad.values()]
     (row,) = listed(campaign, "from=2021-03-01&to=2021-03-01")
     assert (row["count"], row["logged_by"]) == (2, "v-1")
 
 
 @pytest.mark.long
-def test_an_import_that_was_killed_goes_on(campaign: Running, tmp_path: Path) -> None:
+def test_killed_import_can_be_resumed(campaign: Running, tmp_path: Path) -> None:
     file, all_of_them = tmp_path / "many.csv", 4000
     rows = [f"{uuid4()},1281,door,2020-03-01,1" for _ in range(all_of_them)]
     file.write_text("\n".join(["id,unit,arena,held_on,count", *rows]), encoding="utf-8")
@@ -282,11 +285,11 @@ def test_an_import_that_was_killed_goes_on(campaign: Running, tmp_path: Path) ->
     finally:
         first.kill()
         first.wait()
-    done = fork_server.samtal(["import", "conversations", str(file)], tmp_path, campaign.env)
-    counts = [int(number) for number in re.findall(r"(\d+) (?:created|exists)", done.stdout)]
+    result = fork_server.samtal(["import", "conversations", str(file)], tmp_path, campaign.env)
+    counts = [int(number) for number in re.findall(r"(\d+) (?:created|exists)", result.stdout)]
 
     assert sum(counts) == all_of_them
     assert counts[1] >= 1000
-    found = exported(campaign, "unit=1281&from=2020-03-01&to=2020-03-01")
-    assert {row["id"] for row in found} == {row.partition(",")[0] for row in rows}
-    assert len(found) == all_of_them
+    values = exported(campaign, "unit=1281&from=2020-03-01&to=2020-03-01")
+    assert {row["id"] for row in values} == {row.partition(",")[0] for row in rows}
+    assert len(values) == all_of_them

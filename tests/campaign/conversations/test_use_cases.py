@@ -1,4 +1,4 @@
-"""Reports of conversations: once, taken back once, corrected once, nobody's in the end."""
+"""Tests for logging, voiding, correcting and anonymising conversation reports."""
 
 from collections.abc import Iterator
 from dataclasses import replace
@@ -28,7 +28,7 @@ from tests.campaign.conversations.sample_conversations import DAY, log, made, pu
 
 @pytest.fixture
 def session(tmp_path: Path) -> Iterator[Session]:
-    """One transaction on a database that knows a few units."""
+    """Yield a session on a database with the sample units."""
     database = made(f"sqlite:///{tmp_path}/campaign.db")
     with database.transaction() as session:
         yield session
@@ -37,18 +37,18 @@ def session(tmp_path: Path) -> Iterator[Session]:
 
 @pytest.fixture
 def tree(session: Session) -> Tree:
-    """The few units."""
+    """Return the tree of sample units."""
     return units.load_tree(session)
 
 
 def stored(session: Session, conversation: Conversation) -> Conversation:
-    """The report as the database has it."""
+    """Reload the report from the database."""
     session.flush()
     session.expire_all()
     return session.get_one(Conversation, conversation.id)
 
 
-def test_a_report_sent_again_is_the_one_that_is_stored(session: Session, tree: Tree) -> None:
+def test_replay_returns_stored_report(session: Session, tree: Tree) -> None:
     sent = report()
     first = log_conversation(session, tree, sent)
     again = log_conversation(session, tree, replace(sent))
@@ -71,7 +71,7 @@ def test_a_report_sent_again_is_the_one_that_is_stored(session: Session, tree: T
         ("workplace", "Sjukhuset"),
     ],
 )
-def test_a_report_that_says_something_else_is_another_one(
+def test_report_with_changed_field_is_not_a_replay(
     session: Session, tree: Tree, name: str, value: Any
 ) -> None:
     sent = report()
@@ -81,7 +81,7 @@ def test_a_report_that_says_something_else_is_another_one(
     assert not conversation.is_replay(replace(sent, **{name: value}))
 
 
-def test_another_report_with_the_same_id_is_refused(session: Session, tree: Tree) -> None:
+def test_different_report_with_same_id_raises_conflict(session: Session, tree: Tree) -> None:
     sent = report()
     log_conversation(session, tree, sent)
     others: list[dict[str, Any]] = [{"count": 4}, {"logged_by": "v-2"}, {"unit": "1281"}]
@@ -100,7 +100,7 @@ def test_another_report_with_the_same_id_is_refused(session: Session, tree: Tree
         ({"unit": "0181"}, "unit"),
     ],
 )
-def test_what_cannot_be_is_refused_by_name(
+def test_validation_error_names_the_invalid_field(
     session: Session, tree: Tree, changes: dict[str, Any], field: str
 ) -> None:
     with pytest.raises(Invalid) as refusal:
@@ -109,9 +109,7 @@ def test_what_cannot_be_is_refused_by_name(
     assert published(session) == []
 
 
-def test_a_topic_that_nobody_knows_is_dropped_and_the_report_stays(
-    session: Session, tree: Tree
-) -> None:
+def test_report_is_stored_without_unknown_topics(session: Session, tree: Tree) -> None:
     sent = report(topics=["solskola", "skola"])
 
     stored, new = log_conversation(session, tree, sent)
@@ -122,25 +120,25 @@ def test_a_topic_that_nobody_knows_is_dropped_and_the_report_stays(
         log_conversation(session, tree, replace(sent, topics=["skola", "vård"]))
 
 
-def test_a_closed_unit_has_the_conversations_from_before_it_was_closed(
+def test_closed_unit_accepts_reports_dated_before_closure(
     session: Session,
 ) -> None:
     assert log(session, unit="0181", held_on=date(2024, 12, 31)).unit == "0181"
 
 
-def test_what_a_telephone_kept_is_logged_whatever_comes_first_and_twice(
-    session: Session, tree: Tree
-) -> None:
-    kept = [report(held_on=DAY - timedelta(days=n), count=n + 1) for n in range(4)]
-    log_conversations(session, tree, [kept[3], kept[1]])
-    outcomes = log_conversations(session, tree, [kept[1], kept[0], kept[2], kept[0], kept[3]])
+def test_overlapping_batches_log_each_report_once(session: Session, tree: Tree) -> None:
+    reports = [report(held_on=DAY - timedelta(days=n), count=n + 1) for n in range(4)]
+    log_conversations(session, tree, [reports[3], reports[1]])
+    outcomes = log_conversations(
+        session, tree, [reports[1], reports[0], reports[2], reports[0], reports[3]]
+    )
 
     assert [outcome.created for outcome in outcomes] == [False, True, True, False, False]
     assert [outcome.problem for outcome in outcomes] == [None] * 5
     assert sorted(data["count"] for _, data in published(session)) == [1, 2, 3, 4]
 
 
-def test_a_report_is_sent_again_after_its_unit_was_closed(session: Session, tree: Tree) -> None:
+def test_replay_succeeds_after_unit_is_closed(session: Session, tree: Tree) -> None:
     sent = report(unit="0181", held_on=date(2024, 12, 31))
     log_conversation(session, tree, sent)
     empty = Tree(())
@@ -148,7 +146,7 @@ def test_a_report_is_sent_again_after_its_unit_was_closed(session: Session, tree
     assert log_conversation(session, empty, sent)[1] is False
 
 
-def test_a_report_is_taken_back_once(session: Session) -> None:
+def test_voiding_report_is_idempotent(session: Session) -> None:
     conversation = log(session, held_on=date(2019, 2, 3))
     first = void_conversation(session, conversation.id, "duplicate")
     again = void_conversation(session, conversation.id, "duplicate")
@@ -162,24 +160,24 @@ def test_a_report_is_taken_back_once(session: Session) -> None:
     assert len(published(session)) == 2
 
 
-def test_a_correction_takes_back_what_was_and_logs_what_is(session: Session, tree: Tree) -> None:
+def test_correction_voids_original_and_logs_replacement(session: Session, tree: Tree) -> None:
     wrong = log(session, count=30, held_on=date(2024, 12, 31))
     right = report(count=3, held_on=DAY, unit="1281")
     corrected, new = correct_conversation(session, tree, wrong.id, right)
 
     assert (new, corrected.corrects, corrected.count) == (True, wrong.id, 3)
     assert stored(session, wrong).void_reason == "mistake"
-    told = [
+    events = [
         (name, each["unit"], each["held_on"], each["count"]) for name, each in published(session)
     ]
-    assert told == [
+    assert events == [
         ("conversation_logged", "1280", "2024-12-31", 30),
         ("conversation_voided", "1280", "2024-12-31", 30),
         ("conversation_logged", "1281", "2025-05-06", 3),
     ]
 
 
-def test_a_correction_sent_again_is_the_one_that_is_stored(session: Session, tree: Tree) -> None:
+def test_replay_returns_stored_correction(session: Session, tree: Tree) -> None:
     wrong, right = log(session), report(count=4)
     correct_conversation(session, tree, wrong.id, right)
     again = correct_conversation(session, tree, wrong.id, replace(right))
@@ -190,7 +188,7 @@ def test_a_correction_sent_again_is_the_one_that_is_stored(session: Session, tre
     assert len(published(session)) == 3
 
 
-def test_a_correction_may_be_corrected(session: Session, tree: Tree) -> None:
+def test_correction_can_be_corrected(session: Session, tree: Tree) -> None:
     first, second, third = log(session, count=1), report(count=2), report(count=3)
     correct_conversation(session, tree, first.id, second)
     correct_conversation(session, tree, second.id, third)
@@ -200,7 +198,7 @@ def test_a_correction_may_be_corrected(session: Session, tree: Tree) -> None:
     assert sum(signs[name] * each["count"] for name, each in published(session)) == 3
 
 
-def test_a_report_is_corrected_once(session: Session, tree: Tree) -> None:
+def test_report_cannot_be_corrected_twice(session: Session, tree: Tree) -> None:
     wrong = log(session)
     correct_conversation(session, tree, wrong.id, report())
 
@@ -208,7 +206,7 @@ def test_a_report_is_corrected_once(session: Session, tree: Tree) -> None:
         correct_conversation(session, tree, wrong.id, report())
 
 
-def test_what_was_taken_back_is_not_corrected(session: Session, tree: Tree) -> None:
+def test_voided_report_cannot_be_corrected(session: Session, tree: Tree) -> None:
     wrong = log(session)
     void_conversation(session, wrong.id, "mistake")
 
@@ -217,17 +215,17 @@ def test_what_was_taken_back_is_not_corrected(session: Session, tree: Tree) -> N
     assert len(published(session)) == 2
 
 
-def test_a_correction_has_an_id_of_its_own(session: Session, tree: Tree) -> None:
+def test_correction_requires_unused_id(session: Session, tree: Tree) -> None:
     wrong, other = log(session), log(session)
-    for taken in (wrong, other):
+    for existing in (wrong, other):
         with pytest.raises(Conflict):
-            correct_conversation(session, tree, wrong.id, report(id=taken.id))
+            correct_conversation(session, tree, wrong.id, report(id=existing.id))
     assert stored(session, wrong).voided_at is None
     with pytest.raises(NotFound):
         correct_conversation(session, tree, uuid4(), report())
 
 
-def test_a_bad_correction_leaves_the_report_as_it_was(tmp_path: Path) -> None:
+def test_invalid_correction_leaves_original_unchanged(tmp_path: Path) -> None:
     database = made(f"sqlite:///{tmp_path}/campaign.db")
     with database.transaction() as session:
         wrong = log(session)
@@ -241,9 +239,7 @@ def test_a_bad_correction_leaves_the_report_as_it_was(tmp_path: Path) -> None:
     database.close()
 
 
-def test_who_is_erased_is_forgotten_and_what_they_logged_stays(
-    session: Session, tree: Tree
-) -> None:
+def test_erasure_clears_logged_by_and_keeps_report(session: Session, tree: Tree) -> None:
     member, other = uuid4(), uuid4()
     sent = report(logged_by=str(member))
     mine, _ = log_conversation(session, tree, sent)
@@ -252,12 +248,12 @@ def test_who_is_erased_is_forgotten_and_what_they_logged_stays(
 
     assert (stored(session, mine).logged_by, stored(session, mine).count) == (None, 3)
     assert stored(session, theirs).logged_by == str(other)
-    # The telephone does not know, and sends once more what it kept.
+    # The phone is unaware of the erasure and resends the original report.
     assert log_conversation(session, tree, sent)[1] is False
     assert len(published(session)) == 2
 
 
-def test_who_is_merged_logged_what_the_other_did(session: Session, tree: Tree) -> None:
+def test_merge_moves_reports_to_target_member(session: Session, tree: Tree) -> None:
     member, into = uuid4(), uuid4()
     sent = report(logged_by=str(member))
     mine, _ = log_conversation(session, tree, sent)
@@ -269,7 +265,7 @@ def test_who_is_merged_logged_what_the_other_did(session: Session, tree: Tree) -
         log_conversation(session, tree, replace(sent, count=4))
 
 
-def test_a_late_report_names_nobody_who_is_erased(session: Session, tree: Tree) -> None:
+def test_late_report_by_erased_member_is_stored_anonymously(session: Session, tree: Tree) -> None:
     member = uuid4()
     erase_members(session, {member})
     sent = report(logged_by=str(member))
@@ -282,9 +278,7 @@ def test_a_late_report_names_nobody_who_is_erased(session: Session, tree: Tree) 
         log_conversation(session, tree, replace(sent, count=4))
 
 
-def test_a_late_report_or_correction_is_by_whom_the_member_turned_out_to_be(
-    session: Session, tree: Tree
-) -> None:
+def test_reports_logged_after_merge_use_target_member_id(session: Session, tree: Tree) -> None:
     member, into = uuid4(), uuid4()
     wrong = log(session, logged_by=str(member))
     merge_members(session, member, into)

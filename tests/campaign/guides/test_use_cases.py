@@ -1,4 +1,4 @@
-"""Every role, every campaign method and the digital introduction have a text."""
+"""Tests for the guides to roles, campaign methods and the digital introduction."""
 
 from pathlib import Path
 
@@ -13,7 +13,7 @@ from services.membership.assignments.events import ROLES
 from tests.campaign.conversations.sample_conversations import made
 
 
-def test_a_new_installation_has_all_texts_and_the_party_replaces_them(tmp_path: Path) -> None:
+def test_default_guides_exist_and_can_be_replaced(tmp_path: Path) -> None:
     database = made(f"sqlite:///{tmp_path}/campaign.db")
     request = GuideRequest(title="Värd", text="Du tar emot.", title_en="Host", text_en="You host.")
     with database.transaction() as session:

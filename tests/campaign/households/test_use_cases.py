@@ -1,4 +1,4 @@
-"""The doors of an area: listed once, in walking order, no more than there are."""
+"""Tests for an area's household list and the next doors to visit."""
 
 from collections.abc import Iterator, Sequence
 from pathlib import Path
@@ -25,19 +25,19 @@ from tests.campaign.visits.sample_visits import (
 
 @pytest.fixture
 def database(tmp_path: Path) -> Iterator[Database]:
-    """A database of campaign that knows a few units."""
+    """Yield a campaign database with the sample units."""
     database = made(tmp_path)
     yield database
     database.close()
 
 
 def add(database: Database, area_id: UUID, references: Sequence[str]) -> int:
-    """List households as the service does."""
+    """Add households as the route does, and return the length of the list."""
     with database.transaction() as session:
         return add_households(session, get_area_summary(session, area_id, lock=True), references)
 
 
-def test_households_are_listed_in_the_order_given_each_once(database: Database) -> None:
+def test_households_are_listed_in_order_without_duplicates(database: Database) -> None:
     area_id, other = assigned(database), assigned(database)
 
     assert add(database, area_id, ["c", "a", "c"]) == 2
@@ -51,7 +51,7 @@ def test_households_are_listed_in_the_order_given_each_once(database: Database) 
     assert next_doors(database, area_id, limit=2) == ["c", "a"]
 
 
-def test_more_households_than_the_area_has_are_refused_whole(database: Database) -> None:
+def test_request_exceeding_household_count_adds_no_households(database: Database) -> None:
     area_id = assigned(database, 3)
     add(database, area_id, ["a", "b"])
 
@@ -63,17 +63,17 @@ def test_more_households_than_the_area_has_are_refused_whole(database: Database)
     assert add(database, area_id, ["b", "c"]) == 3
 
 
-def test_an_area_that_is_none_has_no_doors(database: Database) -> None:
+def test_unknown_area_raises_not_found(database: Database) -> None:
     with pytest.raises(NotFound), database.read_only() as session:
         get_area_summary(session, uuid4())
 
 
-def test_the_next_doors_are_those_not_visited_then_those_to_return_to(database: Database) -> None:
+def test_next_doors_lists_unvisited_households_before_return_visits(database: Database) -> None:
     area_id = assigned(database, 6)
     add(database, area_id, ["a", "b", "c", "d", "e", "f"])
 
-    came_to = {"a": "return_later", "b": "no_answer", "d": "return_later", "e": "conversation"}
-    logged(database, *(visit(area_id, door, outcome) for door, outcome in came_to.items()))
+    outcomes = {"a": "return_later", "b": "no_answer", "d": "return_later", "e": "conversation"}
+    logged(database, *(visit(area_id, door, outcome) for door, outcome in outcomes.items()))
     assert next_doors(database, area_id) == ["c", "f", "a", "d"]
     assert next_doors(database, area_id, limit=3) == ["c", "f", "a"]
 
@@ -81,7 +81,7 @@ def test_the_next_doors_are_those_not_visited_then_those_to_return_to(database: 
     assert next_doors(database, area_id) == ["f", "d"]
 
 
-def test_in_the_next_round_every_door_is_next_again(database: Database) -> None:
+def test_new_round_offers_all_doors_again(database: Database) -> None:
     with database.transaction() as session:
         area_id = area(session, 3, current=2)
         assign(session, area_id)

@@ -1,4 +1,4 @@
-"""A member who leaves gives up places and areas, in whatever order the events arrive."""
+"""Tests that leaving frees a member's sign-ups and areas, in any event order."""
 
 from collections.abc import Iterator
 from datetime import date, timedelta
@@ -53,7 +53,7 @@ def session(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Iterator[Session
 
 @pytest.fixture
 def line(session: Session) -> list[Signup]:
-    """Anna has the only place. Bo and Cilla wait."""
+    """Return three sign-ups: Anna has the only place, and Bo and Cilla are waiting."""
     activity = plan(session, limit=1)
     return [sign_up(session, activity, member_id=each) for each in (ANNA, BO, CILLA)]
 
@@ -75,7 +75,9 @@ def statuses(signups: list[Signup]) -> list[str]:
     return [each.status for each in signups]
 
 
-def test_leave_gives_place_to_next_in_line_once(session: Session, line: list[Signup]) -> None:
+def test_duplicate_leave_event_promotes_only_one_waiting_member(
+    session: Session, line: list[Signup]
+) -> None:
     deliver(session, LEFT, LEFT)
     assert statuses(line) == ["cancelled", "signed_up", "waiting"]
 
@@ -130,7 +132,7 @@ def test_backdated_leave_keeps_past_signups_and_attendance(
     assert (signup.status, attended_ids(session, activity)) == ("signed_up", {ANNA})
 
 
-def test_voided_leave_restores_signups_without_displacing_anybody(
+def test_voided_leave_restores_signups_without_displacing_others(
     session: Session, line: list[Signup]
 ) -> None:
     free = sign_up(session, plan(session), member_id=ANNA)
@@ -138,19 +140,23 @@ def test_voided_leave_restores_signups_without_displacing_anybody(
     assert statuses([free, *line]) == ["signed_up", "waiting", "signed_up", "waiting"]
 
 
-def test_rejoin_and_later_corrections_restore_nothing(session: Session, line: list[Signup]) -> None:
+def test_rejoining_makes_cancelled_signups_permanent(session: Session, line: list[Signup]) -> None:
     second_leave = event("member_left", left_on=DAY + timedelta(days=9))
     deliver(session, LEFT, REJOINED, second_leave, LEAVE_VOIDED)
     assert statuses(line) == ["cancelled", "signed_up", "waiting"]
 
 
 @pytest.mark.parametrize("later", [REJOINED, LEAVE_VOIDED])
-def test_outdated_leave_takes_no_place(session: Session, line: list[Signup], later: Event) -> None:
+def test_outdated_leave_event_does_not_cancel_signup(
+    session: Session, line: list[Signup], later: Event
+) -> None:
     deliver(session, later, LEFT)
     assert statuses(line) == ["signed_up", "waiting", "waiting"]
 
 
-def test_correction_of_rejoined_member_takes_no_place(session: Session, line: list[Signup]) -> None:
+def test_rejoined_member_keeps_place_when_history_is_corrected(
+    session: Session, line: list[Signup]
+) -> None:
     old_leave = event("member_left", revision=1, left_on=DAY, rejoined=True)
     deliver(session, event("member_joined", revision=1), old_leave)
     assert statuses(line) == ["signed_up", "waiting", "waiting"]
@@ -160,7 +166,7 @@ def test_correction_of_rejoined_member_takes_no_place(session: Session, line: li
     "events",
     list(permutations([LEFT, LEAVE_VOIDED, event("member_left", revision=1, left_on=DAY)])),
 )
-def test_corrected_leave_frees_place_in_any_order(
+def test_corrected_leave_frees_place_in_any_event_order(
     session: Session, line: list[Signup], events: tuple[Event, ...]
 ) -> None:
     deliver(session, *events)
@@ -174,20 +180,22 @@ def test_merge_into_former_member_frees_place(session: Session, line: list[Signu
     assert statuses(line) == ["cancelled", "signed_up", "waiting"]
 
 
-def test_erasure_before_its_leave_frees_place(session: Session, line: list[Signup]) -> None:
+def test_erasure_arriving_before_leave_event_frees_place(
+    session: Session, line: list[Signup]
+) -> None:
     erase_members(session, {ANNA})
     deliver(session, LEFT)
     assert (line[0].member_id, statuses(line)) == (None, ["cancelled", "signed_up", "waiting"])
 
 
-def test_withdrawn_prospect_frees_place(session: Session) -> None:
+def test_erasing_prospect_frees_their_place(session: Session) -> None:
     activity, prospect_id = plan(session, limit=1, open=True), uuid4()
     signups = [sign_up(session, activity, prospect_id=prospect_id), sign_up(session, activity)]
     erase_members(session, {prospect_id})
     assert statuses(signups) == ["cancelled", "signed_up"]
 
 
-def test_former_member_loses_area_and_gets_no_other(database: Database) -> None:
+def test_former_member_loses_area_and_cannot_be_assigned_again(database: Database) -> None:
     area_id = areas.drawn(database)
     areas.assign(database, area_id, assignee=str(ANNA))
     areas.done(database, lambda session: deliver(session, LEFT))

@@ -1,4 +1,4 @@
-"""Members who are erased, or turn out to be others, in whatever order that is heard."""
+"""Tests for member erasures and merges, whose events can arrive in any order."""
 
 from collections.abc import Iterator
 from datetime import date
@@ -32,7 +32,7 @@ from tests.campaign.activities.sample_activities import (
 
 @pytest.fixture(scope="module")
 def database(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Database]:
-    """A database that all tests here share, and leave as it was."""
+    """Yield a database shared by this module's tests. Each test rolls back its changes."""
     database = embedded(tmp_path_factory.mktemp("campaign"))
     yield database
     database.close()
@@ -40,7 +40,7 @@ def database(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Database]:
 
 @pytest.fixture
 def session(database: Database, monkeypatch: pytest.MonkeyPatch) -> Iterator[Session]:
-    """A transaction that comes to nothing, on a day in summer."""
+    """Yield a session that is rolled back afterwards, with the clock frozen at `NOW`."""
     monkeypatch.setattr(clock, "now", lambda: NOW)
     with database.transaction() as session:
         yield session
@@ -48,21 +48,21 @@ def session(database: Database, monkeypatch: pytest.MonkeyPatch) -> Iterator[Ses
 
 
 def there(session: Session) -> set[object]:
-    """Who is kept as having been anywhere."""
+    """Return the member ids in the attendance table."""
     return set(session.scalars(select(Attendance.member_id)))
 
 
-def test_who_is_erased_goes_and_what_is_counted_stays(session: Session) -> None:
+def test_erasure_removes_attendance_but_keeps_count(session: Session) -> None:
     activity = plan(session, **past())
     came(session, activity, ANNA, BO)
-    told = names(session)
+    events_before = names(session)
 
     erase_members(session, {ANNA})
 
-    assert (there(session), activity.members, names(session)) == ({BO}, 2, told)
+    assert (there(session), activity.members, names(session)) == ({BO}, 2, events_before)
 
 
-def test_who_is_erased_does_not_come_back_with_a_late_list(session: Session) -> None:
+def test_late_attendance_list_does_not_restore_erased_member(session: Session) -> None:
     activity = plan(session, **past())
     came(session, activity, ANNA, BO)
     erase_members(session, {ANNA})
@@ -75,21 +75,21 @@ def test_who_is_erased_does_not_come_back_with_a_late_list(session: Session) -> 
     assert set(caught.value.errors) == {"member_id"}
 
 
-def test_who_was_there_as_two_is_counted_as_one(session: Session) -> None:
+def test_merge_counts_duplicate_attendance_once(session: Session) -> None:
     both, one = plan(session, **past()), plan(session, **past())
     came(session, both, ANNA, BO)
     came(session, one, ANNA)
-    told = len(names(session))
+    events_before = len(names(session))
 
     merge_members(session, ANNA, BO)
     merge_members(session, ANNA, BO)
 
     assert there(session) == {BO}
     assert (both.members, both.version, one.members, one.version) == (1, 3, 1, 2)
-    assert names(session)[told:] == ["activity_held"]
+    assert names(session)[events_before:] == ["activity_held"]
 
 
-def test_a_late_list_by_the_old_id_is_of_the_other(session: Session) -> None:
+def test_late_attendance_list_resolves_merged_id(session: Session) -> None:
     activity = plan(session, **past())
     came(session, activity, BO)
     merge_members(session, ANNA, BO)
@@ -100,7 +100,7 @@ def test_a_late_list_by_the_old_id_is_of_the_other(session: Session) -> None:
     assert sign_up(session, plan(session), member_id=ANNA).member_id == BO
 
 
-def test_of_two_places_that_turn_out_to_be_of_one_the_later_goes(session: Session) -> None:
+def test_merge_cancels_later_duplicate_signup(session: Session) -> None:
     activity = plan(session, limit=2)
     first = sign_up(session, activity, member_id=BO)
     second = sign_up(session, activity, member_id=ANNA)
@@ -118,7 +118,7 @@ def test_of_two_places_that_turn_out_to_be_of_one_the_later_goes(session: Sessio
 
 
 @pytest.mark.parametrize("order", [(0, 1), (1, 0)])
-def test_of_a_chain_of_others_the_last_is_meant(session: Session, order: tuple[int, int]) -> None:
+def test_merge_chain_resolves_to_final_target(session: Session, order: tuple[int, int]) -> None:
     activity = plan(session, **past())
     came(session, activity, ANNA)
     merges = ((ANNA, BO), (BO, CILLA))
@@ -131,7 +131,9 @@ def test_of_a_chain_of_others_the_last_is_meant(session: Session, order: tuple[i
 
 
 @pytest.mark.parametrize("erased_first", [True, False])
-def test_who_was_another_who_is_erased_goes_as_well(session: Session, erased_first: bool) -> None:
+def test_erasing_merge_target_also_erases_merged_member(
+    session: Session, erased_first: bool
+) -> None:
     activity = plan(session, **past())
     came(session, activity, ANNA)
 
@@ -145,9 +147,7 @@ def test_who_was_another_who_is_erased_goes_as_well(session: Session, erased_fir
 
 
 @pytest.mark.parametrize("voided_first", [True, False])
-def test_who_was_merged_by_mistake_is_themselves_again(
-    session: Session, voided_first: bool
-) -> None:
+def test_voiding_merge_restores_original_member_id(session: Session, voided_first: bool) -> None:
     activity = plan(session, **past())
     steps = [lambda: merge_members(session, ANNA, BO), lambda: void_merge(session, ANNA, 1)]
     for step in reversed(steps) if voided_first else steps:
@@ -160,7 +160,7 @@ def test_who_was_merged_by_mistake_is_themselves_again(
     assert there(session) == {BO}
 
 
-def test_of_two_merges_in_a_row_the_later_is_voided(session: Session) -> None:
+def test_voiding_second_merge_in_chain_keeps_first_merge(session: Session) -> None:
     activity = plan(session, **past())
     merge_members(session, ANNA, BO)
     merge_members(session, BO, CILLA)
@@ -171,7 +171,7 @@ def test_of_two_merges_in_a_row_the_later_is_voided(session: Session) -> None:
     assert there(session) == {BO}
 
 
-def test_a_corrected_unit_replaces_a_later_wrong_one(session: Session) -> None:
+def test_member_unit_with_higher_revision_wins_over_later_date(session: Session) -> None:
     member_id = uuid4()
     for unit, since, revision in (("1281", "2026-03-01", 1), ("1280", "2026-05-01", 0)):
         data = {"member_id": member_id, "unit": unit, "revision": revision}
@@ -183,7 +183,7 @@ def test_a_corrected_unit_replaces_a_later_wrong_one(session: Session) -> None:
 
 
 @pytest.mark.parametrize(("first", "second"), [(ANNA, BO), (BO, ANNA)])
-def test_an_opposite_merge_keeps_its_target_while_the_void_is_late(
+def test_reverse_merge_resolves_to_its_own_target(
     session: Session, first: UUID, second: UUID
 ) -> None:
     store_merge(session, first, second)

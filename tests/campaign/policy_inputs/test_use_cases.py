@@ -1,4 +1,4 @@
-"""What was heard is received, taken up, answered; its unit sees the answer."""
+"""Tests for receiving, taking up, answering and listing policy inputs."""
 
 from collections.abc import Iterator
 from dataclasses import replace
@@ -30,7 +30,7 @@ ANSWER = "Det står i valmanifestet."
 
 @pytest.fixture
 def session(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Iterator[Session]:
-    """One transaction at noon."""
+    """Yield a session with the clock frozen at noon."""
     monkeypatch.setattr(clock, "now", lambda: NOW)
     database: Database = sqlite(tmp_path)
     with database.transaction() as session:
@@ -39,7 +39,7 @@ def session(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Iterator[Session
 
 
 def heard(**changes: Any) -> PolicyInputRequest:
-    """A request to take what was heard."""
+    """Build a policy input request."""
     request = PolicyInputRequest(
         id=uuid4(), unit="0001", topic="skola", text="Mindre klasser.", origin="conversation"
     )
@@ -47,47 +47,52 @@ def heard(**changes: Any) -> PolicyInputRequest:
 
 
 def receive(session: Session, **changes: Any) -> PolicyInput:
-    """A new input."""
+    """Create a policy input and return the stored row."""
     created, _ = receive_input(session, units.load_tree(session), heard(**changes))
     return session.get_one(PolicyInput, created.id)
 
 
 def listed(session: Session, unit: str, **wanted: Any) -> list[Any]:
-    """The ids of a list."""
+    """Return the ids of the rows that the list query returns."""
     query = PolicyInputsQuery(unit=unit, status=None, topic=None, limit=100, cursor=None)
     page = list_inputs(session, units.load_tree(session), replace(query, **wanted))
     return [each.id for each in page.items]
 
 
-def test_an_input_goes_its_way_and_its_text_is_not_told(session: Session) -> None:
-    found = receive(session)
-    states = [found.status]
-    states.append(take_up_input(session, found.id).status)
-    states.append(answer_input(session, found.id, ANSWER, TODAY).status)
+def test_input_lifecycle_publishes_events_without_text(session: Session) -> None:
+    policy_input = receive(session)
+    states = [policy_input.status]
+    states.append(take_up_input(session, policy_input.id).status)
+    states.append(answer_input(session, policy_input.id, ANSWER, TODAY).status)
 
     assert states == ["received", "taken_up", "answered"]
-    told = {"input_id": str(found.id), "unit": "0001", "topic": "skola", "from": "conversation"}
+    data = {
+        "input_id": str(policy_input.id),
+        "unit": "0001",
+        "topic": "skola",
+        "from": "conversation",
+    }
     assert published(session) == [
-        ("policy_input_received", told),
-        ("policy_input_answered", {**told, "answered_on": str(TODAY)}),
+        ("policy_input_received", data),
+        ("policy_input_answered", {**data, "answered_on": str(TODAY)}),
     ]
 
 
-def test_the_same_again_changes_nothing_and_another_is_a_conflict(session: Session) -> None:
+def test_replay_is_idempotent_and_changed_request_raises_conflict(session: Session) -> None:
     tree, request = units.load_tree(session), heard(id=uuid4())
     _, new = receive_input(session, tree, request)
-    found, newer = receive_input(session, tree, request)
-    assert (new, newer, found.id) == (True, False, request.id)
+    policy_input, newer = receive_input(session, tree, request)
+    assert (new, newer, policy_input.id) == (True, False, request.id)
     with pytest.raises(Conflict):
         receive_input(session, tree, replace(request, text="Något annat."))
 
-    answer_input(session, found.id, ANSWER, TODAY)
-    taken_up_at = found.taken_up_at
-    answer_input(session, found.id, ANSWER, TODAY)
-    assert take_up_input(session, found.id).status == "answered"
-    assert found.taken_up_at == taken_up_at == NOW
+    answer_input(session, policy_input.id, ANSWER, TODAY)
+    taken_up_at = policy_input.taken_up_at
+    answer_input(session, policy_input.id, ANSWER, TODAY)
+    assert take_up_input(session, policy_input.id).status == "answered"
+    assert policy_input.taken_up_at == taken_up_at == NOW
     with pytest.raises(Conflict):
-        answer_input(session, found.id, "Ett annat svar.", TODAY)
+        answer_input(session, policy_input.id, "Ett annat svar.", TODAY)
     assert len(published(session)) == 2
 
 
@@ -99,9 +104,7 @@ def test_the_same_again_changes_nothing_and_another_is_a_conflict(session: Sessi
         ({"unit": "ssu"}, "unit"),
     ],
 )
-def test_a_topic_or_a_unit_that_cannot_be_is_named(
-    session: Session, changes: Row, field: str
-) -> None:
+def test_invalid_topic_or_unit_is_rejected(session: Session, changes: Row, field: str) -> None:
     with pytest.raises(Invalid) as refused:
         receive(session, **changes)
     assert list(refused.value.errors) == [field]
@@ -109,22 +112,22 @@ def test_a_topic_or_a_unit_that_cannot_be_is_named(
 
 
 @pytest.mark.parametrize("days", [-1, 1])
-def test_an_answer_has_a_day_between_its_receipt_and_today(session: Session, days: int) -> None:
-    found = receive(session)
+def test_answer_date_must_be_between_receipt_and_today(session: Session, days: int) -> None:
+    policy_input = receive(session)
     with pytest.raises(Invalid) as refused:
-        answer_input(session, found.id, ANSWER, TODAY + timedelta(days=days))
+        answer_input(session, policy_input.id, ANSWER, TODAY + timedelta(days=days))
     assert list(refused.value.errors) == ["answered_on"]
-    assert found.status == "received"
+    assert policy_input.status == "received"
 
 
-def test_what_is_not_there_is_not_answered(session: Session) -> None:
+def test_unknown_input_raises_not_found(session: Session) -> None:
     with pytest.raises(NotFound):
         answer_input(session, uuid4(), ANSWER, TODAY)
     with pytest.raises(NotFound):
         take_up_input(session, uuid4())
 
 
-def test_a_list_is_of_a_unit_and_all_below_it_by_status_and_topic(session: Session) -> None:
+def test_list_filters_by_unit_status_and_topic(session: Session) -> None:
     school = receive(session, id=uuid4()).id
     care = receive(session, unit="0001-by", topic="vård").id
     south = receive(session, unit="0003").id

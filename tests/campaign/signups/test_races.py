@@ -1,4 +1,4 @@
-"""Two at one activity at once, on PostgreSQL: they take turns, and both are told the truth."""
+"""Tests for concurrent sign-ups and attendance lists on PostgreSQL."""
 
 from collections.abc import Callable, Iterator
 from concurrent.futures import ThreadPoolExecutor
@@ -39,15 +39,15 @@ NAME = "campaign_signups"
 
 @pytest.fixture(scope="module")
 def shared(databases: PostgresServer) -> Iterator[Database]:
-    """A database of campaign on a real server."""
-    found = made(copied(databases, NAME, "campaign"))
-    yield found
-    found.close()
+    """Yield a campaign database on PostgreSQL."""
+    result = made(copied(databases, NAME, "campaign"))
+    yield result
+    result.close()
 
 
 @pytest.fixture
 def database(shared: Database, monkeypatch: pytest.MonkeyPatch) -> Database:
-    """The same without activities, on a day in summer."""
+    """Return the shared database with no activities, and freeze the clock at `NOW`."""
     monkeypatch.setattr(clock, "now", lambda: NOW)
     with shared.transaction() as session:
         session.execute(text("TRUNCATE activity, former_member, member_departure, outbox CASCADE"))
@@ -55,13 +55,13 @@ def database(shared: Database, monkeypatch: pytest.MonkeyPatch) -> Database:
 
 
 def planned(database: Database, **changes: Any) -> UUID:
-    """An activity."""
+    """Plan an activity and return its id."""
     with database.transaction() as session:
         return plan(session, **changes).id
 
 
 def signing_up(activity_id: UUID, **changes: Any) -> Callable[[Session], str]:
-    """The work of signing up, as the route does it; answers what becomes of it."""
+    """Return a function that signs up as the route does and returns the status."""
 
     def work(session: Session) -> str:
         activity = get_activity(session, activity_id, lock=True)
@@ -71,7 +71,7 @@ def signing_up(activity_id: UUID, **changes: Any) -> Callable[[Session], str]:
 
 
 def coming(activity_id: UUID, *members: UUID) -> Callable[[Session], None]:
-    """The work of saying who came, as the route does it."""
+    """Return a function that records attendance as the route does."""
 
     def work(session: Session) -> None:
         came(session, get_activity(session, activity_id, lock=True), *members)
@@ -79,7 +79,7 @@ def coming(activity_id: UUID, *members: UUID) -> Callable[[Session], None]:
     return work
 
 
-def test_of_two_who_want_the_last_place_one_waits(database: Database) -> None:
+def test_race_for_last_place_puts_loser_on_waiting_list(database: Database) -> None:
     activity_id = planned(database, limit=1)
 
     second = during(database, signing_up(activity_id), signing_up(activity_id))
@@ -87,7 +87,7 @@ def test_of_two_who_want_the_last_place_one_waits(database: Database) -> None:
     assert second.result() == "waiting"
 
 
-def test_of_many_at_once_as_many_get_a_place_as_there_are(database: Database) -> None:
+def test_concurrent_requests_do_not_exceed_capacity(database: Database) -> None:
     activity_id = planned(database, limit=5)
 
     def sign_one_up(_: int) -> str:
@@ -95,15 +95,15 @@ def test_of_many_at_once_as_many_get_a_place_as_there_are(database: Database) ->
             return signing_up(activity_id)(session)
 
     with ThreadPoolExecutor(8) as pool:
-        found = list(pool.map(sign_one_up, range(24)))
+        result = list(pool.map(sign_one_up, range(24)))
 
-    assert (found.count("signed_up"), found.count("waiting")) == (5, 19)
+    assert (result.count("signed_up"), result.count("waiting")) == (5, 19)
     with database.read_only() as session:
         numbers = session.scalars(select(Signup.number).order_by(Signup.number)).all()
     assert numbers == list(range(1, 25))
 
 
-def test_two_prospects_at_once_get_a_number_each(database: Database) -> None:
+def test_concurrent_public_signups_get_distinct_numbers(database: Database) -> None:
     activity_id = planned(database, open=True)
 
     def sign_up_publicly(session: Session) -> None:
@@ -116,7 +116,7 @@ def test_two_prospects_at_once_get_a_number_each(database: Database) -> None:
         assert sorted(session.scalars(select(Signup.number))) == [1, 2]
 
 
-def test_two_with_one_id_are_one_sign_up(database: Database) -> None:
+def test_concurrent_requests_with_same_id_create_one_signup(database: Database) -> None:
     activity_id = planned(database)
     same = signing_up(activity_id, id=uuid4(), member_id=ANNA)
 
@@ -126,7 +126,7 @@ def test_two_with_one_id_are_one_sign_up(database: Database) -> None:
         assert len(session.scalars(select(Signup)).all()) == 1
 
 
-def test_the_place_that_is_just_given_up_is_had_by_one(database: Database) -> None:
+def test_freed_place_goes_to_waiting_list_before_concurrent_request(database: Database) -> None:
     activity_id = planned(database, limit=1)
     with database.transaction() as session:
         activity = get_activity(session, activity_id, lock=True)
@@ -140,7 +140,7 @@ def test_the_place_that_is_just_given_up_is_had_by_one(database: Database) -> No
         assert session.get_one(Signup, waiting).status == "signed_up"
 
 
-def test_two_lists_at_once_are_both_counted(database: Database) -> None:
+def test_concurrent_attendance_lists_are_both_counted(database: Database) -> None:
     activity_id = planned(database, **past())
     first, second = coming(activity_id, ANNA, BO), coming(activity_id, BO, uuid4())
 
@@ -152,7 +152,7 @@ def test_two_lists_at_once_are_both_counted(database: Database) -> None:
         assert names(session).count("activity_attended") == 3
 
 
-def test_a_list_that_comes_in_just_before_somebody_is_erased_keeps_nothing_of_them(
+def test_erasure_removes_concurrently_recorded_attendance(
     database: Database,
 ) -> None:
     activity_id = planned(database, **past())
@@ -168,7 +168,7 @@ def test_a_list_that_comes_in_just_before_somebody_is_erased_keeps_nothing_of_th
 
 
 @pytest.mark.parametrize("list_first", [True, False])
-def test_who_turns_out_to_be_another_while_a_list_comes_in_is_counted_once(
+def test_member_merged_while_attendance_is_recorded_counts_once(
     database: Database, list_first: bool
 ) -> None:
     activity_id = planned(database, **past())
@@ -186,7 +186,7 @@ def test_who_turns_out_to_be_another_while_a_list_comes_in_is_counted_once(
         assert session.scalars(select(Attendance.member_id)).all() == [BO]
 
 
-def test_one_id_at_two_activities_at_once_is_refused_to_the_second(database: Database) -> None:
+def test_concurrent_id_reuse_across_activities_raises_conflict(database: Database) -> None:
     one_id = uuid4()
     first, second = (signing_up(planned(database), id=one_id) for _ in range(2))
     with pytest.raises(Conflict):

@@ -1,4 +1,4 @@
-"""Sign-ups: one a person, by turn, with a waiting list behind the last place."""
+"""Tests for sign-ups, activity limits and the waiting list."""
 
 from collections.abc import Iterator
 from dataclasses import replace
@@ -42,7 +42,7 @@ LINK = "https://mote.example.se"
 
 @pytest.fixture(scope="module")
 def database(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Database]:
-    """A database that all tests here share, and leave as it was."""
+    """Yield a database shared by this module's tests. Each test rolls back its changes."""
     database = embedded(tmp_path_factory.mktemp("campaign"))
     yield database
     database.close()
@@ -50,7 +50,7 @@ def database(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Database]:
 
 @pytest.fixture
 def session(database: Database, monkeypatch: pytest.MonkeyPatch) -> Iterator[Session]:
-    """A transaction that comes to nothing, on a day in summer."""
+    """Yield a session that is rolled back afterwards, with the clock frozen at `NOW`."""
     monkeypatch.setattr(clock, "now", lambda: NOW)
     with database.transaction() as session:
         yield session
@@ -58,26 +58,26 @@ def session(database: Database, monkeypatch: pytest.MonkeyPatch) -> Iterator[Ses
 
 
 def statuses(session: Session, activity: Activity, **query: Any) -> list[str]:
-    """What became of the sign-ups, in turn."""
-    asked = replace(SignupsQuery(status=None, limit=100, cursor=None), **query)
-    return [signup.status for signup in list_signups(session, activity, asked).items]
+    """Return the statuses of the activity's sign-ups, in sign-up order."""
+    full_query = replace(SignupsQuery(status=None, limit=100, cursor=None), **query)
+    return [signup.status for signup in list_signups(session, activity, full_query).items]
 
 
-def test_a_sign_up_sent_again_is_the_stored_one(session: Session) -> None:
+def test_replay_returns_stored_signup(session: Session) -> None:
     activity, signup_id = plan(session), uuid4()
     request = SignupRequest(id=signup_id, member_id=ANNA, prospect_id=None, remote=None)
 
     first, new = activities_signups.sign_up(session, activity, request)
-    again, once_more = activities_signups.sign_up(session, activity, request)
+    again, replay_is_new = activities_signups.sign_up(session, activity, request)
 
-    assert (new, once_more, again.id, first.number) == (True, False, signup_id, 1)
+    assert (new, replay_is_new, again.id, first.number) == (True, False, signup_id, 1)
     with pytest.raises(Conflict):
         activities_signups.sign_up(session, activity, replace(request, member_id=BO))
     with pytest.raises(Conflict):
         activities_signups.sign_up(session, plan(session), request)
 
 
-def test_nobody_signs_up_twice_to_one_activity(session: Session) -> None:
+def test_member_cannot_sign_up_twice_for_same_activity(session: Session) -> None:
     activity = plan(session)
     signup = sign_up(session, activity, member_id=ANNA)
     sign_up(session, plan(session), member_id=ANNA)
@@ -89,7 +89,7 @@ def test_nobody_signs_up_twice_to_one_activity(session: Session) -> None:
     assert sign_up(session, activity, member_id=ANNA).status == "signed_up"
 
 
-def test_over_the_limit_one_waits_and_moves_up_by_turn(session: Session) -> None:
+def test_waiting_list_is_promoted_in_signup_order(session: Session) -> None:
     activity = plan(session, limit=2)
     first, second, third, _ = (sign_up(session, activity) for _ in range(4))
     assert statuses(session, activity) == ["signed_up", "signed_up", "waiting", "waiting"]
@@ -104,7 +104,7 @@ def test_over_the_limit_one_waits_and_moves_up_by_turn(session: Session) -> None
     assert statuses(session, activity)[3] == "signed_up"
 
 
-def test_who_waits_and_cancels_leaves_the_others_where_they_are(session: Session) -> None:
+def test_cancelling_waiting_signup_does_not_affect_others(session: Session) -> None:
     activity = plan(session, limit=1)
     _, waiting, _ = (sign_up(session, activity) for _ in range(3))
 
@@ -113,7 +113,7 @@ def test_who_waits_and_cancels_leaves_the_others_where_they_are(session: Session
     assert statuses(session, activity) == ["signed_up", "cancelled", "waiting"]
 
 
-def test_in_a_hybrid_activity_who_is_remote_takes_no_place(session: Session) -> None:
+def test_remote_signup_does_not_count_towards_hybrid_limit(session: Session) -> None:
     activity = plan(session, mode="hybrid", link=LINK, limit=1)
 
     at_home = [sign_up(session, activity, remote=True) for _ in range(2)]
@@ -125,7 +125,7 @@ def test_in_a_hybrid_activity_who_is_remote_takes_no_place(session: Session) -> 
     assert waiting.status == "waiting"
 
 
-def test_where_there_is_no_choice_none_is_taken(session: Session) -> None:
+def test_remote_field_is_rejected_unless_activity_is_hybrid(session: Session) -> None:
     remote = plan(session, mode="remote", link=LINK, limit=1)
 
     assert sign_up(session, remote).remote
@@ -136,17 +136,19 @@ def test_where_there_is_no_choice_none_is_taken(session: Session) -> None:
         assert set(caught.value.errors) == {"remote"}
 
 
-def test_a_prospect_comes_to_what_is_open(session: Session) -> None:
-    curious, closed = uuid4(), plan(session, kind="decision_meeting")
+def test_prospect_can_sign_up_only_for_open_activities(session: Session) -> None:
+    prospect_id, closed = uuid4(), plan(session, kind="decision_meeting")
 
-    assert sign_up(session, plan(session), prospect_id=curious).prospect_id == curious
+    assert sign_up(session, plan(session), prospect_id=prospect_id).prospect_id == prospect_id
     with pytest.raises(Invalid) as caught:
-        sign_up(session, closed, prospect_id=curious)
+        sign_up(session, closed, prospect_id=prospect_id)
     assert set(caught.value.errors) == {"prospect_id"}
     assert sign_up(session, closed, member_id=ANNA).status == "signed_up"
 
 
-def test_nobody_signs_up_to_what_is_over(session: Session, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_signup_is_rejected_for_ended_or_cancelled_activity(
+    session: Session, monkeypatch: pytest.MonkeyPatch
+) -> None:
     activity, cancelled, held = plan(session), plan(session), plan(session, **past())
     cancel_activity(session, cancelled, "weather")
     came(session, held)
@@ -157,7 +159,7 @@ def test_nobody_signs_up_to_what_is_over(session: Session, monkeypatch: pytest.M
             sign_up(session, over)
 
 
-def test_a_sign_up_is_found_at_its_own_activity_alone(session: Session) -> None:
+def test_cancelling_unknown_or_unrelated_signup_raises_not_found(session: Session) -> None:
     activity = plan(session)
     elsewhere = sign_up(session, plan(session))
 
@@ -166,7 +168,7 @@ def test_a_sign_up_is_found_at_its_own_activity_alone(session: Session) -> None:
             cancel_signup(session, activity, signup_id)
 
 
-def test_a_sign_up_to_what_was_cancelled_stays(session: Session) -> None:
+def test_signup_cannot_be_cancelled_after_activity_is_cancelled(session: Session) -> None:
     activity = plan(session)
     signup = sign_up(session, activity)
     cancel_activity(session, activity, "weather")
@@ -175,7 +177,7 @@ def test_a_sign_up_to_what_was_cancelled_stays(session: Session) -> None:
         cancel_signup(session, activity, signup.id)
 
 
-def test_who_signs_up_on_the_public_page_takes_no_place(session: Session) -> None:
+def test_public_signup_does_not_count_towards_limit(session: Session) -> None:
     activity = plan(session, limit=1)
 
     for _ in range(3):
@@ -186,21 +188,21 @@ def test_who_signs_up_on_the_public_page_takes_no_place(session: Session) -> Non
     assert count_signups(session, [activity.id]) == {activity.id: (1, 3)}
 
 
-def test_a_public_sign_up_that_is_not_possible_changes_nothing(session: Session) -> None:
-    curious, activity = uuid4(), plan(session)
+def test_invalid_public_signup_is_ignored(session: Session) -> None:
+    prospect_id, activity = uuid4(), plan(session)
     over, closed = plan(session, **past()), plan(session, kind="decision_meeting")
     cancelled = plan(session)
     cancel_activity(session, cancelled, "weather")
 
     for activity_id in (activity.id, activity.id, over.id, closed.id, cancelled.id, uuid4()):
-        sign_up_prospect(session, activity_id, curious, uuid4())
+        sign_up_prospect(session, activity_id, prospect_id, uuid4())
 
     counts = count_signups(session, [activity.id, over.id, closed.id, cancelled.id])
     assert [count.prospects for count in counts.values()] == [1, 0, 0, 0]
 
 
 @pytest.mark.parametrize(("events", "coming"), [(2, 0), (3, 1), (4, 0)])
-def test_public_signups_and_withdrawals_agree_in_any_order(
+def test_public_signups_and_withdrawals_converge_in_any_order(
     session: Session, events: int, coming: int
 ) -> None:
     for order in permutations(range(events)):
@@ -214,7 +216,7 @@ def test_public_signups_and_withdrawals_agree_in_any_order(
         assert count_signups(session, [activity.id])[activity.id].prospects == coming, order
 
 
-def test_who_withdraws_does_not_come_whatever_is_heard_first(session: Session) -> None:
+def test_erased_prospect_has_no_signup_in_either_event_order(session: Session) -> None:
     activity, first, second = plan(session), uuid4(), uuid4()
 
     sign_up_prospect(session, activity.id, first, uuid4())

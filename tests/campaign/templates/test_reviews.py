@@ -1,4 +1,4 @@
-"""What units thought of templates."""
+"""Tests for template reviews and grades."""
 
 from collections.abc import Iterator
 from dataclasses import replace
@@ -29,48 +29,48 @@ PAGE = Paging(limit=100, cursor=None)
 
 @pytest.fixture
 def session(tmp_path: Path) -> Iterator[Session]:
-    """One transaction."""
+    """Yield a session on a database with the sample units."""
     with opened(tmp_path) as session:
         yield session
 
 
 def review(session: Session, made: Template, **changes: Any) -> int:
-    """Say what a unit thought; answers the version that it is of."""
+    """Review the template and return the reviewed version number."""
     request = ReviewRequest(
         unit="1280", version=None, grade=4, text=None, tried_on=date(2026, 3, 1)
     )
     return review_template(session, tree(session), made, replace(request, **changes)).version
 
 
-def test_the_latest_word_of_each_unit_on_each_version_counts(session: Session) -> None:
-    made = template(session)
-    review(session, made, grade=1)
-    review(session, made, grade=3, text="Bättre andra gången.")
-    review(session, made, unit="1281", grade=4)
-    add_version(session, made.id, improving())
+def test_only_latest_review_per_unit_and_version_counts(session: Session) -> None:
+    created = template(session)
+    review(session, created, grade=1)
+    review(session, created, grade=3, text="Bättre andra gången.")
+    review(session, created, unit="1281", grade=4)
+    add_version(session, created.id, improving())
 
-    assert review(session, made, grade=5) == 2
-    assert review(session, made, unit="1281", version=1, grade=5) == 1
+    assert review(session, created, grade=5) == 2
+    assert review(session, created, unit="1281", version=1, grade=5) == 1
 
-    listed = list_reviews(session, made.id, PAGE).items
+    listed = list_reviews(session, created.id, PAGE).items
     assert [(row.version, row.unit, row.grade) for row in listed] == [
         (2, "1280", 5),
         (1, "1281", 5),
         (1, "1280", 3),
     ]
-    first = list_reviews(session, made.id, replace(PAGE, limit=2))
-    rest = list_reviews(session, made.id, replace(PAGE, limit=2, cursor=first.next))
+    first = list_reviews(session, created.id, replace(PAGE, limit=2))
+    rest = list_reviews(session, created.id, replace(PAGE, limit=2, cursor=first.next))
     assert [*first.items, *rest.items] == listed
-    whole = describe_with_versions(session, made, None)
+    whole = describe_with_versions(session, created, None)
     assert (whole.grade, whole.reviews, whole.version) == (4.33, 3, 2)
     assert [(row.version, row.grade) for row in whole.versions] == [(2, 5.0), (1, 4.0)]
-    assert describe_template(session, made, 1).title == "Öppet möte om skolan"
+    assert describe_template(session, created, 1).title == "Öppet möte om skolan"
 
 
-def test_nobody_has_thought_anything_of_a_new_one(session: Session) -> None:
-    made = template(session)
-    assert grades_of_templates(session, [made.id]) == {}
-    shown = describe_template(session, made)
+def test_new_template_has_no_grade(session: Session) -> None:
+    created = template(session)
+    assert grades_of_templates(session, [created.id]) == {}
+    shown = describe_template(session, created)
     assert (shown.grade, shown.reviews) == (None, 0)
 
 
@@ -82,16 +82,16 @@ def test_nobody_has_thought_anything_of_a_new_one(session: Session) -> None:
         ({"tried_on": clock.today() + timedelta(days=1)}, "tried_on"),
     ],
 )
-def test_what_cannot_be_is_refused_by_name(
+def test_validation_error_names_the_invalid_field(
     session: Session, changes: dict[str, Any], field: str
 ) -> None:
-    made = template(session)
+    created = template(session)
     with pytest.raises(Invalid) as refused:
-        review(session, made, **changes)
+        review(session, created, **changes)
     assert set(refused.value.errors) == {field}
 
 
-def test_what_a_unit_does_not_see_it_does_not_review(session: Session) -> None:
-    made = template(session, unit="1281")
+def test_unit_cannot_review_template_it_cannot_see(session: Session) -> None:
+    created = template(session, unit="1281")
     with pytest.raises(Forbidden):
-        review(session, made, unit="1280")
+        review(session, created, unit="1280")

@@ -1,4 +1,4 @@
-"""Templates: written down, improved, shared."""
+"""Tests for creating, versioning and sharing templates."""
 
 from collections.abc import Iterator
 from dataclasses import replace
@@ -41,32 +41,32 @@ QUERY = TemplatesQuery(unit="SE", kind=None, shared=None, limit=100, cursor=None
 
 @pytest.fixture
 def session(tmp_path: Path) -> Iterator[Session]:
-    """One transaction."""
+    """Yield a session on a database with the sample units."""
     with opened(tmp_path) as session:
         yield session
 
 
 def seen(session: Session, **changes: Any) -> set[str]:
-    """The titles of the templates that a query lists."""
-    found = list_templates(session, tree(session), replace(QUERY, **changes))
-    return {row.title for row in found.items}
+    """Return the titles of the templates that match the query."""
+    page = list_templates(session, tree(session), replace(QUERY, **changes))
+    return {row.title for row in page.items}
 
 
-def test_a_template_sent_again_is_the_one_that_is_stored(session: Session) -> None:
+def test_replay_returns_stored_template(session: Session) -> None:
     request = templating()
 
-    made, new = add_template(session, tree(session), request)
+    created, new = add_template(session, tree(session), request)
     again, newer = add_template(session, tree(session), request)
 
     assert (new, newer) == (True, False)
-    assert again.id == made.id
-    assert get_version(session, made.id, 1).material == request.material
+    assert again.id == created.id
+    assert get_version(session, created.id, 1).material == request.material
 
 
 @pytest.mark.parametrize(
     "changes", [{"title": "Ett annat"}, {"unit": "1280"}, {"kind": None}, {"links": []}]
 )
-def test_another_template_under_the_same_id_is_a_conflict(
+def test_different_template_with_same_id_raises_conflict(
     session: Session, changes: dict[str, Any]
 ) -> None:
     request = templating()
@@ -84,7 +84,7 @@ def test_another_template_under_the_same_id_is_a_conflict(
         ({"kind": "tea_party"}, "kind"),
     ],
 )
-def test_what_cannot_be_is_refused_by_name(
+def test_validation_error_names_the_invalid_field(
     session: Session, changes: dict[str, Any], field: str
 ) -> None:
     with pytest.raises(Invalid) as refused:
@@ -92,22 +92,22 @@ def test_what_cannot_be_is_refused_by_name(
     assert set(refused.value.errors) == {field}
 
 
-def test_an_improved_template_keeps_its_earlier_versions(session: Session) -> None:
-    made = template(session)
+def test_adding_version_keeps_earlier_versions(session: Session) -> None:
+    created = template(session)
     request = improving()
 
-    version, new = add_version(session, made.id, request)
-    again = add_version(session, made.id, request)
+    version, new = add_version(session, created.id, request)
+    again = add_version(session, created.id, request)
 
     assert (version.version, new) == (2, True)
     assert (again[0].version, again[1]) == (2, False)
-    assert made.version == 2
-    assert get_version(session, made.id, 1).title == "Öppet möte om skolan"
-    assert [row.version for row in list_versions(session, made.id)] == [2, 1]
+    assert created.version == 2
+    assert get_version(session, created.id, 1).title == "Öppet möte om skolan"
+    assert [row.version for row in list_versions(session, created.id)] == [2, 1]
     assert seen(session) == {"Bättre"}
 
 
-def test_the_id_of_a_version_is_taken_once(session: Session) -> None:
+def test_version_id_cannot_be_reused(session: Session) -> None:
     first, second = template(session), template(session)
     request = improving(material=None)
     add_version(session, first.id, request)
@@ -121,59 +121,59 @@ def test_the_id_of_a_version_is_taken_once(session: Session) -> None:
     assert second.version == 1
 
 
-def test_there_is_an_end_to_versions(session: Session, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_version_limit_is_enforced(session: Session, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr("services.campaign.templates.use_cases.MAX_VERSIONS", 2)
-    made = template(session)
-    add_version(session, made.id, improving())
+    created = template(session)
+    add_version(session, created.id, improving())
 
     with pytest.raises(Conflict):
-        add_version(session, made.id, improving())
+        add_version(session, created.id, improving())
 
 
-def test_a_template_of_a_unit_is_seen_above_and_below_it_alone_until_shared(
+def test_template_is_hidden_from_unrelated_units_until_shared(
     session: Session,
 ) -> None:
-    made = template(session, unit="1280", title="Torgmöte")
+    created = template(session, unit="1280", title="Torgmöte")
 
     for unit in ("SE", "skane", "1280", "1280-by"):
-        made.must_be_visible_to(tree(session), unit)
+        created.must_be_visible_to(tree(session), unit)
         assert seen(session, unit=unit) == {"Torgmöte"}
     for unit in ("1281", "0180", "nowhere", ""):
         with pytest.raises(Forbidden):
-            made.must_be_visible_to(tree(session), unit)
+            created.must_be_visible_to(tree(session), unit)
     assert seen(session, unit="1281") == set()
     assert seen(session, shared=True) == set()
 
-    shared = share_template(session, made.id).shared_at
+    shared = share_template(session, created.id).shared_at
     session.flush()
 
-    assert share_template(session, made.id).shared_at == shared
-    made.must_be_visible_to(tree(session), "1281")
+    assert share_template(session, created.id).shared_at == shared
+    created.must_be_visible_to(tree(session), "1281")
     assert seen(session, unit="1281", shared=True) == {"Torgmöte"}
     assert seen(session, unit="1280", shared=False) == set()
 
 
-def test_what_was_shared_is_taken_back_and_stays_in_the_wheels_that_have_it(
+def test_unshared_template_stays_in_wheels_that_use_it(
     session: Session,
 ) -> None:
-    made = template(session, unit="0180", title="Torgmöte")
-    share_template(session, made.id)
+    created = template(session, unit="0180", title="Torgmöte")
+    share_template(session, created.id)
     plan = wheel(session, unit="skane")
-    kept = entry(session, plan.id, template_id=made.id, units=["skane"])
+    existing_entry = entry(session, plan.id, template_id=created.id, units=["skane"])
 
     for _ in range(2):
-        assert unshare_template(session, made.id).shared_at is None
+        assert unshare_template(session, created.id).shared_at is None
     session.flush()
 
     assert seen(session, unit="skane") == set()
     with pytest.raises(Invalid):
-        entry(session, plan.id, template_id=made.id, units=["skane"])
+        entry(session, plan.id, template_id=created.id, units=["skane"])
     published(session, plan.id)
-    shown = entry_for_unit(session, tree(session), plan, kept, "1280")
+    shown = entry_for_unit(session, tree(session), plan, existing_entry, "1280")
     assert shown.material == "# Så gör ni\nBjud in grannarna."
 
 
-def test_templates_are_listed_by_kind_page_by_page(session: Session) -> None:
+def test_template_list_is_filtered_by_kind_and_paginated(session: Session) -> None:
     for number in range(3):
         template(session, kind="seminar", title=f"Seminarium {number}")
     template(session, kind=None, title="Annat")
@@ -196,16 +196,16 @@ def test_templates_are_listed_by_kind_page_by_page(session: Session) -> None:
         (None, [LinkToMaterial(title="Film", url="https://example.se/f")], True),
     ],
 )
-def test_material_is_a_text_or_a_link(
+def test_has_material_requires_text_or_link(
     session: Session, material: str | None, links: list[Any], has_material: bool
 ) -> None:
-    made = template(session, material=material, links=links)
-    assert get_version(session, made.id, 1).has_material is has_material
+    created = template(session, material=material, links=links)
+    assert get_version(session, created.id, 1).has_material is has_material
 
 
-def test_what_is_not_there_is_not_found(session: Session) -> None:
-    made = template(session)
+def test_unknown_id_is_not_found(session: Session) -> None:
+    created = template(session)
     with pytest.raises(NotFound):
         get_row(session, Template, uuid4())
     with pytest.raises(NotFound):
-        get_version(session, made.id, 2)
+        get_version(session, created.id, 2)

@@ -1,4 +1,4 @@
-"""Topics are counted by area and day, and nothing ties them to a door."""
+"""Tests that topics are counted by area and day and cannot be traced to a household."""
 
 from collections.abc import Callable, Iterator
 from dataclasses import replace
@@ -37,7 +37,7 @@ from tests.campaign.visits.test_tallies import tally
 
 EVENING = START + 2 * HOUR
 MIDNIGHT = datetime(2026, 3, 2, 23, tzinfo=UTC)
-"""In Stockholm, after that evening."""
+"""The first midnight after `EVENING`, in Stockholm time."""
 
 SECOND = timedelta(seconds=1)
 SetClock = Callable[[datetime], None]
@@ -97,7 +97,7 @@ def test_late_report_counts_the_day_after_it_arrives(database: Database, at: Set
     assert counts(database) == {"skola": 2, "vård": 1}
 
 
-def test_no_stored_row_has_topics_of_one_door(database: Database) -> None:
+def test_stored_topics_cannot_be_traced_to_a_household(database: Database) -> None:
     area_id = assigned(database)
     talk(database, area_id, "a", "skola")
     talk(database, area_id, "b", "klimat")
@@ -116,7 +116,7 @@ def test_no_stored_row_has_topics_of_one_door(database: Database) -> None:
     assert {table for table, dump in dumps.items() if "skola" in dump} == {"topic", "group_topic"}
 
 
-def test_replay_neither_counts_nor_confirms_topics(database: Database, at: SetClock) -> None:
+def test_replay_does_not_count_or_reveal_topics(database: Database, at: SetClock) -> None:
     sent = talk(database, assigned(database), "a", "skola")
     counted, numbers = assigned(database, mode="tally"), tally(topics=["skola"])
     log_tally(database, counted, numbers)
@@ -143,7 +143,9 @@ def test_voiding_one_visit_reveals_no_topics(database: Database, at: SetClock) -
     assert counts(database) == {"skola": 1, "vård": 1}
 
 
-def test_voiding_phone_takes_topics_back_next_day(database: Database, at: SetClock) -> None:
+def test_voiding_device_reports_removes_their_topics_next_day(
+    database: Database, at: SetClock
+) -> None:
     area_id = assigned(database, assignee="stolen")
     talk(database, area_id, "a", "skola")
     talk(database, area_id, "b", "vård")
@@ -159,7 +161,7 @@ def test_voiding_phone_takes_topics_back_next_day(database: Database, at: SetClo
     assert counts(database) == {"vård": 1}
 
 
-def test_door_correction_keeps_topics_and_takes_none(database: Database, at: SetClock) -> None:
+def test_correcting_door_report_cannot_change_topics(database: Database, at: SetClock) -> None:
     talk(database, assigned(database), "a", "skola")
     with database.transaction() as session:
         tree, mistake = units.load_tree(session), session.scalars(select(Conversation)).one()

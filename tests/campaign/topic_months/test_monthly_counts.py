@@ -1,4 +1,4 @@
-"""What conversations are about, by unit and month: as they are logged, voided and corrected."""
+"""Tests for topic counts by unit and month."""
 
 from collections.abc import Iterator
 from dataclasses import replace
@@ -25,7 +25,7 @@ MAY, JUNE = date(2026, 5, 1), date(2026, 6, 1)
 
 @pytest.fixture
 def session(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Iterator[Session]:
-    """One transaction at noon."""
+    """Yield a session with the clock frozen at noon."""
     monkeypatch.setattr(clock, "now", lambda: NOW)
     database: Database = sqlite(tmp_path)
     with database.transaction() as session:
@@ -34,7 +34,7 @@ def session(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Iterator[Session
 
 
 def report(**changes: Any) -> ConversationRequest:
-    """A report of two conversations about school."""
+    """Build a report of two conversations about school."""
     request = ConversationRequest(
         id=uuid4(),
         unit="0001",
@@ -50,13 +50,13 @@ def report(**changes: Any) -> ConversationRequest:
 
 
 def log(session: Session, *reports: ConversationRequest) -> None:
-    """Log them."""
+    """Log the reports and assert that none is rejected."""
     outcomes = log_conversations(session, units.load_tree(session), reports)
     assert all(outcome.problem is None for outcome in outcomes)
 
 
 def next_day() -> None:
-    """Move the clock that the fixture has stopped."""
+    """Advance the frozen clock by one day."""
     tomorrow = clock.now() + timedelta(days=1)
     clock.now = lambda: tomorrow
 
@@ -64,13 +64,13 @@ def next_day() -> None:
 def months(
     session: Session, unit: str = "SE", first: date = MAY, last: date = JUNE, **paging: Any
 ) -> list[tuple[date, str, int]]:
-    """What is listed."""
+    """Return the unit's (month, topic, conversations) rows."""
     query = TopicMonthsQuery(unit=unit, first_day=first, last_day=last, limit=100, cursor=None)
     page = list_topic_months(session, units.load_tree(session), replace(query, **paging))
     return [tuple(row) for row in page.items]
 
 
-def test_conversations_are_counted_by_topic_and_the_month_they_were_held(session: Session) -> None:
+def test_conversations_are_counted_by_topic_and_month(session: Session) -> None:
     first = report(topics=["skola", "vård"])
     log(session, first, report(count=3, topics=["skola", "skola"]), report(topics=[]))
     log(session, first, report(held_on=JUNE, unit="0003"))
@@ -82,7 +82,7 @@ def test_conversations_are_counted_by_topic_and_the_month_they_were_held(session
     assert months(session, "0001", date(2026, 5, 8), date(2026, 5, 9)) == months(session, "0001")
 
 
-def test_what_is_voided_or_corrected_is_taken_off_once(session: Session) -> None:
+def test_voided_and_corrected_reports_are_subtracted_once(session: Session) -> None:
     voided, mistaken = report(), report(topics=["skola", "vård"])
     log(session, voided, mistaken, report(count=5))
     for _ in range(2):
@@ -95,7 +95,7 @@ def test_what_is_voided_or_corrected_is_taken_off_once(session: Session) -> None
     assert months(session) == [(MAY, "klimat", 1), (MAY, "skola", 5)]
 
 
-def test_the_list_is_read_in_pages(session: Session) -> None:
+def test_topic_counts_are_paginated(session: Session) -> None:
     log(session, report(topics=["skola", "vård"]), report(held_on=JUNE))
     next_day()
     tree = units.load_tree(session)
@@ -106,7 +106,7 @@ def test_the_list_is_read_in_pages(session: Session) -> None:
     assert [tuple(row) for row in (*first.items, *rest.items)] == months(session)
 
 
-def test_an_old_word_is_counted_as_the_one_that_replaced_it(session: Session) -> None:
+def test_topic_alias_is_counted_under_its_replacement(session: Session) -> None:
     log(session, report(topics=["jobb"]), report(topics=["arbete", "jobb", "vård"]))
     next_day()
 

@@ -1,4 +1,4 @@
-"""The party's list of topics, to which words are added and from which none is taken."""
+"""Tests for the party's append-only topic list."""
 
 from collections.abc import Iterator
 from pathlib import Path
@@ -22,14 +22,14 @@ from tests.campaign.conversations.sample_conversations import made, report
 
 @pytest.fixture
 def database(tmp_path: Path) -> Iterator[Database]:
-    """A database with the words that the list begins with."""
+    """Yield a database with the default topics."""
     database = made(f"sqlite:///{tmp_path}/campaign.db")
     yield database
     database.close()
 
 
 def asked(database: Database, reports: list[ConversationRequest]) -> int:
-    """How many times the list is read while reports are logged."""
+    """Log the reports and return the number of queries on the topic table."""
     seen: list[str] = []
 
     def note(_conn: Any, _cursor: Any, statement: str, *_: Any) -> None:
@@ -48,15 +48,15 @@ def words(session: Session) -> list[str]:
     return [topic.word for topic in page.items]
 
 
-def test_the_list_begins_with_everyday_words_and_those_of_the_demo(database: Database) -> None:
+def test_default_topics_include_common_and_demo_topics(database: Database) -> None:
     with database.read_only() as session:
-        found = words(session)
+        topics = words(session)
         check_topics(session, TOPICS)
-    assert len(found) >= 40
-    assert {"skola", "vård", "omsorg", "trygghet", "jobb"} <= set(found)
+    assert len(topics) >= 40
+    assert {"skola", "vård", "omsorg", "trygghet", "jobb"} <= set(topics)
 
 
-def test_a_word_is_added_once(database: Database) -> None:
+def test_adding_topic_is_idempotent(database: Database) -> None:
     with database.transaction() as session:
         first = {topic.word: topic.added_at for topic in add_topics(session, ["simhall"])}
     with database.transaction() as session:
@@ -67,13 +67,13 @@ def test_a_word_is_added_once(database: Database) -> None:
         assert published(session) == [("topic_added", {"word": "simhall"})]
 
 
-def test_every_unknown_word_is_named_at_its_place(database: Database) -> None:
+def test_error_names_index_of_each_unknown_topic(database: Database) -> None:
     with database.read_only() as session, pytest.raises(Invalid) as refusal:
         check_topics(session, ["nagelvård", "skola", "Skola"])
     assert set(refusal.value.errors) == {"topics.0", "topics.2"}
 
 
-def test_the_list_is_not_asked_for_every_report(database: Database) -> None:
+def test_topic_list_is_cached(database: Database) -> None:
     assert asked(database, [report(topics=[])]) == 0
     assert asked(database, [report(topics=["skola"]), report(topics=["vård"])]) == 1
     assert asked(database, [report(topics=["jobb", "skola"])]) == 0
@@ -81,7 +81,7 @@ def test_the_list_is_not_asked_for_every_report(database: Database) -> None:
     assert asked(database, unknown) == 1
 
 
-def test_a_word_that_another_process_added_is_known_at_once(
+def test_topic_added_by_another_process_is_accepted_immediately(
     database: Database, tmp_path: Path
 ) -> None:
     assert asked(database, [report(topics=["skola"])]) == 1

@@ -1,4 +1,4 @@
-"""What the tests of doors begin with: units, areas, who has them; and what they see after."""
+"""Sample data and helpers for the visit tests."""
 
 import json
 from collections.abc import Sequence
@@ -32,7 +32,7 @@ from tests.servers import PostgresServer
 Row = dict[str, Any]
 
 START = datetime(2026, 3, 2, 16, tzinfo=UTC)
-"""When areas are assigned here, for a day."""
+"""The default start time of the one-day sample assignments."""
 
 HOUR = timedelta(hours=1)
 DAY = timedelta(days=1)
@@ -52,12 +52,12 @@ UNITS: list[Row] = [
 
 
 def made(folder: Path) -> Database:
-    """A migrated database of campaign, in `folder`, that knows a few units."""
+    """Create a migrated campaign database in `folder`, with the sample units."""
     return _ready(f"sqlite:///{folder}/campaign.db")
 
 
 def made_on_server(server: PostgresServer, name: str) -> Database:
-    """The same on PostgreSQL."""
+    """Create a campaign database on PostgreSQL, with the sample units."""
     return _ready(copied(server, name, "campaign"))
 
 
@@ -68,7 +68,7 @@ def area(
     current: int = 1,
     campaign_id: UUID | None = None,
 ) -> UUID:
-    """A new area of so many households, in its current round."""
+    """Create an area with `number` households, in round `current`, and return its id."""
     request = AreaRequest(
         id=uuid4(),
         unit="1280",
@@ -82,15 +82,15 @@ def area(
     )
     create_area(session, units.load_tree(session), request)
     made = session.get_one(Area, request.id)
-    # As it is later: in a round, in a unit that may be closed since.
+    # Set these directly to simulate a later round, or a unit that has since closed.
     made.unit, made.round = unit, current
     session.flush()
     return made.id
 
 
 def assign(session: Session, area_id: UUID, since: datetime = START, **changes: Any) -> UUID:
-    """An assignment of the area for a day, ended when that was over."""
-    given: Row = {
+    """Add an expired one-day assignment to the area and return its id."""
+    defaults: Row = {
         "id": uuid4(),
         "area_id": area_id,
         "unit": session.get_one(Area, area_id).unit,
@@ -102,14 +102,14 @@ def assign(session: Session, area_id: UUID, since: datetime = START, **changes: 
         "ended_at": since + DAY,
         "end_reason": "expired",
     }
-    assignment = AreaAssignment(**(given | changes))
+    assignment = AreaAssignment(**(defaults | changes))
     session.add(assignment)
     session.flush()
     return assignment.id
 
 
 def assigned(database: Database, number: int = 5, **changes: Any) -> UUID:
-    """A new area of so many households that was assigned at START."""
+    """Create an area with `number` households, assign it at `START` and return its id."""
     with database.transaction() as session:
         area_id = area(session, number)
         assign(session, area_id, **changes)
@@ -119,7 +119,7 @@ def assigned(database: Database, number: int = 5, **changes: Any) -> UUID:
 def visit(
     area_id: UUID, household: str, outcome: str, hours: float = 1, **changes: Any
 ) -> VisitRequest:
-    """A visit so many hours after START."""
+    """Build a visit request dated `hours` after `START`."""
     request = VisitRequest(
         id=uuid4(),
         area_id=area_id,
@@ -133,56 +133,62 @@ def visit(
 
 
 def log(session: Session, requests: Sequence[VisitRequest]) -> list[Outcome[Visit]]:
-    """Log visits as the service does."""
-    grounds = area_summaries(session, {each.area_id for each in requests}, lock=True)
-    return log_visits(session, units.load_tree(session), grounds, requests)
+    """Lock the areas and log the visits, as the route does."""
+    areas = area_summaries(session, {each.area_id for each in requests}, lock=True)
+    return log_visits(session, units.load_tree(session), areas, requests)
 
 
 def logged(database: Database, *requests: VisitRequest) -> list[Any]:
-    """What became of visits in one call: True for new, False for known, the fields at fault."""
+    """Log the visits as one batch and return a result for each.
+
+    The result is True for a new visit, False for a replay, or the set of invalid fields.
+    """
     with database.transaction() as session:
         outcomes = log(session, requests)
     return [each.created if each.problem is None else set(each.problem.errors) for each in outcomes]
 
 
 def doors(database: Database, area_id: UUID) -> dict[str, tuple[int, int, str | None]]:
-    """By reference each listed household's ordinal, last round and last outcome."""
+    """Map each household reference to its ordinal, latest round and latest outcome."""
     query = select(Household).where(Household.area_id == area_id).order_by(Household.ordinal)
     with database.read_only() as session:
         return {h.reference: (h.ordinal, h.round, h.outcome) for h in session.scalars(query)}
 
 
 def next_doors(database: Database, area_id: UUID, limit: int = 100) -> list[str]:
-    """The references of the next doors."""
+    """Return the references of the next households to visit."""
     with database.read_only() as session:
-        found = list_next_doors(session, get_area_summary(session, area_id), limit)
-        return [door.reference for door in found]
+        items = list_next_doors(session, get_area_summary(session, area_id), limit)
+        return [door.reference for door in items]
 
 
 def rounds(database: Database, area_id: UUID) -> list[tuple[int, ...]]:
-    """The number, doors, reached and conversations of each round."""
+    """Return (round, doors, reached, conversations) for each round."""
     with database.read_only() as session:
-        found = area_progress(session, get_area_summary(session, area_id)).rounds
-    return [(each.round, each.doors, each.reached, each.conversations) for each in found]
+        items = area_progress(session, get_area_summary(session, area_id)).rounds
+    return [(each.round, each.doors, each.reached, each.conversations) for each in items]
 
 
 def published(database: Database, area_id: UUID) -> list[tuple[str, int, int, int, int]]:
-    """The day and the numbers of each visits_logged of the area, in the order of OUTCOMES."""
-    found = [data for name, data in facts(database) if name == "visits_logged"]
+    """Return the day and outcome counts of each `visits_logged` event for the area.
+
+    The counts are in the order of `OUTCOMES`.
+    """
+    items = [data for name, data in facts(database) if name == "visits_logged"]
     return [
         (data["visited_on"], *(data[name] for name in OUTCOMES))
-        for data in found
+        for data in items
         if data["area_id"] == str(area_id)
     ]
 
 
 def reported(database: Database) -> list[Row]:
-    """The conversations that were logged, whatever they were logged for."""
+    """Return the data of all `conversation_logged` events."""
     return [data for name, data in facts(database) if name == "conversation_logged"]
 
 
 def facts(database: Database) -> list[tuple[str, Row]]:
-    """The names and data of what was published, in order."""
+    """Return all outbox events as (name, data) pairs, in order."""
     with database.read_only() as session:
         rows = session.scalars(select(OutboxRow).order_by(OutboxRow.id)).all()
         return [(row.name, json.loads(row.body)["data"]) for row in rows]

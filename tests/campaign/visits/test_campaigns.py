@@ -1,4 +1,4 @@
-"""What happens at doors counts in the campaign that the area was handed out for."""
+"""Tests that visits and tallies count towards the campaign of their assignment."""
 
 from collections.abc import Iterator
 from datetime import date
@@ -24,7 +24,7 @@ from tests.campaign.visits.test_tallies import refused, tally
 
 @pytest.fixture
 def database(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Iterator[Database]:
-    """A database of campaign that knows a few units, two days after START."""
+    """Yield a campaign database, with the clock frozen two days after `START`."""
     monkeypatch.setattr(clock, "now", lambda: START + 2 * DAY)
     database = made(tmp_path)
     yield database
@@ -33,7 +33,7 @@ def database(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Iterator[Databa
 
 @pytest.fixture
 def campaign_id(database: Database) -> UUID:
-    """A campaign that was over on the day after START."""
+    """Create a campaign whose last day is the day of `START`."""
     with database.transaction() as session:
         return sample_campaigns.campaign(
             session, starts_on=date(2026, 2, 1), ends_on=date(2026, 3, 2), topics=["skola", "vård"]
@@ -41,7 +41,7 @@ def campaign_id(database: Database) -> UUID:
 
 
 def progress(database: Database, campaign_id: UUID) -> tuple[int, list[str]]:
-    """The conversations of Malmö in the campaign, and the branches without any since yesterday."""
+    """Return Malmö's conversation total and the branches inactive since yesterday."""
     with database.read_only() as session:
         tree, campaign = units.load_tree(session), session.get_one(Campaign, campaign_id)
         silent = list_inactive_branches(session, tree, campaign, "skane", 1)
@@ -49,7 +49,7 @@ def progress(database: Database, campaign_id: UUID) -> tuple[int, list[str]]:
         return malmo.conversations, [each.unit for each in silent]
 
 
-def test_visits_and_tallies_count_in_the_campaign(database: Database, campaign_id: UUID) -> None:
+def test_visits_and_tallies_count_towards_campaign(database: Database, campaign_id: UUID) -> None:
     visited = assigned(database, campaign_id=campaign_id)
     counted = assigned(database, campaign_id=campaign_id, mode="tally")
     assert progress(database, campaign_id) == (0, ["1280", "1281"])
@@ -60,9 +60,7 @@ def test_visits_and_tallies_count_in_the_campaign(database: Database, campaign_i
     assert progress(database, campaign_id) == (4, ["1281"])
 
 
-def test_a_topic_of_the_door_is_counted_if_the_campaign_has_it(
-    database: Database, campaign_id: UUID
-) -> None:
+def test_only_campaign_topics_are_counted(database: Database, campaign_id: UUID) -> None:
     visited = assigned(database, campaign_id=campaign_id)
     counted = assigned(database, campaign_id=campaign_id, mode="tally")
     topics = ["skola", "hyra", "solskola"]
@@ -79,7 +77,7 @@ def test_a_topic_of_the_door_is_counted_if_the_campaign_has_it(
         assert find_dropped_topics(session, [(tallied, stored)]) == {stored.id: topics[1:]}
 
 
-def test_nothing_counts_after_the_campaign_and_the_answer_says_what_to_do(
+def test_reports_dated_after_campaign_end_are_rejected(
     database: Database, campaign_id: UUID
 ) -> None:
     visited = assigned(database, campaign_id=campaign_id)

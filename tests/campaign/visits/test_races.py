@@ -1,4 +1,4 @@
-"""Volunteers who send at the same moment, on PostgreSQL: each door counts once."""
+"""Tests for concurrent visit reports on PostgreSQL."""
 
 from collections.abc import Callable, Iterator, Sequence
 from concurrent.futures import ThreadPoolExecutor
@@ -37,14 +37,14 @@ VOLUNTEERS = 6
 
 @pytest.fixture(scope="module")
 def shared(databases: PostgresServer) -> Iterator[Database]:
-    """A database of campaign on PostgreSQL."""
-    made = made_on_server(databases, "campaign_visit_races")
-    yield made
-    made.close()
+    """Yield a campaign database on PostgreSQL."""
+    database = made_on_server(databases, "campaign_visit_races")
+    yield database
+    database.close()
 
 
 def at_once(works: Sequence[Callable[[], Any]]) -> list[Any]:
-    """What each answers, all of them begun at one moment."""
+    """Run the functions concurrently and return their results."""
     barrier = Barrier(len(works))
 
     def begin(work: Callable[[], Any]) -> Any:
@@ -56,16 +56,16 @@ def at_once(works: Sequence[Callable[[], Any]]) -> list[Any]:
 
 
 def sending(database: Database, requests: list[VisitRequest]) -> Callable[[], list[Any]]:
-    """The work of sending visits in one call."""
+    """Return a function that logs the visits as one batch."""
     return lambda: logged(database, *requests)
 
 
 def spoken(database: Database) -> int:
-    """How many conversations were reported."""
+    """Return the number of `conversation_logged` events."""
     return len(reported(database))
 
 
-def test_of_many_at_one_door_at_once_one_visit_counts(shared: Database) -> None:
+def test_concurrent_conversations_at_same_door_count_once(shared: Database) -> None:
     before = spoken(shared)
     for _ in range(5):
         area_id = assigned(shared)
@@ -73,24 +73,24 @@ def test_of_many_at_one_door_at_once_one_visit_counts(shared: Database) -> None:
             sending(shared, [visit(area_id, "a", "conversation", 1 + number / 100)])
             for number in range(VOLUNTEERS)
         ]
-        answers = [answer for (answer,) in at_once(works)]
+        results = [answer for (answer,) in at_once(works)]
 
-        assert answers.count(True) == 1
-        assert answers.count({"household"}) == VOLUNTEERS - 1
+        assert results.count(True) == 1
+        assert results.count({"household"}) == VOLUNTEERS - 1
         assert rounds(shared, area_id) == [(1, 1, 1, 1)]
         assert published(shared, area_id) == [("2026-03-02", 0, 0, 0, 1)]
     assert spoken(shared) == before + 5
 
 
-def test_what_is_sent_again_at_once_whole_or_partly_counts_once(shared: Database) -> None:
+def test_concurrent_overlapping_batches_count_each_visit_once(shared: Database) -> None:
     area_id = assigned(shared, 20)
     sent = [visit(area_id, str(door), "conversation", 1 + door / 100) for door in range(20)]
     before = spoken(shared)
 
     parts = [sent, sent[::-1], sent[5:], sent[:15], sent[::2], sent]
-    answers = at_once([sending(shared, part) for part in parts])
+    results = at_once([sending(shared, part) for part in parts])
 
-    flat = [answer for part in answers for answer in part]
+    flat = [answer for part in results for answer in part]
     assert flat.count(True) == 20
     assert flat.count(False) == sum(map(len, parts)) - 20
     assert rounds(shared, area_id) == [(1, 20, 20, 20)]
@@ -99,7 +99,7 @@ def test_what_is_sent_again_at_once_whole_or_partly_counts_once(shared: Database
     assert spoken(shared) == before + 20
 
 
-def test_calls_over_several_areas_in_any_order_do_not_wait_for_each_other(
+def test_concurrent_batches_across_areas_do_not_deadlock(
     shared: Database,
 ) -> None:
     areas = [assigned(shared, VOLUNTEERS * 4) for _ in range(4)]
@@ -110,35 +110,35 @@ def test_calls_over_several_areas_in_any_order_do_not_wait_for_each_other(
             visit(area_id, f"{number} {door}", "declined") for area_id in turned for door in "abcd"
         ]
 
-    for answers in at_once([sending(shared, batch(number)) for number in range(VOLUNTEERS)]):
-        assert answers == [True] * 16
+    for results in at_once([sending(shared, batch(number)) for number in range(VOLUNTEERS)]):
+        assert results == [True] * 16
     for area_id in areas:
         assert rounds(shared, area_id) == [(1, VOLUNTEERS * 4, VOLUNTEERS * 4, 0)]
 
 
-def test_an_id_that_another_area_is_just_given_is_refused_and_leaves_nothing(
+def test_concurrent_id_reuse_across_areas_stores_only_one_visit(
     shared: Database,
 ) -> None:
     one, other = assigned(shared), assigned(shared)
     request = visit(one, "a", "conversation")
     both = [replace(request, area_id=area_id) for area_id in (one, other)]
 
-    answers = at_once([partial(sent_or_refused, shared, each) for each in both])
+    results = at_once([partial(sent_or_refused, shared, each) for each in both])
 
-    assert sorted(answers) == [False, True]
+    assert sorted(results) == [False, True]
     assert sorted(len(rounds(shared, area_id)) for area_id in (one, other)) == [0, 1]
     assert sorted(len(doors(shared, area_id)) for area_id in (one, other)) == [0, 1]
 
 
 def sent_or_refused(database: Database, request: VisitRequest) -> bool:
-    """Whether the visit was new; refused alone, or with the whole call."""
+    """Log the visit. Return False if the visit or its whole batch was rejected."""
     try:
         return logged(database, request) == [True]
     except Conflict:
         return False
 
 
-def test_households_and_visits_at_once_are_listed_without_a_gap(shared: Database) -> None:
+def test_concurrently_added_households_get_consecutive_ordinals(shared: Database) -> None:
     area_id = assigned(shared, 40)
 
     def listing(names: list[str]) -> int:
@@ -157,7 +157,7 @@ def test_households_and_visits_at_once_are_listed_without_a_gap(shared: Database
     assert sorted(ordinal for ordinal, *_ in doors(shared, area_id).values()) == list(range(1, 41))
 
 
-def test_a_visit_and_the_erasure_of_who_makes_it_do_not_wait_for_each_other(
+def test_visit_and_erasure_of_its_volunteer_do_not_deadlock(
     shared: Database,
 ) -> None:
     member = uuid4()
@@ -169,11 +169,11 @@ def test_a_visit_and_the_erasure_of_who_makes_it_do_not_wait_for_each_other(
 
     with ThreadPoolExecutor(1) as pool:
         with shared.transaction() as session:
-            grounds = area_summaries(session, [area_id], lock=True)
+            areas = area_summaries(session, [area_id], lock=True)
             erased = pool.submit(erase)
             eventually(lambda: waits(shared), "the erasure waits")
             request = visit(area_id, "a", "conversation")
-            (outcome,) = log_visits(session, units.load_tree(session), grounds, [request])
+            (outcome,) = log_visits(session, units.load_tree(session), areas, [request])
         erased.result(timeout=90)
 
     assert outcome.created
@@ -183,6 +183,6 @@ def test_a_visit_and_the_erasure_of_who_makes_it_do_not_wait_for_each_other(
 
 
 def waits(database: Database) -> bool:
-    """Whether a transaction waits for another."""
+    """Return whether any transaction is waiting for a lock."""
     with database.read_only() as session:
         return bool(session.scalar(text("SELECT count(*) FROM pg_locks WHERE NOT granted")))

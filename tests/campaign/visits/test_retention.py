@@ -1,4 +1,4 @@
-"""A month after a round nobody knows any more what came of a single door; the counts stay."""
+"""Tests that household outcomes are deleted after 30 days, while totals remain."""
 
 from collections.abc import Iterator
 from pathlib import Path
@@ -37,20 +37,20 @@ END = START + DAY
 
 @pytest.fixture
 def database(tmp_path: Path) -> Iterator[Database]:
-    """A database of campaign that knows a few units."""
+    """Yield a campaign database with the sample units."""
     database = made(tmp_path)
     yield database
     database.close()
 
 
 def delete(database: Database, days: int) -> int:
-    """Of how many rounds the outcomes are deleted, so many days after END."""
+    """Run the deletion `days` days after `END` and return the number of rounds deleted."""
     with database.transaction() as session:
         return delete_outcomes(session, END + days * DAY, 10)
 
 
 def assign(database: Database, area_id: UUID) -> AreaAssignment:
-    """Hand the area out again."""
+    """Assign the area to another volunteer."""
     request = AreaAssignmentRequest(
         id=uuid4(),
         assignee="v-8",
@@ -63,7 +63,7 @@ def assign(database: Database, area_id: UUID) -> AreaAssignment:
         return assign_area(session, units.load_tree(session), area, request)[0]
 
 
-def test_outcomes_are_deleted_a_month_after_the_round(
+def test_outcomes_are_deleted_30_days_after_round_ends(
     database: Database, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     area_id, recent = assigned(database), assigned(database, ended_at=END + 2 * DAY)
@@ -78,7 +78,7 @@ def test_outcomes_are_deleted_a_month_after_the_round(
     assert rounds(database, area_id) == counts == [(1, 2, 2, 1)]
     with database.read_only() as session:
         assert len(session.scalars(select(Visit)).all()) == 1
-    # They would count twice.
+    # Replays of deleted visits are rejected, because they would count twice.
     assert logged(database, *sent) == [{"visited_at"}] * 2
 
     monkeypatch.setattr(clock, "now", lambda: END + 40 * DAY)
@@ -86,7 +86,7 @@ def test_outcomes_are_deleted_a_month_after_the_round(
     assert next_doors(database, area_id) == ["a", "b"]
 
 
-def test_a_conversation_can_still_be_voided(database: Database) -> None:
+def test_conversation_can_be_voided_after_outcomes_are_deleted(database: Database) -> None:
     area_id = assigned(database)
     logged(database, visit(area_id, "a", "conversation"))
     delete(database, 30)

@@ -1,4 +1,4 @@
-"""What phones are answered about doors, over HTTP."""
+"""Tests for the household, visit and tally routes."""
 
 from collections.abc import Iterator
 from datetime import datetime, timedelta
@@ -26,21 +26,21 @@ Row = dict[str, Any]
 
 @pytest.fixture(scope="module")
 def areas() -> dict[str, str]:
-    """The ids of areas by what they are for."""
+    """Map names to area ids. The `campaign` fixture fills in the entries."""
     return {}
 
 
 @pytest.fixture(scope="module")
 def campaign(tmp_path_factory: pytest.TempPathFactory, areas: dict[str, str]) -> Iterator[Running]:
-    """The service alone, with areas that were assigned in the past."""
+    """Start the campaign service, with areas that were assigned in the past."""
     home = tmp_path_factory.mktemp("campaign")
     database = made(home)
     with database.transaction() as session:
         kinds = dict.fromkeys(("visits", "batch", "bad", "undone"), "visits") | {"tally": "tally"}
         for name, mode in kinds.items():
-            found = area(session, 10)
-            areas[name] = str(found)
-            assign(session, found, mode=mode, assignee=name)
+            area_id = area(session, 10)
+            areas[name] = str(area_id)
+            assign(session, area_id, mode=mode, assignee=name)
         for name in ("north", "topics", "earlier"):
             in_stockholm = area(session, 10, unit="0180")
             assign(session, in_stockholm)
@@ -60,21 +60,19 @@ def campaign(tmp_path_factory: pytest.TempPathFactory, areas: dict[str, str]) ->
 def call(
     campaign: Running, method: str, path: str, body: Any = None, unit: str = "SE", scopes: str = ""
 ) -> tuple[int, Row]:
-    """The status and the answer."""
+    """Send the request and return the status code and JSON body."""
     token = campaign.token(scopes or "campaign:read campaign:write", unit)
     response = campaign.call(method, "campaign", path, body, token)
     return response.status_code, response.json()
 
 
 def visit(area_id: str, /, **changes: Any) -> Row:
-    """A good body."""
+    """Build a valid request body for a visit."""
     body = {"area_id": area_id, "household": "hus 3 lgh 1201", "visited_at": AT}
     return {"id": str(uuid4()), **body, "outcome": "return_later", **changes}
 
 
-def test_doors_are_listed_shown_visited_and_counted(
-    campaign: Running, areas: dict[str, str]
-) -> None:
+def test_visits_update_next_doors_and_progress(campaign: Running, areas: dict[str, str]) -> None:
     path = f"/areas/{areas['visits']}"
     listing = {"references": ["hus 3 lgh 1201", "hus 3 lgh 1202"]}
     listed = [call(campaign, "POST", f"{path}/households", listing) for _ in range(2)]
@@ -88,7 +86,7 @@ def test_doors_are_listed_shown_visited_and_counted(
     _, doors = call(campaign, "GET", f"{path}/next?limit=2")
     _, progress = call(campaign, "GET", f"{path}/progress")
     _, read = call(campaign, "GET", path)
-    _, heard = call(campaign, "GET", "/conversations?unit=1280")
+    _, conversations = call(campaign, "GET", "/conversations?unit=1280")
 
     first_door = call(campaign, "GET", f"{path}/next?limit=1")[1]
     assert (doors["truncated"], first_door["truncated"]) == (False, True)
@@ -118,11 +116,11 @@ def test_doors_are_listed_shown_visited_and_counted(
         "rounds": [counts],
     }
     assert (read["rounds"], read["round"], read["assignment"]) == ([counts], 1, None)
-    reports = [(item["arena"], item["held_on"], item["count"]) for item in heard["items"]]
+    reports = [(item["arena"], item["held_on"], item["count"]) for item in conversations["items"]]
     assert reports == [("door", ON, 1)]
 
 
-def test_a_batch_answers_each_visit(campaign: Running, areas: dict[str, str]) -> None:
+def test_batch_returns_result_for_each_visit(campaign: Running, areas: dict[str, str]) -> None:
     good = [
         visit(areas["batch"], household=f"hus {number}", outcome="conversation")
         for number in range(2)
@@ -152,7 +150,7 @@ def test_a_batch_answers_each_visit(campaign: Running, areas: dict[str, str]) ->
     ]
 
 
-def test_what_a_device_reported_is_taken_back_one_by_one_or_all_at_once(
+def test_visits_can_be_voided_individually_or_by_device(
     campaign: Running, areas: dict[str, str]
 ) -> None:
     undo = {"reason": "mistake"}
@@ -180,9 +178,7 @@ def test_what_a_device_reported_is_taken_back_one_by_one_or_all_at_once(
         assert call(campaign, "POST", path, body, unit="0180")[0] == 403
 
 
-def test_a_tally_is_counted_once_and_has_its_unit_told(
-    campaign: Running, areas: dict[str, str]
-) -> None:
+def test_posting_tally_is_idempotent(campaign: Running, areas: dict[str, str]) -> None:
     path = f"/areas/{areas['tally']}/tallies"
     body = {"id": str(uuid4()), "on": ON, **NUMBERS}
 
@@ -232,7 +228,7 @@ BAD_TALLIES: list[tuple[Row, set[str]]] = [
 ]
 
 
-def test_every_bad_field_is_named_and_nothing_comes_of_it(
+def test_invalid_request_returns_field_errors_and_stores_nothing(
     campaign: Running, areas: dict[str, str]
 ) -> None:
     bad = f"/areas/{areas['bad']}"
@@ -265,7 +261,7 @@ ROUTES = [
 ]
 
 
-def test_an_area_that_is_none_is_not_found_and_one_elsewhere_is_out_of_reach(
+def test_unknown_area_returns_404_and_foreign_area_returns_403(
     campaign: Running, areas: dict[str, str]
 ) -> None:
     for method, path, body in ROUTES:
@@ -276,14 +272,16 @@ def test_an_area_that_is_none_is_not_found_and_one_elsewhere_is_out_of_reach(
     assert call(campaign, "GET", "/areas/progress?unit=nowhere")[0] == 422
 
 
-def test_every_route_needs_its_scope(campaign: Running, areas: dict[str, str]) -> None:
+def test_every_route_requires_its_scope(campaign: Running, areas: dict[str, str]) -> None:
     written = [("POST", "/visits", visit(areas["bad"])), ("POST", "/visits/batch", {"items": []})]
     for method, path, body in [*ROUTES, *written, ("GET", "/areas/progress", None)]:
         other = "campaign:read" if method == "POST" else "campaign:write"
         assert call(campaign, method, path.format(areas["bad"]), body, scopes=other)[0] == 403
 
 
-def test_no_response_export_or_event_has_topics(campaign: Running, areas: dict[str, str]) -> None:
+def test_topics_are_hidden_from_responses_exports_and_events(
+    campaign: Running, areas: dict[str, str]
+) -> None:
     door = {"area_id": areas["topics"], "household": "a", "visited_at": AT}
     sent = {**door, "id": str(uuid4()), "outcome": "conversation", "topics": ["klimat", "okänt"]}
     logged, again = (call(campaign, "POST", "/visits", sent) for _ in range(2))

@@ -1,4 +1,4 @@
-"""Whatever phones report, repeat and undo, area, campaign and goal have the same sums."""
+"""Property test that area, campaign and goal totals agree after replays and voids."""
 
 from collections import defaultdict
 from collections.abc import Iterator
@@ -43,14 +43,14 @@ ACTIONS = st.lists(
 
 @pytest.fixture(scope="module")
 def database(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Database]:
-    """A database of campaign that knows a few units; each example has its own area."""
+    """Yield a shared campaign database. Each example creates its own area."""
     database = made(Path(tmp_path_factory.mktemp("campaign")))
     yield database
     database.close()
 
 
 class Evening:
-    """An area with its campaign, and the visits that are valid in the model."""
+    """Sends visits to one area and tracks which of them should count."""
 
     def __init__(self, database: Database) -> None:
         self.database = database
@@ -62,7 +62,7 @@ class Evening:
         self.valid: dict[UUID, tuple[int, str, str]] = {}
 
     def visit(self, number: int, outcome: str) -> None:
-        """A visit in any round so far; phones send late."""
+        """Log a visit in the current or an earlier round, because phones can report late."""
         door, round_number = DOORS[number % len(DOORS)], 1 + number % self.round
         hours = 24 * (round_number - 1) + 1 + len(self.sent) / 60
         request = visit(self.area_id, door, outcome, hours)
@@ -82,7 +82,7 @@ class Evening:
         self.valid.pop(request.id, None)
 
     def hand_out(self) -> None:
-        """The next round begins a day later."""
+        """Start the next round, one day after the previous one."""
         with self.database.transaction() as session:
             session.get_one(Area, self.area_id).round += 1
             since = START + self.round * DAY
@@ -90,22 +90,22 @@ class Evening:
             assign(session, self.area_id, since, round=self.round, campaign_id=self.campaign_id)
 
     def expected(self) -> list[tuple[int, ...]]:
-        """The doors, reached doors and conversations of each round with any."""
+        """Return (round, doors, reached, conversations) for each round that has visits."""
         outcomes: defaultdict[tuple[int, str], set[str]] = defaultdict(set)
         for round_number, door, outcome in self.valid.values():
             outcomes[round_number, door].add(outcome)
-        found = []
+        totals = []
         for number in range(1, self.round + 1):
             doors = [each for (of_round, _), each in outcomes.items() if of_round == number]
             reached = sum(each != {"no_answer"} for each in doors)
-            found.append((number, len(doors), reached, sum("conversation" in e for e in doors)))
-        return [each for each in found if each[1]]
+            totals.append((number, len(doors), reached, sum("conversation" in e for e in doors)))
+        return [each for each in totals if each[1]]
 
 
 @pytest.mark.tried
 @given(actions=ACTIONS)
 @settings(max_examples=examples(60), suppress_health_check=[HealthCheck.too_slow], deadline=None)
-def test_area_campaign_and_goal_agree(
+def test_area_campaign_and_goal_totals_agree(
     database: Database, actions: list[tuple[str, int, str | None]]
 ) -> None:
     evening = Evening(database)

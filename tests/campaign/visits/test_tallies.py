@@ -1,4 +1,4 @@
-"""Tallies: a day's numbers of an area that is assigned for them, each counted once."""
+"""Tests for logging tallies, the daily outcome counts of an area."""
 
 from collections.abc import Iterator
 from dataclasses import replace
@@ -37,14 +37,14 @@ ON = date(2026, 3, 2)
 
 @pytest.fixture
 def database(tmp_path: Path) -> Iterator[Database]:
-    """A database of campaign that knows a few units."""
+    """Yield a campaign database with the sample units."""
     database = made(tmp_path)
     yield database
     database.close()
 
 
 def tally(**changes: Any) -> TallyRequest:
-    """A request to log a tally."""
+    """Build a tally request."""
     request = TallyRequest(
         id=uuid4(),
         assignment_id=None,
@@ -59,20 +59,20 @@ def tally(**changes: Any) -> TallyRequest:
 
 
 def log(database: Database, area_id: UUID, request: TallyRequest) -> tuple[Tally, bool]:
-    """Log one as the service does."""
+    """Lock the area and log the tally, as the route does."""
     with database.transaction() as session:
-        ground = get_area_summary(session, area_id, lock=True)
-        return log_tally(session, units.load_tree(session), ground, request)
+        summary = get_area_summary(session, area_id, lock=True)
+        return log_tally(session, units.load_tree(session), summary, request)
 
 
 def refused(database: Database, area_id: UUID, **changes: Any) -> set[str]:
-    """The fields at fault."""
+    """Assert that the request raises Invalid, and return the invalid fields."""
     with pytest.raises(Invalid) as problem:
         log(database, area_id, tally(**changes))
     return set(problem.value.errors)
 
 
-def test_a_tally_is_counted_published_and_reported_once(database: Database) -> None:
+def test_replayed_tally_is_counted_and_published_once(database: Database) -> None:
     area_id = assigned(database, 10, mode="tally", round=2)
     request = tally()
 
@@ -88,7 +88,7 @@ def test_a_tally_is_counted_published_and_reported_once(database: Database) -> N
         log(database, area_id, replace(request, declined=5))
 
 
-def test_several_tallies_of_a_day_add_up(database: Database) -> None:
+def test_tallies_in_same_round_are_summed(database: Database) -> None:
     area_id = assigned(database, 10, mode="tally")
     log(database, area_id, tally())
     log(database, area_id, tally(on=date(2026, 3, 3), conversation=0))
@@ -97,7 +97,7 @@ def test_several_tallies_of_a_day_add_up(database: Database) -> None:
     assert len(reported(database)) == 1
 
 
-def test_more_conversations_than_a_report_may_have_are_several_reports(database: Database) -> None:
+def test_large_tally_is_split_into_several_conversation_reports(database: Database) -> None:
     area_id = assigned(database, 2000, mode="tally")
 
     log(database, area_id, tally(conversation=1001))
@@ -106,7 +106,7 @@ def test_more_conversations_than_a_report_may_have_are_several_reports(database:
     assert rounds(database, area_id) == [(1, 1010, 1006, 1001)]
 
 
-def test_visits_and_tallies_do_not_mix_in_an_assignment(database: Database) -> None:
+def test_report_kind_must_match_assignment_mode(database: Database) -> None:
     visited, counted = assigned(database), assigned(database, mode="tally")
 
     assert refused(database, visited) == {"on"}
@@ -114,13 +114,13 @@ def test_visits_and_tallies_do_not_mix_in_an_assignment(database: Database) -> N
     assert published(database, visited) == published(database, counted) == []
 
 
-def test_a_tally_is_of_a_day_on_which_the_area_was_assigned_for_tallies(
+def test_tally_requires_tally_assignment_on_its_date(
     database: Database,
 ) -> None:
     with database.transaction() as session:
         area_id = area(session, 10)
         assign(session, area_id, ended_at=START + HOUR)
-        # On the same day for tallies, until midnight in Stockholm.
+        # A tally assignment follows on the same day and ends at midnight in Stockholm.
         ended = START + 7 * HOUR
         evening = assign(session, area_id, START + 2 * HOUR, mode="tally", ended_at=ended)
 
@@ -129,7 +129,7 @@ def test_a_tally_is_of_a_day_on_which_the_area_was_assigned_for_tallies(
     assert refused(database, area_id, on=date(2026, 3, 3)) == {"on"}
 
 
-def test_a_tally_cannot_be_of_the_future_of_a_closed_unit_or_of_more_doors_than_there_are(
+def test_tally_rejects_future_date_closed_unit_and_excess_doors(
     database: Database,
 ) -> None:
     with database.transaction() as session:

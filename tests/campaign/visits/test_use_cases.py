@@ -1,4 +1,4 @@
-"""Visits: in an assignment, a door counts once a round, each stored once."""
+"""Tests for logging visits. Each household counts once per round."""
 
 from collections.abc import Iterator
 from dataclasses import replace
@@ -39,7 +39,7 @@ from tests.servers import PostgresServer
 
 @pytest.fixture(scope="module")
 def server(databases: PostgresServer) -> Iterator[Database]:
-    """A database of campaign on PostgreSQL; shared."""
+    """Yield a PostgreSQL campaign database shared by this module's tests."""
     made = made_on_server(databases, "campaign_visits")
     yield made
     made.close()
@@ -47,7 +47,7 @@ def server(databases: PostgresServer) -> Iterator[Database]:
 
 @pytest.fixture
 def alone(tmp_path: Path) -> Iterator[Database]:
-    """A database of campaign on SQLite."""
+    """Yield a campaign database on SQLite."""
     database = made(tmp_path)
     yield database
     database.close()
@@ -55,19 +55,19 @@ def alone(tmp_path: Path) -> Iterator[Database]:
 
 @pytest.fixture(params=["alone", "server"])
 def database(request: pytest.FixtureRequest) -> Database:
-    """A database on each of both; in one of them others have areas, too."""
-    found: Database = request.getfixturevalue(request.param)
-    return found
+    """Run the test on SQLite and on PostgreSQL, where other tests' areas also exist."""
+    result: Database = request.getfixturevalue(request.param)
+    return result
 
 
-def test_visits_are_kept_counted_by_area_and_day_and_the_doors_remember_the_last(
+def test_visits_update_households_and_publish_daily_counts(
     database: Database,
 ) -> None:
     area_id, other = assigned(database), assigned(database)
     sent = [
         visit(area_id, "a", "no_answer"),
         visit(area_id, "b", "return_later"),
-        # Past midnight in Stockholm.
+        # This visit is after midnight in Stockholm.
         visit(area_id, "b", "conversation", 8),
         visit(other, "a", "declined"),
     ]
@@ -84,7 +84,7 @@ def test_visits_are_kept_counted_by_area_and_day_and_the_doors_remember_the_last
     assert rounds(database, other) == [(1, 1, 1, 0)]
 
 
-def test_what_is_sent_again_in_any_order_or_partly_is_there_once(database: Database) -> None:
+def test_replayed_visits_are_stored_once(database: Database) -> None:
     area_id = assigned(database)
     first, then = visit(area_id, "a", "return_later"), visit(area_id, "a", "conversation", 2)
 
@@ -98,7 +98,7 @@ def test_what_is_sent_again_in_any_order_or_partly_is_there_once(database: Datab
     assert rounds(database, area_id) == [(1, 1, 1, 1)]
 
 
-def test_a_closed_door_is_tried_again_and_counts_once(database: Database) -> None:
+def test_revisited_household_counts_once(database: Database) -> None:
     area_id = assigned(database)
     sent = [
         visit(area_id, "a", "no_answer"),
@@ -112,7 +112,7 @@ def test_a_closed_door_is_tried_again_and_counts_once(database: Database) -> Non
     assert next_doors(database, area_id) == []
 
 
-def test_two_conversations_at_a_door_in_a_round_count_once(alone: Database) -> None:
+def test_second_conversation_at_household_in_round_is_rejected(alone: Database) -> None:
     area_id = assigned(alone)
     two = [visit(area_id, "a", "conversation", hour) for hour in (2, 1)]
 
@@ -122,7 +122,7 @@ def test_two_conversations_at_a_door_in_a_round_count_once(alone: Database) -> N
     assert len(reported(alone)) == 1
 
 
-def test_a_clock_that_is_slow_loses_no_conversation_and_has_nobody_return(alone: Database) -> None:
+def test_conversation_overrides_return_later_despite_slow_clock(alone: Database) -> None:
     area_id = assigned(alone)
 
     assert logged(alone, visit(area_id, "a", "return_later", 2)) == [True]
@@ -132,7 +132,7 @@ def test_a_clock_that_is_slow_loses_no_conversation_and_has_nobody_return(alone:
     assert next_doors(alone, area_id) == []
 
 
-def test_a_visit_belongs_to_the_round_of_its_assignment_however_late_it_comes(
+def test_late_visit_counts_in_round_of_its_assignment(
     database: Database,
 ) -> None:
     with database.transaction() as session:
@@ -148,23 +148,23 @@ def test_a_visit_belongs_to_the_round_of_its_assignment_however_late_it_comes(
     assert rounds(database, area_id) == [(1, 1, 1, 1), (2, 1, 1, 0)]
 
 
-def test_a_conversation_at_a_door_is_reported_once_and_voided_as_any_other(alone: Database) -> None:
+def test_visit_creates_one_conversation_report_that_can_be_voided(alone: Database) -> None:
     area_id = assigned(alone)
     sent = visit(area_id, "a", "conversation", 8)
     logged(alone, sent)
     logged(alone, sent)
 
     with alone.transaction() as session:
-        (found,) = session.scalars(select(Conversation))
-        assert (found.unit, found.arena, found.count) == ("1280", "door", 1)
-        assert (str(found.held_on), found.logged_by) == ("2026-03-03", "volontär 7")
-        void_conversation(session, found.id, "mistake")
-    assert [data["conversation_id"] for data in reported(alone)] == [str(found.id)]
+        (result,) = session.scalars(select(Conversation))
+        assert (result.unit, result.arena, result.count) == ("1280", "door", 1)
+        assert (str(result.held_on), result.logged_by) == ("2026-03-03", "volontär 7")
+        void_conversation(session, result.id, "mistake")
+    assert [data["conversation_id"] for data in reported(alone)] == [str(result.id)]
     assert logged(alone, sent) == [False]
     assert rounds(alone, area_id) == [(1, 1, 1, 0)]
 
 
-def test_a_new_reference_is_listed_up_to_the_number_of_the_area(database: Database) -> None:
+def test_visits_add_new_households_up_to_area_limit(database: Database) -> None:
     area_id = assigned(database, 2)
     sent = [visit(area_id, name, "no_answer") for name in "abc"]
 
@@ -173,7 +173,7 @@ def test_a_new_reference_is_listed_up_to_the_number_of_the_area(database: Databa
     assert list(doors(database, area_id)) == ["a", "b"]
 
 
-def test_a_visit_is_made_within_an_assignment_of_the_area_for_visits(alone: Database) -> None:
+def test_visit_must_fall_within_an_assignment(alone: Database) -> None:
     with alone.transaction() as session:
         area_id, other = area(session, 10), area(session)
         mine = assign(session, area_id)
@@ -186,14 +186,14 @@ def test_a_visit_is_made_within_an_assignment_of_the_area_for_visits(alone: Data
         return logged(alone, made)[0]
 
     assert [sent(0), sent(23.9, mine), sent(25, released)] == [True, True, True]
-    # Ten minutes before and after, a phone's clock may be wrong.
+    # A phone's clock may be off by up to ten minutes in either direction.
     assert [sent(-0.1), sent(26.1), sent(24.1, mine), sent(24.9, released)] == [True] * 4
     assert [sent(-0.2), sent(26.2), sent(24.2, mine), sent(1, released)] == [{"visited_at"}] * 4
     assert [sent(1, theirs), sent(1, uuid4())] == [{"assignment_id"}] * 2
     assert [sent(49), sent(49, counted)] == [{"visited_at"}, {"assignment_id"}]
 
 
-def test_nothing_is_visited_in_the_future_in_no_area_or_in_a_closed_unit(alone: Database) -> None:
+def test_visit_rejects_future_time_unknown_area_and_closed_unit(alone: Database) -> None:
     with alone.transaction() as session:
         closed = area(session, unit="0181")
         assign(session, closed)
@@ -209,7 +209,7 @@ def test_nothing_is_visited_in_the_future_in_no_area_or_in_a_closed_unit(alone: 
     ) == [{"visited_at"}, {"area_id"}, {"area_id"}, True]
 
 
-def test_just_before_midnight_a_clock_that_is_fast_counts_today(
+def test_fast_clock_near_midnight_does_not_date_visit_tomorrow(
     alone: Database, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     area_id = assigned(alone)
@@ -233,15 +233,15 @@ STORIES = st.lists(
     max_examples=examples(25),
     suppress_health_check=[HealthCheck.too_slow, HealthCheck.function_scoped_fixture],
 )
-def test_whatever_order_visits_come_in_and_how_often_the_doors_end_up_the_same(
+def test_household_state_is_independent_of_arrival_order_and_replays(
     alone: Database, stories: list[tuple[int, str | None]], data: st.DataObject
 ) -> None:
-    """Of each door: so often somebody was to return, then what it came to in the end, if it did."""
+    """Each story is one door: a number of `return_later` visits, then an optional outcome."""
     area_id = assigned(alone, len(stories))
-    told = [["return_later"] * n + ([last] if last else []) for n, last in stories]
+    histories = [["return_later"] * n + ([last] if last else []) for n, last in stories]
     sent = [
         visit(area_id, str(door), outcome, 1 + hour)
-        for door, story in enumerate(told)
+        for door, story in enumerate(histories)
         for hour, outcome in enumerate(story)
     ]
     again = data.draw(st.lists(st.sampled_from(sent), max_size=5)) if sent else []
@@ -252,14 +252,14 @@ def test_whatever_order_visits_come_in_and_how_often_the_doors_end_up_the_same(
 
     assert results.count(True) == len(sent)
     assert results.count(False) == len(again)
-    last = {str(door): story[-1] for door, story in enumerate(told) if story}
+    last = {str(door): story[-1] for door, story in enumerate(histories) if story}
     assert {name: state[2] for name, state in doors(alone, area_id).items()} == last
-    opened = [story for story in told if story and story != ["no_answer"]]
-    spoken = [story for story in told if "conversation" in story]
+    opened = [story for story in histories if story and story != ["no_answer"]]
+    spoken = [story for story in histories if "conversation" in story]
     counts = [(1, len(last), len(opened), len(spoken))] if last else []
     assert rounds(alone, area_id) == counts
     with alone.read_only() as session:
-        kept = session.scalar(
+        stored_count = session.scalar(
             select(func.count()).select_from(Visit).where(Visit.id.in_(v.id for v in sent))
         )
-    assert kept == len(sent)
+    assert stored_count == len(sent)

@@ -1,4 +1,4 @@
-"""What was reported by mistake at a door leaves area, campaign and goal as if it never was."""
+"""Tests that voiding a visit or tally reverts the area, campaign and goal totals."""
 
 from collections import Counter
 from collections.abc import Iterator
@@ -49,7 +49,7 @@ from tests.campaign.visits.test_tallies import tally
 
 @pytest.fixture
 def database(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Iterator[Database]:
-    """A database of campaign that knows a few units, on the day of START."""
+    """Yield a campaign database, with the clock frozen on the day of `START`."""
     monkeypatch.setattr(clock, "now", lambda: START + DAY / 6)
     database = made(tmp_path)
     yield database
@@ -58,20 +58,20 @@ def database(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Iterator[Databa
 
 @pytest.fixture
 def campaign_id(database: Database) -> UUID:
-    """A campaign of the whole party."""
+    """Create a party-wide campaign."""
     with database.transaction() as session:
         return sample_campaigns.campaign(session, starts_on=date(2026, 1, 1))
 
 
 def void(database: Database, visit_id: UUID) -> None:
-    """Void a visit as the service does."""
+    """Lock and void a visit, as the route does."""
     with database.transaction() as session:
-        found, area = lock_report(session, Visit, visit_id)
-        void_visits(session, {area.id: area}, [found], "mistake")
+        stored, area = lock_report(session, Visit, visit_id)
+        void_visits(session, {area.id: area}, [stored], "mistake")
 
 
 def conversations(database: Database, campaign_id: UUID) -> tuple[int, int]:
-    """The conversations in the campaign, and those that the events add up to."""
+    """Return the campaign's conversation total and the net total from the events."""
     with database.read_only() as session:
         tree, campaign = units.load_tree(session), session.get_one(Campaign, campaign_id)
         progress = campaign_progress(session, tree, campaign, "SE")
@@ -81,7 +81,7 @@ def conversations(database: Database, campaign_id: UUID) -> tuple[int, int]:
     return progress.conversations, sums["conversation_logged"] - sums["conversation_voided"]
 
 
-def test_a_voided_visit_counts_nowhere_and_its_door_is_next_again(
+def test_voiding_visit_reverts_totals_and_household_state(
     database: Database, campaign_id: UUID
 ) -> None:
     area_id = assigned(database, campaign_id=campaign_id)
@@ -105,7 +105,7 @@ def test_a_voided_visit_counts_nowhere_and_its_door_is_next_again(
     assert [(each["conversation"], each["return_later"]) for each in voided] == [(1, 0), (0, 1)]
 
 
-def test_voiding_the_conversation_voids_the_visit(database: Database, campaign_id: UUID) -> None:
+def test_voiding_conversation_voids_its_visit(database: Database, campaign_id: UUID) -> None:
     area_id = assigned(database, campaign_id=campaign_id)
     logged(database, visit(area_id, "a", "conversation"))
 
@@ -118,7 +118,7 @@ def test_voiding_the_conversation_voids_the_visit(database: Database, campaign_i
     assert conversations(database, campaign_id) == (0, 0)
 
 
-def test_a_corrected_conversation_is_voided_with_its_visit(
+def test_voiding_visit_also_voids_corrected_conversation(
     database: Database, campaign_id: UUID
 ) -> None:
     area_id = assigned(database, campaign_id=campaign_id)
@@ -138,24 +138,24 @@ def test_a_corrected_conversation_is_voided_with_its_visit(
     assert conversations(database, campaign_id) == (0, 0)
 
 
-def test_a_voided_tally_counts_nowhere(database: Database, campaign_id: UUID) -> None:
+def test_voiding_tally_reverts_totals(database: Database, campaign_id: UUID) -> None:
     area_id = assigned(database, 1000, mode="tally", campaign_id=campaign_id)
-    kept, mistake = tally(conversation=2), tally(conversation=700)
-    for request in (kept, mistake):
+    valid, mistake = tally(conversation=2), tally(conversation=700)
+    for request in (valid, mistake):
         log_tally(database, area_id, request)
     assert conversations(database, campaign_id) == (702, 702)
 
     for _ in range(2):
         with database.transaction() as session:
-            found, area = lock_report(session, Tally, mistake.id)
-            void_tally(session, area, found, None)
+            stored, area = lock_report(session, Tally, mistake.id)
+            void_tally(session, area, stored, None)
 
     assert rounds(database, area_id) == [(1, 11, 7, 2)]
     assert conversations(database, campaign_id) == (2, 2)
     assert log_tally(database, area_id, mistake)[1] is False
 
 
-def test_reports_from_before_the_upgrade_are_voided_as_well(
+def test_voiding_visit_also_voids_unlinked_legacy_report(
     database: Database, campaign_id: UUID
 ) -> None:
     area_id = assigned(database, campaign_id=campaign_id)
@@ -171,9 +171,7 @@ def test_reports_from_before_the_upgrade_are_voided_as_well(
     assert conversations(database, campaign_id) == (0, 0)
 
 
-def test_all_that_a_device_reported_on_a_day_is_voided_and_nothing_else(
-    database: Database, campaign_id: UUID
-) -> None:
+def test_bulk_void_is_limited_to_device_unit_and_day(database: Database, campaign_id: UUID) -> None:
     lost: Any = {"assignee": "lost", "campaign_id": campaign_id}
     visited, counted = assigned(database, **lost), assigned(database, mode="tally", **lost)
     other = assigned(database, assignee="kept", campaign_id=campaign_id)

@@ -1,4 +1,4 @@
-"""The limits of a phone on an evening's link."""
+"""Tests for the limits on phones that use a volunteer link."""
 
 from concurrent.futures import ThreadPoolExecutor
 from datetime import datetime, timedelta
@@ -17,7 +17,7 @@ Body = dict[str, Any]
 
 
 class Phone:
-    """A phone that has just opened a link for five hours, in an association of its own."""
+    """A test phone with a new five-hour volunteer link, in its own association."""
 
     def __init__(self, system: System) -> None:
         self.system, self.subject, self.unit = system, str(uuid4()), f"2418-{uuid4().hex[:8]}"
@@ -69,7 +69,7 @@ class Phone:
         return self.post(f"/areas/{area_id}/tallies", body)
 
     def conversations(self) -> int:
-        """What the goal of the phone's unit has counted."""
+        """Return the value of the conversations goal for the phone's unit."""
         self.system.settle()
         path = f"/goals/conversations?unit={self.unit}"
         return int(self.system.call("GET", "metrics", path).json()["value"])
@@ -96,7 +96,7 @@ def phone(embedded: System) -> Phone:
 
 
 @IN_BOTH_MODES
-def test_all_ways_to_report_share_300_conversations(system: System) -> None:
+def test_conversations_visits_and_tallies_share_one_daily_limit(system: System) -> None:
     phone = Phone(system)
     tallied, visited = phone.take_area(), phone.take_area("visits")
     assert phone.post("/conversations", phone.report(200)).ok
@@ -117,7 +117,7 @@ def test_all_ways_to_report_share_300_conversations(system: System) -> None:
 
 
 @IN_BOTH_MODES
-def test_concurrent_requests_do_not_pass_the_limits(system: System) -> None:
+def test_concurrent_requests_cannot_exceed_limits(system: System) -> None:
     phone = Phone(system)
     for _ in range(6):
         phone.add_area()
@@ -139,12 +139,12 @@ def test_replays_do_not_count_towards_the_limit(phone: Phone) -> None:
     assert phone.conversations() == 300
 
 
-def test_invalid_report_uses_none_of_the_limit(phone: Phone) -> None:
+def test_rejected_report_does_not_count_towards_limit(phone: Phone) -> None:
     batch = {"items": [{**phone.report(300), "campaign_id": str(uuid4())}, phone.report(300)]}
     assert statuses(phone.post("/conversations/batch", batch)) == ["rejected", "created"]
 
 
-def test_undo_frees_the_limit_but_withdrawal_does_not(phone: Phone) -> None:
+def test_voiding_frees_quota_unless_reason_is_withdrawn(phone: Phone) -> None:
     mistake = phone.post("/conversations", phone.report(300)).json()
     assert phone.post(f"/conversations/{mistake['id']}/void", {"reason": "mistake"}).ok
     assert phone.post("/conversations", phone.report(300)).status_code == 201
@@ -154,7 +154,7 @@ def test_undo_frees_the_limit_but_withdrawal_does_not(phone: Phone) -> None:
     assert phone.conversations() == 0
 
 
-def test_doors_are_limited_even_when_voided(phone: Phone) -> None:
+def test_voided_doors_still_count_towards_report_limit(phone: Phone) -> None:
     tallied, visited = phone.take_area(), phone.take_area("visits")
     tally = phone.tally(tallied, no_answer=400, declined=400, return_later=197).json()
     assert phone.post(f"/tallies/{tally['id']}/void", {"reason": "mistake"}).ok
@@ -166,7 +166,7 @@ def test_doors_are_limited_even_when_voided(phone: Phone) -> None:
     assert refusal(phone.post("/conversations", phone.report(1))) == (422, ["count"])
 
 
-def test_ended_link_reports_only_days_of_its_life(phone: Phone) -> None:
+def test_expired_link_can_report_only_days_it_was_valid(phone: Phone) -> None:
     now, day = clock.now(), timedelta(days=1)
     phone.open_link(now - 3 * day, now - 2 * day)
     days = [(clock.today() - clock.day_of(now - ago * day)).days for ago in (3, 2)]
@@ -177,7 +177,7 @@ def test_ended_link_reports_only_days_of_its_life(phone: Phone) -> None:
     assert phone.hand_out().status_code == 403
 
 
-def test_doors_outside_the_link_are_refused(phone: Phone) -> None:
+def test_visits_and_tallies_outside_link_period_are_rejected(phone: Phone) -> None:
     now = clock.now()
     earlier, tallied, visited = now - timedelta(days=2), phone.add_area(), phone.add_area("visits")
     for area_id in (tallied, visited):
@@ -199,7 +199,7 @@ def test_phone_cannot_void_reports_of_earlier_links(phone: Phone) -> None:
     assert refusal(phone.post(f"/conversations/{report['id']}/void", {})) == (422, ["id"])
 
 
-def test_phone_holds_two_areas_until_its_link_ends(phone: Phone) -> None:
+def test_phone_can_hold_at_most_two_areas(phone: Phone) -> None:
     first, second_id = phone.take_area(), str(uuid4())
     phone.add_area()
     phone.add_area()
@@ -222,7 +222,7 @@ def test_long_link_holds_an_area_for_one_day(phone: Phone) -> None:
     assert phone.hand_out(until=(clock.now() + timedelta(hours=24)).isoformat()).ok
 
 
-def test_phone_gets_ten_areas_a_day(phone: Phone) -> None:
+def test_phone_gets_at_most_ten_areas_per_day(phone: Phone) -> None:
     area_id = phone.add_area()
     for _ in range(10):
         assert phone.hand_out().ok
@@ -230,7 +230,7 @@ def test_phone_gets_ten_areas_a_day(phone: Phone) -> None:
     assert refusal(phone.hand_out()) == (409, ["assignee"])
 
 
-def test_area_without_a_door_is_not_done(phone: Phone) -> None:
+def test_area_without_reported_doors_cannot_be_marked_done(phone: Phone) -> None:
     area_id = phone.take_area()
     assert refusal(phone.post(f"/areas/{area_id}/release", {"reason": "done"})) == (422, ["reason"])
     assert phone.tally(area_id, no_answer=1).ok
@@ -238,15 +238,15 @@ def test_area_without_a_door_is_not_done(phone: Phone) -> None:
 
 
 @IN_BOTH_MODES
-def test_take_back_frees_held_and_done_areas(system: System) -> None:
+def test_take_back_releases_held_areas_and_reopens_finished_ones(system: System) -> None:
     phone, since = Phone(system), clock.now().astimezone(clock.STOCKHOLM).isoformat()
-    done, held, others = phone.take_area(), phone.take_area(), phone.add_area()
+    finished, held, others = phone.take_area(), phone.take_area(), phone.add_area()
     assignment = {"assignee": "other", "until": phone.until.isoformat()}
     phone.as_officer(f"/areas/{others}/assignments", assignment)
-    assert phone.tally(done, no_answer=1).ok
-    assert phone.post(f"/areas/{done}/release", {"reason": "done"}).ok
+    assert phone.tally(finished, no_answer=1).ok
+    assert phone.post(f"/areas/{finished}/release", {"reason": "done"}).ok
     request = {"unit": phone.unit, "assignee": phone.subject}
     assert phone.as_officer("/areas/take-back", request) == {"released": 1, "reopened": 0}
     request["done_since"] = since
     assert phone.as_officer("/areas/take-back", request) == {"released": 0, "reopened": 1}
-    assert {phone.hand_out().json()["area_id"] for _ in range(2)} == {done, held}
+    assert {phone.hand_out().json()["area_id"] for _ in range(2)} == {finished, held}

@@ -1,4 +1,4 @@
-"""Volunteers of a week: told once it is over, and again when something late changes the number."""
+"""Tests for publishing weekly volunteer counts and updating them after late changes."""
 
 from collections.abc import Iterator
 from datetime import UTC, date, datetime, timedelta
@@ -27,38 +27,37 @@ from tests.campaign.campaigns.sample_campaigns import TODAY, log, made_in, publi
 NOW = datetime(2026, 11, 18, 12, tzinfo=UTC)
 DAY = timedelta(days=1)
 LAST = TODAY - 7 * DAY
-"""A day of the week before, 2026-W46."""
+"""A day in the previous week, 2026-W46."""
 
 
 @pytest.fixture
 def database(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Iterator[Database]:
-    """A database of campaign, on a day that stands still."""
+    """Yield a campaign database, with the date frozen at `TODAY`."""
     monkeypatch.setattr(clock, "today", lambda: TODAY)
-    made = made_in(tmp_path)
-    yield made
-    made.close()
+    instance = made_in(tmp_path)
+    yield instance
+    instance.close()
 
 
 @pytest.fixture
 def session(database: Database) -> Iterator[Session]:
-    """One transaction on it."""
     with database.transaction() as session:
         yield session
 
 
 def told(session: Session, now: datetime = NOW) -> dict[str, dict[str, tuple[int, int]]]:
-    """Count what is due; by week and unit the volunteers and the version that are published."""
+    """Count the due weeks and return the new (volunteers, version) pairs by week and unit."""
     before = len(published(session, "volunteers_counted"))
     for week in weeks_to_count(session, now):
         count_week(session, load_tree(session), week)
-    found: dict[str, dict[str, tuple[int, int]]] = {}
+    counts: dict[str, dict[str, tuple[int, int]]] = {}
     for data in published(session, "volunteers_counted")[before:]:
-        of_week = found.setdefault(data["week"], {})
+        of_week = counts.setdefault(data["week"], {})
         of_week[data["unit"]] = (data["volunteers"], data["version"])
-    return found
+    return counts
 
 
-def test_a_week_is_told_of_for_each_level_with_each_person_once(session: Session) -> None:
+def test_weekly_count_includes_each_volunteer_once_per_level(session: Session) -> None:
     for unit, by in (("1280", "a"), ("1280-rosengard", "b"), ("1281", "a"), ("0180", "c")):
         log(session, unit=unit, logged_by=by, held_on=LAST)
         log(session, unit=unit, logged_by=by, held_on=LAST - DAY)
@@ -76,19 +75,19 @@ def test_a_week_is_told_of_for_each_level_with_each_person_once(session: Session
     }
 
 
-def test_a_week_that_is_not_over_is_not_told_of(
+def test_unfinished_week_is_not_published(
     session: Session, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     sunday = date(2026, 11, 22)
     monkeypatch.setattr(clock, "today", lambda: sunday)
     log(session, logged_by="a", held_on=sunday)
 
-    # Monday begins at 23:00 in UTC; an hour later nobody is at work any more who saw Sunday.
+    # Monday starts at 23:00 UTC. The count waits one more hour for in-flight requests.
     assert told(session, datetime(2026, 11, 22, 23, 59, tzinfo=UTC)) == {}
     assert set(told(session, datetime(2026, 11, 23, 0, 1, tzinfo=UTC))) == {"2026-W47"}
 
 
-def test_nothing_is_told_twice(session: Session) -> None:
+def test_unchanged_count_is_not_republished(session: Session) -> None:
     log(session, logged_by="a", held_on=LAST)
     told(session)
     log(session, logged_by="a", held_on=LAST)
@@ -97,7 +96,7 @@ def test_nothing_is_told_twice(session: Session) -> None:
     assert told(session) == told(session) == {}
 
 
-def test_a_late_report_and_a_void_change_the_number_with_a_higher_version(
+def test_late_report_or_void_republishes_count_with_higher_version(
     session: Session,
 ) -> None:
     log(session, logged_by="a", held_on=LAST)
@@ -110,7 +109,7 @@ def test_a_late_report_and_a_void_change_the_number_with_a_higher_version(
     assert told(session) == {"2026-W46": {"SE": (1, 3), "skane": (1, 3), "1281": (0, 2)}}
 
 
-def test_weeks_that_nobody_counted_are_counted_after_a_pause(session: Session) -> None:
+def test_missed_weeks_are_counted_after_downtime(session: Session) -> None:
     for weeks in (1, 2, 5):
         log(session, logged_by="a", held_on=TODAY - 7 * weeks * DAY)
     session.query(LateReport).delete()
@@ -120,26 +119,26 @@ def test_weeks_that_nobody_counted_are_counted_after_a_pause(session: Session) -
     assert weeks_to_count(session, NOW + 14 * DAY) == [date(2026, 11, 16), date(2026, 11, 23)]
 
 
-def test_the_week_of_a_new_year_is_the_one_of_iso(session: Session) -> None:
+def test_weeks_around_new_year_follow_iso_numbering(session: Session) -> None:
     log(session, logged_by="a", held_on=date(2021, 1, 3))
     log(session, logged_by="b", held_on=date(2020, 12, 28))
     log(session, logged_by="c", held_on=date(2021, 1, 4))
 
-    found = told(session)
+    counts = told(session)
 
-    assert {week: of_week["SE"] for week, of_week in found.items()} == {
+    assert {week: of_week["SE"] for week, of_week in counts.items()} == {
         "2020-W53": (2, 1),
         "2021-W01": (1, 1),
     }
 
 
-def test_no_more_than_a_year_of_weeks_is_counted_at_a_time(session: Session) -> None:
+def test_one_run_counts_at_most_max_weeks(session: Session) -> None:
     log(session, logged_by="a", held_on=date(2015, 1, 1))
 
     assert len(weeks_to_count(session, NOW)) == MAX_WEEKS
 
 
-def test_a_unit_that_moved_is_counted_where_it_is(session: Session) -> None:
+def test_moved_unit_is_counted_under_its_new_parent(session: Session) -> None:
     log(session, unit="1281", logged_by="a", held_on=LAST)
     told(session)
     units.copy(session, [registered("1281", "branch", "stockholms-lan", version=2)])
@@ -150,7 +149,7 @@ def test_a_unit_that_moved_is_counted_where_it_is(session: Session) -> None:
     }
 
 
-def test_reports_of_this_week_leave_no_note(session: Session) -> None:
+def test_only_past_week_volunteer_reports_trigger_recount(session: Session) -> None:
     log(session, logged_by="a", held_on=TODAY)
     log(session, logged_by="a", held_on=date(2026, 11, 16))
     log(session, held_on=LAST)
@@ -162,14 +161,14 @@ def test_reports_of_this_week_leave_no_note(session: Session) -> None:
 
 @pytest.fixture
 def service(database: Database, monkeypatch: pytest.MonkeyPatch) -> Any:
-    """The service with its dependencies."""
+    """Return a `CampaignService` that uses the test database."""
     monkeypatch.setattr(clock, "now", lambda: NOW)
-    made: Any = CampaignService()
-    made.database, made.units = database, Units()
-    return made
+    instance: Any = CampaignService()
+    instance.database, instance.units = database, Units()
+    return instance
 
 
-def test_the_timer_counts_and_waits_for_a_database_that_is_away(
+def test_count_job_recovers_after_database_outage(
     service: Any, database: Database, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     with database.transaction() as session:
@@ -186,5 +185,5 @@ def test_the_timer_counts_and_waits_for_a_database_that_is_away(
     for _ in range(2):
         service.count_volunteers()
     with database.read_only() as session:
-        found = published(session, "volunteers_counted")
-    assert [data["unit"] for data in found] == ["1280", "SE", "skane"]
+        counts = published(session, "volunteers_counted")
+    assert [data["unit"] for data in counts] == ["1280", "SE", "skane"]

@@ -1,4 +1,4 @@
-"""A year's volunteers and workplaces: each once at every level, told when the number changed."""
+"""Tests for publishing yearly volunteer and workplace counts."""
 
 from collections.abc import Iterator
 from datetime import date
@@ -15,7 +15,7 @@ from tests.campaign.campaigns.sample_campaigns import TODAY, log, made_in, publi
 
 @pytest.fixture
 def session(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Iterator[Session]:
-    """One transaction on a database of campaign, on a day that stands still."""
+    """Yield a session on a campaign database, with the date frozen at `TODAY`."""
     monkeypatch.setattr(clock, "today", lambda: TODAY)
     database = made_in(tmp_path)
     with database.transaction() as session:
@@ -24,15 +24,15 @@ def session(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Iterator[Session
 
 
 def told(session: Session, year: int = 2026) -> dict[str, tuple[int, int, int]]:
-    """Count a year; by unit what is published: volunteers, workplaces, version."""
+    """Count a year and return the new (volunteers, workplaces, version) values by unit."""
     before = len(published(session, "year_counted"))
     count = count_year(session, year)
-    found = published(session, "year_counted")[before:]
-    assert len(found) == count
-    return {row["unit"]: (row["volunteers"], row["workplaces"], row["version"]) for row in found}
+    events = published(session, "year_counted")[before:]
+    assert len(events) == count
+    return {row["unit"]: (row["volunteers"], row["workplaces"], row["version"]) for row in events}
 
 
-def test_a_person_and_a_workplace_count_once_at_every_level(session: Session) -> None:
+def test_volunteers_and_workplaces_count_once_per_level(session: Session) -> None:
     for name in ("Hamnen", "Skolan"):
         workplace(session, name, "SE")
     log(session, unit="1280", logged_by="a", workplace="Hamnen")
@@ -50,7 +50,7 @@ def test_a_person_and_a_workplace_count_once_at_every_level(session: Session) ->
     assert told(session, 2025) == {"SE": (1, 0, 1), "stockholms-lan": (1, 0, 1), "0180": (1, 0, 1)}
 
 
-def test_only_what_changed_is_told_again(session: Session) -> None:
+def test_only_changed_counts_are_republished(session: Session) -> None:
     first = log(session, unit="1280", logged_by="a")
     assert set(told(session)) == {"SE", "skane", "1280"}
     assert told(session) == {}
@@ -61,7 +61,7 @@ def test_only_what_changed_is_told_again(session: Session) -> None:
     assert told(session) == {"1280": (0, 0, 2)}
 
 
-def test_the_year_before_is_counted_in_january_and_if_it_never_was(session: Session) -> None:
+def test_previous_year_is_counted_in_january_or_if_missing(session: Session) -> None:
     assert years_to_count(session, TODAY) == [2025, 2026]
     log(session, logged_by="a", held_on=date(2025, 12, 31))
     told(session, 2025)

@@ -1,4 +1,4 @@
-"""What the tests of wheels begin with: units, templates, wheels, entries, activities."""
+"""Sample units, templates, wheels, entries and activities for the wheel tests."""
 
 from collections.abc import Iterator
 from contextlib import contextmanager
@@ -53,7 +53,7 @@ PHASES = [
 
 @contextmanager
 def opened(folder: Path) -> Iterator[Session]:
-    """One transaction on a database of campaign that knows a few units."""
+    """Yield a session on a campaign database with the sample units."""
     (folder / "campaign.db").write_bytes(_made())
     database = Database(f"sqlite:///{folder}/campaign.db", "campaign")
     with database.transaction() as session:
@@ -63,16 +63,16 @@ def opened(folder: Path) -> Iterator[Session]:
 
 @cache
 def _made() -> bytes:
-    # To migrate takes longer than most tests.
+    # The database file is cached, because migrating takes longer than most tests.
     with TemporaryDirectory() as folder:
         ready(f"sqlite:///{folder}/campaign.db").close()
         return Path(folder, "campaign.db").read_bytes()
 
 
 def ready(url: str) -> Database:
-    """A migrated database that knows a few units."""
-    made = new_database(url, "campaign")
-    with made.transaction() as session:
+    """Create a migrated database with the sample units."""
+    result = new_database(url, "campaign")
+    with result.transaction() as session:
         units.changed(session)
         for code, kind, parent in UNITS:
             session.add(
@@ -87,21 +87,21 @@ def ready(url: str) -> Database:
                     valid_from=date(2015, 1, 1),
                 )
             )
-    return made
+    return result
 
 
 def on_server(server: PostgresServer, name: str) -> Database:
-    """The same on PostgreSQL."""
+    """Create a campaign database on PostgreSQL, with the sample units."""
     return ready(copied(server, name, "campaign"))
 
 
 def tree(session: Session) -> Tree:
-    """The few units."""
+    """Return the tree of sample units."""
     return units.load_tree(session)
 
 
 def templating(**changes: Any) -> TemplateRequest:
-    """A request for a template."""
+    """Build a template request."""
     request = TemplateRequest(
         id=uuid4(),
         unit="SE",
@@ -114,19 +114,19 @@ def templating(**changes: Any) -> TemplateRequest:
 
 
 def improving(**changes: Any) -> VersionRequest:
-    """A request for another version of a template."""
+    """Build a request for a new template version."""
     request = VersionRequest(id=uuid4(), title="Bättre", material="Text", links=[])
     return replace(request, **changes)
 
 
 def template(session: Session, **changes: Any) -> Template:
-    """A new template."""
+    """Create a template and return the stored row."""
     created, _ = add_template(session, tree(session), templating(**changes))
     return session.get_one(Template, created.id)
 
 
 def planning_wheel(**changes: Any) -> WheelRequest:
-    """A request for a wheel over a term."""
+    """Build a request for a four-year wheel."""
     request = WheelRequest(
         id=uuid4(),
         unit="SE",
@@ -140,13 +140,13 @@ def planning_wheel(**changes: Any) -> WheelRequest:
 
 
 def wheel(session: Session, **changes: Any) -> Wheel:
-    """A new wheel."""
+    """Create a draft wheel and return the stored row."""
     created, _ = plan_wheel(session, tree(session), planning_wheel(**changes))
     return session.get_one(Wheel, created.id)
 
 
 def filling(template_id: UUID, **changes: Any) -> EntryRequest:
-    """A request for an entry."""
+    """Build a wheel entry request."""
     request = EntryRequest(
         id=uuid4(),
         template_id=template_id,
@@ -162,7 +162,7 @@ def filling(template_id: UUID, **changes: Any) -> EntryRequest:
 
 
 def entry(session: Session, wheel_id: UUID, **changes: Any) -> WheelEntry:
-    """A new entry, of a template of its own unless one is given."""
+    """Add an entry to the wheel, with a new template unless `template_id` is given."""
     template_id = changes.pop("template_id", None) or template(session).id
     request = filling(template_id, **changes)
     created, _ = add_entry(session, tree(session), wheel_id, request)
@@ -170,14 +170,14 @@ def entry(session: Session, wheel_id: UUID, **changes: Any) -> WheelEntry:
 
 
 def published(session: Session, wheel_id: UUID) -> Wheel:
-    """The wheel, seen by all."""
-    made = publish_wheel(session, wheel_id)
+    """Publish the wheel and return it."""
+    result = publish_wheel(session, wheel_id)
     session.flush()
-    return made
+    return result
 
 
 def adapting(**changes: Any) -> AdaptationRequest:
-    """A request to adapt an entry."""
+    """Build an adaptation request."""
     request = AdaptationRequest(
         title=None, material=None, links=None, from_on=None, to_on=None, dropped=False
     )
@@ -185,13 +185,13 @@ def adapting(**changes: Any) -> AdaptationRequest:
 
 
 def following(**changes: Any) -> NextWheelRequest:
-    """A request for the next edition of a wheel."""
+    """Build a request to copy a wheel to the next term."""
     request = NextWheelRequest(id=uuid4(), title="Nästa", years=4, conference_id=None)
     return replace(request, **changes)
 
 
 def activity(session: Session, status: str = "planned", **changes: Any) -> Activity:
-    """A new activity, that is planned or has become something else."""
+    """Create an activity with the given status."""
     starts_at = changes.get("starts_at", datetime(2027, 3, 15, 17, tzinfo=UTC))
     request = ActivityRequest(
         id=uuid4(),
@@ -214,8 +214,8 @@ def activity(session: Session, status: str = "planned", **changes: Any) -> Activ
         areas=[],
         campaign_id=None,
     )
-    made = plan_activity(session, tree(session), replace(request, **changes))[0]
-    stored = session.get_one(Activity, made.id)
+    result = plan_activity(session, tree(session), replace(request, **changes))[0]
+    stored = session.get_one(Activity, result.id)
     stored.status = status
     session.flush()
     return stored

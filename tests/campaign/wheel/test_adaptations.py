@@ -1,4 +1,4 @@
-"""What units make of the entries of a wheel."""
+"""Tests for units' adaptations of wheel entries."""
 
 from collections.abc import Iterator
 from datetime import date
@@ -26,7 +26,7 @@ MARCH = (date(2027, 3, 1), date(2027, 3, 31))
 
 @pytest.fixture
 def session(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Iterator[Session]:
-    """One transaction, in November 2026."""
+    """Yield a session with the date frozen in November 2026."""
     monkeypatch.setattr(clock, "today", lambda: date(2026, 11, 23))
     with opened(tmp_path) as session:
         yield session
@@ -34,21 +34,21 @@ def session(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Iterator[Session
 
 @pytest.fixture
 def plan(session: Session) -> Wheel:
-    """A published wheel with an entry for the branches, and those below, of Skåne."""
-    made = wheel(session)
-    entry(session, made.id, units=["skane"])
-    return published(session, made.id)
+    """Create a published wheel with one entry for Skåne and the units below it."""
+    result = wheel(session)
+    entry(session, result.id, units=["skane"])
+    return published(session, result.id)
 
 
 @pytest.fixture
 def first(session: Session, plan: Wheel) -> WheelEntry:
-    """Its entry."""
+    """Return the wheel's only entry."""
     return entries_of_wheel(session, plan.id)[0]
 
 
 def adapt(session: Session, entry: WheelEntry, unit: str, **changes: Any) -> WheelAdaptation:
-    """Make something of the entry for the unit."""
-    made = adapt_entry(
+    """Create or replace the unit's adaptation of the entry."""
+    result = adapt_entry(
         session,
         tree(session),
         session.get_one(Wheel, entry.wheel_id),
@@ -57,16 +57,16 @@ def adapt(session: Session, entry: WheelEntry, unit: str, **changes: Any) -> Whe
         adapting(**changes),
     )
     session.flush()
-    return made
+    return result
 
 
 def as_had(session: Session, entry: WheelEntry, unit: str) -> AdaptedEntry:
-    """The entry as the unit has it."""
-    made = adaptations_for_unit(session, tree(session), [entry], unit)
-    return apply_adaptations(entry, made[entry.id])
+    """Return the entry with the unit's adaptation applied."""
+    result = adaptations_for_unit(session, tree(session), [entry], unit)
+    return apply_adaptations(entry, result[entry.id])
 
 
-def test_a_unit_has_its_own_copy_and_those_below_have_it_with_it(
+def test_adaptation_applies_to_unit_and_its_descendants(
     session: Session, first: WheelEntry
 ) -> None:
     adapt(session, first, "1280", title="Torgmöte", to_on=date(2027, 4, 2))
@@ -79,7 +79,7 @@ def test_a_unit_has_its_own_copy_and_those_below_have_it_with_it(
     assert (untouched.title, untouched.adapted_by) == ("Temamöte i mars", None)
 
 
-def test_the_nearest_holds_whole(session: Session, first: WheelEntry) -> None:
+def test_only_nearest_adaptation_applies(session: Session, first: WheelEntry) -> None:
     adapt(session, first, "skane", title="Skånes", dropped=True)
     adapt(session, first, "1280", from_on=date(2027, 3, 10))
 
@@ -93,7 +93,9 @@ def test_the_nearest_holds_whole(session: Session, first: WheelEntry) -> None:
     assert as_had(session, first, "1281").dropped is True
 
 
-def test_only_a_change_makes_a_new_version(session: Session, first: WheelEntry) -> None:
+def test_version_increases_only_when_adaptation_changes(
+    session: Session, first: WheelEntry
+) -> None:
     changes: list[dict[str, Any]] = [{"links": []}, {"links": []}, {"dropped": True}, {}]
     versions = [adapt(session, first, "1280", **each).version for each in changes]
     assert versions == [1, 1, 2, 3]
@@ -111,7 +113,7 @@ def test_only_a_change_makes_a_new_version(session: Session, first: WheelEntry) 
         ("1280", {"to_on": date(2031, 1, 1)}, "to"),
     ],
 )
-def test_what_cannot_be_is_refused_by_name(
+def test_validation_error_names_the_invalid_field(
     session: Session, first: WheelEntry, unit: str, changes: dict[str, Any], field: str
 ) -> None:
     with pytest.raises(Invalid) as refused:
@@ -119,18 +121,16 @@ def test_what_cannot_be_is_refused_by_name(
     assert set(refused.value.errors) == {field}
 
 
-def test_neither_a_draft_nor_what_is_withdrawn_is_adapted(
-    session: Session, first: WheelEntry
-) -> None:
+def test_draft_or_withdrawn_entry_cannot_be_adapted(session: Session, first: WheelEntry) -> None:
     draft = entry(session, wheel(session).id)
     withdraw_entry(session, first.wheel_id, first.id)
 
-    for made in (draft, first):
+    for result in (draft, first):
         with pytest.raises(Conflict):
-            adapt(session, made, "1280")
+            adapt(session, result, "1280")
 
 
-def test_an_entry_of_another_wheel_is_not_found(session: Session, plan: Wheel) -> None:
+def test_entry_of_another_wheel_is_not_found(session: Session, plan: Wheel) -> None:
     other = entry(session, wheel(session).id)
     with pytest.raises(NotFound):
         adapt_entry(session, tree(session), plan, other.id, "1280", adapting())

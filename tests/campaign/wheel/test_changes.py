@@ -1,4 +1,4 @@
-"""A wheel is changed after it was made, as far as its entries allow."""
+"""Tests for updating an existing wheel."""
 
 from collections.abc import Iterator
 from dataclasses import replace
@@ -30,30 +30,30 @@ from tests.campaign.wheel.sample_wheel import (
 
 @pytest.fixture
 def session(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Iterator[Session]:
-    """One transaction, in November 2026."""
+    """Yield a session with the date frozen in November 2026."""
     monkeypatch.setattr(clock, "today", lambda: date(2026, 11, 23))
     with opened(tmp_path) as session:
         yield session
 
 
 def change(session: Session, changed: Wheel, **changes: Any) -> None:
-    """Change it as the route does."""
+    """Apply the changes as the route does."""
     change_wheel(session, tree(session), changed, WheelChange(**changes))
 
 
-def test_a_published_wheel_is_changed_and_known_by_what_it_was_made_from(session: Session) -> None:
+def test_original_request_is_still_a_replay_after_wheel_update(session: Session) -> None:
     request = planning_wheel()
-    made = session.get_one(Wheel, plan_wheel(session, tree(session), request)[0].id)
-    entry(session, made.id)
-    published(session, made.id)
+    created = session.get_one(Wheel, plan_wheel(session, tree(session), request)[0].id)
+    entry(session, created.id)
+    published(session, created.id)
     shorter = [replace(PHASES[0], to_on=date(2027, 6, 30))]
 
-    change(session, made, title="Årshjul", ends_on=date(2029, 12, 31), phases=shorter)
+    change(session, created, title="Årshjul", ends_on=date(2029, 12, 31), phases=shorter)
 
-    assert (made.title, made.ends_on) == ("Årshjul", date(2029, 12, 31))
-    assert [phase["to_on"] for phase in made.phases] == ["2027-06-30"]
-    assert made.published_at is not None
-    assert plan_wheel(session, tree(session), request) == (made, False)
+    assert (created.title, created.ends_on) == ("Årshjul", date(2029, 12, 31))
+    assert [phase["to_on"] for phase in created.phases] == ["2027-06-30"]
+    assert created.published_at is not None
+    assert plan_wheel(session, tree(session), request) == (created, False)
     with pytest.raises(Conflict):
         plan_wheel(session, tree(session), replace(request, title="Årshjul"))
 
@@ -68,29 +68,29 @@ def test_a_published_wheel_is_changed_and_known_by_what_it_was_made_from(session
         ({"ends_on": date(2031, 1, 1)}, "ends_on"),
     ],
 )
-def test_a_change_that_leaves_an_entry_outside_is_refused_by_name(
+def test_update_that_conflicts_with_entries_or_term_is_rejected(
     session: Session, changes: dict[str, Any], field: str
 ) -> None:
-    made = wheel(session)
-    withdrawn = entry(session, made.id, phase="Valrörelse")
-    withdraw_entry(session, made.id, withdrawn.id)
-    entry(session, made.id)
+    created = wheel(session)
+    withdrawn = entry(session, created.id, phase="Valrörelse")
+    withdraw_entry(session, created.id, withdrawn.id)
+    entry(session, created.id)
 
     with pytest.raises(Invalid) as refused:
-        change(session, made, **changes)
+        change(session, created, **changes)
 
     assert set(refused.value.errors) == {field}
-    assert (made.starts_on, len(made.phases)) == (date(2027, 1, 1), 2)
-    change(session, made, phases=PHASES[:1])
+    assert (created.starts_on, len(created.phases)) == (date(2027, 1, 1), 2)
+    change(session, created, phases=PHASES[:1])
 
 
-def test_the_next_edition_is_known_again_after_the_wheel_was_changed(session: Session) -> None:
-    made = wheel(session)
+def test_copy_is_idempotent_after_source_wheel_changes(session: Session) -> None:
+    created = wheel(session)
     request = following()
-    copied = copy_wheel(session, tree(session), made.id, request)[0].id
-    change(session, made, title="Årshjul", phases=[])
+    copied = copy_wheel(session, tree(session), created.id, request)[0].id
+    change(session, created, title="Årshjul", phases=[])
 
-    again, new = copy_wheel(session, tree(session), made.id, request)
+    again, new = copy_wheel(session, tree(session), created.id, request)
     assert (again.id, new) == (copied, False)
     with pytest.raises(Conflict):
-        copy_wheel(session, tree(session), made.id, replace(request, years=3))
+        copy_wheel(session, tree(session), created.id, replace(request, years=3))

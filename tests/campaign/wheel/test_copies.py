@@ -1,4 +1,4 @@
-"""The next edition of a wheel."""
+"""Tests for copying a wheel to a later term."""
 
 from collections.abc import Iterator
 from dataclasses import replace
@@ -28,52 +28,52 @@ from tests.campaign.wheel.sample_wheel import (
 
 @pytest.fixture
 def session(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Iterator[Session]:
-    """One transaction, in November 2026."""
+    """Yield a session with the date frozen in November 2026."""
     monkeypatch.setattr(clock, "today", lambda: date(2026, 11, 23))
     with opened(tmp_path) as session:
         yield session
 
 
-def test_the_next_term_has_what_this_one_has_by_the_latest_versions(session: Session) -> None:
-    plan, written = wheel(session), template(session)
-    kept = entry(session, plan.id, template_id=written.id, unit_kind="branch")
-    gone = entry(session, plan.id)
-    withdraw_entry(session, plan.id, gone.id)
-    add_version(session, written.id, improving())
+def test_copy_includes_active_entries_with_latest_template_versions(session: Session) -> None:
+    plan, source_template = wheel(session), template(session)
+    active = entry(session, plan.id, template_id=source_template.id, unit_kind="branch")
+    withdrawn = entry(session, plan.id)
+    withdraw_entry(session, plan.id, withdrawn.id)
+    add_version(session, source_template.id, improving())
     session.flush()
     request = following()
 
-    made, new = copy_wheel(session, tree(session), plan.id, request)
+    created, new = copy_wheel(session, tree(session), plan.id, request)
     again, newer = copy_wheel(session, tree(session), plan.id, request)
 
-    assert (new, newer, again.id) == (True, False, made.id)
-    assert (made.starts_on, made.ends_on) == (date(2031, 1, 1), date(2034, 12, 31))
-    assert (made.previous_id, made.published_at, made.title) == (plan.id, None, "Nästa")
-    assert made.phases[1] == {
+    assert (new, newer, again.id) == (True, False, created.id)
+    assert (created.starts_on, created.ends_on) == (date(2031, 1, 1), date(2034, 12, 31))
+    assert (created.previous_id, created.published_at, created.title) == (plan.id, None, "Nästa")
+    assert created.phases[1] == {
         "name": "Valrörelse",
         "from_on": "2034-01-01",
         "to_on": "2034-09-08",
     }
-    (copied,) = entries_of_wheel(session, made.id)
+    (copied,) = entries_of_wheel(session, created.id)
     assert (copied.from_on, copied.to_on) == (date(2031, 3, 1), date(2031, 3, 31))
-    assert (copied.template_id, copied.version, kept.version) == (written.id, 2, 1)
+    assert (copied.template_id, copied.version, active.version) == (source_template.id, 2, 1)
     assert (copied.units, copied.unit_kind, copied.phase) == (["SE"], "branch", "Lyssna")
 
 
-def test_it_may_be_moved_by_a_year_and_hang_on_the_conference(session: Session) -> None:
+def test_copy_can_shift_one_year_and_link_a_conference(session: Session) -> None:
     conference = activity(session, unit="SE", kind="conference", open=False, closed_reason="Ombud")
     plan = wheel(session, starts_on=date(2028, 2, 29), ends_on=date(2028, 12, 31), phases=[])
 
-    made, _ = copy_wheel(
+    created, _ = copy_wheel(
         session, tree(session), plan.id, following(years=1, conference_id=conference.id)
     )
 
-    assert (made.starts_on, made.conference_id) == (date(2029, 2, 28), conference.id)
+    assert (created.starts_on, created.conference_id) == (date(2029, 2, 28), conference.id)
     with pytest.raises(Invalid):
         copy_wheel(session, tree(session), plan.id, following(conference_id=activity(session).id))
 
 
-def test_another_edition_under_the_same_id_is_a_conflict(session: Session) -> None:
+def test_different_copy_with_same_id_raises_conflict(session: Session) -> None:
     plan = wheel(session)
     request = following()
     copy_wheel(session, tree(session), plan.id, request)

@@ -1,4 +1,4 @@
-"""Entries of wheels: added, withdrawn, published."""
+"""Tests for adding and withdrawing entries, and for publishing a wheel."""
 
 from collections.abc import Iterator
 from dataclasses import replace
@@ -33,23 +33,23 @@ NOBODY = UUID("6f1d0f0e-8a37-4d0a-9f39-0d2b2c0c4a11")
 
 @pytest.fixture
 def session(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Iterator[Session]:
-    """One transaction, in November 2026."""
+    """Yield a session with the date frozen in November 2026."""
     monkeypatch.setattr(clock, "today", lambda: date(2026, 11, 23))
     with opened(tmp_path) as session:
         yield session
 
 
-def test_an_entry_keeps_the_version_that_it_was_added_with(session: Session) -> None:
-    plan, written = wheel(session), template(session)
-    request = filling(written.id)
-    made, new = add_entry(session, tree(session), plan.id, request)
-    add_version(session, written.id, improving())
+def test_entry_keeps_its_original_template_version(session: Session) -> None:
+    plan, source_template = wheel(session), template(session)
+    request = filling(source_template.id)
+    created, new = add_entry(session, tree(session), plan.id, request)
+    add_version(session, source_template.id, improving())
 
     again, newer = add_entry(session, tree(session), plan.id, request)
-    later = entry(session, plan.id, template_id=written.id)
-    earlier = entry(session, plan.id, template_id=written.id, version=1)
+    later = entry(session, plan.id, template_id=source_template.id)
+    earlier = entry(session, plan.id, template_id=source_template.id, version=1)
 
-    assert (new, newer, again.id, made.version) == (True, False, made.id, 1)
+    assert (new, newer, again.id, created.version) == (True, False, created.id, 1)
     assert (later.version, earlier.version) == (2, 1)
 
 
@@ -57,12 +57,12 @@ def test_an_entry_keeps_the_version_that_it_was_added_with(session: Session) -> 
     "changes",
     [{"title": "Ett annat"}, {"version": 2}, {"units": ["skane"]}, {"phase": None}],
 )
-def test_another_entry_under_the_same_id_is_a_conflict(
+def test_different_entry_with_same_id_raises_conflict(
     session: Session, changes: dict[str, Any]
 ) -> None:
-    plan, written = wheel(session), template(session)
-    add_version(session, written.id, improving())
-    request = filling(written.id, version=1)
+    plan, source_template = wheel(session), template(session)
+    add_version(session, source_template.id, improving())
+    request = filling(source_template.id, version=1)
     add_entry(session, tree(session), plan.id, request)
 
     with pytest.raises(Conflict):
@@ -86,7 +86,7 @@ def test_another_entry_under_the_same_id_is_a_conflict(
         ({"units": ["SE"]}, "units.0"),
     ],
 )
-def test_what_cannot_be_is_refused_by_name(
+def test_validation_error_names_the_invalid_field(
     session: Session, changes: dict[str, Any], field: str
 ) -> None:
     plan = wheel(session, unit="skane")
@@ -96,7 +96,7 @@ def test_what_cannot_be_is_refused_by_name(
     assert set(refused.value.errors) == {field}
 
 
-def test_a_template_without_material_or_out_of_sight_makes_no_entry(session: Session) -> None:
+def test_entry_requires_visible_template_with_material(session: Session) -> None:
     plan = wheel(session, unit="skane")
     bare = template(session, material=None, links=[])
     foreign = template(session, unit="0180")
@@ -120,20 +120,20 @@ def test_a_template_without_material_or_out_of_sight_makes_no_entry(session: Ses
         (["1280"], "district", set()),
     ],
 )
-def test_an_entry_applies_to_its_units_and_all_below_of_its_kind(
+def test_entry_applies_to_its_units_and_descendants_by_kind(
     session: Session, units: list[str], kind: str | None, holding: set[str]
 ) -> None:
-    made = entry(session, wheel(session).id, units=units, unit_kind=kind)
-    asked = ("SE", "skane", "1280", "1280-by", "0180", "nowhere")
-    assert {unit for unit in asked if made.applies_to(tree(session), unit)} == holding
+    created = entry(session, wheel(session).id, units=units, unit_kind=kind)
+    codes = ("SE", "skane", "1280", "1280-by", "0180", "nowhere")
+    assert {unit for unit in codes if created.applies_to(tree(session), unit)} == holding
 
 
-def test_an_empty_wheel_is_not_published_and_a_full_one_once(session: Session) -> None:
+def test_publishing_requires_active_entry_and_is_idempotent(session: Session) -> None:
     plan = wheel(session)
     with pytest.raises(Conflict):
         publish_wheel(session, plan.id)
-    gone = entry(session, plan.id)
-    withdraw_entry(session, plan.id, gone.id)
+    withdrawn = entry(session, plan.id)
+    withdraw_entry(session, plan.id, withdrawn.id)
     session.flush()
     with pytest.raises(Conflict):
         publish_wheel(session, plan.id)
@@ -145,17 +145,17 @@ def test_an_empty_wheel_is_not_published_and_a_full_one_once(session: Session) -
     assert publish_wheel(session, plan.id).published_at == first
 
 
-def test_an_entry_whose_material_is_gone_is_not_published(session: Session) -> None:
+def test_wheel_cannot_be_published_if_entry_lacks_material(session: Session) -> None:
     plan = wheel(session)
-    made = entry(session, plan.id)
-    session.get_one(TemplateVersion, made.template_id).has_material = False
+    created = entry(session, plan.id)
+    session.get_one(TemplateVersion, created.template_id).has_material = False
     session.flush()
 
     with pytest.raises(Conflict, match="without material"):
         publish_wheel(session, plan.id)
 
 
-def test_once_published_an_entry_is_added_or_withdrawn_in_sight(session: Session) -> None:
+def test_entries_can_be_added_and_withdrawn_after_publishing(session: Session) -> None:
     plan = wheel(session)
     first = entry(session, plan.id)
     published(session, plan.id)
@@ -165,10 +165,10 @@ def test_once_published_an_entry_is_added_or_withdrawn_in_sight(session: Session
     again = withdraw_entry(session, plan.id, first.id).withdrawn_at
 
     assert withdrawn == again is not None
-    assert [found.id for found in entries_of_wheel(session, plan.id)] == [added.id, first.id]
+    assert [each.id for each in entries_of_wheel(session, plan.id)] == [added.id, first.id]
 
 
-def test_there_is_an_end_to_entries(session: Session, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_entry_limit_is_enforced(session: Session, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr("services.campaign.wheel.entries.MAX_ENTRIES", 1)
     plan = wheel(session)
     entry(session, plan.id)
@@ -176,10 +176,10 @@ def test_there_is_an_end_to_entries(session: Session, monkeypatch: pytest.Monkey
         entry(session, plan.id)
 
 
-def test_what_is_not_there_is_not_found(session: Session) -> None:
+def test_unknown_id_is_not_found(session: Session) -> None:
     plan, other = wheel(session), wheel(session)
-    made = entry(session, other.id)
+    created = entry(session, other.id)
     with pytest.raises(NotFound):
-        get_entry(session, plan.id, made.id)
+        get_entry(session, plan.id, created.id)
     with pytest.raises(NotFound):
-        add_entry(session, tree(session), NOBODY, filling(made.template_id))
+        add_entry(session, tree(session), NOBODY, filling(created.template_id))

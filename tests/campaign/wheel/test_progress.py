@@ -1,4 +1,4 @@
-"""What becomes of a wheel, by unit."""
+"""Tests for wheel progress by unit."""
 
 from collections.abc import Iterator
 from datetime import date
@@ -31,7 +31,7 @@ NONE = {"entries": 0, "planned": 0, "held": 0, "activities_planned": 0, "activit
 
 @pytest.fixture
 def session(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Iterator[Session]:
-    """One transaction, in November 2026."""
+    """Yield a session with the date frozen in November 2026."""
     monkeypatch.setattr(clock, "today", lambda: date(2026, 11, 23))
     with opened(tmp_path) as session:
         yield session
@@ -39,39 +39,39 @@ def session(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Iterator[Session
 
 @pytest.fixture
 def plan(session: Session) -> Wheel:
-    """A published wheel: one entry for the branches, one for Skåne, one withdrawn."""
-    made = wheel(session)
-    branches = entry(session, made.id, unit_kind="branch", title="Torgmöte")
-    skane = entry(session, made.id, units=["skane"], title="Skånedag")
-    gone = entry(session, made.id, title="Borta")
-    withdraw_entry(session, made.id, gone.id)
+    """Create a published wheel with a branch entry, a Skåne entry and a withdrawn entry."""
+    created = wheel(session)
+    branches = entry(session, created.id, unit_kind="branch", title="Torgmöte")
+    skane = entry(session, created.id, units=["skane"], title="Skånedag")
+    withdrawn = entry(session, created.id, title="Borta")
+    withdraw_entry(session, created.id, withdrawn.id)
     for status, unit, carried in (
         ("held", "1280", branches),
         ("held", "1280-by", branches),
         ("planned", "1280", skane),
         ("planned", "1281", branches),
         ("cancelled", "0180", branches),
-        ("held", "0180", gone),
+        ("held", "0180", withdrawn),
     ):
         activity(session, status, unit=unit, entry_id=carried.id)
     activity(session, "held", unit="0180")
-    return published(session, made.id)
+    return published(session, created.id)
 
 
 def named(session: Session, plan: Wheel, title: str) -> WheelEntry:
-    """The entry of that title."""
-    return next(found for found in entries_of_wheel(session, plan.id) if found.title == title)
+    """Return the entry with this title."""
+    return next(result for result in entries_of_wheel(session, plan.id) if result.title == title)
 
 
 def counted(session: Session, plan: Wheel, unit: str) -> dict[str, dict[str, Any]]:
-    """What is counted in the unit and in each one level down, by code."""
-    found = wheel_progress(session, tree(session), plan.id, unit)
+    """Return the progress counts for the unit and its children, by unit code."""
+    result = wheel_progress(session, tree(session), plan.id, unit)
     return {
-        row.unit: {name: getattr(row, name) for name in NONE} for row in (found, *found.children)
+        row.unit: {name: getattr(row, name) for name in NONE} for row in (result, *result.children)
     }
 
 
-def test_planned_and_held_are_counted_along_the_tree(session: Session, plan: Wheel) -> None:
+def test_planned_and_held_counts_roll_up_to_parent_units(session: Session, plan: Wheel) -> None:
     skane = {
         "entries": 2,
         "planned": 2,
@@ -95,47 +95,49 @@ def test_planned_and_held_are_counted_along_the_tree(session: Session, plan: Whe
     }
 
 
-def test_who_dropped_an_entry_is_counted(session: Session, plan: Wheel) -> None:
+def test_dropped_entries_are_counted_by_unit(session: Session, plan: Wheel) -> None:
     first = named(session, plan, "Torgmöte")
-    known = tree(session)
+    unit_tree = tree(session)
     for unit, dropped in (("1280", True), ("1281", False), ("0180", True)):
         request = adapting(dropped=dropped)
-        adapt_entry(session, known, plan, first.id, unit, request)
+        adapt_entry(session, unit_tree, plan, first.id, unit, request)
     session.flush()
 
-    found = wheel_progress(session, known, plan.id, "SE")
+    result = wheel_progress(session, unit_tree, plan.id, "SE")
 
-    assert found.dropped == 2
-    assert {row.unit: row.dropped for row in found.children} == {
+    assert result.dropped == 2
+    assert {row.unit: row.dropped for row in result.children} == {
         "skane": 1,
         "stockholms-lan": 1,
     }
 
 
-def test_a_unit_sees_its_entries_as_it_has_them(session: Session, plan: Wheel) -> None:
-    known = tree(session)
+def test_unit_plan_shows_adapted_entries_with_activity_counts(
+    session: Session, plan: Wheel
+) -> None:
+    unit_tree = tree(session)
     branches = named(session, plan, "Torgmöte")
     request = adapting(title="Torgmöte på Möllan", material="Vår egen text")
-    adapt_entry(session, known, plan, branches.id, "1280", request)
+    adapt_entry(session, unit_tree, plan, branches.id, "1280", request)
     session.flush()
 
     def shown(unit: str | None) -> dict[str, tuple[int, int]]:
-        rows = plan_for_unit(session, known, plan, unit)
+        rows = plan_for_unit(session, unit_tree, plan, unit)
         return {row.title: (row.planned, row.held) for row in rows}
 
     assert shown(None) == {"Torgmöte": (1, 2), "Skånedag": (1, 0), "Borta": (0, 1)}
     assert shown("1280") == {"Torgmöte på Möllan": (0, 2), "Skånedag": (1, 0), "Borta": (0, 0)}
     assert shown("0180") == {"Torgmöte": (0, 0), "Borta": (0, 1)}
 
-    own = entry_for_unit(session, known, plan, branches, "1280")
-    other = entry_for_unit(session, known, plan, branches, "1281")
+    own = entry_for_unit(session, unit_tree, plan, branches, "1280")
+    other = entry_for_unit(session, unit_tree, plan, branches, "1281")
     assert (own.material, own.kind) == ("Vår egen text", "theme_meeting")
     assert own.links == other.links != []
     assert other.material is not None
     assert other.material.startswith("# Så gör ni")
 
 
-def test_an_activity_carries_out_no_entry_of_another_units_wheel(session: Session) -> None:
+def test_activity_cannot_use_entry_meant_for_another_unit(session: Session) -> None:
     plan = wheel(session)
     skane = entry(session, plan.id, units=["skane"])
     activity(session, unit="1280", entry_id=skane.id)

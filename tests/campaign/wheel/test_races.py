@@ -1,4 +1,4 @@
-"""Two at once at templates and wheels, on PostgreSQL: one waits for the other, none is lost."""
+"""Tests for concurrent changes to templates and wheels on PostgreSQL."""
 
 from collections.abc import Callable, Iterator
 from dataclasses import replace
@@ -47,13 +47,13 @@ Work = Callable[[Session], Any]
 
 @pytest.fixture(scope="module")
 def database(databases: PostgresServer) -> Iterator[Database]:
-    """A database of campaign on a real server that knows a few units."""
-    made = on_server(databases, "campaign_wheel_races")
-    yield made
-    made.close()
+    """Yield a campaign database on PostgreSQL with the sample units."""
+    created = on_server(databases, "campaign_wheel_races")
+    yield created
+    created.close()
 
 
-def test_of_two_versions_at_once_one_is_the_second_and_one_the_third(database: Database) -> None:
+def test_concurrent_template_versions_get_consecutive_numbers(database: Database) -> None:
     with database.transaction() as session:
         template_id = template(session).id
 
@@ -63,7 +63,7 @@ def test_of_two_versions_at_once_one_is_the_second_and_one_the_third(database: D
     assert during(database, improve, improve).result() == 3
 
 
-def test_of_two_alike_at_once_one_is_new(database: Database) -> None:
+def test_concurrent_identical_requests_create_one_row(database: Database) -> None:
     with database.transaction() as session:
         wheel_id, template_id = wheel(session).id, template(session).id
     request, key_id, later = filling(template_id), uuid4(), following(years=1)
@@ -78,7 +78,7 @@ def test_of_two_alike_at_once_one_is_new(database: Database) -> None:
         assert len(entries_of_wheel(session, later.id)) == 1
 
 
-def test_an_entry_withdrawn_meanwhile_leaves_nothing_to_publish(database: Database) -> None:
+def test_publish_fails_if_last_entry_is_withdrawn_concurrently(database: Database) -> None:
     with database.transaction() as session:
         wheel_id = wheel(session).id
         entry_id = entry(session, wheel_id).id
@@ -92,7 +92,7 @@ def test_an_entry_withdrawn_meanwhile_leaves_nothing_to_publish(database: Databa
     assert isinstance(later.exception(), Conflict)
 
 
-def test_two_adaptations_at_once_are_two_versions(database: Database) -> None:
+def test_concurrent_adaptations_get_consecutive_versions(database: Database) -> None:
     with database.transaction() as session:
         wheel_id = wheel(session).id
         entry_id = entry(session, wheel_id).id
@@ -101,37 +101,39 @@ def test_two_adaptations_at_once_are_two_versions(database: Database) -> None:
     def adapt(title: str) -> Work:
         def work(session: Session) -> int:
             plan, request = session.get_one(Wheel, wheel_id), adapting(title=title)
-            known = tree(session)
-            return adapt_entry(session, known, plan, entry_id, "1280", request).version
+            unit_tree = tree(session)
+            return adapt_entry(session, unit_tree, plan, entry_id, "1280", request).version
 
         return work
 
     assert during(database, adapt("Ett"), adapt("Två")).result() == 2
 
 
-def test_what_is_read_is_read_here_as_well(database: Database) -> None:
+def test_read_queries_work_on_postgresql(database: Database) -> None:
     with database.transaction() as session:
-        plan, written = wheel(session), template(session)
-        made = entry(session, plan.id, template_id=written.id)
+        plan, source_template = wheel(session), template(session)
+        created = entry(session, plan.id, template_id=source_template.id)
         published(session, plan.id)
-        activity(session, "held", entry_id=made.id)
-        known = tree(session)
+        activity(session, "held", entry_id=created.id)
+        unit_tree = tree(session)
         tried_on = plan.created_at.date()
         review = ReviewRequest(unit="1280", version=None, grade=2, text=None, tried_on=tried_on)
         for grade in (2, 5):
-            review_template(session, known, written, replace(review, grade=grade))
+            review_template(session, unit_tree, source_template, replace(review, grade=grade))
 
     templates = TemplatesQuery(unit="1280", kind=None, shared=None, limit=1, cursor=None)
     wheels = UnitPageQuery(unit="1280", limit=1, cursor=None)
     with database.read_only() as session:
-        assert grades_of_templates(session, [written.id])[written.id]["grade"] == 5.0
-        assert wheel_progress(session, known, plan.id, "skane").activities_held == 1
-        (shown,) = plan_for_unit(session, known, plan, "1280")
+        assert (
+            grades_of_templates(session, [source_template.id])[source_template.id]["grade"] == 5.0
+        )
+        assert wheel_progress(session, unit_tree, plan.id, "skane").activities_held == 1
+        (shown,) = plan_for_unit(session, unit_tree, plan, "1280")
         assert (shown.held, shown.kind) == (1, "theme_meeting")
-        assert {made.title, "Skolan på torget"} <= {
-            found.title for found in calendar_entries(session, known, "1280")
+        assert {created.title, "Skolan på torget"} <= {
+            each.title for each in calendar_entries(session, unit_tree, "1280")
         }
-        listed = list_templates(session, known, templates)
+        listed = list_templates(session, unit_tree, templates)
         assert listed.next is not None
-        assert len(list_wheels(session, known, wheels, ["1280"]).items) == 1
-        list_keys(session, known, UnitPageQuery(unit="1280", limit=1, cursor=None))
+        assert len(list_wheels(session, unit_tree, wheels, ["1280"]).items) == 1
+        list_keys(session, unit_tree, UnitPageQuery(unit="1280", limit=1, cursor=None))

@@ -1,4 +1,4 @@
-"""What callers are answered about templates and wheels, over HTTP."""
+"""Tests for the template and wheel routes."""
 
 from collections.abc import Iterator
 from datetime import timedelta
@@ -21,7 +21,7 @@ LINK = {"title": "Affisch", "url": "https://example.se/affisch"}
 
 @pytest.fixture(scope="module")
 def campaign(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Running]:
-    """The service in a process of its own, which knows a few units."""
+    """Start the campaign service in its own process, with the sample units."""
     home = tmp_path_factory.mktemp("wheels")
     sample_wheel.ready(f"sqlite:///{home}/campaign.db").close()
     running = fork_server.start(["campaign"], home)
@@ -30,14 +30,14 @@ def campaign(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Running]:
 
 
 def send(campaign: Running, method: str, path: str, body: Any = None, **of: Any) -> tuple[int, Row]:
-    """The status and the answer; `unit` is the token's."""
+    """Send a request with a token for `unit`, and return the status code and JSON body."""
     token = campaign.token("campaign:read campaign:write", of.get("unit", "SE"))
     response = campaign.call(method, "campaign", path, body, token)
     return response.status_code, response.json()
 
 
 def templating(**changes: Any) -> Row:
-    """A body for a template."""
+    """Build a request body for a template."""
     body = {
         "id": str(uuid4()),
         "unit": "SE",
@@ -50,7 +50,7 @@ def templating(**changes: Any) -> Row:
 
 
 def planning(**changes: Any) -> Row:
-    """A body for a wheel."""
+    """Build a request body for a wheel."""
     body = {
         "id": str(uuid4()),
         "unit": "SE",
@@ -63,7 +63,7 @@ def planning(**changes: Any) -> Row:
 
 
 def filling(template_id: str, **changes: Any) -> Row:
-    """A body for an entry."""
+    """Build a request body for an entry."""
     body = {
         "id": str(uuid4()),
         "template_id": template_id,
@@ -78,14 +78,14 @@ def filling(template_id: str, **changes: Any) -> Row:
 
 
 def made(campaign: Running, path: str, body: Row) -> str:
-    """The id of what is created."""
-    status, answer = send(campaign, "POST", path, body)
-    assert status == 201, answer
-    return str(answer["id"])
+    """Create a resource with POST and return its id."""
+    status, response = send(campaign, "POST", path, body)
+    assert status == 201, response
+    return str(response["id"])
 
 
 def published(campaign: Running) -> tuple[str, str, Row]:
-    """A new wheel's address, its entry's id, and the template's body."""
+    """Publish a new wheel and return its path, its entry's id and the template's body."""
     template = templating()
     made(campaign, "/templates", template)
     path = f"/wheels/{made(campaign, '/wheels', planning())}"
@@ -95,7 +95,7 @@ def published(campaign: Running) -> tuple[str, str, Row]:
     return path, entry, template
 
 
-def test_a_template_is_written_improved_reviewed_shared_and_found(campaign: Running) -> None:
+def test_template_can_be_created_versioned_reviewed_and_shared(campaign: Running) -> None:
     body = templating(unit="1280")
     first, again = (send(campaign, "POST", "/templates", body) for _ in range(2))
     path = f"/templates/{body['id']}"
@@ -123,7 +123,7 @@ def test_a_template_is_written_improved_reviewed_shared_and_found(campaign: Runn
     assert send(campaign, "GET", f"{path}/reviews")[1]["items"] == [reviewed[1]]
 
 
-def test_a_branch_reads_adapts_and_drops_what_is_planned_for_it(campaign: Running) -> None:
+def test_branch_can_read_adapt_and_drop_its_entries(campaign: Running) -> None:
     path, entry, template = published(campaign)
     own = f"{path}/entries/{entry}/adaptations/1280"
     change = {"title": "Torgmöte", "from": "2027-03-08", "material": "Vår text"}
@@ -150,7 +150,7 @@ def test_a_branch_reads_adapts_and_drops_what_is_planned_for_it(campaign: Runnin
     assert send(campaign, "GET", path, unit="1280")[1]["entries"][0]["dropped"]
 
 
-def test_a_wheel_is_published_once_it_has_entries_and_shown_then(campaign: Running) -> None:
+def test_wheel_can_be_published_once_it_has_entries(campaign: Running) -> None:
     path = f"/wheels/{made(campaign, '/wheels', planning(unit='skane'))}"
     empty = send(campaign, "POST", f"{path}/publish", {})
     template = made(campaign, "/templates", templating())
@@ -165,7 +165,7 @@ def test_a_wheel_is_published_once_it_has_entries_and_shown_then(campaign: Runni
     withdrawn = send(campaign, "POST", f"{path}/entries/{body['id']}/withdraw", {})
 
     assert (empty[0], refused[0], added[0], seen[0]) == (409, 422, 201, 200)
-    # The units one level below take part in planning.
+    # Child units take part in planning, so they can see their parent's drafts.
     assert (draft[0], of_another[0]) == (200, 403)
     assert set(refused[1]["errors"]) == {"template_id"}
     assert published[0] == published[1]
@@ -175,7 +175,7 @@ def test_a_wheel_is_published_once_it_has_entries_and_shown_then(campaign: Runni
     assert send(campaign, "GET", f"{path}?unit=0180")[0] == 422
 
 
-def test_what_is_carried_out_is_counted_and_planned_again(campaign: Running) -> None:
+def test_adoption_counts_activities_and_copy_starts_at_zero(campaign: Running) -> None:
     path, entry, _ = published(campaign)
     body = {
         "unit": "1280",
@@ -268,7 +268,7 @@ BAD_ADAPTATIONS: list[tuple[Row, str]] = [
 ]
 
 
-def test_every_bad_field_is_named_and_nothing_comes_of_it(campaign: Running) -> None:
+def test_invalid_request_returns_field_errors_and_stores_nothing(campaign: Running) -> None:
     path, entry, template = published(campaign)
     good_review = {"unit": "1280", "grade": 4, "tried_on": "2026-03-01"}
     sent: list[tuple[str, str, Row, list[tuple[Row, str]]]] = [
@@ -293,11 +293,11 @@ def test_every_bad_field_is_named_and_nothing_comes_of_it(campaign: Running) -> 
     assert len(send(campaign, "GET", path)[1]["entries"]) == 1
 
 
-def test_who_may_act_in_a_district_acts_there_alone(campaign: Running) -> None:
+def test_district_token_is_limited_to_its_district(campaign: Running) -> None:
     path, entry, template = published(campaign)
     of_template = f"/templates/{template['id']}"
     review = {"unit": "0180", "grade": 4, "tried_on": "2026-03-01"}
-    asked: list[tuple[str, str, Any]] = [
+    calls: list[tuple[str, str, Any]] = [
         ("POST", "/templates", templating()),
         ("POST", f"{of_template}/versions", {"title": "x"}),
         ("POST", f"{of_template}/share", {}),
@@ -315,7 +315,7 @@ def test_who_may_act_in_a_district_acts_there_alone(campaign: Running) -> None:
         ("POST", f"{path}/entries/{entry}/withdraw", {}),
         ("PUT", f"{path}/entries/{entry}/adaptations/0180", {}),
     ]
-    for method, to, body in asked:
+    for method, to, body in calls:
         assert send(campaign, method, to, body, unit="skane")[0] == 403, (method, to)
     assert send(campaign, "GET", of_template, unit="skane")[0] == 200
     assert send(campaign, "GET", f"{path}?unit=1280", unit="skane")[0] == 200

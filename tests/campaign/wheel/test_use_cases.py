@@ -1,4 +1,4 @@
-"""Wheels: a term in phases, for the party or a district."""
+"""Tests for creating, validating and listing wheels."""
 
 from collections.abc import Iterator
 from dataclasses import replace
@@ -34,14 +34,14 @@ NOBODY = UUID("6f1d0f0e-8a37-4d0a-9f39-0d2b2c0c4a11")
 
 @pytest.fixture
 def session(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Iterator[Session]:
-    """One transaction, in November 2026."""
+    """Yield a session with the date frozen in November 2026."""
     monkeypatch.setattr(clock, "today", lambda: date(2026, 11, 23))
     with opened(tmp_path) as session:
         yield session
 
 
 def phases(*days: tuple[str, str]) -> list[WheelPhase]:
-    """Phases of these days, each of another name."""
+    """Build a uniquely named phase for each (from, to) pair."""
     return [
         WheelPhase(
             name=f"Fas {number}",
@@ -52,15 +52,15 @@ def phases(*days: tuple[str, str]) -> list[WheelPhase]:
     ]
 
 
-def test_a_wheel_sent_again_is_the_one_that_is_stored(session: Session) -> None:
+def test_replay_returns_stored_wheel(session: Session) -> None:
     request = planning_wheel()
 
-    made, new = plan_wheel(session, tree(session), request)
+    created, new = plan_wheel(session, tree(session), request)
     again, newer = plan_wheel(session, tree(session), request)
 
-    assert (new, newer, again.id) == (True, False, made.id)
-    assert [phase["name"] for phase in made.phases] == ["Lyssna", "Valrörelse"]
-    assert made.published_at is None
+    assert (new, newer, again.id) == (True, False, created.id)
+    assert [phase["name"] for phase in created.phases] == ["Lyssna", "Valrörelse"]
+    assert created.published_at is None
     with pytest.raises(Conflict):
         plan_wheel(session, tree(session), replace(request, title="Ett annat"))
     with pytest.raises(Conflict):
@@ -92,7 +92,7 @@ def test_a_wheel_sent_again_is_the_one_that_is_stored(session: Session) -> None:
         ({"conference_id": NOBODY}, "conference_id"),
     ],
 )
-def test_what_cannot_be_is_refused_by_name(
+def test_validation_error_names_the_invalid_field(
     session: Session, changes: dict[str, Any], field: str
 ) -> None:
     with pytest.raises(Invalid) as refused:
@@ -100,7 +100,7 @@ def test_what_cannot_be_is_refused_by_name(
     assert set(refused.value.errors) == {field}
 
 
-def test_phases_may_touch_and_leave_days_between_them(session: Session) -> None:
+def test_phases_can_be_adjacent_or_have_gaps(session: Session) -> None:
     days = (
         ("2027-01-01", "2027-01-01"),
         ("2027-01-02", "2027-02-01"),
@@ -109,7 +109,7 @@ def test_phases_may_touch_and_leave_days_between_them(session: Session) -> None:
     assert len(wheel(session, phases=phases(*days)).phases) == 3
 
 
-def test_a_term_may_begin_on_the_day_that_only_leap_years_have(session: Session) -> None:
+def test_term_can_start_on_leap_day(session: Session) -> None:
     term: dict[str, Any] = {
         "starts_on": date(2028, 2, 29),
         "ends_on": date(2032, 2, 28),
@@ -120,7 +120,7 @@ def test_a_term_may_begin_on_the_day_that_only_leap_years_have(session: Session)
         wheel(session, **{**term, "ends_on": date(2032, 2, 29)})
 
 
-def test_a_wheel_hangs_on_a_conference_and_on_no_other_activity(session: Session) -> None:
+def test_conference_id_must_refer_to_a_conference(session: Session) -> None:
     conference = activity(session, unit="SE", kind="conference", open=False, closed_reason="Ombud")
 
     assert wheel(session, conference_id=conference.id).conference_id == conference.id
@@ -128,7 +128,7 @@ def test_a_wheel_hangs_on_a_conference_and_on_no_other_activity(session: Session
         wheel(session, conference_id=activity(session).id)
 
 
-def test_a_draft_is_listed_to_its_own_alone_and_what_is_published_below_it_too(
+def test_list_hides_other_units_drafts_until_published(
     session: Session,
 ) -> None:
     national, regional = wheel(session), wheel(session, unit="skane", title="Skåne")
@@ -137,7 +137,7 @@ def test_a_draft_is_listed_to_its_own_alone_and_what_is_published_below_it_too(
     def seen(unit: str, drafts_of: list[str] | None) -> set[str]:
         query = UnitPageQuery(unit=unit, limit=100, cursor=None)
         page = list_wheels(session, tree(session), query, drafts_of)
-        return {found.title for found in page.items}
+        return {each.title for each in page.items}
 
     assert seen("SE", None) == {national.title, "Skåne"}
     assert seen("skane", ["skane", "1280"]) == {"Skåne"}
@@ -147,6 +147,6 @@ def test_a_draft_is_listed_to_its_own_alone_and_what_is_published_below_it_too(
     assert seen("0180", ["0180"]) == set()
 
 
-def test_what_is_not_there_is_not_found(session: Session) -> None:
+def test_unknown_id_is_not_found(session: Session) -> None:
     with pytest.raises(NotFound):
         get_row(session, Wheel, uuid4())

@@ -1,4 +1,4 @@
-"""Workplaces: one list, names that are on it, and how many were reached."""
+"""Tests for the workplace list and the count of workplaces reached."""
 
 from collections.abc import Iterator
 from dataclasses import replace
@@ -26,7 +26,7 @@ from tests.campaign.campaigns.sample_campaigns import TODAY, log, made_in, repor
 
 @pytest.fixture
 def session(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Iterator[Session]:
-    """One transaction on a database of campaign, on a day that stands still."""
+    """Yield a session on a campaign database, with the date frozen at `TODAY`."""
     monkeypatch.setattr(clock, "today", lambda: TODAY)
     database = made_in(tmp_path)
     with database.transaction() as session:
@@ -34,17 +34,17 @@ def session(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Iterator[Session
     database.close()
 
 
-def test_a_workplace_sent_again_is_the_stored_one(session: Session) -> None:
+def test_replay_returns_stored_workplace(session: Session) -> None:
     request = WorkplaceRequest(id=uuid4(), unit="1280", name="Hamnen")
 
-    answers = [add_workplace(session, load_tree(session), request) for _ in range(2)]
+    results = [add_workplace(session, load_tree(session), request) for _ in range(2)]
 
-    assert [(each.name, new) for each, new in answers] == [("Hamnen", True), ("Hamnen", False)]
+    assert [(each.name, new) for each, new in results] == [("Hamnen", True), ("Hamnen", False)]
     with pytest.raises(Conflict):
         add_workplace(session, load_tree(session), replace(request, name="Skolan"))
 
 
-def test_a_name_is_on_the_list_once(session: Session) -> None:
+def test_workplace_name_must_be_unique(session: Session) -> None:
     workplace(session, "Hamnen")
 
     with pytest.raises(Conflict, match="1280 has a workplace of that name"):
@@ -52,14 +52,14 @@ def test_a_name_is_on_the_list_once(session: Session) -> None:
 
 
 @pytest.mark.parametrize("unit", ["nowhere", "ssu", "0181"])
-def test_a_workplace_is_in_a_unit_that_can_have_it(session: Session, unit: str) -> None:
+def test_workplace_in_invalid_unit_is_rejected(session: Session, unit: str) -> None:
     with pytest.raises(Invalid) as refused:
         workplace(session, "Hamnen", unit)
 
     assert set(refused.value.errors) == {"unit"}
 
 
-def test_a_conversation_names_a_workplace_of_the_list_or_none(session: Session) -> None:
+def test_report_with_unlisted_workplace_is_rejected(session: Session) -> None:
     workplace(session, "Hamnen")
     reports = [report(workplace=name) for name in ("Hamnen", "Skolan", None)]
 
@@ -71,14 +71,14 @@ def test_a_conversation_names_a_workplace_of_the_list_or_none(session: Session) 
 
 
 def listed(session: Session, unit: str, limit: int = 100, cursor: str | None = None) -> list[str]:
-    """The names of a list, page by page."""
+    """Return the workplace names from all pages of the list."""
     query = UnitPageQuery(unit=unit, limit=limit, cursor=cursor)
     page = list_workplaces(session, load_tree(session), query)
     names = [each.name for each in page.items]
     return names if page.next is None else names + listed(session, unit, limit, page.next)
 
 
-def test_workplaces_are_listed_by_name_with_those_of_the_units_above(session: Session) -> None:
+def test_workplace_list_includes_ancestor_and_descendant_units(session: Session) -> None:
     for name, unit in (("Å", "1280"), ("Bruket", "skane"), ("Cementen", "0180"), ("Ägg", "1281")):
         workplace(session, name, unit)
 
@@ -87,7 +87,7 @@ def test_workplaces_are_listed_by_name_with_those_of_the_units_above(session: Se
     assert sorted(listed(session, "SE", limit=1)) == sorted(["Bruket", "Cementen", "Å", "Ägg"])
 
 
-def test_workplaces_reached_are_those_of_the_year_the_unit_and_what_stands(
+def test_reached_count_filters_by_year_and_unit_excluding_voided(
     session: Session,
 ) -> None:
     for name in ("Hamnen", "Skolan"):
@@ -100,8 +100,8 @@ def test_workplaces_reached_are_those_of_the_year_the_unit_and_what_stands(
     log(session)
 
     def reached(unit: str, year: int) -> tuple[int, int]:
-        found = workplaces_reached(session, load_tree(session), unit, year)
-        return found.workplaces, found.conversations
+        result = workplaces_reached(session, load_tree(session), unit, year)
+        return result.workplaces, result.conversations
 
     assert reached("SE", 2026) == (2, 6)
     assert reached("skane", 2026) == (1, 5)

@@ -1,4 +1,4 @@
-"""The faults, each a small piece of its own, by name."""
+"""The registry of all injectable faults, by name."""
 
 from tests.chaos.faults import broker, clock, consumer, database, messages, network, services
 from tests.chaos.faults.fault import Fault

@@ -1,4 +1,4 @@
-"""Broker nodes that are killed, frozen, parted, and short of memory or disk."""
+"""Broker faults: killed, frozen or partitioned nodes, and memory or disk alarms."""
 
 import subprocess
 from random import Random
@@ -8,7 +8,7 @@ from tests.chaos.stage import Stage
 from tests.process import eventually
 from tests.servers import RabbitNode, ServerFailed
 
-# Asked of one node, since every call of rabbitmqctl starts an Erlang of its own.
+# One node queries the others, because each rabbitmqctl call starts a new Erlang VM.
 WHOLE = """
 lists:all(
     fun(Node) ->
@@ -21,19 +21,19 @@ lists:all(
 andalso length(rabbit_nodes:all_running()) == {count}.
 """
 HEALING = 15.0
-"""Seconds in which a cluster is whole again, or is not going to be."""
+"""Seconds to wait for the cluster to recover without intervention."""
 
 
 def leader(stage: Stage, queue: str = "metrics.subscription") -> RabbitNode:
-    """The node that leads a queue."""
+    """Return the broker node that is the queue's leader."""
     lines = stage.broker.ctl("list_queues", "--no-table-headers", "name", "leader").splitlines()
     (name,) = [line.split()[1] for line in lines if line.split()[0] == queue]
-    (found,) = [node for node in stage.broker.nodes if node.node == name]
-    return found
+    (leader_node,) = [node for node in stage.broker.nodes if node.node == name]
+    return leader_node
 
 
 def is_whole(stage: Stage) -> bool:
-    """Whether all nodes see all others in one cluster, as far as they can be asked."""
+    """Return whether all nodes see each other in one cluster. False if the check fails."""
     try:
         return stage.broker.ctl("eval", WHOLE.format(count=len(stage.broker.nodes))) == "true\n"
     except (ServerFailed, subprocess.TimeoutExpired):
@@ -41,7 +41,7 @@ def is_whole(stage: Stage) -> bool:
 
 
 def restart(stage: Stage, nodes: list[RabbitNode]) -> None:
-    """Start killed nodes, and wait until the cluster is whole."""
+    """Start killed nodes and wait until all nodes have rejoined the cluster."""
     for node in nodes:
         node.launch()
     for node in nodes:
@@ -50,9 +50,9 @@ def restart(stage: Stage, nodes: list[RabbitNode]) -> None:
 
 
 def rejoin(stage: Stage, node: RabbitNode) -> None:
-    """Wait until the cluster is whole; a node that stays out is restarted, as operators do.
+    """Wait for the node to rejoin the cluster, and restart it if it does not.
 
-    RabbitMQ 3.10 does not always heal by itself what was parted for a moment only.
+    RabbitMQ 3.10 does not always recover from a brief network partition by itself.
     """
     try:
         eventually(lambda: is_whole(stage), "the cluster is whole", HEALING)
@@ -63,7 +63,7 @@ def rejoin(stage: Stage, node: RabbitNode) -> None:
 
 
 def kill_leader(stage: Stage, chance: Random, pace: float) -> None:
-    """kill -9 of the node that leads the queue of metrics."""
+    """Kill the leader node of the metrics queue with SIGKILL, then restart it."""
     node = leader(stage)
     node.kill()
     last(chance, pace, 6.0, 12.0)
@@ -71,7 +71,7 @@ def kill_leader(stage: Stage, chance: Random, pace: float) -> None:
 
 
 def kill_node(stage: Stage, chance: Random, pace: float) -> None:
-    """kill -9 of any one node."""
+    """Kill a random broker node with SIGKILL, then restart it."""
     node = chance.choice(stage.broker.nodes)
     node.kill()
     last(chance, pace, 1.0, 12.0)
@@ -79,14 +79,14 @@ def kill_node(stage: Stage, chance: Random, pace: float) -> None:
 
 
 def kill_all(stage: Stage, chance: Random, pace: float) -> None:
-    """kill -9 of all three nodes."""
+    """Kill all three broker nodes with SIGKILL, then restart them."""
     stage.broker.kill()
     last(chance, pace, 1.0, 10.0)
     restart(stage, stage.broker.nodes)
 
 
 def freeze(stage: Stage, node: RabbitNode, seconds: tuple[float, float], chance: Random) -> None:
-    """SIGSTOP, and SIGCONT later: its connections stay open, and nobody answers."""
+    """Pause a node with SIGSTOP for a while. Its connections stay open but unresponsive."""
     node.freeze()
     try:
         last(chance, 1.0, *seconds)
@@ -96,20 +96,20 @@ def freeze(stage: Stage, node: RabbitNode, seconds: tuple[float, float], chance:
 
 
 def freeze_leader(stage: Stage, chance: Random, pace: float) -> None:
-    """The leader of the queue of metrics is frozen for longer than it may keep us waiting."""
+    """Freeze the leader of the metrics queue for longer than the allowed outage."""
     freeze(stage, leader(stage), (15.0, 30.0) if pace == 1.0 else (12.0, 15.0), chance)
 
 
 def freeze_node(stage: Stage, chance: Random, pace: float) -> None:
-    """Any one node is frozen."""
+    """Freeze a random broker node."""
     freeze(stage, chance.choice(stage.broker.nodes), (10.0 * pace, 30.0 * pace), chance)
 
 
 def part(stage: Stage, chance: Random, pace: float) -> None:
-    """One node and the two others see each other no more, while clients see them all."""
+    """Partition one node from the other two. Clients can still reach all three."""
     alone = chance.choice(stage.broker.nodes)
     others = [node.node for node in stage.broker.nodes if node is not alone]
-    # Asked for another cookie than theirs, they cannot connect again.
+    # A mismatched Erlang cookie stops the nodes from reconnecting.
     refuse = "".join(
         f"erlang:set_cookie('{o}', no), erlang:disconnect_node('{o}')," for o in others
     )
@@ -125,7 +125,7 @@ def part(stage: Stage, chance: Random, pace: float) -> None:
 def run_out(
     what: str, too_little: str, usual: str, stage: Stage, chance: Random, pace: float
 ) -> None:
-    """A node that is short of something lets nobody publish, on any node."""
+    """Raise a resource alarm on one node, which blocks publishing on all nodes."""
     node = chance.choice(stage.broker.nodes)
     node.ctl(what, *too_little.split())
     try:
@@ -135,12 +135,12 @@ def run_out(
 
 
 def out_of_memory(stage: Stage, chance: Random, pace: float) -> None:
-    """A node raises its memory alarm."""
+    """Raise the memory alarm on a random node."""
     run_out("set_vm_memory_high_watermark", "absolute 1MB", "0.4", stage, chance, pace)
 
 
 def out_of_disk(stage: Stage, chance: Random, pace: float) -> None:
-    """A node raises its disk alarm."""
+    """Raise the disk alarm on a random node."""
     run_out("set_disk_free_limit", "1000000GB", "50MB", stage, chance, pace)
 
 

@@ -1,4 +1,4 @@
-"""A clock that is set."""
+"""Clock faults: the system time jumps while the services run."""
 
 from datetime import UTC, datetime, timedelta
 from email.utils import parsedate_to_datetime
@@ -15,14 +15,14 @@ HOUR = timedelta(hours=1)
 
 
 def set_back(stage: Stage, chance: Random, pace: float) -> None:
-    """The clock of all services is set back an hour, and forward again."""
+    """Set the clock of all services back by an hour, then restore it."""
     with stage.clock.moved(-1):
         await_clock(stage, -1)
         last(chance, pace, 2.0, 10.0)
 
 
 def await_clock(stage: Stage, hours: int) -> None:
-    """Wait until every service that answers goes by the clock that was set."""
+    """Wait until every service reports a time that is shifted by `hours`."""
     eventually(lambda: all(_goes_by(stage, name, hours) for name in SERVICES), "clocks are set", 60)
 
 

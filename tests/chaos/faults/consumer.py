@@ -1,4 +1,4 @@
-"""A consumer that sleeps."""
+"""Consumer faults: the metrics process is paused."""
 
 import os
 import signal
@@ -9,7 +9,7 @@ from tests.chaos.stage import Stage
 
 
 def sleep(stage: Stage, chance: Random, pace: float) -> None:
-    """metrics stands still, and goes on where it was."""
+    """Pause the metrics process with SIGSTOP, then resume it."""
     pid = stage.running["metrics"].process.pid
     os.kill(pid, signal.SIGSTOP)
     try:

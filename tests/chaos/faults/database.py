@@ -1,4 +1,4 @@
-"""A PostgreSQL that is restarted, killed, out of connections, and out of room."""
+"""Database faults: restart, crash, connection exhaustion and a full disk."""
 
 import time
 from collections.abc import Iterator
@@ -16,21 +16,21 @@ SERVICES = "FROM pg_stat_activity WHERE application_name LIKE 'samtal-%'"
 
 
 def restart(stage: Stage, chance: Random, pace: float) -> None:
-    """Stopped in good order, back a little later."""
+    """Stop PostgreSQL cleanly and start it again shortly afterwards."""
     stage.database.stop()
     last(chance, pace, 0.0, 3.0)
     stage.database.start()
 
 
 def kill(stage: Stage, chance: Random, pace: float) -> None:
-    """kill -9 of the server and all its sessions; it recovers from its log."""
+    """Kill PostgreSQL and its sessions with SIGKILL, then restart it with crash recovery."""
     stage.database.kill()
     last(chance, pace, 0.0, 6.0)
     stage.database.start()
 
 
 def exhaust(stage: Stage, chance: Random, pace: float) -> None:
-    """Others hold all connections, those that the services had among them."""
+    """Disconnect the services and occupy all database connections for a while."""
     with ExitStack() as held, superuser(stage) as ours:
         deadline = time.monotonic() + chance.uniform(3.0, 12.0) * pace
         eventually(lambda: _takes_what_is_free(stage, held, ours), "the services have none", 60)
@@ -41,14 +41,17 @@ def exhaust(stage: Stage, chance: Random, pace: float) -> None:
 
 @contextmanager
 def superuser(stage: Stage) -> Iterator[Connection]:
-    """A connection of the operator's own."""
-    with closing(psycopg2.connect(stage.database.url("postgres"))) as made:
-        made.autocommit = True
-        yield made
+    """Open a superuser connection in autocommit mode."""
+    with closing(psycopg2.connect(stage.database.url("postgres"))) as connection:
+        connection.autocommit = True
+        yield connection
 
 
 def _takes_what_is_free(stage: Stage, held: ExitStack, ours: Connection) -> bool:
-    """Whether no service has a connection, and there is none to be had."""
+    """Disconnect the services and occupy all free connections.
+
+    Returns whether the services are left without any connection.
+    """
     with ours.cursor() as cursor:
         cursor.execute(f"SELECT pg_terminate_backend(pid) {SERVICES}")
         try:
@@ -61,7 +64,7 @@ def _takes_what_is_free(stage: Stage, held: ExitStack, ours: Connection) -> bool
 
 
 def fill(stage: Stage, chance: Random, pace: float) -> None:
-    """The disk is full; whoever clears it starts a server that gave up."""
+    """Fill the database's disk, free it again, and restart PostgreSQL if it stopped."""
     if stage.disk is None:
         raise LookupError("the database is on no disk that can be filled")
     stage.disk.fill()

@@ -1,4 +1,4 @@
-"""What a fault is."""
+"""The `Fault` type and helpers shared by all faults."""
 
 import time
 from collections.abc import Callable
@@ -8,16 +8,18 @@ from random import Random
 from tests.chaos.stage import Stage
 
 ALONE = "alone"
-"""The family of faults that strike at no other's side."""
+"""The family of faults that never run at the same time as another fault."""
 
 
 @dataclass(frozen=True)
 class Fault:
-    """Something that goes wrong, and is put right by the time `strike` returns.
+    """An injectable failure. `strike` causes it and repairs it before returning.
 
-    `strike` gets the stage, chance, and how far to shorten what lasts (1.0: not at all). Two
-    faults strike at once only when their families differ. `limit` is the longest time in seconds
-    that a strike may keep events from being published, or counted; `after`: from its end.
+    `strike` receives the stage, a random generator and a factor for durations (1.0 is full length).
+    Two faults run concurrently only if their families differ.
+
+    `limit` is the longest allowed pause in publishing or counting, in seconds. `after` is the
+    longest allowed recovery time, measured from the end of the fault.
     """
 
     name: str
@@ -28,5 +30,8 @@ class Fault:
 
 
 def last(chance: Random, pace: float, low: float, high: float) -> None:
-    """Let it last a while: the moment it ends is the point, so there is nothing to wait for."""
+    """Sleep for a random time between `low` and `high` seconds, scaled by `pace`.
+
+    This sets how long a fault lasts, so there is no condition to poll for.
+    """
     time.sleep(chance.uniform(low, high) * pace)

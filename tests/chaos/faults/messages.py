@@ -1,4 +1,4 @@
-"""Messages that come twice, backwards, late, and such as nobody can read."""
+"""Message faults: duplicate, reordered, late and malformed messages."""
 
 import json
 from collections.abc import Iterator, Sequence
@@ -22,11 +22,11 @@ TEN_MEGABYTES = 10 * 1024 * 1024
 
 
 Offered = tuple[str, str, bytes, dict[str, Any]]
-"""Exchange, routing key, body, properties."""
+"""A message as (exchange, routing key, body, properties)."""
 
 
 def publish(stage: Stage, messages: Sequence[Offered]) -> None:
-    """Publish all, as a stranger to any node that answers; from the start if it fails."""
+    """Publish the messages directly to any reachable node. Resend all of them on failure."""
     eventually(lambda: _published(stage, messages), "a stranger's messages are confirmed", 120)
 
 
@@ -62,7 +62,7 @@ def _confirmed(connection: amqp.Connection, messages: Sequence[Offered]) -> None
 
 
 def feed(stage: Stage, source: str, chance: Random) -> list[dict[str, Any]]:
-    """A stretch of a producer's feed, anywhere in it."""
+    """Return a random range of events from a producer's feed."""
     head = stage.get(source, "/events?limit=1")["head"]
     after = chance.randint(0, max(0, head - MAX_EVENTS))
     items: list[dict[str, Any]] = stage.get(source, f"/events?after={after}&limit={MAX_EVENTS}")[
@@ -82,19 +82,19 @@ def _again(stage: Stage, items: Sequence[dict[str, Any]]) -> None:
 
 
 def twice(stage: Stage, chance: Random, pace: float) -> None:
-    """What was published is published once more, in order."""
+    """Republish past events in their original order."""
     for source in SOURCES:
         _again(stage, feed(stage, source, chance))
 
 
 def backwards(stage: Stage, chance: Random, pace: float) -> None:
-    """What was published is published once more, the latest first."""
+    """Republish past events in reverse order."""
     for source in SOURCES:
         _again(stage, feed(stage, source, chance)[::-1])
 
 
 def first_backwards(stage: Stage, chance: Random, pace: float) -> None:
-    """What waits for metrics is delivered for the first time the latest first."""
+    """Reverse the metrics queue, so that new events are first delivered out of order."""
     stage.stop(stage.running["metrics"])
     last(chance, pace, 1.0, 4.0)
     eventually(lambda: any(map(_turned, stage.broker.nodes)), "the queue is turned round", 120)
@@ -102,7 +102,10 @@ def first_backwards(stage: Stage, chance: Random, pace: float) -> None:
 
 
 def _turned(node: RabbitNode) -> bool:
-    """Put what is in the queue behind itself in reverse, and only then take it away."""
+    """Requeue all messages in reverse order, then acknowledge the originals.
+
+    Returns False if the node is unavailable.
+    """
     if not node.running:
         return False
     try:
@@ -121,14 +124,14 @@ def _turned(node: RabbitNode) -> bool:
 
 
 def shuffled(stage: Stage, chance: Random, pace: float) -> None:
-    """What was published is published once more, both producers in one disorder."""
+    """Republish past events from both producers in random order."""
     items = [item for source in SOURCES for item in feed(stage, source, chance)]
     chance.shuffle(items)
     _again(stage, items)
 
 
 def late(stage: Stage, chance: Random, pace: float) -> None:
-    """Every event that there is comes twice more, an hour late, the latest first."""
+    """Republish every event twice, in reverse order, with the clock set an hour ahead."""
     with stage.clock.moved(+1):
         await_clock(stage, +1)
         for source in SOURCES:
@@ -137,7 +140,7 @@ def late(stage: Stage, chance: Random, pace: float) -> None:
 
 
 def whole_feed(stage: Stage, source: str) -> Iterator[dict[str, Any]]:
-    """All that a producer has published."""
+    """Yield every event that a producer has published."""
     after = 0
     while items := stage.get(source, f"/events?after={after}&limit=5000")["items"]:
         yield from items
@@ -145,7 +148,7 @@ def whole_feed(stage: Stage, source: str) -> Iterator[dict[str, Any]]:
 
 
 def poison(stage: Stage, chance: Random, pace: float) -> None:
-    """Bodies, types and versions that nobody can read; each must be set aside, whole."""
+    """Publish malformed and unsupported messages, which must be dead-lettered intact."""
     known = stage.get("campaign", "/events?limit=1")["items"][0]
     unique = str(UUID(int=chance.getrandbits(128))).encode()
     bodies = [
@@ -161,7 +164,7 @@ def poison(stage: Stage, chance: Random, pace: float) -> None:
 
 
 def huge(stage: Stage, chance: Random, pace: float) -> None:
-    """Ten megabytes that nobody can read, and a known event with as much of what nobody knows."""
+    """Publish 10 MB of garbage, and a valid event with a 10 MB unknown field."""
     _offer(stage, [chance.randbytes(16) + b"x" * TEN_MEGABYTES])
     (known,) = stage.get("campaign", "/events?limit=1")["items"]
     _again(stage, [{**known, "unknown": "x" * TEN_MEGABYTES}])
@@ -175,7 +178,7 @@ def _offer(stage: Stage, bodies: Sequence[bytes]) -> None:
 
 
 def bad_headers(stage: Stage, chance: Random, pace: float) -> None:
-    """Good messages once more, with headers and content types that kill a plain consumer."""
+    """Republish a valid event with headers and content types that crash a naive consumer."""
     (item,) = stage.get("campaign", "/events?limit=1")["items"]
     body = json.dumps(item).encode()
     oddities: list[dict[str, Any]] = [

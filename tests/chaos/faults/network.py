@@ -1,4 +1,4 @@
-"""Connections that are cut, delayed, and lead nowhere."""
+"""Network faults: connections that are cut, delayed or black-holed."""
 
 from collections.abc import Callable
 from functools import partial
@@ -10,17 +10,17 @@ from tests.chaos.stage import Stage
 
 
 def to_broker(stage: Stage) -> list[Proxy]:
-    """All the ways to the broker."""
+    """Return the proxies to all broker nodes."""
     return stage.to_broker
 
 
 def to_node(stage: Stage) -> list[Proxy]:
-    """The way to the node that is asked first."""
+    """Return the proxy to the broker node that clients try first."""
     return stage.to_broker[:1]
 
 
 def to_database(stage: Stage) -> list[Proxy]:
-    """The way to the database."""
+    """Return the proxy to the database."""
     return [stage.to_database]
 
 
@@ -32,7 +32,7 @@ def trouble(
     chance: Random,
     pace: float,
 ) -> None:
-    """Something is wrong with the ways for a while."""
+    """Apply a network fault to the selected proxies for a while, then heal them."""
     try:
         for proxy in ways(stage):
             begin(proxy)
@@ -43,7 +43,7 @@ def trouble(
 
 
 def slow(proxy: Proxy) -> None:
-    """A twentieth of a second each way."""
+    """Add 50 ms of latency in each direction."""
     proxy.delay(0.05)
 
 

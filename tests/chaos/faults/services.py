@@ -1,4 +1,4 @@
-"""Services that are killed, restarted, and run in several replicas."""
+"""Service faults: crashes, rolling restarts and extra replicas."""
 
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import closing
@@ -15,14 +15,14 @@ from tests.process import eventually
 
 
 def kill(service: str, stage: Stage, chance: Random, pace: float) -> None:
-    """kill -9; a supervisor starts it again a little later."""
+    """Kill the service with SIGKILL and restart it shortly afterwards, like a supervisor."""
     stage.kill(stage.running[service])
     last(chance, pace, 0.0, 2.0)
     stage.start(service)
 
 
 def rolling_restart(stage: Stage, chance: Random, pace: float) -> None:
-    """Each is asked to stop, and started again while the next stops."""
+    """Stop each service in turn, and restart it while the next one stops."""
     with ThreadPoolExecutor() as pool:
         starts = []
         for service in SERVICES:
@@ -34,7 +34,7 @@ def rolling_restart(stage: Stage, chance: Random, pace: float) -> None:
 
 
 def kill_unconfirmed(stage: Stage, chance: Random, pace: float) -> None:
-    """kill -9 of campaign when the broker has confirmed what it published, and it has not heard."""
+    """Kill campaign after it publishes, before the broker's confirmation reaches it."""
     with withheld(stage.to_broker, Withheld("broker", b"campaign.events")):
         stage.kill(stage.running["campaign"])
     last(chance, pace, 0.0, 2.0)
@@ -42,7 +42,7 @@ def kill_unconfirmed(stage: Stage, chance: Random, pace: float) -> None:
 
 
 def kill_unacknowledged(stage: Stage, chance: Random, pace: float) -> None:
-    """kill -9 of metrics when it has committed a batch, and the broker has no acknowledgement."""
+    """Kill metrics after it commits a batch, before the broker gets its ack."""
     with withheld(stage.to_broker, Withheld("client", b"metrics.subscription")):
         stage.kill(stage.running["metrics"])
     last(chance, pace, 0.0, 2.0)
@@ -50,7 +50,7 @@ def kill_unacknowledged(stage: Stage, chance: Random, pace: float) -> None:
 
 
 def kill_uncommitted(stage: Stage, chance: Random, pace: float) -> None:
-    """kill -9 of metrics in the middle of a transaction, which waits for a lock of ours."""
+    """Kill metrics in the middle of a transaction that is blocked on a table lock."""
     with closing(psycopg2.connect(stage.database.url("metrics"))) as held:
         cursor = held.cursor()
         cursor.execute("LOCK TABLE handled")
@@ -61,14 +61,14 @@ def kill_uncommitted(stage: Stage, chance: Random, pace: float) -> None:
 
 
 def is_held_up(cursor: psycopg2.extensions.cursor) -> bool:
-    """Whether somebody waits for a lock."""
+    """Return whether any database session is waiting for a lock."""
     cursor.execute("SELECT count(*) FROM pg_locks WHERE NOT granted")
     (waiting,) = cursor.fetchone() or (0,)
     return bool(waiting)
 
 
 def kill_three(stage: Stage, chance: Random, pace: float) -> None:
-    """kill -9 of three replicas of metrics at once."""
+    """Kill three replicas of metrics at the same time, then restart one."""
     more = [stage.replica("metrics"), stage.replica("metrics")]
     last(chance, pace, 0.5, 4.0)
     stage.kill(stage.running["metrics"], *more)
@@ -77,7 +77,7 @@ def kill_three(stage: Stage, chance: Random, pace: float) -> None:
 
 
 def replicas(stage: Stage, chance: Random, pace: float) -> None:
-    """Two more of metrics; one is killed, one is stopped."""
+    """Start two extra replicas of metrics, then kill one and stop the other."""
     killed, stopped = stage.replica("metrics"), stage.replica("metrics")
     last(chance, pace, 1.0, 4.0)
     stage.kill(killed)

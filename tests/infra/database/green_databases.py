@@ -1,6 +1,7 @@
-"""Run in a process of its own, patched as a service is: does a database stop the event loop?
+"""A helper script that checks whether database access blocks the event loop.
 
-`green_databases.py postgresql URL` or `green_databases.py sqlite URL` prints what it saw as JSON.
+It runs in its own process, monkey-patched like a service. `green_databases.py postgresql URL` or
+`green_databases.py sqlite URL` prints the result as JSON.
 """
 
 import infra.startup.runner  # noqa: F401, I001  it patches the standard library, so it comes first
@@ -16,7 +17,7 @@ from infra.database import Database
 
 
 def ticks_while(work):
-    """How often another green thread runs while `work` does, and how long it took."""
+    """Run `work`, and return its duration and how often another green thread ran."""
     ticks = 0
     done = False
 
@@ -42,7 +43,7 @@ def slow_query(database):
 
 
 def two_writers(database):
-    """Each yields in the middle of its transaction, which nothing of ours does on purpose."""
+    """Run two concurrent writers that each yield in the middle of a transaction."""
     with database.transaction() as session:
         session.execute(text("CREATE TABLE IF NOT EXISTS seen (who INTEGER)"))
 

@@ -1,4 +1,7 @@
-"""Run in a process of its own, patched as a service is: is a silent database ever given up?"""
+"""A helper script that checks whether queries to an unresponsive database time out.
+
+It runs in its own process, monkey-patched like a service.
+"""
 
 import infra.startup.runner  # noqa: F401, I001  it patches the standard library, so it comes first
 

@@ -1,4 +1,4 @@
-"""Rows go in and come back as they were, on each database, however awkward their values."""
+"""Tests that bulk writes preserve awkward values on both databases."""
 
 from datetime import UTC, date, datetime
 from typing import Any
@@ -20,11 +20,11 @@ from infra.database import (
 
 
 class Base(DeclarativeBase):
-    """Of these tests alone: the services' tables are made by migrations."""
+    """A separate base class, so the test table stays out of the services' metadata."""
 
 
 class Kept(Base):
-    """A column of each type that is stored."""
+    """A test table with one column of each supported type."""
 
     __tablename__ = "kept"
 
@@ -57,19 +57,19 @@ OTHER = {**ROW, "name": "null", "number": -5, "flag": False, "sealed": b"", "wor
 
 @pytest.fixture
 def kept(database: Database) -> Database:
-    """A database with the table."""
+    """A database with the test table created."""
     with database.transaction() as session:
         Base.metadata.create_all(session.connection())
     return database
 
 
 def stored(session: Session) -> list[dict[str, Any]]:
-    """All rows, by name."""
+    """Return all rows of the test table, sorted by name."""
     table = Kept.__table__
     return [dict(row._mapping) for row in session.execute(select(table).order_by(table.c.name))]
 
 
-def test_what_is_new_is_inserted_as_it_is_and_told(kept: Database) -> None:
+def test_insert_ignore_skips_duplicates_and_returns_new_keys(kept: Database) -> None:
     with kept.transaction() as session:
         assert insert_ignore(session, Kept, [OTHER], "name") == {"null"}
         assert insert_ignore(session, Kept, [ROW, {**OTHER, "number": 1}], "name") == {ROW["name"]}
@@ -77,7 +77,7 @@ def test_what_is_new_is_inserted_as_it_is_and_told(kept: Database) -> None:
         assert {row["name"]: row for row in stored(session)} == {ROW["name"]: ROW, "null": OTHER}
 
 
-def test_rows_that_cannot_be_there_are_inserted_in_one_go(kept: Database) -> None:
+def test_insert_all_stores_rows_unchanged(kept: Database) -> None:
     with kept.transaction() as session:
         insert_all(session, Kept, [ROW, OTHER])
         insert_all(session, Kept, [])
@@ -85,7 +85,7 @@ def test_rows_that_cannot_be_there_are_inserted_in_one_go(kept: Database) -> Non
         assert {row["name"]: row for row in stored(session)} == {ROW["name"]: ROW, "null": OTHER}
 
 
-def test_rows_are_added_up_and_replaced(kept: Database) -> None:
+def test_increment_all_adds_and_upsert_all_overwrites(kept: Database) -> None:
     changed = {**OTHER, "sealed": b"\\x00", "note": "\\n", "words": ["ny"]}
     with kept.transaction() as session:
         increment_all(session, Kept, [OTHER], "number")
@@ -95,9 +95,9 @@ def test_rows_are_added_up_and_replaced(kept: Database) -> None:
         assert stored(session) == [changed]
 
 
-def test_only_what_is_there_is_updated(kept: Database) -> None:
+def test_update_all_changes_only_existing_rows(kept: Database) -> None:
     with kept.transaction() as session:
         insert_all(session, Kept, [OTHER])
         update_all(session, Kept, [ROW, {**ROW, "name": "null"}], "at", "sealed", "note")
-        said = {name: ROW[name] for name in ("at", "sealed", "note")}
-        assert stored(session) == [{**OTHER, **said}]
+        updated = {name: ROW[name] for name in ("at", "sealed", "note")}
+        assert stored(session) == [{**OTHER, **updated}]

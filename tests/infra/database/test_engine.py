@@ -1,7 +1,4 @@
-"""Connections that PostgreSQL ends: the error is one of AWAY, and the pool stays whole.
-
-And a new file of SQLite, which several may open at once.
-"""
+"""Tests for recovery from lost PostgreSQL connections, and for opening SQLite files."""
 
 import sqlite3
 from collections.abc import Iterator
@@ -28,7 +25,7 @@ OWN = text("SELECT pg_backend_pid()")
 def database(databases: PostgresServer) -> Iterator[Database]:
     url = databases.url("postgres").replace("postgresql://", "postgresql+psycopg2://")
     found = Database(url, "tests")
-    # As in a service: with a callback psycopg2 asks the server more than without.
+    # Use a wait callback as services do, because psycopg2 then makes extra server calls.
     set_wait_callback(wait_select)
     yield found
     set_wait_callback(None)
@@ -40,7 +37,7 @@ def end(databases: PostgresServer, pid: int) -> None:
         cursor.execute("SELECT pg_terminate_backend(%s, 5000)", (pid,))
 
 
-def test_connections_that_were_ended_are_away_once_and_then_made_anew(
+def test_terminated_connection_fails_once_then_reconnects(
     database: Database, databases: PostgresServer
 ) -> None:
     with database.transaction() as session:
@@ -52,27 +49,27 @@ def test_connections_that_were_ended_are_away_once_and_then_made_anew(
         assert session.scalars(OWN).one() != pid
 
 
-def test_a_server_that_takes_no_writes_is_away(database: Database) -> None:
+def test_write_to_read_only_server_raises_retryable_error(database: Database) -> None:
     write = "CREATE TABLE anything ()"
     with pytest.raises(DATABASE_ERRORS), database.transaction() as session:
         session.execute(text(f"SET TRANSACTION READ ONLY; {write}"))
 
 
-def test_many_transactions_make_no_more_connections_than_allowed(
+def test_concurrent_transactions_stay_within_connection_limit(
     database: Database,
 ) -> None:
-    asked = text("SELECT pg_backend_pid() FROM pg_sleep(0.02)")
+    query = text("SELECT pg_backend_pid() FROM pg_sleep(0.02)")
 
     def ask(_: int) -> int:
         with database.transaction() as session:
-            return int(session.scalars(asked).one())
+            return int(session.scalars(query).one())
 
     with ThreadPoolExecutor(3 * MAX_TRANSACTIONS) as threads:
         assert len(set(threads.map(ask, range(10 * MAX_TRANSACTIONS)))) <= MAX_TRANSACTIONS
 
 
-def test_a_new_file_that_another_is_writing_is_waited_for(tmp_path: Path) -> None:
-    opened, said = Database(f"sqlite:///{tmp_path}/new.db", "tests"), []
+def test_enabling_wal_waits_for_another_sqlite_writer(tmp_path: Path) -> None:
+    opened, statements = Database(f"sqlite:///{tmp_path}/new.db", "tests"), []
     with closing(sqlite3.connect(tmp_path / "new.db")) as other:
         other.execute("BEGIN IMMEDIATE")
 
@@ -80,9 +77,9 @@ def test_a_new_file_that_another_is_writing_is_waited_for(tmp_path: Path) -> Non
             connection.set_trace_callback(hear)
 
         def hear(statement: str) -> None:
-            if said and "journal_mode" in said[-1]:
+            if statements and "journal_mode" in statements[-1]:
                 other.commit()
-            said.append(statement)
+            statements.append(statement)
 
         event.listen(opened.engine, "connect", watch, insert=True)
         with opened.transaction() as session:
@@ -90,7 +87,7 @@ def test_a_new_file_that_another_is_writing_is_waited_for(tmp_path: Path) -> Non
     opened.close()
 
 
-def test_a_new_file_that_cannot_be_written_is_not_waited_for(tmp_path: Path) -> None:
+def test_read_only_sqlite_file_fails_without_retrying(tmp_path: Path) -> None:
     (tmp_path / "new.db").touch()
     opened = Database(f"sqlite:///file:{tmp_path}/new.db?mode=ro&uri=true", "tests")
     with pytest.raises(OperationalError, match="readonly"):
@@ -98,7 +95,7 @@ def test_a_new_file_that_cannot_be_written_is_not_waited_for(tmp_path: Path) -> 
 
 
 @pytest.mark.parametrize("is_new", [True, False])
-def test_only_their_owner_can_read_the_files_of_sqlite(tmp_path: Path, is_new: bool) -> None:
+def test_sqlite_files_are_readable_only_by_owner(tmp_path: Path, is_new: bool) -> None:
     if not is_new:
         (tmp_path / "tests.db").touch(0o644)
     with closing(Database(f"sqlite:///{tmp_path}/tests.db", "tests")) as database:
@@ -107,7 +104,7 @@ def test_only_their_owner_can_read_the_files_of_sqlite(tmp_path: Path, is_new: b
         assert [file.stat().st_mode & 0o777 for file in tmp_path.iterdir()] == [0o600] * 3
 
 
-def test_only_a_long_transaction_on_sqlite_lets_others_run(
+def test_sqlite_transaction_yields_only_after_its_time_slice(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     clock = Mock(**{"monotonic.return_value": 1.0})

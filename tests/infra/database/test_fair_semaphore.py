@@ -1,4 +1,4 @@
-"""Turns: so many at a time, first come first served, and none is lost by whoever gives up."""
+"""Tests that FairSemaphore enforces its limit, is FIFO, and survives timeouts."""
 
 from concurrent.futures import Future, ThreadPoolExecutor
 from threading import Event
@@ -11,7 +11,7 @@ from tests.process import eventually
 
 
 class Crowd:
-    """Threads that ask for a turn, each at the time it is told to."""
+    """Starts threads that acquire the semaphore, in an order that the test controls."""
 
     def __init__(self, turns: FairSemaphore) -> None:
         self.turns = turns
@@ -20,11 +20,11 @@ class Crowd:
 
     def ask(self, number: int, leave: Event) -> "Future[None]":
         waiting = len(self.turns._waiting)
-        done = self.pool.submit(self._stay, number, leave)
+        future = self.pool.submit(self._stay, number, leave)
         eventually(
             lambda: number in self.served or len(self.turns._waiting) > waiting, "it is in line"
         )
-        return done
+        return future
 
     def _stay(self, number: int, leave: Event) -> None:
         with self.turns.acquire():
@@ -32,27 +32,26 @@ class Crowd:
             leave.wait(90)
 
 
-def test_whoever_came_first_is_served_first() -> None:
+def test_waiters_are_served_in_arrival_order() -> None:
     crowd, leave = Crowd(FairSemaphore(1)), [Event() for _ in range(8)]
-    asked = [crowd.ask(number, leave[number]) for number in range(8)]
+    futures = [crowd.ask(number, leave[number]) for number in range(8)]
     for number in range(8):
         leave[number].set()
-        asked[number].result(90)
-        # Somebody who comes by at this very moment goes to the end of the line.
+        futures[number].result(90)
     assert crowd.served == list(range(8))
 
 
-def test_only_so_many_are_served_at_once() -> None:
+def test_semaphore_admits_no_more_than_its_limit() -> None:
     crowd, leave = Crowd(FairSemaphore(3)), Event()
-    asked = [crowd.ask(number, leave) for number in range(5)]
+    futures = [crowd.ask(number, leave) for number in range(5)]
     assert crowd.served == [0, 1, 2]
     leave.set()
-    for done in asked:
-        done.result(90)
+    for future in futures:
+        future.result(90)
     assert sorted(crowd.served) == [0, 1, 2, 3, 4]
 
 
-def test_whoever_gives_up_takes_no_turn_with_them() -> None:
+def test_timed_out_waiter_does_not_leak_a_slot() -> None:
     turns = FairSemaphore(1, timeout=0.05)
     crowd, leave = Crowd(turns), Event()
     first = crowd.ask(1, leave)

@@ -1,4 +1,4 @@
-"""Neither database stops the event loop of a service."""
+"""Tests that neither database blocks a service's event loop."""
 
 import json
 from pathlib import Path
@@ -11,17 +11,17 @@ SCRIPT = Path(__file__).parent / "green_databases.py"
 
 
 def seen(kind: str, url: str) -> dict[str, Any]:
-    done = fork_server.samtal([str(SCRIPT), kind, url], SCRIPT.parent, {})
-    found: dict[str, Any] = json.loads(done.stdout)
-    return found
+    process = fork_server.samtal([str(SCRIPT), kind, url], SCRIPT.parent, {})
+    result: dict[str, Any] = json.loads(process.stdout)
+    return result
 
 
-def test_others_run_while_a_query_waits_for_postgresql(databases: PostgresServer) -> None:
+def test_slow_postgresql_query_does_not_block_other_threads(databases: PostgresServer) -> None:
     url = databases.url("postgres").replace("postgresql://", "postgresql+psycopg2://")
     assert seen("postgresql", url)["ticks"] > 10
 
 
-def test_two_writers_of_sqlite_take_turns_and_the_others_run(tmp_path: Path) -> None:
-    found = seen("sqlite", f"sqlite:///{tmp_path}/turns.db")
-    assert found["ticks"] > 10
-    assert found["seconds"] < 4.0  # Waiting in SQLite itself would take its busy timeout of 5 s.
+def test_concurrent_sqlite_writers_do_not_block_other_threads(tmp_path: Path) -> None:
+    result = seen("sqlite", f"sqlite:///{tmp_path}/turns.db")
+    assert result["ticks"] > 10
+    assert result["seconds"] < 4.0  # SQLite's own lock would block for its 5 s busy timeout.

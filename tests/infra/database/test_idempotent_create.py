@@ -1,4 +1,4 @@
-"""The client's id decides: once, whatever is sent again."""
+"""Tests that creating with a client-chosen id is idempotent."""
 
 from collections.abc import Callable
 from dataclasses import dataclass
@@ -17,14 +17,14 @@ ONE, TWO, THREE = (UUID(int=n) for n in (1, 2, 3))
 
 @dataclass(frozen=True)
 class Thing:
-    """A request, and the thing that it asks for."""
+    """A test object that serves as both the create request and the stored row."""
 
     id: UUID
     name: str
 
 
 class Shelf:
-    """Things by id, as a database would keep them."""
+    """An in-memory store of Things by id, used in place of a database."""
 
     def __init__(self) -> None:
         self.things: dict[UUID, Thing] = {}
@@ -58,7 +58,7 @@ def words(outcomes: list[Outcome[Thing]]) -> list[str]:
     ]
 
 
-def test_what_is_sent_again_is_there_and_another_thing_with_its_id_is_refused() -> None:
+def test_replay_succeeds_but_different_request_with_same_id_conflicts() -> None:
     shelf = Shelf()
     assert words(shelf.create((ONE, "a"), (TWO, "b"))) == ["created", "created"]
     assert words(shelf.create((ONE, "a"), (TWO, "c"), (THREE, "d"))) == [
@@ -68,7 +68,7 @@ def test_what_is_sent_again_is_there_and_another_thing_with_its_id_is_refused() 
     ]
 
 
-def test_the_same_id_twice_in_one_batch_is_one_thing() -> None:
+def test_duplicate_id_in_one_batch_is_created_once() -> None:
     shelf = Shelf()
     assert words(shelf.create((ONE, "a"), (ONE, "a"), (ONE, "b"))) == [
         "created",
@@ -77,7 +77,7 @@ def test_the_same_id_twice_in_one_batch_is_one_thing() -> None:
     ]
 
 
-def test_a_bad_one_spoils_no_other_and_is_answered_in_its_place() -> None:
+def test_invalid_item_does_not_affect_the_others() -> None:
     shelf = Shelf()
     shelf.refused = {"b"}
     assert words(shelf.create((ONE, "a"), (TWO, "b"), (THREE, "c"))) == [
@@ -88,7 +88,7 @@ def test_a_bad_one_spoils_no_other_and_is_answered_in_its_place() -> None:
     assert TWO not in shelf.things
 
 
-def test_what_was_stored_is_still_there_when_it_could_not_be_created_any_more() -> None:
+def test_replay_succeeds_even_if_validation_would_now_fail() -> None:
     shelf = Shelf()
     shelf.create((ONE, "a"))
     shelf.refused = {"a"}
@@ -96,13 +96,13 @@ def test_what_was_stored_is_still_there_when_it_could_not_be_created_any_more() 
     assert words(shelf.create((TWO, "a"))) == ["Invalid"]
 
 
-def test_a_good_row_after_a_bad_one_with_its_id_is_created() -> None:
+def test_valid_item_can_reuse_id_of_rejected_item() -> None:
     shelf = Shelf()
     shelf.refused = {"b"}
     assert words(shelf.create((ONE, "b"), (ONE, "a"))) == ["Invalid", "created"]
 
 
-def test_what_cannot_be_inserted_says_why_each_time_that_it_is_sent() -> None:
+def test_insert_error_is_reported_for_each_identical_request() -> None:
     shelf = Shelf()
     shelf.unwanted = {"a"}
     outcomes = shelf.create((ONE, "a"), (TWO, "b"), (ONE, "a"), (ONE, "c"))
@@ -112,7 +112,7 @@ def test_what_cannot_be_inserted_says_why_each_time_that_it_is_sent() -> None:
     assert words(shelf.create((ONE, "c"))) == ["created"]
 
 
-def test_one_row_is_created_once_and_its_replay_returns_it(database: Database) -> None:
+def test_create_one_inserts_once_and_returns_row_on_replay(database: Database) -> None:
     def letter(text: str) -> DeadLetter:
         now = clock.now()
         return DeadLetter(

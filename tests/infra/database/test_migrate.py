@@ -1,4 +1,4 @@
-"""The migrated schema is the one that the mapped classes describe, on both databases."""
+"""Tests that migrations produce the schema of the mapped classes, on both databases."""
 
 import threading
 from importlib import import_module
@@ -33,7 +33,7 @@ def database_url(kind: str, service: str, tmp_path: Path, request: pytest.Fixtur
 
 
 def differences(database: Database) -> list[Any]:
-    """What the database has otherwise than the classes; tables of other services aside."""
+    """List the differences between the schema and the models, ignoring other services."""
     with database.engine.connect() as connection:
         context = MigrationContext.configure(connection, opts={"compare_type": True})
         tables = set(connection.dialect.get_table_names(connection))
@@ -46,16 +46,16 @@ def differences(database: Database) -> list[Any]:
             if table.name not in tables:
                 continue
         if kind == "remove_table" and difference[1].name.startswith(("schema_version_", "feed_1")):
-            continue  # Alembic's own, and the feed's partition.
+            continue  # Skip Alembic's version tables and the feed's partition.
         if kind == "remove_index":
-            continue  # An index that only serves reads is the migration's own affair.
+            continue  # Migrations may add indexes that the models do not declare.
         ours.append(difference)
     return ours
 
 
 @pytest.mark.parametrize("service", SERVICES)
 @pytest.mark.parametrize("kind", ["sqlite", "postgresql"])
-def test_the_schema_is_the_one_of_the_classes(
+def test_migrated_schema_matches_mapped_classes(
     kind: str, service: str, tmp_path: Path, request: pytest.FixtureRequest
 ) -> None:
     database = Database(database_url(kind, service, tmp_path, request), service)
@@ -69,7 +69,7 @@ def test_the_schema_is_the_one_of_the_classes(
 
 
 @pytest.mark.parametrize("kind", ["sqlite", "postgresql"])
-def test_migrating_again_or_from_several_processes_at_once_changes_nothing(
+def test_concurrent_and_repeated_migrations_succeed(
     kind: str, tmp_path: Path, request: pytest.FixtureRequest
 ) -> None:
     url = database_url(kind, "metrics", tmp_path, request)
@@ -92,7 +92,7 @@ def test_migrating_again_or_from_several_processes_at_once_changes_nothing(
     assert failures == []
 
 
-def test_a_migration_gives_way_to_a_request_that_holds_what_it_needs(
+def test_migration_backs_off_instead_of_deadlocking_a_request(
     tmp_path: Path, request: pytest.FixtureRequest, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     database = Database(database_url("postgresql", "training", tmp_path, request), "training")

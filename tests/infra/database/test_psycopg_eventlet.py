@@ -1,4 +1,4 @@
-"""A database that stops answering is given up, and the wait for it is told as being away."""
+"""Tests that queries to an unresponsive database time out with a retryable error."""
 
 import json
 import subprocess
@@ -14,7 +14,7 @@ SCRIPT = Path(__file__).parent / "green_silence.py"
 
 
 @pytest.mark.long
-def test_a_frozen_database_ends_the_wait_as_one_that_is_away() -> None:
+def test_query_to_frozen_database_times_out() -> None:
     with postgres() as server:
         url = server.url("postgres").replace("postgresql://", "postgresql+psycopg2://")
         with subprocess.Popen(
@@ -30,7 +30,7 @@ def test_a_frozen_database_ends_the_wait_as_one_that_is_away() -> None:
             try:
                 asking.stdin.write("go on\n")
                 asking.stdin.flush()
-                found: dict[str, Any] = json.loads(asking.stdout.readline())
+                result: dict[str, Any] = json.loads(asking.stdout.readline())
             finally:
                 server.thaw()
-    assert found == {"on an old connection": "away", "on a new connection": "away"}
+    assert result == {"on an old connection": "away", "on a new connection": "away"}

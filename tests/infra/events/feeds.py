@@ -1,4 +1,4 @@
-"""A producer's feed as tests look at it: its partitions, and what is read from it."""
+"""Test helpers for writing to a producer's feed and inspecting its partitions."""
 
 import threading
 from collections.abc import Callable
@@ -28,7 +28,7 @@ def read(database: Database, after: int, limit: int) -> Page:
 
 
 def tables(database: Database) -> dict[str, int]:
-    """The feed's partitions, and how many events each has."""
+    """Return the number of events in each feed partition."""
     query = text("SELECT tableoid::regclass::text, count(*) FROM feed GROUP BY 1")
     names = text("SELECT relid::text FROM pg_partition_tree('feed') WHERE isleaf")
     with database.read_only() as session:
@@ -37,14 +37,14 @@ def tables(database: Database) -> dict[str, int]:
 
 
 def positions_and_numbers(database: Database) -> list[tuple[int, int]]:
-    found: list[tuple[int, int]] = []
-    while page := read(database, len(found), 33).entries:
-        found += [(entry.position, decode(entry.body).data["number"]) for entry in page]
-    return found
+    pairs: list[tuple[int, int]] = []
+    while page := read(database, len(pairs), 33).entries:
+        pairs += [(entry.position, decode(entry.body).data["number"]) for entry in page]
+    return pairs
 
 
 def in_threads(*works: Callable[[], None]) -> list[BaseException]:
-    """Do all at once, and wait; what they raised."""
+    """Run the functions in parallel threads, and return the exceptions they raised."""
     failures: list[BaseException] = []
 
     def kept(work: Callable[[], None]) -> None:

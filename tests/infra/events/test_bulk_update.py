@@ -1,4 +1,4 @@
-"""A change of many rows is told as its facts would be one by one, on both databases."""
+"""Tests that a bulk update publishes one ordinary event per changed row."""
 
 from dataclasses import dataclass
 from datetime import date, datetime
@@ -19,7 +19,7 @@ OPENED = date(2015, 1, 1)
 
 @dataclass(frozen=True)
 class UnitMoved(SampleFact, subject="unit/{code}"):
-    """A unit that changed, and in how many percent of it."""
+    """A sample event. `percent` carries a literal % sign, to test escaping."""
 
     code: str
     version: int
@@ -29,7 +29,7 @@ class UnitMoved(SampleFact, subject="unit/{code}"):
 
 
 def renew(database: Database, version: int) -> tuple[int, bool]:
-    """Raise all units to a version; how many that were, and whether the relay is woken."""
+    """Raise all units to `version`. Returns the row count and whether the relay is woken."""
     table = Unit.__table__
     assert isinstance(table, Table)
     change = update(table).where(table.c.version < version).values(version=version)
@@ -40,34 +40,34 @@ def renew(database: Database, version: int) -> tuple[int, bool]:
 
 
 def told(database: Database) -> list[tuple[str, datetime, str, UUID]]:
-    """What waits in the outbox."""
+    """Return the events in the outbox."""
     with database.read_only() as session:
         rows = session.scalars(select(OutboxRow).order_by(OutboxRow.body)).all()
         return [(row.name, row.time, row.body, row.event_id) for row in rows]
 
 
 def fill(database: Database) -> None:
-    """Let there be two units."""
+    """Insert two units."""
     with database.transaction() as session:
         for code in ("1280", "skane"):
             about = {"name": code, "kind": "branch", "parent": None, "population": None}
             session.add(Unit(code=code, open=True, version=1, valid_from=OPENED, **about))
 
 
-def test_each_row_has_an_event_as_any_other(database: Database) -> None:
+def test_bulk_update_publishes_one_event_per_row(database: Database) -> None:
     fill(database)
 
     assert renew(database, 7) == (2, True)
-    found = told(database)
-    codes = [orjson.loads(body)["data"]["code"] for _, _, body, _ in found]
+    events = told(database)
+    codes = [orjson.loads(body)["data"]["code"] for _, _, body, _ in events]
     assert sorted(codes) == ["1280", "skane"]
-    assert len({event_id for *_, event_id in found}) == 2
-    for code, (name, time, body, event_id) in zip(codes, found, strict=True):
+    assert len({event_id for *_, event_id in events}) == 2
+    for code, (name, time, body, event_id) in zip(codes, events, strict=True):
         assert name == "unit_moved"
         assert body == encode(UnitMoved(code, 7, OPENED, "100 %s"), event_id, time)
 
 
-def test_the_events_belong_to_the_work_in_hand(database: Database) -> None:
+def test_events_carry_current_correlation_and_causation_ids(database: Database) -> None:
     fill(database)
     with working_on(Context("the-request", "the-cause")):
         renew(database, 7)
@@ -78,7 +78,7 @@ def test_the_events_belong_to_the_work_in_hand(database: Database) -> None:
     }
 
 
-def test_where_nothing_changes_nothing_is_told(database: Database) -> None:
+def test_update_matching_no_rows_publishes_nothing(database: Database) -> None:
     fill(database)
 
     assert renew(database, 1) == (0, False)

@@ -1,4 +1,4 @@
-"""Dead letters are listed, shown, tried again and discarded; nothing of it counts twice."""
+"""Tests for listing, showing, retrying and discarding dead letters."""
 
 import threading
 from typing import Any
@@ -24,7 +24,7 @@ UNREADABLE = b"\x00\xff no event"
 
 
 def kept(database: Database, takes: Takes, *numbers: int) -> list[bytes]:
-    """Bodies that the handler could not take."""
+    """Make these events fail once and become dead letters. Returns their bodies."""
     takes.poison = set(numbers)
     found = bodies(database, *numbers)
     takes.subscription.process(found)
@@ -32,7 +32,7 @@ def kept(database: Database, takes: Takes, *numbers: int) -> list[bytes]:
 
 
 def set_aside(database: Database, takes: Takes, *numbers: int) -> list[bytes]:
-    """Bodies that the handler could not take, however often it was asked."""
+    """Make these events fail until no retries are left. Returns their bodies."""
     found = kept(database, takes, *numbers)
     for _ in RETRY_DELAYS:
         make_due(database)
@@ -52,7 +52,7 @@ def discarded(database: Database, selection: Selection, subscription: str = "sub
 
 
 def listed(database: Database, limit: int = 100, **selected: Any) -> list[DeadLetter]:
-    """The whole list, page by page."""
+    """Return all matching dead letters, following the pagination."""
     found: list[DeadLetter] = []
     paging = Paging(limit=limit, cursor=None)
     with database.read_only() as session:
@@ -65,7 +65,7 @@ def listed(database: Database, limit: int = 100, **selected: Any) -> list[DeadLe
             paging = Paging(limit=limit, cursor=page.next)
 
 
-def test_a_retry_asked_for_ten_times_has_one_effect(database: Database, takes: Takes) -> None:
+def test_repeated_retry_requests_handle_event_once(database: Database, takes: Takes) -> None:
     set_aside(database, takes, 1)
     takes.poison = set()
     for expected in (1, *[0] * 9):
@@ -75,7 +75,7 @@ def test_a_retry_asked_for_ten_times_has_one_effect(database: Database, takes: T
     assert letters(database) == []
 
 
-def test_what_fails_again_is_set_aside_again_at_once_with_the_new_error(
+def test_exhausted_letter_stays_exhausted_after_failed_manual_retry(
     database: Database, takes: Takes
 ) -> None:
     set_aside(database, takes, 1)
@@ -90,9 +90,7 @@ def test_what_fails_again_is_set_aside_again_at_once_with_the_new_error(
     assert after.first_failed_at == before.first_failed_at < before.failed_at < after.failed_at
 
 
-def test_a_retry_of_one_that_is_still_tried_by_itself_is_one_of_its_tries(
-    database: Database, takes: Takes
-) -> None:
+def test_manual_retry_counts_as_a_scheduled_attempt(database: Database, takes: Takes) -> None:
     kept(database, takes, 1)
     due(database, Selection())
     takes.subscription.retry()
@@ -102,7 +100,7 @@ def test_a_retry_of_one_that_is_still_tried_by_itself_is_one_of_its_tries(
     assert letter.retry_at - letter.failed_at == RETRY_DELAYS[1]
 
 
-def test_what_could_not_be_read_is_taken_once_the_code_can_read_it(
+def test_undecodable_letter_is_handled_once_a_handler_exists(
     database: Database, takes: Takes
 ) -> None:
     (body,) = bodies(database, 1)
@@ -116,7 +114,7 @@ def test_what_could_not_be_read_is_taken_once_the_code_can_read_it(
     assert letter.set_aside
 
 
-def test_an_unreadable_event_is_of_the_type_that_it_says(database: Database, takes: Takes) -> None:
+def test_undecodable_letter_keeps_its_type_only_if_valid(database: Database, takes: Takes) -> None:
     (body,) = bodies(database, 1)
     said = {
         body.replace(b'"number":1', b'"number":"many"'): TYPE,
@@ -131,9 +129,7 @@ def test_an_unreadable_event_is_of_the_type_that_it_says(database: Database, tak
     assert all(letter.set_aside for letter in letters(database))
 
 
-def test_an_error_that_no_database_could_keep_is_kept_all_the_same(
-    database: Database, takes: Takes
-) -> None:
+def test_unstorable_characters_in_error_are_replaced(database: Database, takes: Takes) -> None:
     def fail(_session: object, _events: object) -> None:
         raise RuntimeError("at \x00 and \ud800")
 
@@ -143,9 +139,7 @@ def test_an_error_that_no_database_could_keep_is_kept_all_the_same(
     assert letter.error == "RuntimeError: at \ufffd and \ufffd"
 
 
-def test_a_failed_try_leaves_nothing_of_what_the_handler_wrote(
-    database: Database, takes: Takes
-) -> None:
+def test_failed_retry_rolls_back_handler_writes(database: Database, takes: Takes) -> None:
     def write_and_fail(session: Any, _events: object) -> None:
         dead_letters.store(session, "sub", b"written by the handler", RuntimeError(), None)
         raise RuntimeError("after it wrote")
@@ -158,7 +152,7 @@ def test_a_failed_try_leaves_nothing_of_what_the_handler_wrote(
     assert (letter.attempts, letter.error) == (2, "RuntimeError: after it wrote")
 
 
-def test_while_the_database_is_away_a_try_does_not_count(database: Database, takes: Takes) -> None:
+def test_database_outage_does_not_count_as_an_attempt(database: Database, takes: Takes) -> None:
     kept(database, takes, 1)
     make_due(database)
     takes.away = True
@@ -169,7 +163,7 @@ def test_while_the_database_is_away_a_try_does_not_count(database: Database, tak
 
 
 @pytest.mark.parametrize("poisoned", [False, True])
-def test_replicas_that_try_the_same_letter_make_one_try_of_it(
+def test_concurrent_retries_of_one_letter_run_handler_once(
     database: Database, takes: Takes, poisoned: bool
 ) -> None:
     kept(database, takes, 1)
@@ -192,7 +186,7 @@ def test_replicas_that_try_the_same_letter_make_one_try_of_it(
     assert [letter.attempts for letter in letters(database)] == ([2] if poisoned else [])
 
 
-def test_letters_are_selected_by_id_by_type_and_all(database: Database, takes: Takes) -> None:
+def test_letters_can_be_selected_by_id_type_or_all(database: Database, takes: Takes) -> None:
     set_aside(database, takes, 1, 2, 3)
     takes.subscription.process([UNREADABLE])
     first, second, *_ = (letter.id for letter in listed(database, event_type=TYPE))
@@ -207,9 +201,7 @@ def test_letters_are_selected_by_id_by_type_and_all(database: Database, takes: T
     assert discarded(database, Selection()) == 1
 
 
-def test_the_letters_of_another_subscription_are_left_alone(
-    database: Database, takes: Takes
-) -> None:
+def test_letters_of_other_subscriptions_are_not_affected(database: Database, takes: Takes) -> None:
     kept(database, takes, 1)
     (letter,) = letters(database)
     for selection in (Selection(), Selection(ids=[letter.id]), Selection(type=TYPE)):
@@ -224,9 +216,7 @@ def test_the_letters_of_another_subscription_are_left_alone(
             dead_letters.get(session, "other", letter.id)
 
 
-def test_a_discarded_letter_is_not_tried_and_its_event_stays_without_effect(
-    database: Database, takes: Takes
-) -> None:
+def test_discarded_letter_is_not_retried(database: Database, takes: Takes) -> None:
     kept(database, takes, 1)
     ids = [letter.id for letter in letters(database)]
     assert discarded(database, Selection()) == 1
@@ -236,9 +226,7 @@ def test_a_discarded_letter_is_not_tried_and_its_event_stays_without_effect(
     assert letters(database) == []
 
 
-def test_nobody_waits_for_what_failed_and_once_discarded_it_is_as_if_handled(
-    database: Database, takes: Takes
-) -> None:
+def test_discarded_letter_counts_as_handled(database: Database, takes: Takes) -> None:
     feeds = {"sample": LocalFeed(database)}
     freshness, pump = LagReport(takes.subscription, feeds), FeedReader(takes.subscription, feeds)
     set_aside(database, takes, 1)
@@ -253,7 +241,7 @@ def test_nobody_waits_for_what_failed_and_once_discarded_it_is_as_if_handled(
     assert takes.taken == []
 
 
-def test_the_list_is_whole_in_pages_newest_first_by_type_and_by_what_is_set_aside(
+def test_letters_are_listed_newest_first_with_paging_and_filters(
     database: Database, takes: Takes
 ) -> None:
     kept(database, takes, *range(1, 8))
@@ -271,7 +259,7 @@ def test_the_list_is_whole_in_pages_newest_first_by_type_and_by_what_is_set_asid
         assert dead_letters.count(session, "sub") == (8, 1)
 
 
-def test_a_letter_is_shown_with_the_bytes_that_came(database: Database, takes: Takes) -> None:
+def test_get_returns_letter_with_original_bytes(database: Database, takes: Takes) -> None:
     takes.subscription.process([UNREADABLE])
     (letter,) = letters(database)
     with database.read_only() as session:

@@ -1,4 +1,4 @@
-"""An envelope is read quickly, and refused where the plain way refuses it."""
+"""Tests that `decode` gives the same results as a simple reference decoder."""
 
 from typing import Any
 
@@ -25,7 +25,7 @@ JSON = VALUES.filter(lambda value: type(value) is not bytes)
 
 
 def decoded(read: Any, body: bytes) -> Any:
-    """The event, or why there is none."""
+    """Return the decoded event, or the type of the error that caused a DecodeError."""
     try:
         event = read(body)
     except DecodeError as error:
@@ -42,7 +42,7 @@ def decoded(read: Any, body: bytes) -> Any:
 @example({"id": "urn:uuid:" + ENVELOPE["id"]}, set())
 @example({"position": True}, set())
 @example({"position": 2**53}, set())
-def test_an_envelope_is_refused_if_the_plain_way_refuses_it(
+def test_decode_matches_reference_decoder_on_altered_envelopes(
     changed: dict[str, Any], left_out: set[str]
 ) -> None:
     envelope = {key: v for key, v in {**ENVELOPE, **changed}.items() if key not in left_out}
@@ -54,5 +54,5 @@ def test_an_envelope_is_refused_if_the_plain_way_refuses_it(
 
 
 @given(st.binary())
-def test_any_bytes_are_refused_as_the_plain_way_refuses_them(body: bytes) -> None:
+def test_decode_matches_reference_decoder_on_arbitrary_bytes(body: bytes) -> None:
     assert decoded(decode, body) == decoded(plain_decode, body)

@@ -1,4 +1,4 @@
-"""A fast schema has the results and the errors of its schema."""
+"""Tests that FastSchema gives the same results and errors as marshmallow."""
 
 from datetime import date
 from typing import Any
@@ -18,14 +18,14 @@ from tests.infra.values import UUIDS, VALUES
 
 
 class Inner(Data):
-    """What is inside another."""
+    """A schema to nest in `Everything`."""
 
     on = Day(required=True)
     open = Flag(load_default=None)
 
 
 class Everything(Data):
-    """Every kind of field, in every manner."""
+    """A schema that covers every field type and option."""
 
     id = Id(required=True)
     unit = Code(required=True)
@@ -69,7 +69,7 @@ GOOD: dict[type, st.SearchStrategy[Any]] = {
 
 
 def good(field: Any) -> st.SearchStrategy[Any]:
-    """Mostly values that the field takes."""
+    """Return a Hypothesis strategy for mostly valid values of `field`."""
     if isinstance(field, Word):
         return st.sampled_from(list(field.validators[0].choices))
     if isinstance(field, fields.List):
@@ -80,7 +80,7 @@ def good(field: Any) -> st.SearchStrategy[Any]:
 
 
 def data_for(schema: type[Schema]) -> st.SearchStrategy[Any]:
-    """Data for a schema: what it takes, or with something left out or spoilt."""
+    """Return a strategy for schema data that is valid, incomplete or has wrong values."""
     known = {f.data_key or name: f for name, f in schema().load_fields.items()}
     right = st.fixed_dictionaries(
         {key: good(field) for key, field in known.items() if field.required},
@@ -95,18 +95,18 @@ def data_for(schema: type[Schema]) -> st.SearchStrategy[Any]:
 
 
 def outcome(load: Any, data: Any) -> Any:
-    """What comes of loading: the result with its types, or the messages."""
+    """Return the loaded values with their types, or the validation messages."""
     try:
-        found = load(data)
+        loaded = load(data)
     except ValidationError as error:
         return error.normalized_messages()
-    return {name: (value, type(value)) for name, value in found.items()}
+    return {name: (value, type(value)) for name, value in loaded.items()}
 
 
 @pytest.mark.parametrize("schema", SCHEMAS, ids=lambda each: f"{each.__module__}.{each.__name__}")
 @tried(100)
 @given(source=st.data())
-def test_a_fast_schema_loads_what_its_schema_loads(
+def test_fast_schema_matches_marshmallow_results_and_errors(
     schema: type[Schema], source: st.DataObject
 ) -> None:
     data = source.draw(data_for(schema))
@@ -115,7 +115,7 @@ def test_a_fast_schema_loads_what_its_schema_loads(
     assert outcome(fast.load, data) == outcome(plain.load, data)
 
 
-def test_values_that_are_equal_and_of_different_types_are_told_apart() -> None:
+def test_cache_distinguishes_equal_values_of_different_types() -> None:
     schema = make_fast(Data.from_dict({"count": Count(), "open": Flag()})())
     assert schema.load({"count": 1, "open": True}) == {"count": 1, "open": True}
     for data in ({"count": True}, {"count": 1.0}, {"open": 1}):
@@ -124,7 +124,7 @@ def test_values_that_are_equal_and_of_different_types_are_told_apart() -> None:
 
 
 class Hooked(Data):
-    """Does something of its own afterwards."""
+    """A schema with a `post_load` hook."""
 
     count = Count()
 
@@ -134,7 +134,7 @@ class Hooked(Data):
 
 
 class Checked(Data):
-    """Checks something of its own."""
+    """A schema with a custom validator method."""
 
     count = Count()
 
@@ -145,5 +145,5 @@ class Checked(Data):
 
 
 @pytest.mark.parametrize("schema", [Hooked(), Checked()])
-def test_a_schema_with_methods_is_used_as_it_is(schema: Schema) -> None:
+def test_make_fast_returns_schema_with_methods_unchanged(schema: Schema) -> None:
     assert make_fast(schema) is schema

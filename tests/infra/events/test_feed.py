@@ -1,11 +1,11 @@
-"""The feed is read page by page, and no event is in two of them."""
+"""Tests that feed pages do not overlap."""
 
 from infra.database import Database
 from infra.events import feed_table
 from tests.infra.samples import published
 
 
-def test_each_page_goes_on_where_the_one_before_ended(database: Database) -> None:
+def test_feed_pages_continue_without_gaps_or_overlap(database: Database) -> None:
     published(database, 1, 2, 3, 4, 5)
     pages, after = [], 0
     with database.read_only() as session:

@@ -1,4 +1,4 @@
-"""After a restore the feed goes on in another epoch, and nobody takes one event for another."""
+"""Tests that a restored feed starts a new epoch, so reused positions stay distinct."""
 
 from infra.database import Database
 from infra.events import feed_epoch, feed_table, inbox
@@ -15,7 +15,7 @@ def begin_epoch(database: Database) -> str:
         return feed_epoch.begin_epoch(session)
 
 
-def test_restored_events_keep_their_epoch_and_later_ones_have_the_new(database: Database) -> None:
+def test_only_events_after_restore_get_the_new_epoch(database: Database) -> None:
     first = published(database, 1, 2)[0].epoch
     second = begin_epoch(database)
     assert [event.epoch for event in published(database, 3)] == [first, first, second]
@@ -28,7 +28,7 @@ def test_restored_events_keep_their_epoch_and_later_ones_have_the_new(database: 
     assert parse(render(page)).entries[2].epoch == second
 
 
-def test_a_place_in_the_feed_outlives_a_restore(database: Database) -> None:
+def test_reader_position_is_translated_to_the_new_epoch(database: Database) -> None:
     first = published(database, 1, 2)[0].epoch
     second = begin_epoch(database)
     published(database, 3, 4)
@@ -54,7 +54,7 @@ def test_a_place_in_the_feed_outlives_a_restore(database: Database) -> None:
     }
 
 
-def test_what_was_handled_before_a_restore_is_not_handled_again_and_the_new_is(
+def test_only_new_events_are_handled_after_a_restore(
     database: Database,
 ) -> None:
     takes = Takes(database)
@@ -80,7 +80,7 @@ def test_what_was_handled_before_a_restore_is_not_handled_again_and_the_new_is(
         assert len(inbox.last_positions(session, "sub")) == 2
 
 
-def test_a_restored_subscription_reads_its_sources_again(database: Database) -> None:
+def test_restored_subscription_reads_its_sources_again(database: Database) -> None:
     takes = Takes(database)
     pump = FeedReader(takes.subscription, {"sample": LocalFeed(database)})
     published(database, 1)

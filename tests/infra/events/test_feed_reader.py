@@ -1,4 +1,4 @@
-"""A subscription that is new to a feed, or to events of one more name, reads it from the start."""
+"""Tests that a new subscription, or one with a new event type, reads the whole feed."""
 
 from dataclasses import dataclass
 from unittest.mock import patch
@@ -18,14 +18,14 @@ from tests.infra.takes import TYPE, Takes, ThingData
 
 @dataclass(frozen=True)
 class OtherHappened(SampleFact, subject="other/{number}"):
-    """Something else happened."""
+    """A second sample event type."""
 
     number: int
 
 
 @dataclass(frozen=True)
 class OtherHappenedV2(SampleFact, subject="other/{number}", version=2):
-    """Something else happened, told in another way."""
+    """Version 2 of `OtherHappened`."""
 
     number: int
 
@@ -50,7 +50,7 @@ def read_all(pump: FeedReader) -> None:
     assert pump.behind() == []
 
 
-def test_requests_run_between_two_batches(database: Database) -> None:
+def test_reader_yields_to_requests_between_batches(database: Database) -> None:
     takes, steps = Takes(database), list[str]()
     takes.subscription.add(Handler(TYPE, ThingData(), lambda *_: steps.append("batch")))
     published(database, 1, 2, 3)
@@ -59,7 +59,7 @@ def test_requests_run_between_two_batches(database: Database) -> None:
     assert steps == ["batch", "requests", "batch"]
 
 
-def test_no_more_is_handled_at_once_than_the_subscription_takes(database: Database) -> None:
+def test_reader_respects_subscription_batch_size(database: Database) -> None:
     takes, sizes = Takes(database), list[int]()
     takes.subscription.batch_size = 2
     takes.subscription.add(Handler(TYPE, ThingData(), lambda _, some: sizes.append(len(some))))
@@ -68,7 +68,7 @@ def test_no_more_is_handled_at_once_than_the_subscription_takes(database: Databa
     assert sizes == [2, 2, 1]
 
 
-def test_a_new_name_is_read_from_the_start_of_the_feed_and_the_rest_is_not_handled_again(
+def test_new_event_type_is_backfilled_without_duplicates(
     database: Database,
 ) -> None:
     takes = Takes(database)
@@ -84,7 +84,7 @@ def test_a_new_name_is_read_from_the_start_of_the_feed_and_the_rest_is_not_handl
     assert takes.taken == [1, 3, 2]
 
 
-def test_a_name_that_is_no_longer_wanted_is_no_reason_to_read_again(database: Database) -> None:
+def test_dropping_an_event_type_does_not_reread_feed(database: Database) -> None:
     takes = Takes(database)
     wants(takes, OtherHappened)
     others(database, 1)
@@ -92,7 +92,7 @@ def test_a_name_that_is_no_longer_wanted_is_no_reason_to_read_again(database: Da
     assert pump_of(Takes(database), database).behind() == []
 
 
-def test_a_falling_behind_that_is_noted_does_not_hide_a_new_name(database: Database) -> None:
+def test_new_event_type_is_backfilled_after_fall_behind(database: Database) -> None:
     takes = Takes(database)
     others(database, 1)
     read_all(pump_of(takes, database))
@@ -103,7 +103,7 @@ def test_a_falling_behind_that_is_noted_does_not_hide_a_new_name(database: Datab
     assert takes.taken == [1]
 
 
-def test_what_is_not_read_yet_makes_a_subscription_stale_however_far_back_it_is(
+def test_unread_events_before_gap_window_count_as_lag(
     database: Database,
 ) -> None:
     takes = Takes(database)
@@ -122,7 +122,7 @@ def test_what_is_not_read_yet_makes_a_subscription_stale_however_far_back_it_is(
     assert takes.taken[-1] == 1
 
 
-def test_a_reader_does_not_run_after_a_feed_that_grows_meanwhile(database: Database) -> None:
+def test_reader_finishes_even_if_feed_keeps_growing(database: Database) -> None:
     pump, looks = pump_of(Takes(database), database), iter(range(10))
 
     def going_on() -> bool:
@@ -133,7 +133,7 @@ def test_a_reader_does_not_run_after_a_feed_that_grows_meanwhile(database: Datab
     assert pump.behind() == []
 
 
-def test_events_of_other_names_are_passed_over_many_at_a_time(
+def test_filtered_read_skips_other_events_up_to_scan_limit(
     database: Database, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setattr(feed_table, "SCAN_POSITIONS", 3)
@@ -145,7 +145,7 @@ def test_events_of_other_names_are_passed_over_many_at_a_time(
     assert [page.next for page in pages] == [3, 5, 6, 6]
 
 
-def test_whoever_is_far_behind_is_told_so_without_a_look_at_every_event(
+def test_lag_above_max_missing_counts_all_remaining_events(
     database: Database, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setattr(lag_report, "BATCH_SIZE", 2)
@@ -158,7 +158,7 @@ def test_whoever_is_far_behind_is_told_so_without_a_look_at_every_event(
     assert report.sources[0].behind_events == 7
 
 
-def test_a_second_version_has_its_own_routing_key_in_a_feed_that_is_read_over_http(
+def test_versioned_routing_key_survives_render_and_parse(
     database: Database,
 ) -> None:
     with database.transaction() as session:

@@ -1,4 +1,4 @@
-"""An event has its effect once, however often and in whatever order it comes."""
+"""Tests that the inbox reports each event as new exactly once, in any delivery order."""
 
 import threading
 
@@ -15,23 +15,23 @@ def marked(database: Database, *positions: int, epoch: str = "e") -> list[int]:
     return [one.position for one in fresh]
 
 
-def test_an_event_is_new_once(database: Database) -> None:
+def test_mark_handled_returns_each_event_only_once(database: Database) -> None:
     assert marked(database, 3, 1, 3) == [3, 1]
     assert marked(database, 1, 2, 3, 4) == [2, 4]
 
 
-def test_marks_reach_over_the_ends_of_their_blocks(database: Database) -> None:
+def test_marks_work_at_block_boundaries(database: Database) -> None:
     edges = (1, 1024, 1025, 2048, 2049, 16_000_000)
     assert marked(database, *edges) == list(edges)
     assert marked(database, *edges) == []
 
 
-def test_another_epoch_of_a_feed_has_marks_of_its_own(database: Database) -> None:
+def test_each_epoch_has_separate_marks(database: Database) -> None:
     assert marked(database, 1, 2) == [1, 2]
     assert marked(database, 1, 2, epoch="after a restore") == [1, 2]
 
 
-def test_marks_of_a_transaction_that_fails_are_not_kept(database: Database) -> None:
+def test_marks_roll_back_with_their_transaction(database: Database) -> None:
     def fail() -> None:
         with database.transaction() as session:
             inbox.mark_handled(session, "sub", [event(1)])
@@ -42,18 +42,18 @@ def test_marks_of_a_transaction_that_fails_are_not_kept(database: Database) -> N
     assert marked(database, 1) == [1]
 
 
-def test_of_two_replicas_with_the_same_events_one_has_each(database: Database) -> None:
+def test_concurrent_replicas_never_claim_the_same_event(database: Database) -> None:
     together = threading.Barrier(2)
-    found: list[int] = []
+    claimed: list[int] = []
 
     def replica() -> None:
         together.wait(90)
         for start in range(1, 200, 20):
-            found.extend(marked(database, *range(start, start + 20)))
+            claimed.extend(marked(database, *range(start, start + 20)))
 
     threads = [threading.Thread(target=replica) for _ in range(2)]
     for thread in threads:
         thread.start()
     for thread in threads:
         thread.join()
-    assert sorted(found) == list(range(1, 201))
+    assert sorted(claimed) == list(range(1, 201))

@@ -1,11 +1,11 @@
-"""The embedded bus under a load that never pauses."""
+"""Tests the embedded bus under continuous load."""
 
 from unittest.mock import Mock
 
 from infra.events.local_bus import Bus, Consumer
 
 
-def test_a_producer_that_never_pauses_holds_up_no_retry() -> None:
+def test_busy_producer_does_not_starve_retries() -> None:
     subscription, bus = Mock(sources=["campaign"]), Bus()
     bus.feeds["campaign"] = Mock()
     consumer = Consumer(subscription, bus)

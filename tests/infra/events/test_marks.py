@@ -1,4 +1,4 @@
-"""Handled marks: what is read from them, and how one subscription adopts another's."""
+"""Tests for querying handled marks and merging them between subscriptions."""
 
 from sqlalchemy import select
 
@@ -9,27 +9,27 @@ from tests.infra.samples import event
 
 
 def mark(database: Database, subscription: str, *positions: int, epoch: str = "e") -> list[int]:
-    """Mark events handled; the positions of those that were not."""
+    """Mark the events handled, and return the positions that were new."""
     with database.transaction() as session:
         events = [event(position, epoch=epoch) for position in positions]
         return [fresh.position for fresh in inbox.mark_handled(session, subscription, events)]
 
 
 def marked(database: Database, subscription: str, *positions: int, epoch: str = "e") -> list[int]:
-    """The positions of those events that are marked."""
+    """Return those of the given positions that are marked handled."""
     with database.transaction() as session:
         events = [event(position, epoch=epoch) for position in positions]
         return [found.position for found in inbox.handled(session, subscription, events)]
 
 
-def test_events_are_marked_by_subscription_and_epoch(database: Database) -> None:
+def test_marks_are_separate_per_subscription_and_epoch(database: Database) -> None:
     mark(database, "sub", 2, 9, 700, 1025)
     assert marked(database, "sub", *range(1, 1030), 5000) == [2, 9, 700, 1025]
     assert marked(database, "sub", 2, 9, epoch="after a restore") == []
     assert marked(database, "another", 2, 9) == []
 
 
-def test_the_last_marked_position_is_known_of_each_feed(database: Database) -> None:
+def test_last_positions_returns_highest_mark_per_feed(database: Database) -> None:
     mark(database, "sub", 3, 1500, 7)
     mark(database, "sub", 1, 2048, epoch="f")
     mark(database, "another", 9999)
@@ -41,14 +41,14 @@ def test_the_last_marked_position_is_known_of_each_feed(database: Database) -> N
         assert inbox.last_positions(session, "a third") == {}
 
 
-def test_adopted_marks_are_added_to_those_there(database: Database) -> None:
+def test_merge_marks_adds_to_existing_marks(database: Database) -> None:
     mark(database, "copy", 1, 2, 1025)
     mark(database, "sub", 2, 3)
     for _ in range(2):
         with database.transaction() as session:
             inbox.lock_marks(session)
             copied = session.scalars(select(Handled).where(Handled.subscription == "copy")).all()
-            # As the releases before have them.
+            # Blocks must stay 128 bytes long, as in earlier releases.
             assert {len(row.bits) for row in copied} == {128}
             inbox.merge_marks(session, "sub", copied)
         assert marked(database, "sub", 1, 2, 3, 4, 1024, 1025) == [1, 2, 3, 1025]
@@ -56,7 +56,7 @@ def test_adopted_marks_are_added_to_those_there(database: Database) -> None:
     assert marked(database, "copy", 1, 2, 3, 4) == [1, 2]
 
 
-def test_a_transaction_sees_its_own_marks(database: Database) -> None:
+def test_transaction_sees_its_own_marks(database: Database) -> None:
     with database.transaction() as session:
         inbox.mark_handled(session, "sub", [event(1)])
         rows = session.scalars(select(Handled)).all()

@@ -1,4 +1,4 @@
-"""Facts and changes are one commit; positions are dense, in order, and never change."""
+"""Tests that events commit with their transaction and get stable, gapless positions."""
 
 import json
 import threading
@@ -18,7 +18,7 @@ from infra.events.outbox import OutboxRow
 from tests.infra.samples import ThingHappened, ThingUntold, published
 
 
-def test_a_fact_of_a_transaction_that_fails_is_not_published(database: Database) -> None:
+def test_event_of_rolled_back_transaction_is_not_published(database: Database) -> None:
     def fail() -> None:
         with database.transaction() as session:
             outbox.append(session, ThingHappened(1))
@@ -29,7 +29,7 @@ def test_a_fact_of_a_transaction_that_fails_is_not_published(database: Database)
     assert published(database) == []
 
 
-def test_positions_rise_by_one_in_the_order_of_the_commits(database: Database) -> None:
+def test_positions_are_consecutive_in_commit_order(database: Database) -> None:
     events = published(database, 5, 3, 9)
     assert [event.position for event in events] == [1, 2, 3]
     assert [event.data["number"] for event in events] == [5, 3, 9]
@@ -37,7 +37,7 @@ def test_positions_rise_by_one_in_the_order_of_the_commits(database: Database) -
 
 
 @pytest.mark.parametrize("database", ["postgresql"], indirect=True)
-def test_a_transaction_that_commits_late_never_appears_behind_a_readers_back(
+def test_late_commit_gets_position_after_already_published_events(
     database: Database,
 ) -> None:
     began, overtaken = threading.Event(), threading.Event()
@@ -58,14 +58,14 @@ def test_a_transaction_that_commits_late_never_appears_behind_a_readers_back(
     assert [(e.position, e.data["number"]) for e in published(database)] == [(1, 2), (2, 1)]
 
 
-def test_the_outbox_is_emptied_and_the_feed_keeps_everything(database: Database) -> None:
+def test_sequencing_moves_events_from_outbox_to_feed(database: Database) -> None:
     published(database, 1, 2, 3)
     with database.read_only() as session:
         assert session.scalar(select(func.count()).select_from(OutboxRow)) == 0
         assert session.scalar(select(func.count()).select_from(FeedRow)) == 3
 
 
-def test_an_event_says_what_led_to_it(database: Database) -> None:
+def test_event_carries_correlation_causation_and_trace_ids(database: Database) -> None:
     with working_on(Context("request-1", None, "00-trace")), database.transaction() as session:
         outbox.append(session, ThingHappened(1))
     (first,) = published(database)
@@ -77,16 +77,16 @@ def test_an_event_says_what_led_to_it(database: Database) -> None:
     assert second.correlation_id == "request-1"
 
 
-def test_an_anonymous_event_says_neither_what_led_to_it_nor_when(database: Database) -> None:
+def test_anonymous_event_hides_its_origin_and_time_of_day(database: Database) -> None:
     (cause,) = published(database, 1)
     about = Context("request-1", "cause", "00-trace")
     with working_on(about), database.transaction() as session:
         outbox.append(session, ThingUntold(7), ThingUntold(8))
         outbox.append(session, ThingUntold(9), cause=cause)
 
-    told = published(database)[1:]
+    anonymous = published(database)[1:]
 
-    for event in told:
+    for event in anonymous:
         assert (event.correlation_id, event.causation_id, event.traceparent) == (None, None, None)
         assert event.time == f"{clock.today()}T00:00:00.000000Z"
         assert event.id.version == 4
@@ -95,7 +95,7 @@ def test_an_anonymous_event_says_neither_what_led_to_it_nor_when(database: Datab
     assert set(times[1:]) == {clock.start_of(clock.today())}
 
 
-def test_the_envelope_is_a_cloud_event_without_the_fields_that_are_none(
+def test_envelope_is_a_cloud_event_without_null_fields(
     database: Database,
 ) -> None:
     published(database, 4)
@@ -108,7 +108,7 @@ def test_the_envelope_is_a_cloud_event_without_the_fields_that_are_none(
         assert part in body
 
 
-def test_what_is_pending_is_counted_when_that_is_asked_for(database: Database) -> None:
+def test_pending_events_are_counted_only_on_request(database: Database) -> None:
     published(database, 1)
     with database.transaction() as session:
         outbox.append(session, ThingHappened(2), ThingHappened(3))
@@ -127,6 +127,6 @@ def test_readers_are_woken_only_if_events_got_positions(database: Database) -> N
     wake.assert_called_once()
 
 
-def test_an_event_leaves_out_the_attributes_that_have_no_value() -> None:
+def test_envelope_omits_unset_causation_id_and_traceparent() -> None:
     envelope = json.loads(outbox.encode(ThingHappened(1), uuid4(), clock.now()))
     assert not {"causationid", "traceparent"} & envelope.keys()

@@ -1,4 +1,4 @@
-"""A feed of several partitions is one feed: sequenced and read as if it were one table."""
+"""Tests that a partitioned feed behaves like a single table."""
 
 import json
 from collections.abc import Iterator
@@ -30,11 +30,11 @@ on_postgresql = pytest.mark.parametrize("database", ["postgresql"], indirect=Tru
 
 @pytest.fixture(autouse=True)
 def small_partitions(monkeypatch: pytest.MonkeyPatch) -> None:
-    """So that a feed of some hundred events has several."""
+    """Shrink the partitions, so that a few hundred events span several."""
     monkeypatch.setattr(partitions, "PARTITION_POSITIONS", SIZE)
 
 
-def test_a_feed_of_several_partitions_is_read_in_order(database: Database) -> None:
+def test_feed_is_read_in_order_across_partitions(database: Database) -> None:
     numbers = list(range(1, 331))
     for start in range(0, 330, 30):
         append(database, *numbers[start : start + 30])
@@ -44,7 +44,7 @@ def test_a_feed_of_several_partitions_is_read_in_order(database: Database) -> No
 
 
 @on_postgresql
-def test_there_is_a_partition_before_it_is_needed(database: Database) -> None:
+def test_next_partition_is_created_before_it_is_needed(database: Database) -> None:
     for head in range(1, 3 * SIZE):
         published(database, head)
         room = sum(1 for _ in tables(database)) * SIZE
@@ -54,7 +54,7 @@ def test_there_is_a_partition_before_it_is_needed(database: Database) -> None:
 
 
 @on_postgresql
-def test_one_batch_may_reach_over_several_partitions(database: Database) -> None:
+def test_one_batch_can_span_several_partitions(database: Database) -> None:
     append(database, *range(1, 201))
     assert sequence(database) == 200
     assert list(tables(database).values()) == [SIZE] * 5 + [0]
@@ -62,7 +62,7 @@ def test_one_batch_may_reach_over_several_partitions(database: Database) -> None
 
 
 @on_postgresql
-def test_a_transaction_that_fails_makes_no_partition(database: Database) -> None:
+def test_rolled_back_transaction_creates_no_partition(database: Database) -> None:
     def fail() -> None:
         with database.transaction() as session:
             outbox.sequence(session)
@@ -77,7 +77,7 @@ def test_a_transaction_that_fails_makes_no_partition(database: Database) -> None
 
 
 @on_postgresql
-def test_a_changed_size_holds_from_the_next_partition_on(
+def test_changed_partition_size_applies_only_to_new_partitions(
     database: Database, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     published(database, *range(1, 51))
@@ -87,7 +87,7 @@ def test_a_changed_size_holds_from_the_next_partition_on(
 
 
 @on_postgresql
-def test_several_replicas_sequence_while_partitions_are_made(database: Database) -> None:
+def test_concurrent_sequencing_across_partitions_leaves_no_gaps(database: Database) -> None:
     each = 400
 
     def produce(name: int) -> None:
@@ -104,7 +104,7 @@ def test_several_replicas_sequence_while_partitions_are_made(database: Database)
 
 
 @on_postgresql
-def test_nobody_waits_for_a_partition_to_be_made_and_it_waits_for_nobody(
+def test_partition_creation_neither_blocks_nor_is_blocked(
     database: Database,
 ) -> None:
     published(database, 1)
@@ -121,7 +121,7 @@ def test_nobody_waits_for_a_partition_to_be_made_and_it_waits_for_nobody(
 
 
 @on_postgresql
-def test_reading_opens_no_partition_that_it_does_not_need(
+def test_feed_reads_scan_only_the_needed_partitions(
     database: Database, takes: Takes, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setattr("infra.events.lag_report.GAP_WINDOW", 10)
@@ -151,7 +151,7 @@ def test_reading_opens_no_partition_that_it_does_not_need(
 
 @contextmanager
 def plans(database: Database) -> Iterator[set[str]]:
-    """The partitions that the SELECTs of the block have scanned, by EXPLAIN ANALYZE."""
+    """Collect the partitions that feed queries in the block scan, using EXPLAIN ANALYZE."""
     scanned: set[str] = set()
 
     def explain(_conn: Any, cursor: Any, statement: str, parameters: Any, *_: Any) -> None:
@@ -169,7 +169,7 @@ def plans(database: Database) -> Iterator[set[str]]:
 
 
 def relations(plan: dict[str, Any]) -> Iterator[str]:
-    """The tables that were really looked into."""
+    """Yield the tables that a query plan actually scanned."""
     if plan["Actual Loops"] and "Relation Name" in plan:
         yield plan["Relation Name"]
     for part in plan.get("Plans", []):
@@ -177,7 +177,7 @@ def relations(plan: dict[str, Any]) -> Iterator[str]:
 
 
 @pytest.mark.parametrize("database", ["sqlite"], indirect=True)
-def test_sqlite_keeps_one_table(database: Database) -> None:
+def test_feed_is_not_partitioned_on_sqlite(database: Database) -> None:
     published(database, *range(1, 101))
     with database.read_only() as session:
         names = session.scalars(text("SELECT name FROM sqlite_master WHERE name LIKE 'feed%'"))

@@ -1,4 +1,4 @@
-"""Positions are given and delivered in turns, whatever comes meanwhile."""
+"""Tests that the relay alternates between assigning positions and publishing."""
 
 import threading
 
@@ -11,7 +11,7 @@ from tests.infra.samples import ThingHappened
 from tests.process import eventually
 
 
-def test_what_has_a_position_is_delivered_while_ever_more_comes(
+def test_relay_publishes_between_batches_of_a_large_backlog(
     database: Database, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setattr(relay, "SEQUENCE_LIMIT_SECONDS", 0.0)
@@ -29,7 +29,7 @@ def test_what_has_a_position_is_delivered_while_ever_more_comes(
     thread = threading.Thread(target=running.run)
     thread.start()
     try:
-        # The rest has its turn next: no commit wakes the relay for it.
+        # The relay must continue with the remaining events, although no commit wakes it.
         eventually(lambda: heads and heads[-1] == 5, "all is delivered")
     finally:
         running.stop()

@@ -1,4 +1,4 @@
-"""The relay's rounds: what one does, and how long it waits after one that failed."""
+"""Tests for a single relay round, and for the backoff after failed rounds."""
 
 from collections.abc import Iterator
 from pathlib import Path
@@ -18,26 +18,26 @@ PAUSES = (1000.0, 2000.0, 3000.0)
 
 
 class Waits(list[float]):
-    """Instead of the relay's signal: notes how long it would wait."""
+    """A fake for the relay's signal that records wait times instead of sleeping."""
 
     woken = False
 
     def set(self) -> None:
-        """The next wait is none."""
+        """Make the next wait return immediately."""
         self.woken = True
 
     def clear(self) -> None:
-        """The next wait is one again."""
+        """Make the next wait last its full time again."""
         self.woken = False
 
     def wait(self, seconds: float) -> None:
-        """Note it, in thousands: a slow machine takes a part of it for the round itself."""
+        """Record the wait, rounded to 1,000 seconds to ignore the round's own duration."""
         self.append(0 if self.woken else round(seconds, -3))
 
 
 @pytest.fixture
 def quiet(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Iterator[Database]:
-    """A database whose relay waits without the time passing."""
+    """A database for relay tests, with the relay's waits faked."""
     monkeypatch.setattr(relay, "Signal", Waits)
     monkeypatch.setattr(relay, "BACKOFF_SECONDS", PAUSES)
     monkeypatch.setattr(relay, "POLL_INTERVAL_SECONDS", 9000.0)
@@ -47,7 +47,7 @@ def quiet(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Iterator[Database]
 
 
 def run(database: Database, *outcomes: Exception | None) -> list[float]:
-    """Run the relay for as many rounds as there are outcomes; how long it waited after each."""
+    """Run one relay round per outcome, and return the wait after each round."""
     left = list(outcomes)
 
     def deliver() -> None:
@@ -62,19 +62,19 @@ def run(database: Database, *outcomes: Exception | None) -> list[float]:
     return running._signal
 
 
-def test_each_failure_in_a_row_is_waited_out_longer_until_one_round_succeeds(
+def test_backoff_grows_with_failures_and_resets_on_success(
     quiet: Database,
 ) -> None:
     failure = ConnectionError("away")
     with capture_logs() as logs:
         waits = run(quiet, failure, failure, failure, failure, None, failure)
     assert waits == [1000, 2000, 3000, 3000, 9000, 1000]
-    # One line for each time that it begins, and ends.
+    # Each outage is logged once when it begins and once when it ends.
     assert [line["event"] for line in logs] == ["relay_paused", "relay_recovered"] * 2
     assert logs[0]["away"] == "broker"
 
 
-def test_a_commit_with_an_event_ends_the_wait(quiet: Database) -> None:
+def test_committing_an_event_wakes_the_relay(quiet: Database) -> None:
     waiting = Relay(quiet)
     with quiet.transaction():
         pass
@@ -84,24 +84,24 @@ def test_a_commit_with_an_event_ends_the_wait(quiet: Database) -> None:
     assert waiting._signal.woken
 
 
-def test_a_stop_ends_the_wait(quiet: Database) -> None:
+def test_stop_wakes_the_relay(quiet: Database) -> None:
     waiting = Relay(quiet)
     waiting.stop()
     assert waiting._signal.woken
 
 
-def test_without_a_publisher_a_round_only_assigns_positions(quiet: Database) -> None:
+def test_round_without_publisher_only_assigns_positions(quiet: Database) -> None:
     with quiet.transaction() as session:
         outbox.append(session, ThingHappened(1))
     assert Relay(quiet).round() == 1
 
 
-def test_an_error_that_no_waiting_mends_ends_the_relay(quiet: Database) -> None:
+def test_declaration_conflict_stops_the_relay(quiet: Database) -> None:
     with pytest.raises(DeclarationConflict):
         run(quiet, DeclarationConflict("exchange", "events", "type"))
 
 
-def test_what_is_committed_has_its_position_although_nothing_can_be_delivered(
+def test_positions_are_assigned_while_broker_is_down(
     quiet: Database,
 ) -> None:
     with quiet.transaction() as session:
@@ -111,7 +111,7 @@ def test_what_is_committed_has_its_position_although_nothing_can_be_delivered(
         assert feed_table.read(session, 0, 10).head == 1
 
 
-def test_positions_are_given_to_all_that_waits_before_any_of_it_is_delivered(
+def test_round_assigns_all_positions_before_publishing(
     quiet: Database, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setattr(relay, "BATCH_SIZE", 2)
@@ -129,7 +129,7 @@ def test_positions_are_given_to_all_that_waits_before_any_of_it_is_delivered(
 
 
 @pytest.mark.parametrize(("took", "pause"), [(0.002, 0.006), (0.4, relay.MAX_PAUSE_SECONDS)])
-def test_the_pause_grows_with_the_round_up_to_a_limit(
+def test_pause_grows_with_round_duration_up_to_a_limit(
     quiet: Database, monkeypatch: pytest.MonkeyPatch, took: float, pause: float
 ) -> None:
     clock = Mock(**{"monotonic.return_value": 100.0})

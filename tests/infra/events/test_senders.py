@@ -1,4 +1,4 @@
-"""A service speaks for itself only: the events of others are neither handled nor marked for it."""
+"""Tests that an event forged by another service is never handled or marked handled."""
 
 import json
 from typing import Any
@@ -20,7 +20,7 @@ FORGED_TYPES = [
     "sample.thing_happened.v2",
     "",
 ]
-"""What exchange and routing key say that a message is, while its body says TYPE."""
+"""Types implied by the exchange and routing key that contradict the body's TYPE."""
 
 
 def changed(body: bytes, **fields: Any) -> bytes:
@@ -43,7 +43,7 @@ def make_all_due(database: Database) -> None:
 
 @pytest.mark.parametrize("sent_as", FORGED_TYPES)
 @pytest.mark.parametrize("data", [{"number": 99}, {"number": "wrong"}])
-def test_a_forged_event_is_set_aside_and_never_hides_the_real_one(
+def test_forged_event_is_dead_lettered_without_blocking_real_event(
     database: Database, takes: Takes, sent_as: str, data: dict[str, Any]
 ) -> None:
     (body,) = bodies(database, 1)
@@ -59,9 +59,7 @@ def test_a_forged_event_is_set_aside_and_never_hides_the_real_one(
     assert takes.taken == [1]
 
 
-def test_a_source_that_is_not_the_types_own_is_refused_however_the_event_came(
-    database: Database, takes: Takes
-) -> None:
+def test_event_whose_source_and_type_disagree_is_rejected(database: Database, takes: Takes) -> None:
     (body,) = bodies(database, 1)
     receive(takes, changed(body, source="/training"), TYPE)
     receive(takes, changed(body, source="/training", data={}), TYPE)
@@ -75,9 +73,7 @@ def test_a_source_that_is_not_the_types_own_is_refused_however_the_event_came(
         assert inbox.last_positions(session, "sub") == {}
 
 
-def test_a_copy_that_another_service_sends_does_not_take_the_place_of_the_events_own_letter(
-    database: Database, takes: Takes
-) -> None:
+def test_forged_copy_does_not_replace_real_dead_letter(database: Database, takes: Takes) -> None:
     (body,) = bodies(database, 1)
     receive(takes, body, "training.thing_happened.v1")
     takes.poison = {1}
@@ -89,7 +85,7 @@ def test_a_copy_that_another_service_sends_does_not_take_the_place_of_the_events
     assert takes.taken == [1]
 
 
-def test_a_feed_has_the_events_of_its_own_service_only(database: Database, takes: Takes) -> None:
+def test_event_from_another_services_feed_is_rejected(database: Database, takes: Takes) -> None:
     (body,) = bodies(database, 1)
     takes.subscription.process_feed("training", [Entry(1, uuid4(), "thing_happened", body, "e")])
     assert takes.taken == []

@@ -1,4 +1,4 @@
-"""A bad event stands alone, with its reason; what it blocked goes on."""
+"""Tests that a failing event becomes a dead letter without blocking other events."""
 
 import pytest
 from sqlalchemy.exc import OperationalError
@@ -8,14 +8,14 @@ from infra.events import dead_letters
 from tests.infra.takes import Takes, bodies, letters, make_due
 
 
-def test_a_batch_offered_twice_is_handled_once(database: Database, takes: Takes) -> None:
+def test_redelivered_batch_is_handled_once(database: Database, takes: Takes) -> None:
     batch = bodies(database, 1, 2, 3)
     takes.subscription.process(batch)
     takes.subscription.process(batch)
     assert takes.taken == [1, 2, 3]
 
 
-def test_one_poisoned_event_is_kept_alone_and_the_others_are_handled(
+def test_poison_event_is_dead_lettered_and_others_are_handled(
     database: Database, takes: Takes
 ) -> None:
     takes.poison = {13}
@@ -27,9 +27,7 @@ def test_one_poisoned_event_is_kept_alone_and_the_others_are_handled(
     assert letter.retry_at is not None
 
 
-def test_a_kept_event_is_tried_again_when_it_is_due_and_then_forgotten(
-    database: Database, takes: Takes
-) -> None:
+def test_dead_letter_is_retried_when_due_and_then_deleted(database: Database, takes: Takes) -> None:
     takes.poison = {1}
     takes.subscription.process(bodies(database, 1))
     assert takes.subscription.retry() == 0
@@ -40,7 +38,7 @@ def test_a_kept_event_is_tried_again_when_it_is_due_and_then_forgotten(
     assert letters(database) == []
 
 
-def test_an_event_that_keeps_failing_is_set_aside_after_growing_delays(
+def test_failing_event_is_retried_with_backoff_until_exhausted(
     database: Database, takes: Takes
 ) -> None:
     takes.poison = {1}
@@ -58,9 +56,7 @@ def test_an_event_that_keeps_failing_is_set_aside_after_growing_delays(
     assert letter.attempts == len(dead_letters.RETRY_DELAYS) + 1
 
 
-def test_a_retry_of_what_was_handled_meanwhile_has_no_second_effect(
-    database: Database, takes: Takes
-) -> None:
+def test_retry_of_already_handled_event_has_no_effect(database: Database, takes: Takes) -> None:
     batch = bodies(database, 1)
     takes.poison = {1}
     takes.subscription.process(batch)
@@ -72,7 +68,7 @@ def test_a_retry_of_what_was_handled_meanwhile_has_no_second_effect(
     assert letters(database) == []
 
 
-def test_a_retry_that_is_asked_for_is_a_change_and_what_just_arrives_is_none(
+def test_commit_counter_counts_retries_but_not_normal_batches(
     database: Database, takes: Takes
 ) -> None:
     first, second = bodies(database, 1, 2)
@@ -97,7 +93,7 @@ def test_a_retry_that_is_asked_for_is_a_change_and_what_just_arrives_is_none(
         (b'{"id":"x"}', "the envelope is wrong"),
     ],
 )
-def test_what_is_no_event_is_set_aside_with_its_bytes(
+def test_undecodable_message_is_stored_unchanged_and_not_retried(
     database: Database, takes: Takes, body: bytes, reason: str
 ) -> None:
     takes.subscription.process([body, *bodies(database, 1)])
@@ -108,7 +104,7 @@ def test_what_is_no_event_is_set_aside_with_its_bytes(
     assert takes.taken == [1]
 
 
-def test_an_unknown_version_and_wrong_data_are_set_aside(database: Database, takes: Takes) -> None:
+def test_unknown_version_and_invalid_data_are_not_retried(database: Database, takes: Takes) -> None:
     (body,) = bodies(database, 1)
     unknown = body.replace(b".v1", b".v9")
     wrong = body.replace(b'"number":1', b'"number":"many"')
@@ -118,7 +114,7 @@ def test_an_unknown_version_and_wrong_data_are_set_aside(database: Database, tak
     assert takes.taken == []
 
 
-def test_while_the_database_is_away_nothing_is_kept_and_the_pump_is_told(
+def test_database_outage_raises_without_creating_dead_letters(
     database: Database, takes: Takes
 ) -> None:
     batch = bodies(database, 1, 2)

@@ -1,4 +1,4 @@
-"""Events that no queue took are kept count of, until a queue takes them."""
+"""Tests that unroutable events are counted until a queue is bound to them."""
 
 from collections.abc import Iterator
 from typing import Any
@@ -40,7 +40,7 @@ def unheard(database: Database) -> list[tuple[str, int, int, int]]:
     return [(r.name, r.count, r.first_position, r.last_position) for r in rows]
 
 
-def test_what_no_queue_takes_is_counted_until_one_takes_it(
+def test_unroutable_events_are_counted_until_a_queue_is_bound(
     database: Database, publisher: Publisher, channel: amqp.Channel
 ) -> None:
     published(database, 1, 2)
@@ -60,7 +60,7 @@ def test_what_no_queue_takes_is_counted_until_one_takes_it(
     assert unheard(database) == [(HAPPENED, 1, 5, 5)]
 
 
-def test_the_exchange_is_there_before_anything_is_published(
+def test_relay_declares_exchange_even_without_events(
     database: Database, publisher: Publisher, channel: amqp.Channel
 ) -> None:
     Relay(database, publisher.deliver).round()

@@ -1,4 +1,4 @@
-"""CSV that is opened with whatever program: no cell of it is a formula."""
+"""Tests that CSV output round-trips and is protected against formula injection."""
 
 import csv
 import io
@@ -15,7 +15,7 @@ def read(rows: list[list[Any]], delimiter: str = ",") -> list[list[str]]:
     return list(csv.reader(io.StringIO(lines(rows).decode(), newline=""), delimiter=delimiter))
 
 
-def test_what_is_in_the_cells_is_read_again() -> None:
+def test_cell_values_survive_a_round_trip() -> None:
     text = 'a, "b"\nå'
     instant = datetime(2026, 1, 2, 3, 4, 5, tzinfo=UTC)
     row = [text, None, 12, date(2026, 1, 2), instant, ["skola", "vård"], []]
@@ -46,7 +46,7 @@ def test_what_is_in_the_cells_is_read_again() -> None:
         "a;\n＋1",
     ],
 )
-def test_no_cell_begins_a_formula_wherever_the_line_is_cut(text: str, separator: str) -> None:
+def test_no_cell_starts_a_formula_with_any_separator(text: str, separator: str) -> None:
     for cell in read([["ett", text, 3]], separator)[0]:
         assert not cell.strip().startswith(tuple("=+-@＝＋－＠"))
 
@@ -54,13 +54,13 @@ def test_no_cell_begins_a_formula_wherever_the_line_is_cut(text: str, separator:
 @pytest.mark.parametrize(
     "text", ["volontär-1280-17", "1+1=2", "a@torget", "Ängs-vägen", "Malmö - Lund"]
 )
-def test_other_texts_are_let_be(text: str) -> None:
+def test_harmless_text_is_not_escaped(text: str) -> None:
     assert read([[text]]) == [[text]]
 
 
-def test_a_cell_of_line_breaks_takes_no_longer_than_another() -> None:
+def test_cell_with_many_separators_is_written_quickly() -> None:
     started = time.process_time()
     for text in ("\n" * 100_000, ", " * 50_000):
         lines([[text]])
-    # It took two minutes when each line break was compared with all that follow.
+    # This took two minutes when the regular expression ran in quadratic time.
     assert time.process_time() - started < 1

@@ -1,4 +1,4 @@
-"""Calendars as text, as the library that others read them with understands them."""
+"""Tests the iCalendar output by parsing it with the icalendar library."""
 
 from datetime import UTC, date, datetime, timedelta
 from typing import Any
@@ -32,17 +32,17 @@ WINDOW = Occasion(
 
 
 def read(text: bytes) -> tuple[Calendar, list[Event]]:
-    """The calendar and its events."""
+    """Parse the text, and return the calendar and its events."""
     calendar = Calendar.from_ical(text)
     return calendar, calendar.events
 
 
 def plain(event: Event, name: str) -> Any:
-    """The value of a property."""
+    """Return the decoded value of an event property."""
     return event.decoded(name)
 
 
-def test_what_is_written_is_read_again() -> None:
+def test_rendered_calendar_survives_a_round_trip() -> None:
     calendar, (meeting, window) = read(render("1280", "Malmö", TODAY, (MEETING, WINDOW)))
 
     assert (str(calendar["VERSION"]), calendar.calendar_name) == ("2.0", "Malmö")
@@ -60,7 +60,7 @@ def test_what_is_written_is_read_again() -> None:
     assert plain(window, "DTSTAMP") == datetime(2027, 3, 10, tzinfo=UTC)
 
 
-def test_a_day_across_the_change_to_summer_time_has_23_hours() -> None:
+def test_day_when_summer_time_starts_lasts_23_hours() -> None:
     text = render("1280", "Malmö", TODAY, (MEETING,))
     _, (meeting,) = read(text)
     starts, ends = plain(meeting, "DTSTART"), plain(meeting, "DTEND")
@@ -70,7 +70,7 @@ def test_a_day_across_the_change_to_summer_time_has_23_hours() -> None:
     assert starts.astimezone(UTC) == datetime(2027, 3, 27, 17, tzinfo=UTC)
 
 
-def test_the_rule_of_the_clocks_is_that_of_the_time_zone_database() -> None:
+def test_vtimezone_matches_the_time_zone_database() -> None:
     calendar, _ = read(render("1280", "Malmö", TODAY, ()))
     (zone,) = calendar.walk("VTIMEZONE")
     assert isinstance(zone, Timezone)
@@ -85,7 +85,7 @@ def test_the_rule_of_the_clocks_is_that_of_the_time_zone_database() -> None:
                     assert local.replace(tzinfo=told).utcoffset() == expected, local
 
 
-def test_lines_are_folded_at_75_bytes_and_end_with_cr_lf() -> None:
+def test_lines_fold_at_75_bytes_and_end_with_crlf() -> None:
     long = MEETING._replace(title="Å" * 200)
     text = render("1280", "Ö" * 100, TODAY, (long,))
 
@@ -95,14 +95,14 @@ def test_lines_are_folded_at_75_bytes_and_end_with_cr_lf() -> None:
     assert str(read(text)[1][0]["SUMMARY"]) == "Å" * 200
 
 
-def test_the_same_is_written_the_same() -> None:
+def test_rendering_is_deterministic() -> None:
     texts = {render("1280", "Malmö", TODAY, (MEETING,)) for _ in range(2)}
     render.cache_clear()
     assert texts == {render("1280", "Malmö", TODAY, (MEETING,))}
     assert texts != {render("1280", "Malmö", TODAY, (WINDOW,))}
 
 
-def test_nobody_can_write_a_line_of_their_own_into_it() -> None:
+def test_title_cannot_inject_calendar_properties() -> None:
     evil = MEETING._replace(title="Möte\r\nATTENDEE:mailto:x\r\nEND:VEVENT", about="a\nb\rc")
     _, (meeting,) = read(render("1280", "Malmö", TODAY, (evil,)))
 
@@ -111,7 +111,7 @@ def test_nobody_can_write_a_line_of_their_own_into_it() -> None:
 
 
 @pytest.mark.parametrize("end", ["\n", "\r\n", "\r", "\v", "\f", "\x85", "\u2028", "\u2029"])
-def test_no_line_break_in_a_text_ends_a_line_for_any_parser(end: str) -> None:
+def test_every_kind_of_line_break_is_escaped(end: str) -> None:
     text = f"Möte{end}ATTENDEE:mailto:x"
     written = render("1280", text, TODAY, (MEETING._replace(title=text, about=text, place=text),))
 

@@ -1,4 +1,4 @@
-"""The memory of a request is freed with its response."""
+"""Tests that a request's memory is freed as soon as it is answered."""
 
 import gc
 import weakref
@@ -12,7 +12,7 @@ from infra.http.application import Application
 
 
 class Endpoint:
-    """Returns the body."""
+    """An endpoint that echoes the request body."""
 
     url = "/"
     anonymous = True
@@ -25,7 +25,7 @@ class Endpoint:
         return Response(request.data)
 
 
-def test_a_request_is_freed_without_the_garbage_collector() -> None:
+def test_request_is_freed_without_garbage_collection() -> None:
     endpoint = Endpoint()
     application = Application(Map([Rule("/", endpoint=endpoint)]), "campaign")
     environ = EnvironBuilder(data=b"long").get_environ() | {"eventlet.posthooks": []}

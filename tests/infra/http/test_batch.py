@@ -1,4 +1,4 @@
-"""Each item of a batch has its own result, in order, whatever the others are."""
+"""Tests that each batch item gets its own result, in order."""
 
 from collections.abc import Sequence
 from dataclasses import dataclass
@@ -18,7 +18,7 @@ class Item:
 
 
 def store(items: Sequence[Any]) -> BatchResponse:
-    """Store the items; odd numbers exist already."""
+    """Store the items as a batch, treating odd numbers as already stored."""
 
     def store_part(part: LoadedItems[Item]) -> list[Outcome[Item]]:
         assert len(part.items) <= PART_ITEMS
@@ -29,7 +29,7 @@ def store(items: Sequence[Any]) -> BatchResponse:
     return store_items(Item, items, store_part)
 
 
-def test_results_are_in_order_over_all_parts() -> None:
+def test_results_keep_their_order_across_chunks() -> None:
     numbers = range(2 * PART_ITEMS + 1)
     response = store([{"number": number} for number in numbers])
 
@@ -39,15 +39,15 @@ def test_results_are_in_order_over_all_parts() -> None:
     assert (response.created, response.exists) == (PART_ITEMS + 1, PART_ITEMS)
 
 
-def test_after_100_errors_each_further_item_has_one() -> None:
+def test_after_100_errors_only_one_is_reported_per_item() -> None:
     bad = {str(number): number for number in range(8)}
     good = [{"number": 0}] * PART_ITEMS
     response = store([*[bad] * 11, *good, bad, bad])
 
     counts = [len(result.errors) for result in response.results if result.errors]
-    # Each has eight unknown fields, and lacks one.
+    # Each bad item has nine errors: eight unknown fields and one missing field.
     assert counts == [9] * 11 + [MAX_ERRORS - 99, 1]
 
 
-def test_an_item_of_another_type_is_rejected() -> None:
+def test_item_that_is_not_an_object_is_rejected() -> None:
     assert store([5]).results[0].errors == {"body": ["Invalid input type."]}

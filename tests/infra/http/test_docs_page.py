@@ -1,4 +1,4 @@
-"""The documentation page works under its content security policy, in a real browser."""
+"""Tests in a real browser that the docs page works under its Content-Security-Policy."""
 
 import os
 
@@ -10,7 +10,7 @@ from tests.conftest import System
 
 
 @pytest.mark.long
-def test_the_page_shows_the_routes_and_breaks_no_rule(embedded: System) -> None:
+def test_docs_page_shows_routes_without_console_errors(embedded: System) -> None:
     if installed() is None and "CI" not in os.environ:
         pytest.skip("needs Chromium or Chrome")
     with launched() as browser:

@@ -1,4 +1,4 @@
-"""Connections that wait for a request are limited in number and in time."""
+"""Tests for the limits on slow clients and on connections waiting for a request."""
 
 from collections.abc import Callable
 from io import BytesIO
@@ -28,7 +28,7 @@ def disconnected(connections: list[Any]) -> list[bool]:
     return [connection.disconnected for connection in connections]
 
 
-def test_above_the_limit_the_longest_wait_ends(connections: list[Any]) -> None:
+def test_oldest_pending_connection_is_dropped_above_limit(connections: list[Any]) -> None:
     pending = PendingRequests()
     for connection in connections:
         pending.add(connection)
@@ -36,7 +36,7 @@ def test_above_the_limit_the_longest_wait_ends(connections: list[Any]) -> None:
 
 
 @pytest.mark.parametrize("proceed", [PendingRequests.remove, PendingRequests.add])
-def test_a_client_whose_request_arrives_is_not_slow(
+def test_connection_that_sent_its_request_is_not_dropped(
     connections: list[Any], proceed: Callable[[PendingRequests, Any], None]
 ) -> None:
     pending = PendingRequests()
@@ -47,7 +47,7 @@ def test_a_client_whose_request_arrives_is_not_slow(
     assert not connections[0].disconnected
 
 
-def test_a_request_that_takes_too_long_is_given_up(
+def test_pending_connection_is_dropped_after_timeout(
     connections: list[Any], monkeypatch: pytest.MonkeyPatch
 ) -> None:
     pending = PendingRequests()
@@ -57,7 +57,7 @@ def test_a_request_that_takes_too_long_is_given_up(
     assert disconnected(connections) == [True, False, False]
 
 
-def test_a_body_in_tiny_pieces_lets_others_run() -> None:
+def test_body_reader_yields_during_many_small_reads() -> None:
     others: list[int] = []
     eventlet.spawn(others.append, 1)
     reader = BodyReader(BytesIO(b"x" * 1000))
@@ -66,7 +66,7 @@ def test_a_body_in_tiny_pieces_lets_others_run() -> None:
     assert others == [1]
 
 
-def test_after_an_endless_line_a_body_is_read_no_further() -> None:
+def test_body_reader_stops_after_overlong_chunk_line() -> None:
     reader = BodyReader(BytesIO(b"5;" + b"x" * 100_000 + b"\r\n"))
     with pytest.raises(OSError, match="too long"):
         reader.readline()

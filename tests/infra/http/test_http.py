@@ -1,4 +1,4 @@
-"""What all services have in common over HTTP, in both modes."""
+"""Tests for the HTTP behaviour that all services share, in both modes."""
 
 import gzip
 import json
@@ -44,25 +44,25 @@ def problem(answer: requests.Response, status: int) -> dict[str, Any]:
 @pytest.mark.parametrize(
     "path", ["/health/live", "/health/ready", "/prometheus", "/openapi.json", "/docs"]
 )
-def test_the_common_routes_need_no_token(system: System, service: str, path: str) -> None:
+def test_common_routes_need_no_token(system: System, service: str, path: str) -> None:
     assert requests.get(system.url(service) + path, timeout=90).status_code == 200
 
 
 @pytest.mark.parametrize("service", SERVICES)
-def test_the_documentation_page_finds_its_files(system: System, service: str) -> None:
+def test_docs_page_assets_are_served(system: System, service: str) -> None:
     page = requests.get(system.url(service) + "/docs", timeout=90).text
     for name in ("swagger-ui.css", "swagger-ui-bundle.js"):
         assert f'"docs/{name}"' in page
         assert requests.get(f"{system.url(service)}/docs/{name}", timeout=90).status_code == 200
     problem(requests.get(f"{system.url(service)}/docs/../secrets.json", timeout=90), 404)
-    # A script that is too old shows an error instead of the document.
+    # Older Swagger UI versions cannot render OpenAPI 3.1.
     version = system.call("GET", service, "/openapi.json").json()["openapi"]
     script = requests.get(f"{system.url(service)}/docs/swagger-ui-bundle.js", timeout=90).text
     assert version.startswith("3.1.")
     assert "isOAS31" in script
 
 
-def test_a_long_response_does_not_wait_for_an_acknowledgement(
+def test_long_response_does_not_wait_for_delayed_tcp_ack(
     embedded: System,
 ) -> None:
     url, times = embedded.url("membership") + "/openapi.json", []
@@ -73,7 +73,8 @@ def test_a_long_response_does_not_wait_for_an_acknowledgement(
             times.append(time.perf_counter() - began)
 
     assert len(answer.content) > 20_000
-    # A new connection is acknowledged at once, and later ones only after 40 ms.
+    # TCP acknowledges immediately on a new connection, so only the later requests would show the 40
+    # ms delay.
     assert min(times[30:]) < 0.035
 
 
@@ -89,27 +90,27 @@ def test_a_long_response_does_not_wait_for_an_acknowledgement(
         (b'{"a":' * 10_000 + b'"\\u00e5"' + b"}" * 10_000, {}),
     ],
 )
-def test_a_body_that_is_not_json_is_400(
+def test_invalid_json_body_returns_400(
     system: System, body: bytes, headers: dict[str, str]
 ) -> None:
     problem(post(system, body, **headers), 400)
 
 
 @pytest.mark.parametrize("body", [b"[]", b'"text"', b"5", b"null", b"true"])
-def test_json_other_than_an_object_is_422(system: System, body: bytes) -> None:
+def test_non_object_json_body_returns_422(system: System, body: bytes) -> None:
     assert problem(post(system, body), 422)["errors"] == {"body": ["Invalid input type."]}
 
 
-def test_a_body_of_50_megabytes_is_413_and_the_service_goes_on(system: System) -> None:
+def test_oversized_body_returns_413_and_service_stays_up(system: System) -> None:
     problem(post(system, b" " * 50_000_000), 413)
     assert post(system, b"{}").status_code == 422
 
 
-def test_a_chunked_body_without_end_is_413(system: System) -> None:
+def test_oversized_chunked_body_returns_413(system: System) -> None:
     problem(post(system, (b" " * 100_000 for _ in range(60))), 413)
 
 
-def test_unfinished_uploads_take_limited_memory_and_give_it_back(system: System) -> None:
+def test_unfinished_uploads_above_memory_limit_return_503(system: System) -> None:
     size = 5_000_000
     beginning = (
         "POST /conversations/batch HTTP/1.1\r\nHost: slow\r\nContent-Type: application/json\r\n"
@@ -121,17 +122,17 @@ def test_unfinished_uploads_take_limited_memory_and_give_it_back(system: System)
     eventually(lambda: post(system, b"{}").status_code == 422, "bodies are read again")
 
 
-def test_another_content_type_or_a_compressed_body_is_415(system: System) -> None:
+def test_wrong_content_type_or_compressed_body_returns_415(system: System) -> None:
     problem(post(system, b"<a/>", **{"Content-Type": "application/xml"}), 415)
     problem(post(system, gzip.compress(b"{}"), **{"Content-Encoding": "gzip"}), 415)
 
 
 @pytest.mark.parametrize("kind", ["application/x-www-form-urlencoded", "multipart/form-data"])
-def test_a_form_is_415_and_not_an_empty_body(system: System, kind: str) -> None:
+def test_form_body_returns_415(system: System, kind: str) -> None:
     problem(post(system, b"unit=1280", **{"Content-Type": kind}), 415)
 
 
-def test_a_report_may_be_smaller_than_a_batch(system: System) -> None:
+def test_batch_route_has_larger_body_limit_than_single_route(system: System) -> None:
     detail = problem(post(system, b" " * (SMALL_BODY + 1)), 413)["detail"]
     assert str(SMALL_BODY) in detail
     batch = {"items": [REPORT], "note": " " * SMALL_BODY}
@@ -142,7 +143,7 @@ def test_a_report_may_be_smaller_than_a_batch(system: System) -> None:
 @pytest.mark.parametrize(
     "chunks", [b"zz\r\n{}\r\n", b"2;" + b"x" * 5000 + b"\r\n{}\r\n", b"-5\r\n"]
 )
-def test_malformed_chunks_are_400(embedded: System, chunks: bytes) -> None:
+def test_malformed_chunks_return_400(embedded: System, chunks: bytes) -> None:
     host, port = embedded.url("campaign").removeprefix("http://").split(":")
     head = (
         f"POST /conversations HTTP/1.1\r\nHost: samtal\r\nTransfer-Encoding: chunked\r\n"
@@ -156,7 +157,7 @@ def test_malformed_chunks_are_400(embedded: System, chunks: bytes) -> None:
         assert (answer.status, answer.headers["Content-Type"]) == (400, PROBLEM)
 
 
-def test_responses_are_not_stored_and_pages_not_framed(system: System) -> None:
+def test_responses_forbid_caching_and_pages_forbid_framing(system: System) -> None:
     answer = system.call("GET", "campaign", "/conversations?limit=1")
     assert answer.headers["Cache-Control"] == "no-store"
     assert answer.headers["X-Content-Type-Options"] == "nosniff"
@@ -165,19 +166,19 @@ def test_responses_are_not_stored_and_pages_not_framed(system: System) -> None:
     assert "'unsafe-inline'" not in page.headers["Content-Security-Policy"].split("style-src")[0]
 
 
-def test_a_panel_answer_has_at_most_2_kb(system: System) -> None:
+def test_panel_answer_body_is_limited_to_2_kb(system: System) -> None:
     url = system.url("membership") + "/panel/answers"
     problem(requests.post(url, json={"token": " " * 2000}, timeout=90), 413)
     problem(requests.post(url, json={"token": " " * 1000}, timeout=90), 422)
 
 
-def test_unknown_addresses_are_404_and_other_methods_405(system: System) -> None:
+def test_unknown_path_returns_404_and_wrong_method_405(system: System) -> None:
     problem(system.call("GET", "campaign", "/nothing"), 404)
     problem(system.call("DELETE", "campaign", "/conversations"), 405)
     problem(system.call("POST", "campaign", "/conversations/not-a-uuid/void", {}), 404)
 
 
-def test_bytes_that_are_not_http_do_not_disturb_other_requests(system: System) -> None:
+def test_non_http_bytes_do_not_affect_other_requests(system: System) -> None:
     address = system.url("campaign").removeprefix("http://").split(":")
     with socket.create_connection((address[0], int(address[1])), timeout=90) as connection:
         connection.sendall(b"\x00\x01\x02 nonsense\r\n\r\n")
@@ -198,7 +199,7 @@ def test_bytes_that_are_not_http_do_not_disturb_other_requests(system: System) -
         ("GET /events HTTP/x", "", 400),
     ],
 )
-def test_a_malformed_request_gets_a_problem_document(
+def test_malformed_request_returns_problem_document(
     embedded: System, line: str, headers: str, status: int
 ) -> None:
     host, port = embedded.url("campaign").removeprefix("http://").split(":")
@@ -210,7 +211,7 @@ def test_a_malformed_request_gets_a_problem_document(
         assert json.loads(answer.read())["status"] == status
 
 
-def test_a_host_that_cannot_be_one_is_refused(embedded: System) -> None:
+def test_invalid_host_header_returns_400(embedded: System) -> None:
     response = requests.get(f"{embedded.url('access')}/", headers={"Host": "a" * 64}, timeout=90)
     assert (response.status_code, response.json()["title"]) == (400, "Malformed request")
 
@@ -244,9 +245,7 @@ def claims(**changes: Any) -> str:
         jwt.encode({"aud": "samtal"}, None, "none"),
     ],
 )
-def test_a_missing_forged_expired_or_foreign_token_is_401(
-    system: System, token: str | None
-) -> None:
+def test_missing_or_invalid_token_returns_401(system: System, token: str | None) -> None:
     headers = {} if token is None else {"Authorization": f"Bearer {token}"}
     url = system.url("campaign") + "/conversations"
     answer = requests.post(url, json=REPORT, headers=headers, timeout=90)
@@ -254,7 +253,7 @@ def test_a_missing_forged_expired_or_foreign_token_is_401(
     assert answer.headers["WWW-Authenticate"] == "Bearer"
 
 
-def test_a_token_without_the_scope_or_for_another_unit_is_403(system: System) -> None:
+def test_token_with_wrong_scope_or_unit_returns_403(system: System) -> None:
     reading = system.token("campaign:read")
     problem(system.call("POST", "campaign", "/conversations", REPORT, reading), 403)
     elsewhere = system.token("campaign:write", "stockholms-lan")
@@ -263,13 +262,13 @@ def test_a_token_without_the_scope_or_for_another_unit_is_403(system: System) ->
     problem(system.call("POST", "campaign", "/conversations", REPORT, unknown), 403)
 
 
-def test_a_token_for_a_district_reaches_its_branches(system: System) -> None:
+def test_district_token_can_write_in_its_branches(system: System) -> None:
     district = system.call("GET", "membership", "/units/1280").json()["parent"]
     token = system.token("campaign:write campaign:read", district)
     assert system.call("POST", "campaign", "/conversations", REPORT, token).status_code == 201
 
 
-def test_the_feed_needs_a_token_for_the_whole_organisation(system: System) -> None:
+def test_feed_requires_party_wide_token_with_events_scope(system: System) -> None:
     problem(system.call("GET", "campaign", "/events", token=system.token("campaign:read")), 403)
     district = system.token("events:read", "skane")
     problem(system.call("GET", "campaign", "/events", token=district), 403)
@@ -290,19 +289,19 @@ def test_the_feed_needs_a_token_for_the_whole_organisation(system: System) -> No
         ("limit=1&limit=2", "limit"),
     ],
 )
-def test_a_wrong_query_is_422_and_names_the_field(system: System, query: str, field: str) -> None:
+def test_invalid_query_returns_422_naming_the_field(system: System, query: str, field: str) -> None:
     answer = system.call("GET", "campaign", f"/conversations?{query}")
     assert field in problem(answer, 422)["errors"]
 
 
-def test_the_feed_can_be_filtered_by_event_name(system: System) -> None:
+def test_feed_can_be_filtered_by_event_name(system: System) -> None:
     page = system.call("GET", "membership", "/events?names=unit_changed,unit_registered&limit=5")
     assert {event["type"] for event in page.json()["items"]} == {"membership.unit_registered.v1"}
     invalid = system.call("GET", "membership", "/events?names=unit_changed,")
     assert "names" in problem(invalid, 422)["errors"]
 
 
-def test_the_request_id_comes_back_and_goes_into_the_event(system: System) -> None:
+def test_request_id_is_echoed_and_copied_to_event(system: System) -> None:
     url = system.url("campaign") + "/conversations"
     headers = {
         "Authorization": f"Bearer {system.token()}",

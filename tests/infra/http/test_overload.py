@@ -1,4 +1,4 @@
-"""Requests above the limit are refused at once, and slow clients do not delay others."""
+"""Tests that excess requests are rejected quickly and slow clients delay no others."""
 
 import json
 import select
@@ -25,14 +25,14 @@ EXCESS = 100
 
 @pytest.fixture(scope="module")
 def alone(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Running]:
-    """An embedded Samtal that no other test calls."""
+    """An embedded instance used only by this module's tests."""
     running = fork_server.start(SERVICES, tmp_path_factory.mktemp("overload"))
     yield running
     running.close()
 
 
 def report(running: Running, unit: str = "1280") -> bytes:
-    """A complete request that logs a conversation."""
+    """Return the raw bytes of an HTTP request that logs a conversation."""
     conversation = {"id": str(uuid4()), "unit": unit, "arena": "door", "held_on": "2026-05-04"}
     body = json.dumps(conversation).encode()
     head = (
@@ -44,7 +44,7 @@ def report(running: Running, unit: str = "1280") -> bytes:
 
 @contextmanager
 def paused(others: Sequence[Running]) -> Iterator[None]:
-    """Stop these processes: when they read a feed, they also take a slot."""
+    """Suspend these processes, because their feed reads would use up request slots."""
     for running in others:
         running.process.send_signal(signal.SIGSTOP)
     try:
@@ -63,7 +63,7 @@ def answered(clients: list[socket.socket]) -> list[socket.socket]:
 
 
 @pytest.mark.parametrize("system", ["real"], indirect=True)
-def test_requests_above_the_limit_are_refused_at_once_and_the_others_answered(
+def test_requests_above_limit_are_rejected_immediately_with_503(
     system: System, databases: PostgresServer
 ) -> None:
     campaign = system.running["campaign"]
@@ -85,13 +85,13 @@ def test_requests_above_the_limit_are_refused_at_once_and_the_others_answered(
         assert b"The service is at capacity" in answers[client]
     over_limit = [answer for answer in answers.values() if b"The service is at capacity" in answer]
     assert len(refused) <= len(over_limit) <= EXCESS
-    # All requests are the same: one creates the conversation, the others are replays.
+    # All requests are identical, so one creates the conversation and the rest are replays.
     created = [answer for answer in answers.values() if b" 201 " in answer.splitlines()[0]]
     assert len(created) == 1
 
 
 @pytest.mark.parametrize("sent", [0, 1, 40, -5])
-def test_a_thousand_slow_clients_do_not_delay_others(alone: Running, sent: int) -> None:
+def test_thousand_slow_clients_do_not_delay_others(alone: Running, sent: int) -> None:
     with crowd(alone.url("campaign"), 1000, report(alone)[:sent]) as clients:
         times = []
         for _ in range(20):
@@ -102,7 +102,7 @@ def test_a_thousand_slow_clients_do_not_delay_others(alone: Running, sent: int) 
     assert min(times) < 0.5
 
 
-def test_above_the_limit_the_slowest_clients_are_disconnected(alone: Running) -> None:
+def test_slowest_clients_are_disconnected_above_connection_limit(alone: Running) -> None:
     url = alone.url("campaign")
     with crowd(url, eventlet_protocol.MAX_PENDING_REQUESTS + EXCESS) as clients:
         eventually(lambda: drip(clients[:EXCESS]) == EXCESS, "the first are disconnected")
@@ -112,7 +112,7 @@ def test_above_the_limit_the_slowest_clients_are_disconnected(alone: Running) ->
             assert status(late) == 201
 
 
-def test_an_incomplete_body_is_400(alone: Running) -> None:
+def test_truncated_body_returns_400(alone: Running) -> None:
     with connect(alone.url("campaign")) as client:
         client.sendall(report(alone)[:-5])
         client.shutdown(socket.SHUT_WR)

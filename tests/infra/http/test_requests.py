@@ -1,4 +1,4 @@
-"""Headers are loaded into a dataclass whose fields name them."""
+"""Tests for loading request headers into a dataclass."""
 
 from dataclasses import dataclass
 from typing import Annotated
@@ -14,19 +14,19 @@ from infra.validation.fields import Text
 
 @dataclass(frozen=True, kw_only=True)
 class SampleHeaders:
-    """An optional header and a required one."""
+    """Declares one optional and one required header."""
 
     why: Annotated[str | None, Text(data_key="X-Why", load_default=None)]
     how: Annotated[str, Text(high=9, data_key="X-How", required=True)]
 
 
 def request_with(**headers: str) -> HttpRequest:
-    """A request with these headers, and another one."""
+    """Build a request with these headers, plus one unrelated header."""
     named = {name.replace("_", "-"): value for name, value in headers.items()}
     return HttpRequest(EnvironBuilder(headers={"X-Other": "x", **named}).get_environ())
 
 
-def test_header_names_ignore_case_and_other_headers_are_ignored() -> None:
+def test_load_headers_ignores_case_and_undeclared_headers() -> None:
     assert load_headers(SampleHeaders, request_with(x_how="so")) == SampleHeaders(
         why=None, how="so"
     )
@@ -36,7 +36,7 @@ def test_header_names_ignore_case_and_other_headers_are_ignored() -> None:
 
 
 @pytest.mark.parametrize("encoding", ["utf-8", "latin-1"])
-def test_a_header_is_read_in_the_encoding_that_its_sender_used(encoding: str) -> None:
+def test_header_is_decoded_from_utf8_or_latin1(encoding: str) -> None:
     request = request_with(X_How="so")
     request.environ["HTTP_X_WHY"] = "välkommen".encode(encoding).decode("latin-1")
 
@@ -47,7 +47,7 @@ def test_a_header_is_read_in_the_encoding_that_its_sender_used(encoding: str) ->
     ("headers", "named"),
     [({}, {"X-How"}), ({"X_How": "far too long"}, {"X-How"}), ({"X_Why": ""}, {"X-How", "X-Why"})],
 )
-def test_a_bad_header_is_named(headers: dict[str, str], named: set[str]) -> None:
+def test_error_names_the_invalid_headers(headers: dict[str, str], named: set[str]) -> None:
     with pytest.raises(Invalid) as refused:
         load_headers(SampleHeaders, request_with(**headers))
 

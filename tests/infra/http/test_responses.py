@@ -3,7 +3,7 @@ from infra.http.responses import response_to
 from tests.switches import count_switches
 
 
-def test_other_requests_run_while_a_long_page_is_written() -> None:
+def test_serialising_a_long_page_yields_to_other_requests() -> None:
     with count_switches() as switches:
         response = response_to(Page(list(range(500)), None))
 

@@ -1,4 +1,4 @@
-"""A repeated warning is logged once, and then counted."""
+"""Tests that a repeated warning is logged once and then counted."""
 
 from collections.abc import Iterator
 from typing import Any
@@ -18,7 +18,7 @@ def deduplicator() -> LogDeduplicator:
 
 @pytest.fixture
 def written(deduplicator: LogDeduplicator) -> Iterator[Lines]:
-    """The lines that reach the log."""
+    """Captures the log lines that pass the deduplicator."""
     lines: Lines = []
 
     def write(_logger: Any, method: str, line: Any) -> Any:
@@ -37,7 +37,7 @@ def refuse(times: int, **about: Any) -> None:
         )
 
 
-def test_an_outage_is_one_line_and_then_a_count(
+def test_repeated_warning_is_logged_once_then_counted(
     deduplicator: LogDeduplicator, written: Lines
 ) -> None:
     refuse(1000, service="campaign")
@@ -49,12 +49,12 @@ def test_an_outage_is_one_line_and_then_a_count(
         "service": "campaign",
         "status": 503,
     }
-    # A user who reports the id of a response is found with it.
+    # The ids are logged so that a request id reported by a user can be found.
     first = list(range(1, 101))
     assert written[1:] == [{**counted, "times": 999, "correlation_ids": first}]
 
 
-def test_after_a_minute_without_it_a_warning_is_new_again(
+def test_warning_is_logged_again_after_a_quiet_interval(
     deduplicator: LogDeduplicator, written: Lines
 ) -> None:
     refuse(2)
@@ -69,7 +69,7 @@ def test_after_a_minute_without_it_a_warning_is_new_again(
 
 
 def fail(text: str) -> None:
-    """Log one of two faults, by the text."""
+    """Log a ValueError if `text` is not a number, or else a ZeroDivisionError."""
     try:
         number = int(text)
         print(number / 0)
@@ -79,7 +79,7 @@ def fail(text: str) -> None:
         structlog.get_logger().error("request_failed", exc_info=error)
 
 
-def test_another_service_or_fault_is_counted_apart(written: Lines) -> None:
+def test_different_services_and_errors_are_counted_separately(written: Lines) -> None:
     refuse(2, service="campaign")
     refuse(2, service="training")
     for _ in range(2):
@@ -88,7 +88,7 @@ def test_another_service_or_fault_is_counted_apart(written: Lines) -> None:
     assert [line["event"] for line in written] == ["request_answered"] * 2 + ["request_failed"] * 2
 
 
-def test_information_and_outages_are_always_logged(written: Lines) -> None:
+def test_info_lines_and_outage_warnings_are_never_dropped(written: Lines) -> None:
     log = structlog.get_logger()
     for _ in range(3):
         log.info("request_answered", status=200)

@@ -1,4 +1,4 @@
-"""The metrics have the right values, and are documented."""
+"""Tests that the Prometheus metrics are correct and documented."""
 
 import pytest
 import requests
@@ -13,18 +13,18 @@ from tests.process import eventually
 
 
 def scraped(system: System, service: str) -> dict[str, Metric]:
-    answer = requests.get(system.url(service) + "/prometheus", timeout=90)
-    return {each.name: each for each in text_string_to_metric_families(answer.text)}
+    response = requests.get(system.url(service) + "/prometheus", timeout=90)
+    return {each.name: each for each in text_string_to_metric_families(response.text)}
 
 
 def value(system: System, at: str, name: str, /, **labels: str) -> float:
-    """The sum of the samples of a series that have these labels."""
+    """Scrape the service `at`, and sum the samples of `name` that have these labels."""
     found = scraped(system, at)[name].samples
     return sum(one.value for one in found if labels.items() <= one.labels.items())
 
 
 def wait_for(expected: float, system: System, at: str, name: str, /, **labels: str) -> None:
-    """Wait until the series has this value: one scrape may be too early."""
+    """Poll until the metric has the expected value, since one scrape may come too early."""
     eventually(lambda: value(system, at, name, **labels) == expected, f"{name} is {expected}")
 
 
@@ -40,7 +40,7 @@ def test_every_series_is_served_and_documented(system: System, service: str) -> 
 
 @IN_BOTH_MODES
 @pytest.mark.long
-def test_a_report_raises_its_goal_and_leaves_nothing_waiting(system: System) -> None:
+def test_conversation_raises_goal_gauge_and_lag_returns_to_zero(system: System) -> None:
     before = system.call("GET", "metrics", "/goals/conversations?unit=skane").json()["value"]
     today = clock.today().isoformat()
     report = {"unit": "1280", "arena": "door", "held_on": today, "count": 7}

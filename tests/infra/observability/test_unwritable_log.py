@@ -1,4 +1,4 @@
-"""A log on a full disk fails no request."""
+"""Tests that requests still succeed when the log's disk is full."""
 
 from contextlib import closing
 from pathlib import Path

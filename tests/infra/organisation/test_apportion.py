@@ -1,4 +1,4 @@
-"""A whole number is divided into whole parts without loss."""
+"""Tests that `apportion` splits an integer into parts that add up to it."""
 
 from hypothesis import given
 from hypothesis import strategies as st
@@ -12,16 +12,14 @@ from tests.example_counts import tried
     st.integers(0, 10**9),
     st.dictionaries(st.text(min_size=1), st.integers(0, 10**7), min_size=1, max_size=40),
 )
-def test_parts_add_up_and_each_is_within_one_of_its_share(
-    whole: int, weights: dict[str, int]
-) -> None:
+def test_parts_add_up_and_stay_close_to_exact_shares(whole: int, weights: dict[str, int]) -> None:
     total = sum(weights.values())
     parts = apportion(whole, weights)
     assert sum(parts.values()) == (whole if total else 0)
     assert all(abs(parts[name] * total - whole * weights[name]) < (total or 1) for name in weights)
 
 
-def test_what_cannot_be_divided_goes_to_the_largest_remainder() -> None:
+def test_leftover_goes_to_the_largest_remainders() -> None:
     assert apportion(10, {"a": 1, "b": 1, "c": 1}) == {"a": 4, "b": 3, "c": 3}
     assert apportion(10, {"a": 45, "b": 35, "c": 20}) == {"a": 5, "b": 3, "c": 2}
     assert apportion(100, {"a": 55, "b": 27, "c": 18, "d": 11}) == {

@@ -1,4 +1,4 @@
-"""The copy of the organisation that requests go by."""
+"""Tests for the cached unit tree that requests use."""
 
 from datetime import date
 from typing import Any
@@ -14,7 +14,7 @@ DAY = date(2026, 1, 1)
 
 
 class Slow:
-    """A session during whose first query another request comes in, as green threads do."""
+    """A session wrapper that simulates a concurrent request during a query."""
 
     def __init__(self, session: Session, meanwhile: Any) -> None:
         self.info: dict[str, Any] = {}
@@ -22,12 +22,11 @@ class Slow:
         self._meanwhile = meanwhile
 
     def scalar(self, query: Any) -> Any:
-        """As Session.scalar."""
+        """Run the callback, then delegate to `Session.scalar`."""
         self._meanwhile()
         return self._session.scalar(query)
 
     def execute(self, query: Any) -> Any:
-        """As Session.execute."""
         return self._session.execute(query)
 
 
@@ -39,7 +38,7 @@ def add(database: Database, code: str, kind: str, parent: str | None) -> None:
 
 
 def look_while_looking(database: Database, known: Units) -> list[int]:
-    """The size of the tree for a request, and for one that comes during its first query."""
+    """Read the tree from two overlapping requests, and return the size each one sees."""
     trees: list[Tree] = []
     with database.read_only() as first, database.read_only() as second:
         slow: Any = Slow(first, lambda: trees.append(known.tree(second)))
@@ -47,14 +46,14 @@ def look_while_looking(database: Database, known: Units) -> list[int]:
     return [len(tree) for tree in trees]
 
 
-def test_no_request_is_told_of_an_empty_organisation_during_the_first_look(
+def test_concurrent_request_never_sees_empty_tree_during_first_load(
     database: Database,
 ) -> None:
     add(database, "SE", "party", None)
     assert look_while_looking(database, Units()) == [1, 1]
 
 
-def test_no_request_goes_by_the_tree_from_before_a_change_in_its_own_process(
+def test_concurrent_requests_see_new_tree_after_invalidate(
     database: Database,
 ) -> None:
     known = Units()
@@ -66,7 +65,7 @@ def test_no_request_goes_by_the_tree_from_before_a_change_in_its_own_process(
     assert look_while_looking(database, known) == [2, 2]
 
 
-def test_a_change_during_a_look_is_seen_by_the_next(database: Database) -> None:
+def test_invalidate_during_a_load_makes_next_call_reload(database: Database) -> None:
     known = Units()
     add(database, "SE", "party", None)
     with database.read_only() as session:
@@ -77,7 +76,7 @@ def test_a_change_during_a_look_is_seen_by_the_next(database: Database) -> None:
         assert len(known.tree(session)) == 2
 
 
-def test_side_organisations_are_known_and_are_no_part_of_the_party(database: Database) -> None:
+def test_side_organisation_is_known_but_excluded_from_subtree(database: Database) -> None:
     for code, kind, parent in (
         ("SE", "party", None),
         ("skane", "district", "SE"),
@@ -93,7 +92,7 @@ def test_side_organisations_are_known_and_are_no_part_of_the_party(database: Dat
     assert tree.within("ssu", "SE")
 
 
-def test_an_old_snapshot_does_not_hide_a_new_unit_from_later_requests(database: Database) -> None:
+def test_old_snapshot_does_not_cache_a_stale_tree(database: Database) -> None:
     known = Units()
     add(database, "SE", "party", None)
     with database.read_only() as old:

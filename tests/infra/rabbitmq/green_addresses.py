@@ -1,6 +1,7 @@
-"""Run in a process of its own, patched as a service is: what type is each message read as?
+"""A helper script that prints the event type inferred for each received message.
 
-`green_addresses.py URI` publishes by an exchange, and as the operator into the queue itself.
+It runs in its own process, monkey-patched like a service. `green_addresses.py URI` publishes
+through an exchange, and also directly to the queue as the operator would.
 """
 
 import infra.startup.runner  # noqa: F401, I001  it patches the standard library, so it comes first

@@ -1,4 +1,7 @@
-"""Run in a process of its own, patched as a service is: which node answers, each time?"""
+"""A helper script that connects repeatedly and prints which broker node it reached.
+
+It runs in its own process, monkey-patched like a service.
+"""
 
 import infra.startup.runner  # noqa: F401, I001  it patches the standard library, so it comes first
 

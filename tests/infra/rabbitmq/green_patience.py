@@ -1,6 +1,7 @@
-"""Run in a process of its own, patched as a service is: how long is each try given?
+"""A helper script that prints the broker timeout after each connection attempt.
 
-`green_patience.py URIS` tries twenty times, and for days, then takes the node for good.
+It runs in its own process, monkey-patched like a service. `green_patience.py URIS` makes twenty
+attempts, simulates a million, and then marks the node as working.
 """
 
 import infra.startup.runner  # noqa: F401, I001  it patches the standard library, so it comes first

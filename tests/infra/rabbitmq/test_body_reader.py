@@ -1,4 +1,4 @@
-"""Frames come out whole and bodies by themselves, however the bytes arrive."""
+"""Tests that AMQP frames and bodies are reassembled however the bytes are split."""
 
 import socket
 from collections.abc import Iterator
@@ -20,7 +20,7 @@ def frame(kind: int, channel: int, payload: bytes) -> bytes:
 
 
 def content(body: bytes, piece: int = 100, *, again: bool = False) -> list[tuple[int, int, bytes]]:
-    """The frames of a delivery."""
+    """Return the AMQP frames that deliver `body`."""
     names = b"\x0fcampaign.events\x07visited"
     deliver = (1, 1, DELIVER + b"\x03tag" + pack(">Q?", 1, again) + names)
     header = (2, 1, pack(">HHQH", 60, 0, len(body), 0))
@@ -38,7 +38,7 @@ def ends() -> Iterator[tuple[socket.socket, BufferedTransport]]:
         yield theirs, transport
 
 
-def test_frames_are_read_whole_however_their_bytes_arrive(ends: Any) -> None:
+def test_frames_are_reassembled_from_partial_reads(ends: Any) -> None:
     theirs, transport = ends
     frames = [*content(b"x" * 250), HEARTBEAT, *content(b"")]
     sent = b"".join(frame(*one) for one in frames)
@@ -53,7 +53,7 @@ def test_frames_are_read_whole_however_their_bytes_arrive(ends: Any) -> None:
     assert found == frames
 
 
-def test_a_frame_larger_than_what_is_read_at_once_is_read_whole(ends: Any) -> None:
+def test_frame_larger_than_read_buffer_is_read_whole(ends: Any) -> None:
     theirs, transport = ends
     large = (3, 1, bytes(131_064))
     theirs.setblocking(False)
@@ -68,14 +68,14 @@ def test_a_frame_larger_than_what_is_read_at_once_is_read_whole(ends: Any) -> No
     assert found == large
 
 
-def test_a_frame_that_does_not_end_as_it_should_is_refused(ends: Any) -> None:
+def test_frame_with_wrong_end_byte_is_rejected(ends: Any) -> None:
     theirs, transport = ends
     theirs.sendall(frame(*HEARTBEAT)[:-1] + b"\x00")
     with pytest.raises(amqp.UnexpectedFrame):
         transport.read_frame()
 
 
-def test_a_connection_that_the_broker_closed_is_an_error(ends: Any) -> None:
+def test_read_raises_after_broker_closes_connection(ends: Any) -> None:
     theirs, transport = ends
     theirs.sendall(frame(*HEARTBEAT))
     theirs.close()
@@ -85,7 +85,7 @@ def test_a_connection_that_the_broker_closed_is_an_error(ends: Any) -> None:
     assert not transport.connected
 
 
-def test_bodies_are_passed_on_and_all_else_is_left_to_the_library() -> None:
+def test_body_handler_extracts_bodies_and_delegates_other_frames() -> None:
     connection = Mock(bytes_recv=0)
     others = Mock()
     bodies: list[tuple[bytes, Address, bool]] = []

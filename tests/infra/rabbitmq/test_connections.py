@@ -1,4 +1,4 @@
-"""The broker's nodes: one that is down or stands still costs a moment, not the broker."""
+"""Tests for failover between broker nodes when one is down or frozen."""
 
 import json
 import socket
@@ -21,16 +21,16 @@ TIME_LIMIT = 3.0
 
 
 def printed(script: Path, *arguments: str) -> str:
-    """What a process prints that is patched as a service."""
+    """Run a helper script in its own process and return its output."""
     return fork_server.samtal([str(script), *arguments], script.parent, {}).stdout
 
 
 def node_asked(*uris: str, times: int = 2) -> list[str]:
-    """The nodes that answer, each time."""
+    """Connect several times, and return the node that was reached each time."""
     return printed(SCRIPT, ";".join(uris), str(times)).split()
 
 
-def test_nodes_that_are_down_or_silent_are_passed_over(broker: RabbitServer) -> None:
+def test_connect_skips_down_and_unresponsive_nodes(broker: RabbitServer) -> None:
     (closed,) = free_ports(1)
     with socket.create_server(("127.0.0.1", 0)) as silent:
         down = f"amqp://guest:guest@127.0.0.1:{closed}/"
@@ -38,7 +38,7 @@ def test_nodes_that_are_down_or_silent_are_passed_over(broker: RabbitServer) -> 
         assert node_asked(down, still, broker.uri) == [broker.uri, broker.uri]
 
 
-def test_a_silent_node_is_not_asked_again_while_others_answer(broker: RabbitServer) -> None:
+def test_unresponsive_node_is_not_retried_while_others_work(broker: RabbitServer) -> None:
     other = broker.uri.replace("127.0.0.1", "localhost")
     with socket.create_server(("127.0.0.1", 0)) as silent:
         still = f"amqp://guest:guest@127.0.0.1:{silent.getsockname()[1]}/"
@@ -49,7 +49,7 @@ def test_a_silent_node_is_not_asked_again_while_others_answer(broker: RabbitServ
             silent.accept()
 
 
-def test_a_broker_that_is_away_for_days_is_still_waited_for(
+def test_consumer_keeps_retrying_through_a_long_broker_outage(
     database: Database, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     subscription = Subscription("sub", database)
@@ -67,31 +67,31 @@ def test_a_broker_that_is_away_for_days_is_still_waited_for(
     assert waited[0] < waited[-1] == 1.0
 
 
-def test_who_asks_again_is_given_the_next_node(broker: RabbitServer) -> None:
+def test_reconnect_uses_the_next_node(broker: RabbitServer) -> None:
     other = broker.uri.replace("127.0.0.1", "localhost")
     assert node_asked(broker.uri, other) == [broker.uri, other]
 
 
 def patience(count: int) -> list[float]:
-    """Seconds given to a node at each of twenty tries, and once it has answered."""
+    """Return the timeout after each failed connection attempt, and then after a success."""
     uris = [f"amqp://guest:guest@127.0.0.1:{port}/" for port in free_ports(count)]
     script = SCRIPT.with_name("green_patience.py")
     found: list[float] = json.loads(printed(script, ";".join(uris)))
     return found
 
 
-def test_one_of_several_nodes_gets_a_second_at_first_and_more_at_each_try() -> None:
+def test_cluster_timeout_starts_short_and_grows_per_attempt() -> None:
     *tries, answered = patience(3)
     assert 1.0 < tries[0] < 1.2
     assert tries == sorted(tries)
     assert tries[-1] == answered == TIME_LIMIT
 
 
-def test_the_only_node_is_given_its_whole_time_at_once() -> None:
+def test_single_node_always_gets_the_full_timeout() -> None:
     assert set(patience(1)) == {TIME_LIMIT}
 
 
-def test_a_message_is_read_as_the_type_that_its_exchange_and_routing_key_name(
+def test_event_type_is_derived_from_exchange_and_routing_key(
     broker: RabbitServer,
 ) -> None:
     found = printed(SCRIPT.with_name("green_addresses.py"), broker.uri)

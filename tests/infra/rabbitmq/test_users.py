@@ -1,4 +1,4 @@
-"""The patterns of what a user of the broker may reach, and how its password is kept."""
+"""Tests for broker users' permission patterns and password hashing."""
 
 import json
 import re
@@ -18,7 +18,7 @@ def reaches(pattern: str, *names: str) -> list[str]:
     return [name for name in names if re.search(pattern, name)]
 
 
-def test_a_service_writes_its_own_exchange_and_reads_the_others() -> None:
+def test_service_writes_own_exchange_and_reads_the_others() -> None:
     user = users.service("campaign")
     exchanges = [f"{name}.events" for name in SERVICES]
     assert reaches(user.write, *exchanges) == ["campaign.events"]
@@ -27,13 +27,13 @@ def test_a_service_writes_its_own_exchange_and_reads_the_others() -> None:
 
 
 @pytest.mark.parametrize("user", [users.service("campaign"), users.subscriber("atlas")])
-def test_nobody_but_the_operator_writes_to_the_exchange_that_leads_to_every_queue(
+def test_services_and_subscribers_cannot_write_to_default_exchange(
     user: users.User,
 ) -> None:
     assert reaches(user.write, "", "amq.default", "metrics.subscription") == []
 
 
-def test_a_subscriber_has_queues_of_its_name_and_those_of_plain_nameko() -> None:
+def test_subscriber_can_access_only_its_own_queues() -> None:
     user = users.subscriber("atlas")
     own = ["atlas", "atlas.door", "evt-campaign-conversation_logged.v2--atlas.heard"]
     others = ["atlas2", "atlasx.door", "an.atlas", "evt-campaign-conversation_logged--at.atlas"]
@@ -43,7 +43,7 @@ def test_a_subscriber_has_queues_of_its_name_and_those_of_plain_nameko() -> None
 
 
 @pytest.mark.parametrize("name", ["metrics", "rpc", "amq", "samtal", "a.b", "A", "", "a-b", ".*"])
-def test_a_name_that_would_reach_further_is_refused(name: str, tmp_path: Path) -> None:
+def test_reserved_or_malformed_user_name_is_rejected(name: str, tmp_path: Path) -> None:
     with pytest.raises(ValueError, match="small letters"):
         users.subscriber(name)
     with pytest.raises(ValueError, match="small letters"):
@@ -52,24 +52,24 @@ def test_a_name_that_would_reach_further_is_refused(name: str, tmp_path: Path) -
     assert (refused.returncode, refused.stdout) == (2, "")
 
 
-def test_nobody_both_listens_and_calls_under_one_name() -> None:
+def test_user_cannot_be_both_subscriber_and_rpc_caller() -> None:
     with pytest.raises(ValueError, match="not both"):
         external_users(["atlas"], ["atlas"])
 
 
-def test_a_password_is_kept_as_salt_and_hash() -> None:
-    kept = b64decode(users.hashed("open sesame"))
-    assert kept[4:] == sha256(kept[:4] + b"open sesame").digest()
+def test_password_is_stored_as_salted_hash() -> None:
+    decoded = b64decode(users.hashed("open sesame"))
+    assert decoded[4:] == sha256(decoded[:4] + b"open sesame").digest()
     assert users.hashed("open sesame") != users.hashed("open sesame")
 
 
-def test_users_are_made_of_those_with_a_password(tmp_path: Path) -> None:
+def test_definitions_create_only_users_with_a_password(tmp_path: Path) -> None:
     (tmp_path / "atlas").write_text("open sesame\n", encoding="utf-8")
     arguments = ["broker-definitions", "--passwords", str(tmp_path)]
-    made = json.loads(samtal([*arguments, "--subscriber", "atlas"], tmp_path, {}).stdout)
-    (user,) = made["users"]
+    document = json.loads(samtal([*arguments, "--subscriber", "atlas"], tmp_path, {}).stdout)
+    (user,) = document["users"]
     assert (user["name"], user["tags"]) == ("atlas", "")
-    assert [each["user"] for each in made["permissions"]] == ["samtal", *SERVICES, "atlas"]
+    assert [each["user"] for each in document["permissions"]] == ["samtal", *SERVICES, "atlas"]
     alone = json.loads(
         samtal([*arguments, "--others-only", "--subscriber=atlas"], tmp_path, {}).stdout
     )
@@ -79,12 +79,12 @@ def test_users_are_made_of_those_with_a_password(tmp_path: Path) -> None:
     assert "a password for atlas, but there is no such user" in unknown.stderr
 
 
-def test_an_empty_password_is_refused(tmp_path: Path) -> None:
+def test_empty_password_is_rejected(tmp_path: Path) -> None:
     (tmp_path / "metrics").write_text("\n", encoding="utf-8")
     refused = samtal(["broker-definitions", "--passwords", str(tmp_path)], tmp_path, {}, ok=False)
     assert "empty password for metrics" in refused.stderr
 
 
-def test_queues_are_not_among_the_definitions() -> None:
-    made = users.definitions("samtal", own_users(), {})
-    assert {"vhosts", "permissions", "topic_permissions", "exchanges"} == set(made)
+def test_definitions_contain_no_queues() -> None:
+    document = users.definitions("samtal", own_users(), {})
+    assert {"vhosts", "permissions", "topic_permissions", "exchanges"} == set(document)

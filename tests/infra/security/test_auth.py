@@ -1,4 +1,4 @@
-"""Tokens by key and by JWKS; the subtree that a token reaches."""
+"""Tests for token verification (shared key and JWKS) and for unit scoping."""
 
 import json
 import time
@@ -31,7 +31,7 @@ def caller(unit: str) -> Caller:
     return Caller("x", frozenset({"campaign:read"}), unit, time.time() + 60)
 
 
-def test_a_signed_token_says_who_calls_with_which_scopes_and_where() -> None:
+def test_signed_token_carries_subject_scopes_and_unit() -> None:
     tokens = Tokens(Secrets(token_key=TOKEN_KEY))
     token = tokens.sign("kim", "campaign:read campaign:write", "skane", 60)
     holder = tokens.caller(f"Bearer {token}")
@@ -39,7 +39,7 @@ def test_a_signed_token_says_who_calls_with_which_scopes_and_where() -> None:
     assert holder.scopes == {"campaign:read", "campaign:write", "campaign:report"}
 
 
-def test_a_token_for_one_thing_is_refused_where_the_address_names_another() -> None:
+def test_resource_token_is_rejected_for_other_resources() -> None:
     tokens = Tokens(Secrets(token_key=TOKEN_KEY))
     thing = uuid4()
     signed = tokens.sign("kim", "campaign:answer", "SE", 60, resource=str(thing))
@@ -50,7 +50,7 @@ def test_a_token_for_one_thing_is_refused_where_the_address_names_another() -> N
             holder.check_resource(path_values)
 
 
-def test_a_token_that_was_good_is_refused_once_it_has_expired() -> None:
+def test_expired_token_is_rejected() -> None:
     tokens = Tokens(Secrets(token_key=TOKEN_KEY))
     token = tokens.sign("kim", "campaign:read", "SE", 60)
     tokens.caller(f"Bearer {token}")
@@ -59,14 +59,14 @@ def test_a_token_that_was_good_is_refused_once_it_has_expired() -> None:
         tokens.caller(f"Bearer {expired}")
 
 
-def test_a_token_is_good_where_the_clock_is_behind_the_one_it_was_signed_by() -> None:
+def test_token_issued_in_the_future_is_accepted() -> None:
     claims = {"aud": "samtal", "sub": "x", "scope": "ops", "unit": "SE"}
     ahead = int(time.time()) + 3600
     signed = jwt.encode({**claims, "iat": ahead, "exp": ahead + 60}, TOKEN_KEY, "HS256")
     assert Tokens(Secrets(token_key=TOKEN_KEY)).caller(f"Bearer {signed}").subject == "x"
 
 
-def test_a_caller_reaches_its_subtree_and_nothing_else() -> None:
+def test_caller_can_access_only_its_own_subtree() -> None:
     assert caller("skane").reaches(TREE, "1280")
     assert caller("SE").reaches(TREE, "not known yet")
     for unit in ("0114", "SE", "nowhere"):
@@ -74,7 +74,7 @@ def test_a_caller_reaches_its_subtree_and_nothing_else() -> None:
             caller("skane").must_reach(TREE, unit)
 
 
-def test_with_a_jwks_only_its_keys_are_good(tmp_path: Path) -> None:
+def test_only_keys_in_the_jwks_are_accepted(tmp_path: Path) -> None:
     good, other = (ec.generate_private_key(ec.SECP256R1()) for _ in range(2))
     public = json.loads(ECAlgorithm.to_jwk(good.public_key()))
     jwks = tmp_path / "jwks.json"
@@ -94,7 +94,7 @@ def test_with_a_jwks_only_its_keys_are_good(tmp_path: Path) -> None:
             tokens.caller(f"Bearer {token}")
 
 
-def test_a_token_for_some_services_is_refused_by_the_others() -> None:
+def test_service_limited_token_is_rejected_by_other_services() -> None:
     secrets = Secrets(token_key=TOKEN_KEY)
     token = Tokens(secrets).sign("atlas", "events:read", "SE", 60, ["campaign", "training"])
     for service in ("campaign", "training"):
@@ -103,7 +103,7 @@ def test_a_token_for_some_services_is_refused_by_the_others() -> None:
         Tokens(secrets, "membership").caller(f"Bearer {token}")
 
 
-def test_tokens_of_a_revoked_subject_are_refused() -> None:
+def test_token_of_revoked_subject_is_rejected() -> None:
     secrets = Secrets(token_key=TOKEN_KEY, revoked_subjects=("atlas",))
     for subject in ("atlas2", "kim"):
         Tokens(secrets).caller(f"Bearer {Tokens(secrets).sign(subject, 'ops', 'SE', 60)}")
@@ -111,7 +111,7 @@ def test_tokens_of_a_revoked_subject_are_refused() -> None:
         Tokens(secrets).caller(f"Bearer {Tokens(secrets).sign('atlas', 'ops', 'SE', 60)}")
 
 
-def test_a_service_calls_the_others_with_a_token_for_an_hour() -> None:
+def test_service_token_expires_after_one_hour() -> None:
     tokens = Tokens(Secrets(token_key=TOKEN_KEY))
     expires = tokens.caller(f"Bearer {tokens.for_service('metrics')}").expires
     assert 3500 < expires - time.time() <= 3600
@@ -121,15 +121,15 @@ CLAIMS = {"aud": "samtal", "exp": 4_000_000_000, "sub": "x", "scope": "ops", "un
 
 
 def publish(jwks: Path, **keys: ec.EllipticCurvePrivateKey | rsa.RSAPrivateKey) -> None:
-    """Let the issuer have these keys, by their ids."""
-    found = []
+    """Write a JWKS file with these keys, using the argument names as key ids."""
+    entries = []
     for key_id, key in keys.items():
         kind: Any = RSAAlgorithm if isinstance(key, rsa.RSAPrivateKey) else ECAlgorithm
-        found.append({**json.loads(kind.to_jwk(key.public_key())), "kid": key_id})
-    jwks.write_text(json.dumps({"keys": found}))
+        entries.append({**json.loads(kind.to_jwk(key.public_key())), "kid": key_id})
+    jwks.write_text(json.dumps({"keys": entries}))
 
 
-def test_a_withdrawn_key_is_refused_after_minutes_and_a_silent_issuer_changes_nothing(
+def test_cached_key_survives_issuer_outage_but_not_withdrawal(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     old, new = (ec.generate_private_key(ec.SECP256R1()) for _ in range(2))
@@ -155,7 +155,7 @@ def test_a_withdrawn_key_is_refused_after_minutes_and_a_silent_issuer_changes_no
         tokens.caller(by_new)
 
 
-def test_a_token_that_names_a_key_of_another_algorithm_is_refused(tmp_path: Path) -> None:
+def test_token_with_wrong_algorithm_for_its_key_is_rejected(tmp_path: Path) -> None:
     jwks = tmp_path / "jwks.json"
     publish(jwks, own=rsa.generate_private_key(65537, 2048))
     tokens = Tokens(Secrets(token_jwks=str(jwks), service_token="given"))
@@ -169,7 +169,7 @@ def test_a_token_that_names_a_key_of_another_algorithm_is_refused(tmp_path: Path
             tokens.caller(f"Bearer {token}")
 
 
-def test_the_operator_signs_with_a_private_key_and_services_check_with_the_public_one(
+def test_service_verifies_operator_tokens_but_cannot_sign(
     tmp_path: Path,
 ) -> None:
     key = ed25519.Ed25519PrivateKey.generate()
@@ -184,12 +184,12 @@ def test_the_operator_signs_with_a_private_key_and_services_check_with_the_publi
     assert service.caller(f"Bearer {token}").subject == "kim"
     with pytest.raises(ConfigError, match="SAMTAL_SIGNING_KEY"):
         service.sign("kim", "ops", "SE", 60)
-    # A file may also have the key of older tokens.
+    # A JWKS file may also hold the shared key that signed older tokens.
     token = Tokens(Secrets(token_key=TOKEN_KEY)).sign("atlas", "ops", "SE", 60)
     assert service.caller(f"Bearer {token}").subject == "atlas"
 
 
-def test_a_secret_key_that_an_issuer_publishes_checks_no_tokens(
+def test_symmetric_key_in_remote_jwks_is_ignored(
     monkeypatch: pytest.MonkeyPatch,
 ) -> None:
     published = {"kty": "oct", "k": base64url_encode(TOKEN_KEY.encode()).decode()}
@@ -201,7 +201,7 @@ def test_a_secret_key_that_an_issuer_publishes_checks_no_tokens(
         service.caller(f"Bearer {token}")
 
 
-def test_a_service_knows_when_its_own_token_expires() -> None:
+def test_service_token_expiry_is_read_from_the_token() -> None:
     signing = Tokens(Secrets(token_key=TOKEN_KEY))
     assert signing.service_token_expires_at() is None
     token = signing.sign("service:metrics", "events:read", "SE", 3600)
@@ -210,6 +210,6 @@ def test_a_service_knows_when_its_own_token_expires() -> None:
     assert 3500 < expires.timestamp() - time.time() <= 3600
 
 
-def test_a_service_token_that_cannot_be_read_has_no_known_expiry() -> None:
+def test_malformed_service_token_has_no_expiry() -> None:
     tokens = Tokens(Secrets(token_jwks="x", service_token="no token"))
     assert tokens.service_token_expires_at() is None

@@ -17,7 +17,7 @@ def test_encrypted_data_can_be_decrypted() -> None:
     assert Cipher([OLD]).decrypt(encrypted) == person
 
 
-def test_the_first_key_encrypts_and_an_older_one_still_decrypts() -> None:
+def test_first_key_encrypts_and_older_key_still_decrypts() -> None:
     before = Cipher([OLD]).encrypt({"name": "x"})
 
     both = Cipher([NEW, OLD])
@@ -26,12 +26,12 @@ def test_the_first_key_encrypts_and_an_older_one_still_decrypts() -> None:
     assert Cipher([NEW]).decrypt(both.encrypt({"name": "y"})) == {"name": "y"}
 
 
-def test_another_key_does_not_decrypt() -> None:
+def test_wrong_key_cannot_decrypt() -> None:
     with pytest.raises(InvalidToken):
         Cipher([NEW]).decrypt(Cipher([OLD]).encrypt({"name": "x"}))
 
 
-def test_only_data_of_an_older_key_is_encrypted_again() -> None:
+def test_rotate_reencrypts_only_data_under_older_keys() -> None:
     before, after = Cipher([OLD]).encrypt({"name": "x"}), Cipher([NEW]).encrypt({"name": "y"})
     both = Cipher([NEW, OLD])
 

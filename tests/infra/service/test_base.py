@@ -1,4 +1,4 @@
-"""The routes that all services share."""
+"""Tests for the routes that all services share."""
 
 import time
 from contextlib import closing, suppress
@@ -10,10 +10,10 @@ from tests import fork_server
 from tests.process import TIMEOUT_SECONDS
 
 
-def test_an_embedded_service_is_ready_only_with_the_whole_organisation(tmp_path: Path) -> None:
+def test_embedded_service_is_ready_only_after_loading_all_units(tmp_path: Path) -> None:
     units, deadline = None, time.monotonic() + TIMEOUT_SECONDS
     with closing(fork_server.launch(["membership", "campaign"], tmp_path)) as running:
-        # Without a pause, since the batches of units follow each other within milliseconds.
+        # Poll without pausing, because the batches of units arrive milliseconds apart.
         while units is None and time.monotonic() < deadline:
             with suppress(requests.ConnectionError):
                 units = running.call("GET", "campaign", "/health/ready").json().get("units")

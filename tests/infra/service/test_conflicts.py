@@ -1,4 +1,4 @@
-"""A service whose features replace each other can't be imported, so `make check` fails."""
+"""Tests that a service with colliding feature classes fails at import time."""
 
 import pytest
 
@@ -16,36 +16,36 @@ def feature(name: str, url: str | None = None, method: str = "GET") -> type:
 
 
 @pytest.mark.parametrize("url", ["/areas/<uuid:area_id>", "/areas/<uuid:other_id>"])
-def test_a_route_in_two_features_is_refused(url: str) -> None:
+def test_same_route_in_two_features_is_rejected(url: str) -> None:
     features = feature("one", "/areas/<uuid:area_id>"), feature("other", url)
     with pytest.raises(TypeError, match="both answer GET /areas/"):
         type("Both", features, {})
 
 
-def test_a_shared_route_cannot_be_declared_again() -> None:
+def test_feature_cannot_redeclare_a_shared_route() -> None:
     with pytest.raises(TypeError, match="both answer GET /freshness"):
         feature("lag", "/freshness")
 
 
 @pytest.mark.parametrize("name", ["freshness", "create", "retry_dead_letters"])
-def test_a_feature_cannot_override_a_shared_method(name: str) -> None:
+def test_feature_cannot_override_a_shared_method(name: str) -> None:
     with pytest.raises(TypeError, match=f"both define {name}"):
         feature(name)
 
 
-def test_a_service_cannot_override_its_feature() -> None:
+def test_service_cannot_override_a_feature_attribute() -> None:
     features = (feature("areas"),)
     with pytest.raises(TypeError, match="both define areas"):
         type("Overriding", features, {"areas": None})
 
 
 @pytest.mark.parametrize("name", ["areas", "read_gauges"])
-def test_a_name_in_two_features_is_refused(name: str) -> None:
+def test_same_name_in_two_features_is_rejected(name: str) -> None:
     features = feature(name), feature(name)
     with pytest.raises(TypeError, match=f"both define {name}"):
         type("Both", features, {})
 
 
-def test_two_methods_of_a_url_and_an_intended_override_are_allowed() -> None:
+def test_distinct_http_methods_and_overridable_names_do_not_conflict() -> None:
     features = feature("read", "/areas"), feature("add", "/areas", "POST"), feature("read_gauges")
     assert issubclass(type("All", features, {}), Service)

@@ -1,4 +1,4 @@
-"""A service does no work until all its parts have started, in whatever order they start."""
+"""Tests that a service does no work until all its extensions have started."""
 
 from pathlib import Path
 from typing import Any
@@ -12,7 +12,7 @@ from infra.service import Container
 
 
 class LatePart(DependencyProvider):
-    """Has no value until the test lets it start."""
+    """A dependency that does not finish starting until the test allows it."""
 
     def setup(self) -> None:
         self.value: str | None = None
@@ -26,7 +26,7 @@ class LatePart(DependencyProvider):
 
 
 @pytest.mark.parametrize("work", ["call", "thread"])
-def test_work_that_comes_during_the_start_waits_for_every_part(
+def test_work_during_startup_waits_for_all_dependencies(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch, work: str
 ) -> None:
     class Slow:
@@ -43,7 +43,7 @@ def test_work_that_comes_during_the_start_waits_for_every_part(
         working = eventlet.spawn(lambda: container.new_service(None).part)
     else:
         working = container.spawn_managed_thread(lambda: part.value)
-    # Both green threads run until they wait or end.
+    # Let both green threads run until they block or finish.
     eventlet.sleep(0)
     Slow.may_start.send()
     starting.wait()

@@ -1,4 +1,4 @@
-"""Dead letters over HTTP, in both modes: list, retry, discard."""
+"""Tests for the dead letter routes (list, retry, discard) in both modes."""
 
 import json
 from base64 import b64decode
@@ -26,7 +26,7 @@ WRONG = {"unit": UNIT, "held_on": "2026-03-03", "count": "many"}
 
 @dataclass
 class Site:
-    """Samtal in one mode, with ways to make events fail."""
+    """A running system in one mode, with helpers to make events fail."""
 
     system: System
     offer: Callable[[dict[str, Any]], None]
@@ -38,19 +38,19 @@ class Site:
         return self.system.call(method, service, f"/dead-letters{path}", body)
 
     def letters(self, query: str = "") -> list[dict[str, Any]]:
-        """The letters of metrics."""
-        found: list[dict[str, Any]] = self.call("GET", query).json()["items"]
-        return found
+        """Return the dead letters of the metrics service."""
+        result: list[dict[str, Any]] = self.call("GET", query).json()["items"]
+        return result
 
     def shown(self, letter: dict[str, Any]) -> dict[str, Any]:
-        found: dict[str, Any] = self.call("GET", f"/{letter['id']}").json()
-        return found
+        result: dict[str, Any] = self.call("GET", f"/{letter['id']}").json()
+        return result
 
     def kept(self) -> dict[str, Any]:
-        """Wait for the only letter."""
+        """Wait until there is a dead letter, and return it. There must be only one."""
         (letter,) = eventually(self.letters, "there is a letter")
-        found: dict[str, Any] = letter
-        return found
+        result: dict[str, Any] = letter
+        return result
 
     def report(self) -> None:
         """Log three conversations in the unit."""
@@ -66,7 +66,7 @@ class Site:
 
 @pytest.fixture(scope="module")
 def own(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Site]:
-    """An embedded Samtal of these tests' own: what its feed holds is not fit for others."""
+    """A dedicated embedded instance, because these tests put invalid events in its feed."""
     home = tmp_path_factory.mktemp("poisoned")
     running = fork_server.start(SERVICES, home)
     system = System(dict.fromkeys(SERVICES, running), "embedded")
@@ -77,7 +77,7 @@ def own(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Site]:
 
 @pytest.fixture
 def shared(real: System, broker: RabbitServer, databases: PostgresServer) -> Site:
-    """The real mode; what is wrong goes past campaign, and so is in no feed."""
+    """The shared real-mode system. Invalid events go straight to the broker, not the feed."""
 
     def offer(event: dict[str, Any]) -> None:
         body = json.dumps({**event, "position": 2**40, "epoch": "none"}).encode()
@@ -88,13 +88,13 @@ def shared(real: System, broker: RabbitServer, databases: PostgresServer) -> Sit
 
 @pytest.fixture(params=["own", pytest.param("shared", id="real")])
 def site(request: pytest.FixtureRequest) -> Iterator[Site]:
-    """Each mode, without a letter before and after."""
-    found: Site = request.getfixturevalue(request.param)
-    yield found
-    found.call("POST", "/discard", {"all": True})
+    """Runs the test in each mode, and discards all dead letters afterwards."""
+    result: Site = request.getfixturevalue(request.param)
+    yield result
+    result.call("POST", "/discard", {"all": True})
 
 
-def test_what_failed_is_counted_once_when_it_is_tried_again_after_the_cause_is_mended(
+def test_failed_event_is_counted_once_after_successful_retry(
     site: Site,
 ) -> None:
     before = site.conversations()
@@ -118,7 +118,7 @@ def test_what_failed_is_counted_once_when_it_is_tried_again_after_the_cause_is_m
     assert site.call("GET", f"/{letter['id']}").status_code == 404
 
 
-def test_wrong_data_is_set_aside_and_shown_as_it_came_until_it_is_discarded(site: Site) -> None:
+def test_invalid_event_stays_a_dead_letter_until_discarded(site: Site) -> None:
     event = poison.event(**WRONG)
     site.offer(event)
     letter = site.kept()
@@ -135,19 +135,19 @@ def test_wrong_data_is_set_aside_and_shown_as_it_came_until_it_is_discarded(site
     assert site.call("POST", "/retry", {"all": True}).json() == {"retried": 1}
     assert (site.kept()["attempts"], site.kept()["set_aside"]) == (2, True)
     for expected in (1, 0):
-        answer = site.call("POST", "/discard", {"ids": [letter["id"]]})
-        assert answer.json() == {"discarded": expected}
+        response = site.call("POST", "/discard", {"ids": [letter["id"]]})
+        assert response.json() == {"discarded": expected}
     assert site.letters() == []
 
 
-def test_a_discard_is_in_the_log_with_who_did_it_and_without_the_body(site: Site) -> None:
+def test_discard_logs_the_caller_but_not_the_body(site: Site) -> None:
     site.offer(poison.event(**WRONG, note="nobody may read this"))
     site.kept()
     site.call("POST", "/discard", {"type": LOGGED})
     log = site.system.running["metrics"].log.read_text(encoding="utf-8")
     lines = [json.loads(line) for line in log.splitlines() if "dead_letters_discarded" in line]
-    said = {name: lines[-1][name] for name in ("count", "subscription", "caller")}
-    assert said == {"count": 1, "subscription": "metrics", "caller": "test"}
+    logged = {name: lines[-1][name] for name in ("count", "subscription", "caller")}
+    assert logged == {"count": 1, "subscription": "metrics", "caller": "test"}
     assert "nobody may read this" not in log
 
 
@@ -166,27 +166,27 @@ def test_a_discard_is_in_the_log_with_who_did_it_and_without_the_body(site: Site
         ({"every": True}, {"every"}),
     ],
 )
-def test_a_selection_that_is_not_one_is_refused_by_name(
+def test_invalid_selection_returns_422_naming_the_fields(
     site: Site, verb: str, body: dict[str, Any], fields: set[str]
 ) -> None:
-    answer = site.call("POST", f"/{verb}", body)
-    assert answer.status_code == 422
-    assert set(answer.json()["errors"]) == fields
+    response = site.call("POST", f"/{verb}", body)
+    assert response.status_code == 422
+    assert set(response.json()["errors"]) == fields
 
 
 @pytest.mark.parametrize("service", SERVICES)
-def test_every_service_has_a_list_of_its_own(site: Site, service: str) -> None:
+def test_each_service_sees_only_its_own_dead_letters(site: Site, service: str) -> None:
     site.offer(poison.event(**WRONG))
     site.kept()
-    found = site.call("GET", "", service=service).json()["items"]
-    assert [letter["subscription"] for letter in found] == ["metrics"] * (service == "metrics")
+    result = site.call("GET", "", service=service).json()["items"]
+    assert [letter["subscription"] for letter in result] == ["metrics"] * (service == "metrics")
     if service != "metrics":
-        answer = site.call("POST", "/discard", {"all": True}, service)
-        assert answer.json() == {"discarded": 0}
+        response = site.call("POST", "/discard", {"all": True}, service)
+        assert response.json() == {"discarded": 0}
 
 
 @pytest.mark.parametrize("site", [pytest.param("shared", id="real")], indirect=True)
-def test_bytes_that_are_no_text_are_shown_in_base64(site: Site, broker: RabbitServer) -> None:
+def test_binary_body_is_shown_as_base64(site: Site, broker: RabbitServer) -> None:
     body = b"\x00\xff\xfe no event"
     poison.onto_exchange(broker.uri, body)
     letter = site.kept()
@@ -197,13 +197,14 @@ def test_bytes_that_are_no_text_are_shown_in_base64(site: Site, broker: RabbitSe
     assert site.call("POST", "/retry", {"ids": [letter["id"]]}).json() == {"retried": 1}
     assert site.kept()["attempts"] == 2
     assert site.call("POST", "/discard", {"all": True}).json() == {"discarded": 1}
-    # Membership gets the same message, and is not current for later tests while it has the letter.
+    # Membership gets the same message. Discard its letter too, or later tests would see it as
+    # lagging.
     discard = partial(site.call, "POST", "/discard", {"all": True}, "membership")
     eventually(lambda: discard().json()["discarded"], "membership has discarded its letter")
     site.system.settle()
 
 
-def test_a_service_that_is_killed_still_has_its_letters(own: Site) -> None:
+def test_dead_letters_survive_a_killed_service(own: Site) -> None:
     own.offer(poison.event(**WRONG))
     letter = own.kept()
     running = own.system.running["metrics"]

@@ -1,4 +1,4 @@
-"""What is wrong before the start is one sentence that says what to do."""
+"""Tests that the startup checks report each problem together with a fix."""
 
 import os
 import socket
@@ -14,17 +14,17 @@ from infra.startup import preflight
 
 @pytest.fixture
 def config(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Config:
-    """An embedded installation in a folder of its own, on ports that the system picks."""
+    """An embedded config with a temporary folder and system-assigned ports."""
     monkeypatch.setenv("SAMTAL_HOME", str(tmp_path))
     found = load()
     return replace(found, addresses=dict.fromkeys(found.addresses, "127.0.0.1:0"))
 
 
-def test_an_installation_with_free_ports_and_room_can_start(config: Config) -> None:
+def test_check_passes_with_free_ports_and_disk_space(config: Config) -> None:
     preflight.check(config, ["metrics"])
 
 
-def test_a_port_in_use_is_named_with_its_service(config: Config) -> None:
+def test_busy_port_error_names_address_and_service(config: Config) -> None:
     with socket.create_server(("127.0.0.1", 0)) as other:
         address = f"127.0.0.1:{other.getsockname()[1]}"
         busy = replace(config, addresses={**config.addresses, "metrics": address})
@@ -33,34 +33,32 @@ def test_a_port_in_use_is_named_with_its_service(config: Config) -> None:
             preflight.check(busy, ["membership", "metrics"])
 
 
-def test_a_port_whose_last_connection_just_closed_is_free(config: Config) -> None:
+def test_port_in_time_wait_counts_as_free(config: Config) -> None:
     with socket.create_server(("127.0.0.1", 0)) as other:
         port = other.getsockname()[1]
         client = socket.create_connection(("127.0.0.1", port))
-        # The side that closes first keeps the connection for a minute.
+        # The side that closes first stays in TIME_WAIT for a minute.
         other.accept()[0].close()
         client.close()
     preflight.check(replace(config, listen=f"127.0.0.1:{port}"), ["metrics"])
 
 
-def test_a_full_disk_is_told_with_its_folder(
-    config: Config, monkeypatch: pytest.MonkeyPatch
-) -> None:
+def test_full_disk_error_names_the_folder(config: Config, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(preflight, "MIN_FREE_MB", 10**12)
     with pytest.raises(ConfigError, match=f"the disk of {config.home} has .* MB free"):
         preflight.check(config, ["metrics"])
 
 
-def test_a_folder_of_somebody_else_is_refused(
+def test_unwritable_home_folder_is_rejected(
     config: Config, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    # Root may write everywhere, so the system's answer is played.
+    # Fake `os.access`, because root can write everywhere.
     monkeypatch.setattr(os, "access", lambda path, mode: False)
     with pytest.raises(ConfigError, match=f"can't write to {config.home}"):
         preflight.check(config, ["metrics"])
 
 
-def test_a_home_that_is_a_file_is_one_sentence(
+def test_home_that_is_a_file_raises_config_error(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     (tmp_path / "file").write_text("")

@@ -1,4 +1,4 @@
-"""Which texts and lists the fields of requests refuse."""
+"""Tests for the characters that text fields reject."""
 
 import pytest
 from marshmallow import ValidationError
@@ -10,13 +10,13 @@ NEVER = ["\x00", "\x07", "\v", "\f", "\x1b", "\x7f", "\x85", "\u2028", "\u2029",
 
 
 @pytest.mark.parametrize("end", [*NEVER, "\t", "\n", "\r\n"])
-def test_a_text_of_one_line_has_no_line_break_and_no_control_character(end: str) -> None:
+def test_single_line_text_rejects_line_breaks_and_control_characters(end: str) -> None:
     assert LINE.deserialize("Öppet möte 🌹") == "Öppet möte 🌹"
     with pytest.raises(ValidationError, match="line break"):
         LINE.deserialize(f"Öppet{end}möte")
 
 
-def test_a_long_text_has_lines_and_tabs_but_no_other_control_character() -> None:
+def test_multiline_text_rejects_control_characters_except_newline_and_tab() -> None:
     text = "Ett\r\nTvå\n\tTre"
     assert LINES.deserialize(text) == text
     for character in NEVER:
@@ -24,5 +24,5 @@ def test_a_long_text_has_lines_and_tabs_but_no_other_control_character() -> None
             LINES.deserialize(f"Ett{character}två")
 
 
-def test_a_unit_from_an_earlier_release_may_have_a_line_break_in_its_name() -> None:
+def test_unit_event_accepts_line_break_in_name() -> None:
     assert UnitData(only=["name"]).load({"name": "Malmö\nStad"}) == {"name": "Malmö\nStad"}

@@ -1,4 +1,4 @@
-"""Requests of any shape are refused in little time, and with a short response."""
+"""Tests that oversized requests are rejected quickly and with a short response."""
 
 from dataclasses import dataclass
 from typing import Annotated, Any
@@ -14,7 +14,7 @@ validated: list[str] = []
 
 
 class SlowText(Text):
-    """A text of at most 5 characters that takes long to validate."""
+    """A text field of up to 5 characters that records when its costly validator runs."""
 
     def __init__(self, **kwargs: Any) -> None:
         super().__init__(high=5, **kwargs)
@@ -48,30 +48,32 @@ def refusal(values: dict[str, Any]) -> Invalid:
         ({"texts": ["x"] * 4}, "texts"),
     ],
 )
-def test_only_values_of_the_right_length_are_looked_at(values: dict[str, Any], field: str) -> None:
+def test_overlong_value_is_rejected_before_other_validators_run(
+    values: dict[str, Any], field: str
+) -> None:
     problem = refusal(values)
     assert list(problem.errors) == [field]
     assert validated == []
 
 
 @pytest.mark.parametrize("value", [5, ["x"] * 9, {"a": 1}])
-def test_a_value_of_another_type_is_still_refused_as_such(value: Any) -> None:
+def test_value_of_wrong_type_gets_a_type_error(value: Any) -> None:
     assert refusal({"text": value}).errors == {"text": ["Not a valid string."]}
 
 
-def test_values_of_the_right_length_are_loaded() -> None:
+def test_values_within_length_limits_are_loaded() -> None:
     sample = load(Sample, {"text": None, "texts": ["x" * 5] * 3, "parts": [{"number": 1}]})
     assert sample == Sample(text=None, texts=["x" * 5] * 3, parts=[Part(number=1)])
 
 
-def test_a_response_lists_at_most_100_errors() -> None:
+def test_response_lists_at_most_100_errors() -> None:
     problem = refusal({"parts": [{"number": "many"}] * 5000})
     assert len(problem.errors) == MAX_ERRORS
     assert problem.errors["parts.0.number"] == ["Not a whole number."]
     assert problem.detail == "Some fields are wrong. The first 100 are listed."
 
 
-def test_an_object_with_far_too_many_fields_is_refused_with_one_error() -> None:
+def test_object_with_too_many_fields_gets_one_error() -> None:
     values = {str(number): number for number in range(5000)}
     assert refusal(values).errors == {
         "body": ["Has 5000 fields. Send only the 3 that are documented."]

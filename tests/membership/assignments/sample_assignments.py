@@ -1,4 +1,4 @@
-"""What the tests of tasks begin with: members, and what they carry."""
+"""Test helpers that create members, assignments and mentorships."""
 
 from datetime import date
 from typing import Any
@@ -23,7 +23,7 @@ STARTED = date(2024, 6, 1)
 
 
 def member(database: Database, vault: Vault, **changes: Any) -> UUID:
-    """A new member, of whom nothing was published."""
+    """Create a member, clear the outbox and return the member's id."""
     request = joining(**{"joined_on": JOINED, **changes})
     with database.transaction() as session:
         join(session, lock_tree(session), request, vault)
@@ -33,7 +33,7 @@ def member(database: Database, vault: Vault, **changes: Any) -> UUID:
 
 
 def assigning(member_id: UUID, **changes: Any) -> AssignmentRequest:
-    """A request for an assignment."""
+    """Build an assignment request with default values."""
     request = {
         "id": uuid4(),
         "member_id": member_id,
@@ -51,29 +51,29 @@ def assigning(member_id: UUID, **changes: Any) -> AssignmentRequest:
 
 
 def elected(member_id: UUID, **changes: Any) -> AssignmentRequest:
-    """A request for an elected post."""
+    """Build an assignment request for an elected post."""
     post = {"role": "elected_post", "title": "Ordförande", "sphere": "party"}
     return assigning(member_id, **{**post, **changes})
 
 
 def start(database: Database, request: AssignmentRequest) -> tuple[Assignment, bool]:
-    """Let a member carry a task."""
+    """Start an assignment in its own transaction."""
     with database.transaction() as session:
         return start_assignment(session, lock_tree(session), request)
 
 
 def mentoring(mentor_id: UUID, mentee_id: UUID, **changes: Any) -> MentorshipRequest:
-    """A request for a mentorship."""
+    """Build a mentorship request with default values."""
     request = {"id": uuid4(), "mentor_id": mentor_id, "mentee_id": mentee_id, "unit": "1280"}
     return MentorshipRequest(**{**request, "started_on": STARTED, **changes})
 
 
 def mentor(database: Database, vault: Vault, **changes: Any) -> UUID:
-    """A new member who is a mentor in the branch."""
-    found = member(database, vault)
-    start(database, assigning(found, role="mentor", **changes))
+    """Create a member with the mentor role in the branch, and return their id."""
+    member_id = member(database, vault)
+    start(database, assigning(member_id, role="mentor", **changes))
     forget(database)
-    return found
+    return member_id
 
 
 def begin(database: Database, request: MentorshipRequest) -> tuple[Mentorship, bool]:
@@ -83,12 +83,12 @@ def begin(database: Database, request: MentorshipRequest) -> tuple[Mentorship, b
 
 
 def leave(database: Database, member_id: UUID, left_on: date) -> None:
-    """Let a member leave, with all that ends by it."""
+    """End a membership, along with its assignments and mentorships."""
     with database.transaction() as session:
         end_membership(session, member_id, LeaveRequest(left_on=left_on, reason="own_request"))
 
 
 def forget(database: Database) -> None:
-    """What follows is seen alone."""
+    """Empty the outbox, so that the test sees only later events."""
     with database.transaction() as session:
         clear_published(session)

@@ -1,4 +1,4 @@
-"""An assignment that was a mistake never was."""
+"""Tests for voiding an assignment that was a mistake."""
 
 from uuid import UUID
 
@@ -20,12 +20,14 @@ from tests.membership.sample_members import published
 
 
 def void(database: Database, assignment_id: UUID) -> bool:
-    """Void an assignment; returns whether it was valid until now."""
+    """Void an assignment. Returns False if it was already voided."""
     with database.transaction() as session:
         return void_assignment(session, assignment_id)[1]
 
 
-def test_a_void_assignment_leaves_its_post_and_every_list(database: Database, vault: Vault) -> None:
+def test_voided_assignment_frees_its_post_and_is_not_listed(
+    database: Database, vault: Vault
+) -> None:
     holder, successor = member(database, vault), member(database, vault)
     post = elected(holder)
     start(database, post)
@@ -45,7 +47,7 @@ def test_a_void_assignment_leaves_its_post_and_every_list(database: Database, va
         assert first_assignment_day(session, holder) is None
 
 
-def test_the_next_assignment_becomes_the_first(database: Database, vault: Vault) -> None:
+def test_voiding_first_assignment_marks_next_one_as_first(database: Database, vault: Vault) -> None:
     holder = member(database, vault)
     mistake, real = assigning(holder), assigning(holder)
     start(database, mistake)

@@ -1,4 +1,4 @@
-"""Assignments are carried by members of the unit, one at a time where there is one post."""
+"""Tests for starting, ending and listing assignments."""
 
 from dataclasses import replace
 from datetime import date, timedelta
@@ -49,7 +49,7 @@ def end(database: Database, assignment: Assignment, on: date) -> tuple[Assignmen
 
 
 def wrong(database: Database, request: AssignmentRequest) -> set[str]:
-    """The fields that are named when the request is refused, and nothing comes of it."""
+    """Assert that the request is rejected without side effects, and return the bad fields."""
     with pytest.raises(Invalid) as refused:
         start(database, request)
     with database.read_only() as session:
@@ -58,7 +58,7 @@ def wrong(database: Database, request: AssignmentRequest) -> set[str]:
     return set(refused.value.errors)
 
 
-def test_an_assignment_is_stored_and_published(database: Database, vault: Vault) -> None:
+def test_assignment_is_stored_and_published(database: Database, vault: Vault) -> None:
     holder = member(database, vault)
     request = elected(holder, mandate_until=TOMORROW, area="Rosengård", question="skola")
 
@@ -83,7 +83,7 @@ def test_an_assignment_is_stored_and_published(database: Database, vault: Vault)
     ]
 
 
-def test_an_assignment_ends_and_says_so(database: Database, vault: Vault) -> None:
+def test_ending_assignment_publishes_assignment_ended(database: Database, vault: Vault) -> None:
     assignment, _ = start(database, assigning(member(database, vault), role="mentor"))
     forget(database)
 
@@ -96,7 +96,7 @@ def test_an_assignment_ends_and_says_so(database: Database, vault: Vault) -> Non
     assert (data["first"], data["days_since_joined"]) == (True, 26)
 
 
-def test_only_the_first_assignment_is_the_first(database: Database, vault: Vault) -> None:
+def test_first_flag_is_set_once_per_member(database: Database, vault: Vault) -> None:
     holder, other = member(database, vault), member(database, vault)
     start(database, assigning(holder))
     start(database, assigning(holder, started_on=JOINED))
@@ -105,7 +105,7 @@ def test_only_the_first_assignment_is_the_first(database: Database, vault: Vault
     assert [data["first"] for _, data in published(database)] == [True, False, True]
 
 
-def test_the_same_request_again_changes_nothing(database: Database, vault: Vault) -> None:
+def test_repeated_request_is_idempotent(database: Database, vault: Vault) -> None:
     holder = member(database, vault)
     request = elected(holder)
     start(database, request)
@@ -122,7 +122,7 @@ def test_the_same_request_again_changes_nothing(database: Database, vault: Vault
     "other",
     [{"unit": "skane"}, {"role": "mentor"}, {"area": "Norr"}, {"started_on": JOINED}],
 )
-def test_an_id_that_is_taken_is_refused(
+def test_reusing_id_with_different_fields_conflicts(
     database: Database, vault: Vault, other: dict[str, Any]
 ) -> None:
     request = assigning(member(database, vault))
@@ -134,9 +134,7 @@ def test_an_id_that_is_taken_is_refused(
     assert len(published(database)) == 1
 
 
-def test_ending_again_is_the_same_and_another_day_is_refused(
-    database: Database, vault: Vault
-) -> None:
+def test_ending_twice_conflicts_only_if_dates_differ(database: Database, vault: Vault) -> None:
     assignment, _ = start(database, assigning(member(database, vault)))
     end(database, assignment, LATER)
 
@@ -147,7 +145,7 @@ def test_ending_again_is_the_same_and_another_day_is_refused(
 
 
 @pytest.mark.parametrize("on", [STARTED - timedelta(days=1), TOMORROW])
-def test_an_end_before_the_start_or_in_the_future_is_refused(
+def test_end_date_before_start_or_in_future_is_rejected(
     database: Database, vault: Vault, on: date
 ) -> None:
     assignment, _ = start(database, assigning(member(database, vault)))
@@ -159,24 +157,26 @@ def test_an_end_before_the_start_or_in_the_future_is_refused(
     assert len(published(database)) == 1
 
 
-def test_what_is_not_there_does_not_end(database: Database) -> None:
+def test_ending_unknown_id_raises_not_found(database: Database) -> None:
     with pytest.raises(NotFound), database.transaction() as session:
         end_assignment(session, uuid4(), LATER)
 
 
 @pytest.mark.parametrize("unit", ["1280", "skane", "SE"])
-def test_a_member_carries_tasks_of_the_own_unit_and_those_above(
+def test_member_can_be_assigned_in_own_or_ancestor_unit(
     database: Database, vault: Vault, unit: str
 ) -> None:
     assert start(database, assigning(member(database, vault), unit=unit))[1]
 
 
 @pytest.mark.parametrize("unit", ["1281", "stockholms-lan"])
-def test_a_member_of_elsewhere_carries_no_task(database: Database, vault: Vault, unit: str) -> None:
+def test_member_of_another_unit_cannot_be_assigned(
+    database: Database, vault: Vault, unit: str
+) -> None:
     assert wrong(database, assigning(member(database, vault), unit=unit)) == {"member_id"}
 
 
-def test_who_is_unknown_or_has_left_carries_no_task(database: Database, vault: Vault) -> None:
+def test_unknown_or_former_member_cannot_be_assigned(database: Database, vault: Vault) -> None:
     gone = member(database, vault)
     leave(database, gone, LATER)
     forget(database)
@@ -185,7 +185,7 @@ def test_who_is_unknown_or_has_left_carries_no_task(database: Database, vault: V
     assert wrong(database, assigning(gone)) == {"member_id"}
 
 
-def test_no_task_is_in_a_unit_that_is_unknown_closed_or_a_side_organisation(
+def test_assignment_rejects_unknown_unit_closed_unit_and_side_organisation(
     database: Database, vault: Vault
 ) -> None:
     holder = member(database, vault)
@@ -201,7 +201,7 @@ def test_no_task_is_in_a_unit_that_is_unknown_closed_or_a_side_organisation(
 
 
 @pytest.mark.parametrize("day", [JOINED - timedelta(days=1), TOMORROW])
-def test_a_start_before_joining_or_in_the_future_is_refused(
+def test_start_date_before_joining_or_in_future_is_rejected(
     database: Database, vault: Vault, day: date
 ) -> None:
     assert wrong(database, assigning(member(database, vault), started_on=day)) == {"started_on"}
@@ -220,24 +220,24 @@ def test_a_start_before_joining_or_in_the_future_is_refused(
         ({"role": "local", "title": "Kör", "task_id": uuid4()}, {"task_id"}),
     ],
 )
-def test_each_role_says_what_it_needs_and_nothing_else(
+def test_fields_are_validated_against_role(
     database: Database, vault: Vault, changes: dict[str, Any], fields: set[str]
 ) -> None:
     assert wrong(database, assigning(member(database, vault), **changes)) == fields
 
 
-def test_a_mandate_does_not_end_before_it_starts(database: Database, vault: Vault) -> None:
+def test_mandate_cannot_end_before_it_starts(database: Database, vault: Vault) -> None:
     request = elected(member(database, vault), mandate_until=STARTED - timedelta(days=1))
 
     assert wrong(database, request) == {"mandate_until"}
 
 
 def welcoming(holder: UUID, **changes: Any) -> AssignmentRequest:
-    """A request for the one welcome officer of a unit."""
+    """Build an assignment request for the welcome officer role."""
     return assigning(holder, role="welcome_officer", **changes)
 
 
-def test_a_unit_has_one_welcome_officer_at_a_time(database: Database, vault: Vault) -> None:
+def test_unit_has_one_welcome_officer_at_a_time(database: Database, vault: Vault) -> None:
     one, other = member(database, vault), member(database, vault)
     assignment, _ = start(database, welcoming(one))
 
@@ -250,9 +250,7 @@ def test_a_unit_has_one_welcome_officer_at_a_time(database: Database, vault: Vau
     assert start(database, welcoming(other, started_on=LATER))[1]
 
 
-def test_the_same_elected_post_is_not_held_twice_at_a_time(
-    database: Database, vault: Vault
-) -> None:
+def test_elected_post_has_one_holder_at_a_time(database: Database, vault: Vault) -> None:
     one, other = member(database, vault), member(database, vault)
     start(database, elected(one))
 
@@ -262,26 +260,24 @@ def test_the_same_elected_post_is_not_held_twice_at_a_time(
         assert start(database, elected(other, **changes))[1]
 
 
-def test_many_may_have_the_other_roles(database: Database, vault: Vault) -> None:
+def test_non_exclusive_roles_allow_several_holders(database: Database, vault: Vault) -> None:
     for role in ("mentor", "union_leader", "nominating_committee"):
         for _ in range(2):
             assert start(database, assigning(member(database, vault), role=role))[1]
 
 
 def listed(database: Database, **query: Any) -> list[UUID]:
-    """The ids of a list."""
-    asked = {"unit": "SE", "role": None, "member_id": None, "open": None, "limit": 100}
+    """Return the ids of the rows that the list query returns."""
+    defaults = {"unit": "SE", "role": None, "member_id": None, "open": None, "limit": 100}
     with database.read_only() as session:
         tree = load_tree(session)
         page = list_assignments(
-            session, tree, AssignmentsQuery(**{**asked, "cursor": None, **query})
+            session, tree, AssignmentsQuery(**{**defaults, "cursor": None, **query})
         )
         return [each.id for each in page.items]
 
 
-def test_assignments_are_listed_by_unit_role_member_and_state(
-    database: Database, vault: Vault
-) -> None:
+def test_list_filters_by_unit_role_member_and_state(database: Database, vault: Vault) -> None:
     holder = member(database, vault)
     first, _ = start(database, assigning(holder))
     second, _ = start(database, assigning(holder, role="mentor", started_on=LATER, unit="skane"))
@@ -297,28 +293,28 @@ def test_assignments_are_listed_by_unit_role_member_and_state(
     assert listed(database, open=False) == [first.id]
 
 
-def test_what_is_held_of_a_member_is_told_and_forgotten(database: Database, vault: Vault) -> None:
+def test_assignments_are_exported_and_erased_per_member(database: Database, vault: Vault) -> None:
     holder, other = member(database, vault), member(database, vault)
     start(database, elected(holder))
     start(database, assigning(other))
 
     with database.transaction() as session:
-        (told,) = export_assignments(session, vault, holder)
+        (exported,) = export_assignments(session, vault, holder)
         erase_assignments(session, holder)
         erase_assignments(session, holder)
         assert export_assignments(session, vault, holder) == []
         assert len(export_assignments(session, vault, other)) == 1
-    assert (told["title"], told["started_on"]) == ("Ordförande", STARTED)
-    assert "member_id" not in told
+    assert (exported["title"], exported["started_on"]) == ("Ordförande", STARTED)
+    assert "member_id" not in exported
 
 
-def test_a_merge_moves_assignments(database: Database, vault: Vault) -> None:
-    gone, kept = member(database, vault), member(database, vault)
+def test_merge_moves_assignments_to_target(database: Database, vault: Vault) -> None:
+    gone, target = member(database, vault), member(database, vault)
     start(database, assigning(gone))
 
     with database.transaction() as session:
-        reassign_assignments(session, gone, kept)
+        reassign_assignments(session, gone, target)
         assert export_assignments(session, vault, gone) == []
-        assert len(export_assignments(session, vault, kept)) == 1
-        assert first_assignment_day(session, kept) == STARTED
+        assert len(export_assignments(session, vault, target)) == 1
+        assert first_assignment_day(session, target) == STARTED
         assert first_assignment_day(session, gone) is None

@@ -1,4 +1,4 @@
-"""Vacancies: which units lack the officers that the programme wants in each."""
+"""Tests for listing the required officer roles that units have not filled."""
 
 from dataclasses import replace
 from datetime import date
@@ -28,19 +28,19 @@ def small(empty: Database) -> Database:
 
 
 def vacant(database: Database, unit: str = "SE", **query: Any) -> list[tuple[str, str]]:
-    """The vacancies of a unit and all below it, read in pages of two."""
-    found: list[tuple[str, str]] = []
-    asked = VacanciesQuery(**{"unit": unit, "role": None, "limit": 2, "cursor": None, **query})
+    """Return all vacancies of a unit and its descendants, fetched in pages of two."""
+    vacancies: list[tuple[str, str]] = []
+    page_query = VacanciesQuery(**{"unit": unit, "role": None, "limit": 2, "cursor": None, **query})
     with database.read_only() as session:
         while True:
-            page = list_vacancies(session, load_tree(session), asked)
-            found += [(row.unit, row.role) for row in page.items]
+            page = list_vacancies(session, load_tree(session), page_query)
+            vacancies += [(row.unit, row.role) for row in page.items]
             if page.next is None:
-                return found
-            asked = replace(asked, cursor=page.next)
+                return vacancies
+            page_query = replace(page_query, cursor=page.next)
 
 
-def test_each_kind_of_unit_wants_its_own_officers(small: Database) -> None:
+def test_required_roles_depend_on_unit_kind(small: Database) -> None:
     assert vacant(small, "norr") == [
         ("0001", "programme_officer"),
         ("0001", "union_leader"),
@@ -54,13 +54,13 @@ def test_each_kind_of_unit_wants_its_own_officers(small: Database) -> None:
     assert len(vacant(small)) == 12
 
 
-def test_one_role_is_asked_for(small: Database) -> None:
+def test_vacancies_can_be_filtered_by_role(small: Database) -> None:
     assert vacant(small, role="union_leader") == [
         (code, "union_leader") for code in ("0001", "0002", "0003")
     ]
 
 
-def test_who_has_the_role_fills_it_until_the_end(small: Database, vault: Vault) -> None:
+def test_assignment_fills_vacancy_until_it_ends(small: Database, vault: Vault) -> None:
     holder = member(small, vault, unit="0003")
     role = {"role": "welcome_officer", "unit": "0003"}
     assignment, _ = start(small, assigning(holder, **role))
@@ -71,7 +71,7 @@ def test_who_has_the_role_fills_it_until_the_end(small: Database, vault: Vault) 
     assert ("0003", "welcome_officer") in vacant(small)
 
 
-def test_a_closed_unit_lacks_nothing(small: Database) -> None:
+def test_closed_unit_has_no_vacancies(small: Database) -> None:
     with small.transaction() as session:
         closing = UnitPatch(on=date(2025, 3, 1), open=False, name=None, parent=None)
         change_unit(session, lock_tree(session), "0003", closing)

@@ -1,4 +1,4 @@
-"""Facts of all services fulfil commitments, and undo what they fulfilled."""
+"""Tests that events from other services fulfil and reopen commitments."""
 
 from dataclasses import replace
 from datetime import date
@@ -48,7 +48,7 @@ def small(empty: Database) -> Database:
 
 
 def event(event_type: str, unit: str, day: date = DAY, **data: Any) -> Event:
-    """An event of a day, with the fields that membership reads."""
+    """Build an event for the given day, with only the fields that membership reads."""
     data |= {"unit": unit, "completed_on" if "course" in event_type else "held_on": day}
     source, time = event_type.split(".", maxsplit=1)[0], f"{day}T10:00:00Z"
     return Event(uuid4(), source, event_type, time, data, 1, "epoch")
@@ -108,7 +108,9 @@ def fulfilled_on(database: Database, unit: str, key: str, year: int = 2025) -> d
         ("SE", "campaign.break_down", status("norr", "behind")),
     ],
 )
-def test_an_event_fulfils_what_it_shows(small: Database, unit: str, key: str, fact: Event) -> None:
+def test_event_fulfils_matching_commitment(
+    small: Database, unit: str, key: str, fact: Event
+) -> None:
     assert fulfilled_on(small, unit, key) is None
 
     handle(small, fact)
@@ -131,20 +133,22 @@ def test_an_event_fulfils_what_it_shows(small: Database, unit: str, key: str, fa
         ("SE", "campaign.break_down", status("0001", "behind")),
     ],
 )
-def test_other_events_fulfil_nothing(small: Database, unit: str, key: str, fact: Event) -> None:
+def test_non_matching_event_does_not_fulfil_commitment(
+    small: Database, unit: str, key: str, fact: Event
+) -> None:
     handle(small, fact)
 
     assert fulfilled_on(small, unit, key) is None
 
 
-def test_goals_of_the_year_before_count_in_their_year(small: Database) -> None:
+def test_previous_year_goal_counts_towards_that_year(small: Database) -> None:
     handle(small, status("norr", "missed", year=2024))
 
     assert fulfilled_on(small, "SE", "campaign.break_down") is None
     assert fulfilled_on(small, "SE", "campaign.break_down", 2024) == date(2024, 12, 31)
 
 
-def test_voiding_the_only_conversation_undoes_what_it_fulfilled(small: Database) -> None:
+def test_voiding_all_conversations_reopens_commitment(small: Database) -> None:
     handle(small, logged(), logged(), logged(day=LATER), logged(day=YEAR_AFTER), voided())
     assert fulfilled_on(small, "0001", "campaign.run") == DAY
 
@@ -156,7 +160,7 @@ def test_voiding_the_only_conversation_undoes_what_it_fulfilled(small: Database)
     assert fulfilled_on(small, "0001", "campaign.run", 2026) == YEAR_AFTER
 
 
-def test_a_completion_that_was_a_mistake_fulfils_nothing(small: Database) -> None:
+def test_voided_course_completion_does_not_fulfil_commitment(small: Database) -> None:
     data = {"kind": "academy", "member_id": uuid4()}
     handle(small, event("training.course_completed.v1", "SE", **data))
     handle(small, event("training.course_completion_voided.v1", "SE", **data))
@@ -173,7 +177,7 @@ def test_facts_may_arrive_in_any_order(small: Database) -> None:
         assert fulfilled_on(small, "0001", "campaign.run", day.year) == day
 
 
-def test_what_a_unit_recorded_itself_stays(small: Database) -> None:
+def test_manual_fulfilment_survives_voided_conversation(small: Database) -> None:
     with small.transaction() as session:
         fulfil_commitment(session, load_tree(session), "0001", "campaign.run", LATER)
 
@@ -192,7 +196,7 @@ def test_what_a_unit_recorded_itself_stays(small: Database) -> None:
         ("volunteer_campaign", "organise.delegate_roles"),
     ],
 )
-def test_a_role_fulfils_its_commitment_while_somebody_has_it(
+def test_role_fulfils_commitment_while_it_is_held(
     database: Database, vault: Vault, role: str, key: str
 ) -> None:
     requests = [assigning(member(database, vault), role=role) for _ in "ab"]
@@ -208,9 +212,7 @@ def test_a_role_fulfils_its_commitment_while_somebody_has_it(
     assert fulfilled_on(database, "1280", key, 2024) == STARTED
 
 
-def test_support_for_a_branch_is_the_districts_care_of_weak_areas(
-    small: Database, vault: Vault
-) -> None:
+def test_follow_up_by_district_fulfils_weak_areas_commitment(small: Database, vault: Vault) -> None:
     request = FollowUpRequest(id=uuid4(), unit="0001", agreed_on=DAY, until=LATER, text=None)
     of_branch = replace(request, id=uuid4())
     with small.transaction() as session:
@@ -225,7 +227,7 @@ def test_support_for_a_branch_is_the_districts_care_of_weak_areas(
     assert fulfilled_on(small, "syd", "organise.weak_areas") is None
 
 
-def test_a_conversation_fulfils_until_it_is_voided(system: System) -> None:
+def test_conversation_fulfils_commitment_until_voided(system: System) -> None:
     unit, key = "2505", "campaign.run"
 
     def is_fulfilled() -> bool:
@@ -242,7 +244,7 @@ def test_a_conversation_fulfils_until_it_is_voided(system: System) -> None:
     eventually(lambda: not is_fulfilled(), "the void undoes it")
 
 
-def test_only_a_conversation_that_can_fulfil_something_wakes_the_job(small: Database) -> None:
+def test_repeat_conversation_on_same_day_does_not_trigger_publication(small: Database) -> None:
     def wakes(each: Event) -> bool:
         handle(small, each)
         with small.transaction() as session:

@@ -1,4 +1,4 @@
-"""Commitments that facts fulfil are published once, and taken back when the facts are undone."""
+"""Tests for the events published when facts fulfil or reopen a commitment."""
 
 from datetime import date
 from uuid import UUID
@@ -31,7 +31,7 @@ def small(empty: Database) -> Database:
 
 
 def changes(database: Database) -> list[Change]:
-    """What is published now: the event, the key and the day."""
+    """Run the publication job, and return (event, key, day) for each new event."""
     with database.transaction() as session:
         clear_published(session)
         while publish_commitments(session):
@@ -46,7 +46,7 @@ def count(database: Database, fact: str, day: date, change: int = 1) -> None:
         count_facts(session, [("0001", fact, day)], change)
 
 
-def test_the_first_fact_is_published_and_the_last_undone_is_taken_back(small: Database) -> None:
+def test_published_fulfilment_follows_earliest_remaining_fact(small: Database) -> None:
     count(small, "open_activity", DAY)
     count(small, "open_activity", LATER)
     assert changes(small) == [("fulfilled", "planning.open_activity", "2025-03-01")]
@@ -63,7 +63,7 @@ def test_the_first_fact_is_published_and_the_last_undone_is_taken_back(small: Da
     assert changes(small) == [("reopened", "planning.open_activity", "2025-02-01")]
 
 
-def test_yearly_commitments_are_published_for_each_year_and_others_once(small: Database) -> None:
+def test_only_yearly_commitments_are_published_every_year(small: Database) -> None:
     for year in (2024, 2025, 2026):
         count(small, "conversation", date(year, 5, 1))
 
@@ -75,13 +75,15 @@ def test_yearly_commitments_are_published_for_each_year_and_others_once(small: D
     ]
 
 
-def test_what_another_level_undertook_is_not_published(small: Database) -> None:
+def test_commitments_of_other_levels_are_not_published(small: Database) -> None:
     count(small, "activity.union_meeting", DAY)
 
     assert changes(small) == [("fulfilled", "union.activity", "2025-03-01")]
 
 
-def test_a_role_counts_until_the_last_member_gives_it_up(database: Database, vault: Vault) -> None:
+def test_role_commitment_stays_fulfilled_until_last_assignment_ends(
+    database: Database, vault: Vault
+) -> None:
     days = (EARLY, DAY)
     requests = [
         assigning(member(database, vault), role="programme_officer", started_on=day) for day in days
@@ -102,7 +104,7 @@ def test_a_role_counts_until_the_last_member_gives_it_up(database: Database, vau
     assert changes(database) == [("reopened", OFFICER, "2025-10-01")]
 
 
-def test_assignments_from_before_the_upgrade_are_published(
+def test_note_changes_publishes_commitments_for_existing_assignments(
     database: Database, vault: Vault
 ) -> None:
     start(database, assigning(member(database, vault), role="union_leader", started_on=DAY))

@@ -1,4 +1,4 @@
-"""What the programme has each level undertake is fulfilled by its units, once or once a year."""
+"""Tests for recording and listing the commitments that units fulfil."""
 
 import re
 from collections import Counter
@@ -34,7 +34,7 @@ YEARLY, ONCE = "planning.open_activity", "organise.delegate_roles"
 
 @pytest.fixture
 def small(empty: Database) -> Database:
-    """A database with the small edition, whose events are gone."""
+    """A database with the small unit tree and an empty outbox."""
     with empty.transaction() as session:
         load_edition(session, small_edition(), national=False)
         clear_published(session)
@@ -42,14 +42,14 @@ def small(empty: Database) -> Database:
 
 
 def fulfil(database: Database, unit: str, key: str, day: date = DAY) -> Commitment:
-    """Note that a unit did what it undertook."""
+    """Record that a unit fulfilled a commitment."""
     with database.transaction() as session:
         tree = load_tree(session)
         return fulfil_commitment(session, tree, unit, key, day)
 
 
 def listed(database: Database, unit: str, year: int = 2025, reform: str | None = None) -> list[Row]:
-    """What a unit and those below it undertake."""
+    """Return the commitments of a unit and its child units, as dicts."""
     with database.read_only() as session:
         tree = load_tree(session)
         query = CommitmentsQuery(unit=unit, year=None, reform=reform)
@@ -57,12 +57,12 @@ def listed(database: Database, unit: str, year: int = 2025, reform: str | None =
 
 
 def row(database: Database, unit: str, key: str, year: int = 2025) -> Row:
-    """One undertaking as it is listed."""
+    """Return the unit's listed commitment with this key."""
     (found,) = [each for each in listed(database, unit, year) if each["key"] == key]
     return found
 
 
-def test_the_table_is_that_of_the_programme() -> None:
+def test_catalogue_matches_reform_programme() -> None:
     assert len(CATALOGUE) == 32
     assert REFORMS == ("organise", "planning", "digital", "campaign", "union")
     assert Counter(level for each in CATALOGUE.values() for level in each.levels) == {
@@ -74,7 +74,7 @@ def test_the_table_is_that_of_the_programme() -> None:
     assert all(re.fullmatch(r"[a-z]+\.[a-z_]{3,40}", key) for key in CATALOGUE)
 
 
-def test_each_undertaking_is_told_in_swedish_and_english(small: Database) -> None:
+def test_commitments_have_swedish_and_english_text(small: Database) -> None:
     texts = {row["key"]: (row["undertaking"], row["undertaking_sv"]) for row in listed(small, "SE")}
 
     assert texts["campaign.break_down"] == ("break the goals down", "bryta ner målen")
@@ -82,7 +82,7 @@ def test_each_undertaking_is_told_in_swedish_and_english(small: Database) -> Non
     assert len({each.undertaking_sv for each in CATALOGUE.values()}) == 32
 
 
-def test_a_commitment_is_fulfilled_once_and_published(small: Database) -> None:
+def test_commitment_is_fulfilled_and_published_once(small: Database) -> None:
     first, again = fulfil(small, "0001", ONCE), fulfil(small, "0001", ONCE)
 
     assert first.fulfilled_on == again.fulfilled_on == DAY
@@ -93,7 +93,7 @@ def test_a_commitment_is_fulfilled_once_and_published(small: Database) -> None:
         fulfil(small, "0001", ONCE, date(2026, 3, 1))
 
 
-def test_a_yearly_one_is_fulfilled_once_each_year(small: Database) -> None:
+def test_yearly_commitment_is_fulfilled_once_per_year(small: Database) -> None:
     fulfil(small, "0001", YEARLY)
     with pytest.raises(Conflict):
         fulfil(small, "0001", YEARLY, date(2025, 12, 31))
@@ -116,7 +116,7 @@ def test_a_yearly_one_is_fulfilled_once_each_year(small: Database) -> None:
         ("0001-by", YEARLY),
     ],
 )
-def test_units_of_the_undertakings_level_fulfil_it(small: Database, unit: str, key: str) -> None:
+def test_unit_at_matching_level_can_fulfil_commitment(small: Database, unit: str, key: str) -> None:
     assert fulfil(small, unit, key).unit == unit
 
 
@@ -133,7 +133,7 @@ def test_units_of_the_undertakings_level_fulfil_it(small: Database, unit: str, k
         ("nowhere", YEARLY),
     ],
 )
-def test_a_unit_of_another_level_is_refused(small: Database, unit: str, key: str) -> None:
+def test_unit_at_wrong_level_cannot_fulfil_commitment(small: Database, unit: str, key: str) -> None:
     with small.transaction() as session:
         tree = lock_tree(session)
         register_unit(session, tree, new_unit("0001-ssu", "club", "0001"))
@@ -146,7 +146,7 @@ def test_a_unit_of_another_level_is_refused(small: Database, unit: str, key: str
     assert published(small) == []
 
 
-def test_a_day_to_come_a_closed_unit_and_an_unknown_key_are_refused(small: Database) -> None:
+def test_future_date_closed_unit_and_unknown_key_are_rejected(small: Database) -> None:
     with small.transaction() as session:
         closing = UnitPatch(on=DAY, open=False, name=None, parent=None)
         change_unit(session, lock_tree(session), "0003", closing)
@@ -163,7 +163,7 @@ def test_a_day_to_come_a_closed_unit_and_an_unknown_key_are_refused(small: Datab
     assert fulfil(small, "0003", ONCE, DAY - timedelta(days=1)).unit == "0003"
 
 
-def test_a_unit_sees_its_own_and_how_many_below_it_have_done_theirs(small: Database) -> None:
+def test_list_shows_progress_of_unit_and_its_children(small: Database) -> None:
     fulfil(small, "0001", ONCE)
     fulfil(small, "0003", ONCE)
     fulfil(small, "0001-by", ONCE)
@@ -186,7 +186,7 @@ def test_a_unit_sees_its_own_and_how_many_below_it_have_done_theirs(small: Datab
     assert listed(small, "ssu") == []
 
 
-def test_the_list_is_of_the_level_and_the_one_below_and_of_a_reform(small: Database) -> None:
+def test_list_is_filtered_by_level_and_reform(small: Database) -> None:
     def keys(unit: str, **changes: Any) -> set[str]:
         return {each["key"] for each in listed(small, unit, **changes)}
 
@@ -199,7 +199,7 @@ def test_the_list_is_of_the_level_and_the_one_below_and_of_a_reform(small: Datab
     assert keys("0001", reform="union") == {"union.appoint_leaders", "union.activity"}
 
 
-def test_what_is_done_once_is_shown_from_that_year_on(small: Database) -> None:
+def test_one_time_commitment_stays_fulfilled_in_later_years(small: Database) -> None:
     fulfil(small, "0001", ONCE)
 
     days = [row(small, "0001", ONCE, year)["fulfilled_on"] for year in (2024, 2025, 2030)]
@@ -207,7 +207,7 @@ def test_what_is_done_once_is_shown_from_that_year_on(small: Database) -> None:
     assert days == [None, DAY, DAY]
 
 
-def test_a_commitment_is_fulfilled_and_listed_over_http(membership: Running) -> None:
+def test_commitment_is_fulfilled_and_listed_over_http(membership: Running) -> None:
     path = "/units/0765/commitments/organise.map_interests"
     day = {"fulfilled_on": "2025-06-01"}
 
@@ -259,7 +259,7 @@ def test_a_commitment_is_fulfilled_and_listed_over_http(membership: Running) -> 
         ("1280/commitments/%00", {"fulfilled_on": "2025-06-01"}, 404, set()),
     ],
 )
-def test_a_bad_commitment_is_refused_over_http(
+def test_invalid_fulfilment_is_rejected_over_http(
     membership: Running, path: str, body: Row, status: int, fields: set[str]
 ) -> None:
     answer = membership.call("POST", "membership", f"/units/{path}", body)
@@ -270,11 +270,11 @@ def test_a_bad_commitment_is_refused_over_http(
 @pytest.mark.parametrize(
     "query", ["year=1999", "year=x", "reform=other", "unit=nowhere", "unit=å", "level=party"]
 )
-def test_a_bad_question_about_commitments_is_refused(membership: Running, query: str) -> None:
+def test_invalid_commitments_query_returns_422(membership: Running, query: str) -> None:
     assert membership.call("GET", "membership", f"/commitments?{query}").status_code == 422
 
 
-def test_commitments_are_those_of_the_callers_part(membership: Running) -> None:
+def test_district_token_is_limited_to_its_district(membership: Running) -> None:
     token = membership.token("membership:read membership:write", "skane")
     path, day = "/units/0114/commitments/campaign.run", {"fulfilled_on": "2025-06-01"}
 

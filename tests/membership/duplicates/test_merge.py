@@ -1,4 +1,4 @@
-"""A member who was a mistake never was: what it counted for is taken back, the rest goes along."""
+"""Tests for merging a duplicate member into a target member."""
 
 from collections.abc import Iterator
 from datetime import UTC, date, datetime
@@ -33,16 +33,16 @@ UNION = UnionRequest(
 
 @pytest.fixture
 def session(database: Database) -> Iterator[Session]:
-    """One transaction on the national organisation."""
+    """An open transaction on a database with the national unit tree."""
     with database.transaction() as session:
         yield session
 
 
 def join(session: Session, vault: Vault, **changes: Any) -> Member:
-    """A new member, as it is stored."""
-    made, new = members_joins.join(session, lock_tree(session), joining(**changes), vault)
+    """Register a member and return the stored row."""
+    joined, new = members_joins.join(session, lock_tree(session), joining(**changes), vault)
     assert new
-    return get_row(session, Member, made.id)
+    return get_row(session, Member, joined.id)
 
 
 def leave(session: Session, member: Member, left_on: date, reason: str = "unpaid") -> None:
@@ -57,12 +57,12 @@ def move(session: Session, member: Member, unit: str, on: date) -> None:
 
 
 def merge(session: Session, vault: Vault, mistake: UUID, into: UUID, reach: Any = str) -> bool:
-    """Merge the two; whether that was new."""
+    """Merge `mistake` into `into`. Returns False if they were already merged."""
     return merge_members(session, vault, mistake, into, reach)[1]
 
 
 def told(session: Session, vault: Vault, member: Member) -> Row:
-    """What is sealed of a member."""
+    """Return the member's stored personal data."""
     session.flush()
     session.refresh(member)
     personal: Row = vault.decrypt(member.personal)
@@ -70,11 +70,11 @@ def told(session: Session, vault: Vault, member: Member) -> Row:
 
 
 def merged(database: Database) -> list[Row]:
-    """The data of each member_merged that was published."""
+    """Return the payload of each published `member_merged` event."""
     return [data for name, data in published(database) if name == "member_merged"]
 
 
-def test_a_mistake_becomes_merged_and_what_it_undoes_is_told(
+def test_merge_marks_duplicate_and_publishes_member_merged(
     database: Database, vault: Vault
 ) -> None:
     with database.transaction() as session:
@@ -110,7 +110,9 @@ def test_a_mistake_becomes_merged_and_what_it_undoes_is_told(
         assert get_row(session, Member, into.id).status == "member"
 
 
-def test_who_only_joined_has_no_leave_to_undo(database: Database, vault: Vault) -> None:
+def test_merge_event_omits_leave_fields_for_current_member(
+    database: Database, vault: Vault
+) -> None:
     with database.transaction() as session:
         mistake, into = join(session, vault), join(session, vault)
         merge(session, vault, mistake.id, into.id)
@@ -121,7 +123,10 @@ def test_who_only_joined_has_no_leave_to_undo(database: Database, vault: Vault) 
 
 
 def rejoined(session: Session, vault: Vault) -> Member:
-    """A member who joined, moved and left twice, and is one again and has moved, at last."""
+    """Create a member with three memberships and one transfer in each.
+
+    The last membership is still open.
+    """
     member = join(session, vault)
     move(session, member, "0114", date(2024, 6, 1))
     leave(session, member, date(2024, 7, 1))
@@ -149,7 +154,7 @@ def rejoined(session: Session, vault: Vault) -> Member:
     return member
 
 
-def test_each_membership_that_there_was_is_undone(database: Database, vault: Vault) -> None:
+def test_merge_publishes_one_event_per_membership(database: Database, vault: Vault) -> None:
     with database.transaction() as session:
         into, mistake = join(session, vault), rejoined(session, vault)
         merge(session, vault, mistake.id, into.id)
@@ -164,9 +169,7 @@ def test_each_membership_that_there_was_is_undone(database: Database, vault: Vau
     assert moves == [["0114"], ["1280"], ["1282"]]
 
 
-def test_a_merge_again_changes_nothing_and_another_is_refused(
-    database: Database, vault: Vault
-) -> None:
+def test_repeated_merge_conflicts_only_if_target_differs(database: Database, vault: Vault) -> None:
     with database.transaction() as session:
         mistake, into, other = (join(session, vault) for _ in range(3))
         merge(session, vault, mistake.id, into.id)
@@ -180,7 +183,7 @@ def test_a_merge_again_changes_nothing_and_another_is_refused(
     assert len(merged(database)) == 1
 
 
-def test_nobody_is_merged_into_oneself_or_into_nobody(session: Session, vault: Vault) -> None:
+def test_merge_into_self_or_unknown_member_is_rejected(session: Session, vault: Vault) -> None:
     mistake = join(session, vault)
 
     for wrong in (mistake.id, uuid4()):
@@ -193,7 +196,7 @@ def test_nobody_is_merged_into_oneself_or_into_nobody(session: Session, vault: V
 
 
 @pytest.mark.parametrize("gone", ["erased", "merged"])
-def test_who_is_erased_or_merged_is_not_merged_either_way(
+def test_merge_rejects_erased_or_already_merged_members(
     session: Session, vault: Vault, gone: str
 ) -> None:
     one, other = join(session, vault), join(session, vault)
@@ -205,7 +208,7 @@ def test_who_is_erased_or_merged_is_not_merged_either_way(
     assert (one.status, other.status) == (gone, "member")
 
 
-def test_both_must_be_within_reach_to_be_merged(session: Session, vault: Vault) -> None:
+def test_merge_requires_access_to_both_members(session: Session, vault: Vault) -> None:
     here, there = join(session, vault), join(session, vault, unit="0114")
 
     def reach(unit: str) -> None:
@@ -218,7 +221,7 @@ def test_both_must_be_within_reach_to_be_merged(session: Session, vault: Vault) 
     assert (here.status, there.status) == ("member", "member")
 
 
-def test_what_the_mistake_knew_and_the_other_lacks_is_kept(session: Session, vault: Vault) -> None:
+def test_merge_fills_missing_target_details_from_duplicate(session: Session, vault: Vault) -> None:
     prospect = uuid4()
     mistake = join(
         session,
@@ -239,15 +242,15 @@ def test_what_the_mistake_knew_and_the_other_lacks_is_kept(session: Session, vau
 
     merge(session, vault, mistake.id, into.id)
 
-    kept = ("phone", "personal_number", "birth_date", "union", "affiliations")
-    assert told(session, vault, into) == own | {name: before[name] for name in kept}
+    copied_fields = ("phone", "personal_number", "birth_date", "union", "affiliations")
+    assert told(session, vault, into) == own | {name: before[name] for name in copied_fields}
     assert (into.interests, into.competences) == (["klimat", "arbete", "skola"], ["ekonomi"])
     assert (into.recruited_by, into.prospect_id) == ("m-7", prospect)
     assert into.paid_until == date(2027, 1, 1)
     assert (into.joined_on, into.unit, into.source) == (date(2024, 5, 6), "1280", "digital")
 
 
-def test_nothing_personal_stays_with_the_mistake(session: Session, vault: Vault) -> None:
+def test_merge_clears_personal_data_of_duplicate(session: Session, vault: Vault) -> None:
     mistake = join(session, vault, interests=["skola"], competences=["ekonomi"])
     into = join(session, vault)
 
@@ -259,15 +262,13 @@ def test_nothing_personal_stays_with_the_mistake(session: Session, vault: Vault)
     assert mistake.competences == []
 
 
-def test_the_request_by_which_the_mistake_joined_is_still_known(
-    database: Database, vault: Vault
-) -> None:
+def test_replayed_join_is_recognised_after_merge(database: Database, vault: Vault) -> None:
     request = joining()
     with database.transaction() as session:
         tree = lock_tree(session)
-        made, _ = members_joins.join(session, tree, request, vault)
+        joined, _ = members_joins.join(session, tree, request, vault)
         into = join(session, vault)
-        merge(session, vault, made.id, into.id)
+        merge(session, vault, joined.id, into.id)
 
     with database.transaction() as session:
         again, new = members_joins.join(session, lock_tree(session), request, vault)
@@ -275,7 +276,7 @@ def test_the_request_by_which_the_mistake_joined_is_still_known(
     assert (again.status, new) == ("merged", False)
 
 
-def test_the_other_is_found_by_what_it_has_of_the_mistake(session: Session, vault: Vault) -> None:
+def test_merge_moves_personal_number_index_to_target(session: Session, vault: Vault) -> None:
     mistake, into = join(session, vault, personal_number=NUMBER), join(session, vault)
     mistaken = told(session, vault, mistake)
 
@@ -284,11 +285,11 @@ def test_the_other_is_found_by_what_it_has_of_the_mistake(session: Session, vaul
     with pytest.raises(Duplicate) as refused:
         join(session, vault, personal_number=NUMBER)
     assert refused.value.member_id == into.id
-    # The mistake's own name and address, which the other has otherwise, are nobody's any more.
+    # The target has a different name and e-mail, so the duplicate's can be registered again.
     join(session, vault, name=mistaken["name"], email=mistaken["email"])
 
 
-def test_a_merge_that_makes_a_third_member_twice_is_refused(
+def test_merge_fails_if_combined_details_match_third_member(
     database: Database, vault: Vault
 ) -> None:
     with database.transaction() as session:
@@ -305,13 +306,13 @@ def test_a_merge_that_makes_a_third_member_twice_is_refused(
     assert merged(database) == []
 
 
-def test_what_other_nouns_hold_goes_along(
+def test_merge_calls_reassign_functions_once(
     session: Session, vault: Vault, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    went: list[tuple[UUID, UUID]] = []
+    calls: list[tuple[UUID, UUID]] = []
 
     def follow(_: Session, from_id: UUID, into_id: UUID) -> None:
-        went.append((from_id, into_id))
+        calls.append((from_id, into_id))
 
     monkeypatch.setattr("services.membership.duplicates.merge.REASSIGN_FUNCTIONS", (follow,))
     mistake, into = join(session, vault), join(session, vault)
@@ -319,12 +320,10 @@ def test_what_other_nouns_hold_goes_along(
     merge(session, vault, mistake.id, into.id)
     merge(session, vault, mistake.id, into.id)
 
-    assert went == [(mistake.id, into.id)]
+    assert calls == [(mistake.id, into.id)]
 
 
-def test_who_joined_anew_is_merged_into_the_member_of_before(
-    database: Database, vault: Vault
-) -> None:
+def test_new_member_can_be_merged_into_former_member(database: Database, vault: Vault) -> None:
     with database.transaction() as session:
         before = join(session, vault)
         leave(session, before, date(2024, 9, 1))

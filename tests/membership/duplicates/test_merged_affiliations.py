@@ -1,4 +1,4 @@
-"""Merging a member with affiliations into one of whom none are stored, and the other way round."""
+"""Tests for merging two members when only one of them has affiliations."""
 
 import pytest
 
@@ -14,7 +14,7 @@ from tests.membership.sample_members import joining
 
 
 @pytest.mark.parametrize("known", [(["ssu"], None), (None, ["ssu"])], ids=["mistake", "other"])
-def test_the_affiliations_of_either_are_kept(
+def test_merge_keeps_affiliations_of_either_member(
     database: Database, vault: Vault, known: tuple[list[str] | None, ...]
 ) -> None:
     with database.transaction() as session:

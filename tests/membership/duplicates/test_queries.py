@@ -1,4 +1,4 @@
-"""Probable duplicates are listed as pairs, until somebody says that they are different people."""
+"""Tests for listing and dismissing pairs of probable duplicates."""
 
 from collections.abc import Iterator
 from dataclasses import replace
@@ -30,21 +30,21 @@ ANYWHERE = str
 
 @pytest.fixture
 def session(database: Database) -> Iterator[Session]:
-    """One transaction on the national organisation."""
+    """An open transaction on a database with the national unit tree."""
     with database.transaction() as session:
         yield session
 
 
 def join(session: Session, vault: Vault, *requests: MemberRequest) -> list[UUID]:
-    """Let some join; their ids, sorted."""
+    """Register the members and return their sorted ids."""
     outcomes = join_all(session, lock_tree(session), requests, vault)
     assert all(outcome.created for outcome in outcomes)
     return sorted(outcome.id for outcome in outcomes)
 
 
 def listed(session: Session, unit: str = "SE", limit: int = 100) -> list[tuple[Any, ...]]:
-    """All pairs of a unit with their reasons, page by page."""
-    found: list[tuple[Any, ...]] = []
+    """Return (first, second, reasons) for all of a unit's pairs, across all pages."""
+    rows: list[tuple[Any, ...]] = []
     query = UnitPageQuery(unit=unit, limit=limit, cursor=None)
     tree = lock_tree(session)
     while True:
@@ -52,9 +52,9 @@ def listed(session: Session, unit: str = "SE", limit: int = 100) -> list[tuple[A
         assert len(page.items) <= limit
         for pair in page.items:
             reasons = [name for name in REASONS if getattr(pair, name)]
-            found.append((pair.first, pair.second, reasons))
+            rows.append((pair.first, pair.second, reasons))
         if page.next is None:
-            return found
+            return rows
         query = replace(query, cursor=page.next)
 
 
@@ -66,7 +66,7 @@ def listed(session: Session, unit: str = "SE", limit: int = 100) -> list[tuple[A
         ({"name": "Anna Andersson", "birth_date": date(1980, 1, 2)}, "name_and_birth_date"),
     ],
 )
-def test_two_with_something_in_common_are_a_pair(
+def test_members_sharing_a_detail_are_listed_as_pair(
     session: Session, vault: Vault, same: dict[str, Any], reason: str
 ) -> None:
     first, second = join(session, vault, joining(**same), joining(**same))
@@ -75,22 +75,22 @@ def test_two_with_something_in_common_are_a_pair(
     assert listed(session) == [(first, second, [reason])]
 
 
-def test_a_personal_number_tells_a_birth_date_too(session: Session, vault: Vault) -> None:
+def test_birth_date_is_matched_against_personal_number(session: Session, vault: Vault) -> None:
     by_number = {"birth_date": None, "personal_number": number_of("19800102")}
-    told = joining(name="Anna Andersson"), joining(name="Anna Andersson", **by_number)
-    first, second = join(session, vault, *told)
+    requests = joining(name="Anna Andersson"), joining(name="Anna Andersson", **by_number)
+    first, second = join(session, vault, *requests)
 
     assert listed(session) == [(first, second, ["name_and_birth_date"])]
 
 
-def test_a_pair_is_listed_once_with_all_its_reasons(session: Session, vault: Vault) -> None:
+def test_pair_is_listed_once_with_all_reasons(session: Session, vault: Vault) -> None:
     same = {**FAMILY, "phone": "+4681234567"}
     first, second = join(session, vault, joining(**same), joining(**same))
 
     assert listed(session) == [(first, second, ["email", "phone"])]
 
 
-def test_three_are_three_pairs_in_pages_of_any_size(session: Session, vault: Vault) -> None:
+def test_three_duplicates_give_three_pairs_at_any_page_size(session: Session, vault: Vault) -> None:
     one, two, three = join(session, vault, *(joining(**FAMILY) for _ in range(3)))
 
     pairs = [(one, two, ["email"]), (one, three, ["email"]), (two, three, ["email"])]
@@ -98,7 +98,7 @@ def test_three_are_three_pairs_in_pages_of_any_size(session: Session, vault: Vau
         assert listed(session, limit=limit) == pairs
 
 
-def test_what_many_share_tells_of_no_two_of_them(session: Session, vault: Vault) -> None:
+def test_value_shared_by_too_many_members_is_ignored(session: Session, vault: Vault) -> None:
     join(session, vault, *(joining(**FAMILY) for _ in range(MAX_SHARING)))
     assert len(listed(session)) == MAX_SHARING * (MAX_SHARING - 1) // 2
 
@@ -106,7 +106,7 @@ def test_what_many_share_tells_of_no_two_of_them(session: Session, vault: Vault)
     assert listed(session) == []
 
 
-def test_how_many_share_a_value_elsewhere_changes_no_list(session: Session, vault: Vault) -> None:
+def test_sharing_limit_ignores_members_of_other_units(session: Session, vault: Vault) -> None:
     join(session, vault, *(joining(**FAMILY) for _ in range(MAX_SHARING)))
     before = listed(session, "1280")
 
@@ -116,7 +116,7 @@ def test_how_many_share_a_value_elsewhere_changes_no_list(session: Session, vaul
     assert listed(session, "1280") == before
 
 
-def test_a_unit_has_the_pairs_that_are_whole_below_it(session: Session, vault: Vault) -> None:
+def test_pair_is_listed_only_if_unit_contains_both_members(session: Session, vault: Vault) -> None:
     here = join(session, vault, joining(**FAMILY), joining(**FAMILY, unit="1281"))
     join(session, vault, joining(**FAMILY, unit="0114"))
 
@@ -126,14 +126,14 @@ def test_a_unit_has_the_pairs_that_are_whole_below_it(session: Session, vault: V
     assert listed(session, "stockholms-lan") == []
 
 
-def test_who_has_left_may_be_one_of_a_pair(session: Session, vault: Vault) -> None:
+def test_former_member_can_be_listed_as_duplicate(session: Session, vault: Vault) -> None:
     pair = join(session, vault, joining(**FAMILY), joining(**FAMILY))
     end_membership(session, pair[0], LeaveRequest(left_on=date(2024, 9, 1), reason="unpaid"))
 
     assert listed(session) == [(*pair, ["email"])]
 
 
-def test_who_is_forgotten_is_in_no_pair(session: Session, vault: Vault) -> None:
+def test_member_with_erased_indexes_is_not_listed(session: Session, vault: Vault) -> None:
     pair = join(session, vault, joining(**FAMILY), joining(**FAMILY))
     erase_identity_indexes(session, pair[1])
 
@@ -141,11 +141,11 @@ def test_who_is_forgotten_is_in_no_pair(session: Session, vault: Vault) -> None:
 
 
 def tell_apart(session: Session, first: UUID, second: UUID, reach: Any = ANYWHERE) -> None:
-    """Say that the two are different people."""
+    """Dismiss the pair as two different people."""
     dismiss_duplicate(session, DifferentRequest(first=first, second=second), reach)
 
 
-def test_who_are_told_apart_are_listed_no_more(session: Session, vault: Vault) -> None:
+def test_dismissed_pair_is_no_longer_listed(session: Session, vault: Vault) -> None:
     one, two, three = join(session, vault, *(joining(**FAMILY) for _ in range(3)))
 
     tell_apart(session, three, one)
@@ -154,7 +154,7 @@ def test_who_are_told_apart_are_listed_no_more(session: Session, vault: Vault) -
     assert listed(session) == [(one, two, ["email"]), (two, three, ["email"])]
 
 
-def test_nobody_is_told_apart_from_nobody_or_from_oneself(session: Session, vault: Vault) -> None:
+def test_dismiss_rejects_unknown_or_identical_ids(session: Session, vault: Vault) -> None:
     one, two = join(session, vault, joining(**FAMILY), joining(**FAMILY))
 
     for first, second, field in (
@@ -168,7 +168,7 @@ def test_nobody_is_told_apart_from_nobody_or_from_oneself(session: Session, vaul
     assert len(listed(session)) == 1
 
 
-def test_both_must_be_within_reach_to_be_told_apart(session: Session, vault: Vault) -> None:
+def test_dismiss_requires_access_to_both_members(session: Session, vault: Vault) -> None:
     one, two = join(session, vault, joining(**FAMILY), joining(**FAMILY, unit="0114"))
 
     def reach(unit: str) -> None:

@@ -1,4 +1,4 @@
-"""No response tells a caller of a member outside their reach, and no record there blocks a join."""
+"""Tests that members outside the caller's units are never revealed and block no join."""
 
 from collections.abc import Callable
 from datetime import timedelta
@@ -56,7 +56,7 @@ def numbered(**changes: Any) -> Row:
 
 @pytest.mark.parametrize("way", WAYS)
 @pytest.mark.parametrize("state", [{}, {"protected": True}, EXCLUDED], ids=str)
-def test_member_elsewhere_is_answered_like_a_stranger(
+def test_duplicate_check_does_not_reveal_members_of_other_units(
     membership: Running, way: Way, state: Row
 ) -> None:
     member, stranger = numbered(), numbered()
@@ -66,13 +66,13 @@ def test_member_elsewhere_is_answered_like_a_stranger(
         assert [way(membership, body, MALMO) for _ in range(2)] == ["stored", "refused"]
 
 
-def test_district_cannot_test_a_protected_member_of_its_branch(membership: Running) -> None:
+def test_duplicate_check_hides_protected_member_from_district_token(membership: Running) -> None:
     member = joined(membership, protected=True)
     assert by_join(membership, member, MALMO) == "refused"
     assert by_join(membership, member, token_of("skane", "skane", EVERYTHING)) == "stored"
 
 
-def test_erased_person_elsewhere_is_answered_like_a_stranger(membership: Running) -> None:
+def test_erased_person_blocks_join_only_in_own_unit(membership: Running) -> None:
     here, there = (joined(membership, unit=unit, **EXCLUDED) for unit in ("1280", "0180"))
     for body in (here, there):
         assert post(membership, f"/members/{body['id']}/erase", {})[0] == 200
@@ -83,7 +83,7 @@ def test_erased_person_elsewhere_is_answered_like_a_stranger(membership: Running
 
 @pytest.mark.parametrize("invent", WAYS)
 @pytest.mark.parametrize("join", [by_join, by_update])
-def test_invented_record_blocks_no_join_by_the_party(
+def test_fake_branch_record_does_not_block_party_wide_token(
     membership: Running, invent: Way, join: Way
 ) -> None:
     body = numbered()
@@ -93,7 +93,7 @@ def test_invented_record_blocks_no_join_by_the_party(
     assert [join(membership, real, None) for _ in range(2)] == ["stored", "refused"]
 
 
-def test_invented_and_erased_record_blocks_no_join_elsewhere(membership: Running) -> None:
+def test_erased_fake_record_does_not_block_join_elsewhere(membership: Running) -> None:
     body = numbered()
     assert post(membership, "/members", {**body, **EXCLUDED}, token=MALMO)[0] == 201
     assert post(membership, f"/members/{body['id']}/erase", {}, token=MALMO)[0] == 200
@@ -101,7 +101,7 @@ def test_invented_and_erased_record_blocks_no_join_elsewhere(membership: Running
     assert by_join(membership, {**body, "unit": "0180"}, None) == "stored"
 
 
-def test_party_moves_a_member_whom_a_branch_registered(membership: Running) -> None:
+def test_party_wide_batch_updates_member_registered_by_branch(membership: Running) -> None:
     body = numbered()
     assert post(membership, "/members", body, token=MALMO)[0] == 201
     batch = {"items": [{**body, "id": None, "unit": "0180"}], "update": True}
@@ -111,7 +111,7 @@ def test_party_moves_a_member_whom_a_branch_registered(membership: Running) -> N
     assert (result["status"], result["id"]) == ("changed", body["id"])
 
 
-def test_match_elsewhere_is_listed_for_the_party_until_merged(membership: Running) -> None:
+def test_cross_district_duplicate_is_listed_for_party_until_merged(membership: Running) -> None:
     real = joined(membership, **numbered(unit="0180"))
     numbers = {name: real[name] for name in ("personal_number", "member_number")}
     second = somebody(**numbers)
@@ -136,7 +136,9 @@ def test_match_elsewhere_is_listed_for_the_party_until_merged(membership: Runnin
         ({"joined_on": (clock.today() - timedelta(days=31)).isoformat()}, "joined_on"),
     ],
 )
-def test_join_scope_registers_no_history(membership: Running, changes: Row, field: str) -> None:
+def test_welcome_scope_cannot_register_old_joins_or_former_members(
+    membership: Running, changes: Row, field: str
+) -> None:
     token = token_of("officer", "1280", "membership:welcome")
     first_day = (clock.today() - timedelta(days=30)).isoformat()
     body = somebody(joined_on=first_day, personal_number=None)

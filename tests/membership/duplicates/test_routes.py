@@ -1,4 +1,4 @@
-"""What callers are answered of duplicates over HTTP."""
+"""HTTP tests for detecting, dismissing and merging duplicate members."""
 
 from typing import Any
 from uuid import uuid4
@@ -14,7 +14,7 @@ EVERYTHING = "membership:read membership:write membership:personal"
 
 
 def somebody(**changes: Any) -> Row:
-    """A body to join with, of somebody else each time."""
+    """Return a join request body for a different person on each call."""
     body = {
         "id": str(uuid4()),
         "unit": "1280",
@@ -26,18 +26,18 @@ def somebody(**changes: Any) -> Row:
 
 
 def joined(membership: Running, **changes: Any) -> Row:
-    """The body of somebody who has joined."""
+    """Register a new member and return the request body."""
     body = somebody(**changes)
     assert post(membership, "/members", body)[0] == 201
     return body
 
 
 def anew(body: Row, **changes: Any) -> Row:
-    """The same person with another id."""
+    """Copy a join request body, giving the same person a new id."""
     return {**body, "id": str(uuid4()), **changes}
 
 
-def test_a_duplicate_is_refused_with_the_fields_and_to_some_with_the_id(
+def test_duplicate_join_returns_409_with_field_and_member_id(
     membership: Running,
 ) -> None:
     body = joined(membership)
@@ -53,7 +53,7 @@ def test_a_duplicate_is_refused_with_the_fields_and_to_some_with_the_id(
     ("scopes", "unit"),
     [("membership:write", "SE"), ("membership:write", "1280-ssu")],
 )
-def test_who_the_duplicate_is_is_told_to_those_alone_who_may_know(
+def test_duplicate_error_omits_member_id_without_personal_scope(
     membership: Running, scopes: str, unit: str
 ) -> None:
     club = {"code": "1280-ssu", "name": "SSU", "kind": "club", "parent": "1280"}
@@ -68,20 +68,20 @@ def test_who_the_duplicate_is_is_told_to_those_alone_who_may_know(
     assert body["id"] not in str(problem)
 
 
-def test_however_it_is_written_the_person_is_the_same(membership: Running) -> None:
+def test_duplicate_check_ignores_case_and_formatting(membership: Running) -> None:
     body = joined(membership, phone="070-123 45 67", email="Asa@Example.SE", name="Åsa Öst")
     plain = {"personal_number": body["personal_number"].replace("-", "")}
     unnumbered = {"personal_number": None}
     by_phone = {"name": "ÅSA  ÖST", "phone": "+46 70 123 45 67", **unnumbered}
     by_email = {"name": "åsa öst", "email": "asa@EXAMPLE.se", **unnumbered}
 
-    for told in (plain, by_phone, by_email):
-        status, problem = post(membership, "/members", somebody(**told))
-        assert status == 409, told
+    for details in (plain, by_phone, by_email):
+        status, problem = post(membership, "/members", somebody(**details))
+        assert status == 409, details
         assert set(problem["errors"]) <= {"personal_number", "phone", "email"}
 
 
-def test_who_has_left_is_told_to_rejoin(membership: Running) -> None:
+def test_duplicate_error_for_former_member_suggests_rejoin(membership: Running) -> None:
     body = joined(membership)
     leaving = {"left_on": "2024-09-01", "reason": "unpaid"}
     post(membership, f"/members/{body['id']}/leave", leaving)
@@ -93,7 +93,7 @@ def test_who_has_left_is_told_to_rejoin(membership: Running) -> None:
     assert post(membership, "/members", body)[0] == 200
 
 
-def test_in_a_batch_the_second_of_two_alike_is_rejected(membership: Running) -> None:
+def test_batch_rejects_second_occurrence_of_same_person(membership: Running) -> None:
     known, one = joined(membership), somebody()
     items = [anew(known), one, anew(one), known, somebody()]
 
@@ -107,13 +107,13 @@ def test_in_a_batch_the_second_of_two_alike_is_rejected(membership: Running) -> 
 
 
 def listed(membership: Running, unit: str) -> list[Row]:
-    """The probable duplicates of a unit."""
-    found: Row = membership.call("GET", "membership", f"/duplicates?unit={unit}").json()
-    items: list[Row] = found["items"]
+    """Return the unit's probable duplicates from `GET /duplicates`."""
+    page: Row = membership.call("GET", "membership", f"/duplicates?unit={unit}").json()
+    items: list[Row] = page["items"]
     return items
 
 
-def test_a_pair_is_listed_until_it_is_dismissed(membership: Running) -> None:
+def test_pair_is_listed_until_dismissed(membership: Running) -> None:
     ids = sorted(joined(membership, unit="1060", email="vi@example.se")["id"] for _ in range(2))
     pair = {"first": ids[0], "second": ids[1]}
 
@@ -124,7 +124,7 @@ def test_a_pair_is_listed_until_it_is_dismissed(membership: Running) -> None:
     assert listed(membership, "blekinge") == []
 
 
-def test_a_merge_is_answered_and_again(membership: Running) -> None:
+def test_merge_route_is_idempotent(membership: Running) -> None:
     mistake = joined(membership, unit="1080", email="ni@example.se")
     into = joined(membership, unit="1080", email="ni@example.se", personal_number=None)
     path = f"/members/{mistake['id']}/merge"
@@ -142,7 +142,7 @@ def test_a_merge_is_answered_and_again(membership: Running) -> None:
 
 
 @pytest.mark.parametrize("into", [None, "x", 7, "5f0a6d0c-7f11-4d0e-9a51-0b9f7f0e6a54", "itself"])
-def test_a_bad_merge_names_the_field(membership: Running, into: Any) -> None:
+def test_invalid_merge_target_returns_422(membership: Running, into: Any) -> None:
     body = joined(membership)
 
     status, problem = post(
@@ -156,7 +156,7 @@ def test_a_bad_merge_names_the_field(membership: Running, into: Any) -> None:
     assert stored["status"] == "member"
 
 
-def test_duplicates_are_found_told_apart_and_merged_within_reach_alone(
+def test_district_token_is_limited_to_its_district(
     membership: Running,
 ) -> None:
     here, there = joined(membership), joined(membership, unit="0114")
@@ -186,7 +186,7 @@ def test_duplicates_are_found_told_apart_and_merged_within_reach_alone(
         ),
     ],
 )
-def test_every_route_needs_its_scope(
+def test_every_route_requires_its_scope(
     membership: Running, method: str, path: str, scopes: str
 ) -> None:
     answer = membership.call(method, "membership", path, {}, membership.token(scopes))
@@ -194,7 +194,7 @@ def test_every_route_needs_its_scope(
     assert answer.status_code == 403
 
 
-def test_who_compares_members_needs_the_scope_and_leaves_a_trace(membership: Running) -> None:
+def test_listing_duplicates_needs_personal_scope_and_is_logged(membership: Running) -> None:
     ids = [joined(membership, unit="1081", email="du@example.se")["id"] for _ in range(2)]
     token = membership.token("membership:read membership:write")
     path = "/duplicates?unit=1081"
@@ -204,7 +204,7 @@ def test_who_compares_members_needs_the_scope_and_leaves_a_trace(membership: Run
     assert [each["what"] for each in accesses(membership, ids[0])] == ["duplicate", "access_log"]
 
 
-def test_a_merge_changes_no_personal_data_without_the_scope(membership: Running) -> None:
+def test_merge_without_personal_scope_copies_no_personal_data(membership: Running) -> None:
     member = joined(membership, unit="1083", phone=None)
     invented = joined(membership, unit="1083")
     token = membership.token("membership:read membership:write")
@@ -217,7 +217,7 @@ def test_a_merge_changes_no_personal_data_without_the_scope(membership: Running)
     assert stored["personal"]["phone"] is None
 
 
-def test_who_registers_a_member_as_a_prospect_leaves_a_trace(membership: Running) -> None:
+def test_registering_member_as_prospect_writes_access_log(membership: Running) -> None:
     member = joined(membership, unit="1082", email="jag@example.se")
     prospect = {"id": str(uuid4()), "unit": "1082", "source": "digital", "email": member["email"]}
     prospect["consent_at"] = "2026-01-01T10:00:00Z"
@@ -235,13 +235,13 @@ def accesses(membership: Running, member_id: str) -> list[Row]:
     return items
 
 
-def test_a_bad_query_is_refused(membership: Running) -> None:
+def test_invalid_query_is_rejected(membership: Running) -> None:
     for query in ("limit=0", "limit=501", "cursor=x", "unit=nowhere", "x=1", "cursor=WyJ4Il0"):
         answer = membership.call("GET", "membership", f"/duplicates?{query}")
         assert answer.status_code == 422, query
 
 
-def test_nothing_of_a_duplicate_is_logged_or_published(membership: Running) -> None:
+def test_responses_events_and_logs_contain_no_personal_data(membership: Running) -> None:
     body = joined(membership, name="Sigrid Dubbelgång", email="dubbel@example.se")
     answers = str(post(membership, "/members", anew(body)))
     answers += str(post(membership, "/members/batch", {"items": [anew(body), anew(body)]}))

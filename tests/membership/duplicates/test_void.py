@@ -1,4 +1,4 @@
-"""Two people who were merged by mistake are two again."""
+"""Tests for undoing a mistaken merge of two different people."""
 
 from datetime import date, timedelta
 from uuid import UUID
@@ -42,14 +42,14 @@ def merge(database: Database, vault: Vault, member_id: UUID, into_id: UUID) -> N
 
 
 def void(database: Database, vault: Vault, member_id: UUID) -> bool:
-    """Void a merge; returns whether the member was merged until now."""
+    """Void a merge. Returns False if the member was not merged."""
     with database.transaction() as session:
         return void_merge(session, lock_tree(session), vault, member_id, lambda _: None)[1]
 
 
 def state(database: Database, vault: Vault, member_id: UUID) -> dict[str, object]:
     with database.read_only() as session:
-        found = get_row(session, Member, member_id)
+        row = get_row(session, Member, member_id)
         names = (
             "status",
             "unit",
@@ -59,10 +59,10 @@ def state(database: Database, vault: Vault, member_id: UUID) -> dict[str, object
             "paid_until",
             "protected",
         )
-        return {name: getattr(found, name) for name in names} | decrypt_member(vault, found)
+        return {name: getattr(row, name) for name in names} | decrypt_member(vault, row)
 
 
-def test_both_have_their_own_details_and_tasks_again(database: Database, vault: Vault) -> None:
+def test_voiding_merge_restores_details_and_assignments(database: Database, vault: Vault) -> None:
     anna = member(database, vault, interests=["skola"], recruited_by="m-1", protected=True)
     bo = member(database, vault, phone=None, interests=["vård"])
     task = assigning(anna)
@@ -80,7 +80,7 @@ def test_both_have_their_own_details_and_tasks_again(database: Database, vault: 
     assert names == ["merge_voided", "member_joined", "assignment_voided", "assignment_started"]
 
 
-def test_tasks_that_ended_when_the_other_member_left_go_on(
+def test_voiding_merge_reopens_assignments_ended_when_target_left(
     database: Database, vault: Vault
 ) -> None:
     anna, bo = member(database, vault), member(database, vault, phone=None)
@@ -95,7 +95,7 @@ def test_tasks_that_ended_when_the_other_member_left_go_on(
         assert [each.id for each in lock_open_assignments(session, anna)] == [task.id]
 
 
-def test_a_task_since_the_merge_becomes_the_first(database: Database, vault: Vault) -> None:
+def test_voiding_merge_recomputes_first_flag_for_target(database: Database, vault: Vault) -> None:
     anna, bo = member(database, vault), member(database, vault, phone=None)
     start(database, assigning(anna))
     merge(database, vault, anna, bo)
@@ -108,7 +108,7 @@ def test_a_task_since_the_merge_becomes_the_first(database: Database, vault: Vau
         assert get_row(session, Assignment, later.id).first
 
 
-def test_what_was_changed_since_the_merge_stays(database: Database, vault: Vault) -> None:
+def test_voiding_merge_keeps_later_changes(database: Database, vault: Vault) -> None:
     anna, bo = member(database, vault), member(database, vault, phone=None)
     merge(database, vault, anna, bo)
     with database.transaction() as session:
@@ -119,7 +119,7 @@ def test_what_was_changed_since_the_merge_stays(database: Database, vault: Vault
     assert state(database, vault, bo)["phone"] == "+46701234567"
 
 
-def test_after_a_month_nothing_is_stored_to_void_a_merge_with(
+def test_merge_cannot_be_voided_after_30_days(
     database: Database, vault: Vault, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     anna, bo = member(database, vault), member(database, vault)
@@ -133,7 +133,7 @@ def test_after_a_month_nothing_is_stored_to_void_a_merge_with(
         void(database, vault, anna)
 
 
-def test_the_later_of_two_merges_is_voided_first(database: Database, vault: Vault) -> None:
+def test_chained_merges_must_be_voided_in_reverse_order(database: Database, vault: Vault) -> None:
     anna, bo, cilla = (member(database, vault) for _ in range(3))
     merge(database, vault, anna, bo)
     merge(database, vault, bo, cilla)
@@ -145,7 +145,7 @@ def test_the_later_of_two_merges_is_voided_first(database: Database, vault: Vaul
     assert void(database, vault, anna)
 
 
-def test_an_erased_member_is_in_no_stored_merge(database: Database, vault: Vault) -> None:
+def test_erasing_target_deletes_merge_details(database: Database, vault: Vault) -> None:
     anna, bo = member(database, vault), member(database, vault)
     merge(database, vault, anna, bo)
     leave(database, bo, clock.today())
@@ -157,9 +157,7 @@ def test_an_erased_member_is_in_no_stored_merge(database: Database, vault: Vault
         void(database, vault, anna)
 
 
-def test_the_member_counts_as_one_of_the_caller_who_voided_the_merge(
-    database: Database, vault: Vault
-) -> None:
+def test_voiding_merge_sets_registered_by(database: Database, vault: Vault) -> None:
     anna, bo = member(database, vault), member(database, vault)
     merge(database, vault, anna, bo)
     with context.working_on(context.current().of("an office", "skane")):

@@ -1,4 +1,4 @@
-"""Calls about the fee: who was called rests for a while, and who has paid is not called at all."""
+"""Tests for recording fee calls and scheduling the next call."""
 
 from datetime import date, timedelta
 from uuid import UUID
@@ -25,7 +25,7 @@ TODAY = clock.today()
 
 
 def called(database: Database, member_id: UUID, answer: str, days_ago: int = 0) -> date | None:
-    """Record a call; the day to call again."""
+    """Record a fee call and return the day of the next call."""
     request = FeeCallRequest(called_on=TODAY - timedelta(days=days_ago), answer=answer)
     with database.transaction() as session:
         return record_call(session, session.get_one(Member, member_id), request).call_again_on
@@ -34,14 +34,14 @@ def called(database: Database, member_id: UUID, answer: str, days_ago: int = 0) 
 @pytest.mark.parametrize(
     ("answer", "days"), [("will_pay", 14), ("later", 7), ("no_reply", 2), ("wants_to_leave", None)]
 )
-def test_who_was_called_rests_for_a_time_that_fits_the_answer(
+def test_answer_determines_when_member_is_called_again(
     database: Database, vault: Vault, answer: str, days: int | None
 ) -> None:
     (member_id,) = join(database, vault, paid(3))
 
     again = called(database, member_id, answer)
     assert again == (days and TODAY + timedelta(days=days))
-    # Today, the answer can be corrected.
+    # The member stays on the list today, so that the answer can be corrected.
     assert ids(found(database, to_call=True)) == [member_id]
 
     called(database, member_id, answer, days_ago=1)
@@ -52,7 +52,7 @@ def test_who_was_called_rests_for_a_time_that_fits_the_answer(
     assert ids(found(database, to_call=True)) == [member_id]
 
 
-def test_a_call_is_about_one_fee(database: Database, vault: Vault) -> None:
+def test_call_is_ignored_after_member_pays(database: Database, vault: Vault) -> None:
     (member_id,) = join(database, vault, paid(3))
     called(database, member_id, "later", days_ago=1)
     with database.transaction() as session:
@@ -64,7 +64,7 @@ def test_a_call_is_about_one_fee(database: Database, vault: Vault) -> None:
         assert fee_calls(session, [member_id]) == {}
 
 
-def test_only_members_whose_fee_can_run_out_are_called(database: Database, vault: Vault) -> None:
+def test_call_needs_paying_member_and_no_future_date(database: Database, vault: Vault) -> None:
     gone, never_paid, member_id = join(database, vault, paid(3), paid(None), paid(3))
     with database.transaction() as session:
         end_membership(session, gone, LeaveRequest(left_on=TODAY, reason="unpaid"))
@@ -76,7 +76,7 @@ def test_only_members_whose_fee_can_run_out_are_called(database: Database, vault
         called(database, member_id, "later", days_ago=-1)
 
 
-def test_what_was_answered_is_exported_and_erased(database: Database, vault: Vault) -> None:
+def test_fee_call_is_exported_and_erased(database: Database, vault: Vault) -> None:
     (member_id,) = join(database, vault, paid(3))
     called(database, member_id, "wants_to_leave")
 

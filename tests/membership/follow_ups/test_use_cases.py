@@ -1,4 +1,4 @@
-"""A district follows its branches up: the neediest first, with what support was agreed on."""
+"""Tests for ranking units by their need for support, and for recording follow-ups."""
 
 from dataclasses import asdict, replace
 from datetime import date, timedelta
@@ -47,41 +47,41 @@ def small(empty: Database) -> Database:
 
 
 def join(database: Database, vault: Vault, unit: str, on: date) -> UUID:
-    """A new member."""
+    """Create a member."""
     with database.transaction() as session:
         tree = lock_tree(session)
         return members_joins.join(session, tree, joining(unit=unit, joined_on=on), vault)[0].id
 
 
 def leave(database: Database, member_id: UUID, on: date) -> None:
-    """A member who leaves."""
+    """End the membership on the given day."""
     with database.transaction() as session:
         end_membership(session, member_id, LeaveRequest(left_on=on, reason="unpaid"))
 
 
 def move(database: Database, member_id: UUID, unit: str, on: date) -> None:
-    """A member who moves."""
+    """Transfer the member to `unit` on the given day."""
     with database.transaction() as session:
         tree = load_tree(session)
         transfer_member(session, tree, member_id, TransferRequest(unit=unit, on=on))
 
 
 def seen(database: Database, unit: str, today: date = TODAY) -> dict[str, Row]:
-    """What is known of the units below one, by their codes, in the order of need."""
+    """Return the support needs of the unit's children by code, greatest need first."""
     with database.read_only() as session:
         tree = load_tree(session)
         return {need.unit: asdict(need) for need in list_support_needs(session, tree, unit, today)}
 
 
 def numbers(database: Database, unit: str) -> dict[str, tuple[int, int]]:
-    """The members a year ago and now of the units below one."""
+    """Return (members a year ago, members now) for each child unit."""
     return {
         code: (row["members_a_year_ago"], row["members"])
         for code, row in seen(database, unit).items()
     }
 
 
-def test_members_are_counted_now_and_a_year_ago(small: Database, vault: Vault) -> None:
+def test_members_are_counted_now_and_one_year_ago(small: Database, vault: Vault) -> None:
     staying, leaving, moving, old = (join(small, vault, "0001", LONG_AGO) for _ in range(4))
     join(small, vault, "0001-by", LONG_AGO)
     join(small, vault, "0002", LATELY)
@@ -96,7 +96,7 @@ def test_members_are_counted_now_and_a_year_ago(small: Database, vault: Vault) -
     assert numbers(small, "SE") == {"norr": (4, 4), "syd": (0, 0)}
 
 
-def test_a_year_ago_is_told_from_earlier_memberships_too(small: Database, vault: Vault) -> None:
+def test_count_for_last_year_includes_past_memberships(small: Database, vault: Vault) -> None:
     back = join(small, vault, "0002", LATELY)
     with small.transaction() as session:
         before = {"joined_on": LONG_AGO, "left_on": DURING}
@@ -105,7 +105,7 @@ def test_a_year_ago_is_told_from_earlier_memberships_too(small: Database, vault:
     assert numbers(small, "norr") == {"0001": (1, 0), "0002": (0, 1)}
 
 
-def test_who_was_merged_into_another_never_came(small: Database, vault: Vault) -> None:
+def test_merged_member_is_not_counted(small: Database, vault: Vault) -> None:
     twin = join(small, vault, "0001", DURING)
     move(small, twin, "0002", LATELY)
     with small.transaction() as session:
@@ -115,14 +115,12 @@ def test_who_was_merged_into_another_never_came(small: Database, vault: Vault) -
 
 
 def past_membership(member_id: UUID, unit: str, **days: date) -> PastMembership:
-    """A membership before the one in the member's row."""
+    """Build an earlier, ended membership for the member."""
     where = {"unit": unit, "left_unit": unit, "source": "digital", "reason": "unpaid"}
     return PastMembership(member_id=member_id, number=1, **where, **days)
 
 
-def test_a_unit_is_silent_after_a_quarter_without_a_join_or_a_commitment(
-    small: Database, vault: Vault
-) -> None:
+def test_unit_is_silent_after_90_days_without_activity(small: Database, vault: Vault) -> None:
     join(small, vault, "0001-by", TODAY - INACTIVE_AFTER)
     with small.transaction() as session:
         tree = load_tree(session)
@@ -139,29 +137,27 @@ def test_a_unit_is_silent_after_a_quarter_without_a_join_or_a_commitment(
 
 
 @pytest.mark.parametrize("fact", ["conversation", "activity", "course"])
-def test_a_unit_is_heard_of_by_conversations_activities_and_courses(
-    small: Database, fact: str
-) -> None:
+def test_conversations_activities_and_courses_update_heard_on(small: Database, fact: str) -> None:
     with small.transaction() as session:
         count_facts(session, [("0001-by", fact, LATELY), ("0001", fact, DURING)])
         count_facts(session, [("0002", fact, LATELY)])
         count_facts(session, [("0002", fact, LATELY)], -1)
 
-    found = seen(small, "norr")
+    needs = seen(small, "norr")
 
-    assert [found[unit]["heard_on"] for unit in ("0001", "0002")] == [LATELY, None]
-    assert [found[unit]["silent"] for unit in ("0001", "0002")] == [False, True]
+    assert [needs[unit]["heard_on"] for unit in ("0001", "0002")] == [LATELY, None]
+    assert [needs[unit]["silent"] for unit in ("0001", "0002")] == [False, True]
     assert not seen(small, "SE")["norr"]["silent"]
 
 
-def test_a_unit_is_heard_of_by_a_new_assignment(database: Database, vault: Vault) -> None:
+def test_new_assignment_updates_heard_on(database: Database, vault: Vault) -> None:
     request = assigning(join(database, vault, "1280", LONG_AGO), started_on=LATELY)
     start(database, request)
 
     assert seen(database, "skane")["1280"]["heard_on"] == LATELY
 
 
-def test_the_neediest_comes_first_and_of_equals_who_lost_most(
+def test_units_are_sorted_by_need_then_member_loss(
     small: Database, vault: Vault, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     with small.transaction() as session:
@@ -179,9 +175,9 @@ def test_the_neediest_comes_first_and_of_equals_who_lost_most(
         lambda *_: {"0005": ["welcome_officer"] * 2},
     )
 
-    found = seen(small, "norr")
+    needs = seen(small, "norr")
 
-    assert [(unit, row["need"]) for unit, row in found.items()] == [
+    assert [(unit, row["need"]) for unit, row in needs.items()] == [
         ("0005", 2),
         ("0002", 1),
         ("0001", 1),
@@ -189,7 +185,7 @@ def test_the_neediest_comes_first_and_of_equals_who_lost_most(
     ]
 
 
-def test_closed_units_clubs_and_side_organisations_are_not_followed_up(small: Database) -> None:
+def test_list_omits_closed_units_clubs_and_side_organisations(small: Database) -> None:
     with small.transaction() as session:
         tree = lock_tree(session)
         register_unit(session, tree, new_unit("0001-ssu", "club", "0001"))
@@ -204,9 +200,7 @@ def test_closed_units_clubs_and_side_organisations_are_not_followed_up(small: Da
         seen(small, "nowhere")
 
 
-def test_all_units_are_asked_about_in_as_many_questions_as_one(
-    database: Database, vault: Vault
-) -> None:
+def test_query_count_does_not_grow_with_number_of_units(database: Database, vault: Vault) -> None:
     join(database, vault, "1280", LATELY)
     asked = []
     for unit in ("1280", "skane", "SE"):
@@ -221,7 +215,7 @@ def test_all_units_are_asked_about_in_as_many_questions_as_one(
 
 
 class Counting:
-    """How many statements a session has executed since."""
+    """Counts the SQL statements that a session executes."""
 
     def __init__(self, session: Any) -> None:
         self.asked = 0
@@ -232,7 +226,7 @@ class Counting:
 
 
 def agreeing(**changes: Any) -> FollowUpRequest:
-    """A request to note support."""
+    """Build a follow-up request with default values."""
     request = {
         "id": uuid4(),
         "unit": "0001",
@@ -244,13 +238,13 @@ def agreeing(**changes: Any) -> FollowUpRequest:
 
 
 def agree(database: Database, vault: Vault, request: FollowUpRequest) -> tuple[FollowUp, bool]:
-    """Note support."""
+    """Create a follow-up in its own transaction."""
     with database.transaction() as session:
         return create_follow_up(session, load_tree(session), request, vault, reaches_all)
 
 
 def end(database: Database, follow_up_id: UUID, on: date) -> FollowUp:
-    """End it."""
+    """End the follow-up on the given day."""
     with database.transaction() as session:
         follow_up = get_row(session, FollowUp, follow_up_id, lock=True)
         follow_up.end(on)
@@ -258,12 +252,12 @@ def end(database: Database, follow_up_id: UUID, on: date) -> FollowUp:
 
 
 def still_open(database: Database, *codes: str) -> list[UUID]:
-    """What is open, by id."""
+    """Return the ids of the units' open follow-ups."""
     with database.read_only() as session:
         return [each.id for each in open_follow_ups(session, codes)]
 
 
-def test_what_was_agreed_is_noted_once_and_sealed(small: Database, vault: Vault) -> None:
+def test_follow_up_is_stored_once_with_encrypted_text(small: Database, vault: Vault) -> None:
     request = agreeing()
     first, again = agree(small, vault, request), agree(small, vault, request)
 
@@ -284,7 +278,7 @@ def test_what_was_agreed_is_noted_once_and_sealed(small: Database, vault: Vault)
         ({"unit": "ssu"}, "unit"),
     ],
 )
-def test_a_follow_up_that_cannot_be_is_refused(
+def test_follow_up_with_invalid_date_or_unit_is_rejected(
     small: Database, vault: Vault, changes: Row, field: str
 ) -> None:
     with pytest.raises(Invalid) as refused:
@@ -293,7 +287,7 @@ def test_a_follow_up_that_cannot_be_is_refused(
     assert set(refused.value.errors) == {field}
 
 
-def test_what_is_ended_is_open_no_more(small: Database, vault: Vault) -> None:
+def test_ended_follow_up_is_not_listed_as_open(small: Database, vault: Vault) -> None:
     sooner, _ = agree(small, vault, agreeing(until=TODAY))
     later, _ = agree(small, vault, agreeing())
     other, _ = agree(small, vault, agreeing(unit="0003", text=None))
@@ -315,7 +309,7 @@ def test_what_is_ended_is_open_no_more(small: Database, vault: Vault) -> None:
 
 
 def body(**changes: Any) -> Row:
-    """A body to note support with."""
+    """Build a request body for `POST /follow-ups`."""
     return {
         "unit": "2583",
         "agreed_on": str(LATELY),
@@ -325,7 +319,7 @@ def body(**changes: Any) -> Row:
     }
 
 
-def test_support_is_agreed_seen_and_ended_over_http(membership: Running) -> None:
+def test_follow_up_is_created_listed_and_ended_over_http(membership: Running) -> None:
     request = body(id=str(uuid4()))
     first, again = (membership.call("POST", "membership", "/follow-ups", request) for _ in "ab")
     changed = {**request, "until": "2031-01-01"}
@@ -337,14 +331,14 @@ def test_support_is_agreed_seen_and_ended_over_http(membership: Running) -> None
     after = membership.call("GET", "membership", "/follow-ups?unit=norrbotten").json()
 
     assert [first.status_code, again.status_code, other.status_code] == [201, 200, 409]
-    noted = {**request, "ended_on": None}
-    assert first.json() == again.json() == noted
-    shown = {item["unit"]: item for item in district["items"]}
-    assert shown["2583"]["follow_ups"] == [noted]
-    assert shown["2584"]["follow_ups"] == []
-    assert noted in {item["unit"]: item for item in whole["items"]}["norrbotten"]["follow_ups"]
+    expected = {**request, "ended_on": None}
+    assert first.json() == again.json() == expected
+    by_unit = {item["unit"]: item for item in district["items"]}
+    assert by_unit["2583"]["follow_ups"] == [expected]
+    assert by_unit["2584"]["follow_ups"] == []
+    assert expected in {item["unit"]: item for item in whole["items"]}["norrbotten"]["follow_ups"]
     assert len(whole["items"]) == 26
-    assert ended.json() == {**noted, "ended_on": str(TODAY)}
+    assert ended.json() == {**expected, "ended_on": str(TODAY)}
     assert [item["follow_ups"] for item in after["items"] if item["unit"] == "2583"] == [[]]
 
 
@@ -365,7 +359,7 @@ def test_support_is_agreed_seen_and_ended_over_http(membership: Running) -> None
         7,
     ],
 )
-def test_a_note_that_reaches_or_names_a_person_is_refused(
+def test_note_with_contact_details_or_invalid_text_is_rejected(
     membership: Running, text: object
 ) -> None:
     answer = membership.call("POST", "membership", "/follow-ups", body(text=text))
@@ -373,15 +367,15 @@ def test_a_note_that_reaches_or_names_a_person_is_refused(
     assert (answer.status_code, set(answer.json()["errors"])) == (422, {"text"})
 
 
-def test_a_follow_up_is_of_the_callers_part(membership: Running) -> None:
+def test_district_token_is_limited_to_its_district(membership: Running) -> None:
     token = membership.token("membership:read membership:write", "skane")
 
     def status(method: str, path: str, sent: Any = None) -> int:
         return membership.call(method, "membership", path, sent, token).status_code
 
-    there = membership.call("POST", "membership", "/follow-ups", body()).json()["id"]
+    follow_up_id = membership.call("POST", "membership", "/follow-ups", body()).json()["id"]
     assert status("POST", "/follow-ups", body()) == 403
-    assert status("POST", f"/follow-ups/{there}/end", {"ended_on": str(TODAY)}) == 403
+    assert status("POST", f"/follow-ups/{follow_up_id}/end", {"ended_on": str(TODAY)}) == 403
     assert status("GET", "/follow-ups?unit=norrbotten") == 403
     assert status("GET", "/follow-ups?unit=SE") == 403
     assert status("GET", "/follow-ups?unit=skane") == 200
@@ -389,10 +383,10 @@ def test_a_follow_up_is_of_the_callers_part(membership: Running) -> None:
     assert status("POST", f"/follow-ups/{uuid4()}/end", {"ended_on": str(TODAY)}) == 404
 
 
-def test_a_bad_follow_up_or_end_names_the_field(membership: Running) -> None:
+def test_validation_errors_name_invalid_fields(membership: Running) -> None:
     missing = membership.call("POST", "membership", "/follow-ups", {})
-    there = membership.call("POST", "membership", "/follow-ups", body()).json()["id"]
-    path = f"/follow-ups/{there}/end"
+    follow_up_id = membership.call("POST", "membership", "/follow-ups", body()).json()["id"]
+    path = f"/follow-ups/{follow_up_id}/end"
 
     assert set(missing.json()["errors"]) == {"unit", "agreed_on", "until"}
     for sent in ({}, {"ended_on": "2027-02-30"}, {"ended_on": "2020-01-01"}):

@@ -1,4 +1,4 @@
-"""Reports of harassment over HTTP: who reads them, and what that leaves."""
+"""HTTP tests for who can read harassment reports, and for the access log."""
 
 import sqlite3
 from contextlib import closing
@@ -12,7 +12,7 @@ SCOPES = "membership:read membership:personal"
 
 
 def read(membership: Running, subject: str) -> list[str]:
-    """The texts of the reports that the holder of a token reads."""
+    """Return the texts of the reports that `subject` can read."""
     headers = {
         "Authorization": f"Bearer {token_of(subject, '1280', SCOPES)}",
         "X-Purpose": "Trakasserier",
@@ -22,7 +22,7 @@ def read(membership: Running, subject: str) -> list[str]:
     return [item["text"] for item in response.json()["items"]]
 
 
-def test_each_reading_is_in_the_access_log_under_the_id_of_the_report(membership: Running) -> None:
+def test_reading_report_is_logged_under_report_id(membership: Running) -> None:
     contacts = [joined(membership)["id"] for _ in range(2)]
     path, body = "/units/SE/harassment-contacts", {"members": contacts}
     of_district = token_of("the office", "skane")

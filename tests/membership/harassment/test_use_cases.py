@@ -1,4 +1,4 @@
-"""Harassment is reported to two named members, and nobody else can read it."""
+"""Tests that only a unit's two named contacts can read its harassment reports."""
 
 from dataclasses import replace
 from datetime import date
@@ -29,29 +29,29 @@ ALL = Paging(limit=100, cursor=None)
 
 
 def name(database: Database, unit: str, *members: UUID) -> None:
-    """Let two members receive the reports of a unit."""
+    """Name two members as the unit's harassment contacts."""
     with database.transaction() as session:
         name_contacts(session, load_tree(session), unit, members)
 
 
 def report(database: Database, vault: Vault, request: HarassmentReportRequest) -> bool:
-    """Report harassment; returns whether it is new."""
+    """Report harassment. Returns False for a replayed request."""
     with database.transaction() as session:
         return report_harassment(session, vault, request)[1]
 
 
 def reporting(unit: str = "SE") -> HarassmentReportRequest:
-    """A request to report."""
+    """Build a harassment report request."""
     return HarassmentReportRequest(id=uuid4(), unit=unit, text="Det som hände.")
 
 
 def readable(database: Database, subject: object) -> list[UUID]:
-    """The reports that the holder of a token reads."""
+    """Return the ids of the reports that `subject` can read."""
     with database.read_only() as session:
         return [each.id for each in list_reports(session, str(subject), ALL).items]
 
 
-def test_only_the_two_who_were_named_can_read_a_report(database: Database, vault: Vault) -> None:
+def test_only_original_recipients_can_read_report(database: Database, vault: Vault) -> None:
     one, other, third = (member(database, vault) for _ in range(3))
     name(database, "SE", one, other)
     request = reporting()
@@ -67,7 +67,7 @@ def test_only_the_two_who_were_named_can_read_a_report(database: Database, vault
     assert published(database) == []
 
 
-def test_who_has_left_reads_nothing_and_receives_nothing(database: Database, vault: Vault) -> None:
+def test_former_member_cannot_read_or_receive_reports(database: Database, vault: Vault) -> None:
     one, other = member(database, vault), member(database, vault)
     name(database, "skane", one, other)
     report(database, vault, reporting("skane"))
@@ -80,16 +80,14 @@ def test_who_has_left_reads_nothing_and_receives_nothing(database: Database, vau
     assert set(refused.value.errors) == {"unit"}
 
 
-def test_a_unit_without_contacts_receives_nothing(database: Database, vault: Vault) -> None:
+def test_report_to_unit_without_contacts_is_rejected(database: Database, vault: Vault) -> None:
     for unit in ("SE", "nowhere"):
         with pytest.raises(Invalid) as refused:
             report(database, vault, reporting(unit))
         assert set(refused.value.errors) == {"unit"}
 
 
-def test_contacts_are_two_members_of_the_party_or_a_district(
-    database: Database, vault: Vault
-) -> None:
+def test_naming_contacts_rejects_branch_or_unknown_member(database: Database, vault: Vault) -> None:
     one, other = member(database, vault), member(database, vault)
 
     for unit, members, field in (("1280", (one, other), "unit"), ("SE", (one, uuid4()), "members")):

@@ -1,4 +1,7 @@
-"""The public form: anybody can fill it, and nobody learns or changes anything about others."""
+"""HTTP tests for the public interest form.
+
+The form needs no token, and must not reveal or change other people's data.
+"""
 
 from datetime import timedelta
 from typing import Any
@@ -22,7 +25,7 @@ def register(system: System, **changes: Any) -> Any:
 
 
 def prospects(system: System) -> dict[str, str]:
-    """The names of the unit's prospects by id."""
+    """Return the names of the unit's prospects by id."""
     url = f"{system.url('membership')}/prospects?unit={UNIT}"
     headers = {"Authorization": f"Bearer {system.token()}", "X-Purpose": "Test"}
     running = system.running["membership"]
@@ -30,21 +33,21 @@ def prospects(system: System) -> dict[str, str]:
     return {item["id"]: item["contact"]["name"] for item in items}
 
 
-def test_a_form_that_is_sent_twice_makes_one_prospect(embedded: System) -> None:
+def test_resubmitted_form_creates_one_prospect(embedded: System) -> None:
     body = register(embedded)
     response = embedded.call("POST", "membership", "/interest", body)
     assert response.json() == {}
     assert list(prospects(embedded).values()).count("Kim Öst") == 1
 
 
-def test_who_fills_the_form_again_stays_one_prospect(embedded: System) -> None:
+def test_second_request_from_same_person_reuses_prospect(embedded: System) -> None:
     register(embedded, name="Robin Ek", wish="know_more")
     register(embedded, name="robin ek", wish="join")
     names = list(prospects(embedded).values())
     assert (names.count("Robin Ek"), names.count("robin ek")) == (1, 0)
 
 
-def test_nobody_changes_or_deletes_the_details_of_others(embedded: System) -> None:
+def test_sender_cannot_change_or_delete_another_prospect(embedded: System) -> None:
     register(embedded, name="Alex Öst")
     other = register(embedded, name="Alex Ek")
     assert {"Alex Öst", "Alex Ek"} <= set(prospects(embedded).values())
@@ -60,7 +63,7 @@ def test_nobody_changes_or_deletes_the_details_of_others(embedded: System) -> No
     ("changes", "field"),
     [({"phone": None}, "phone"), ({"consent": False}, "consent"), ({"wish": "x"}, "wish")],
 )
-def test_a_wrong_form_names_the_field(
+def test_invalid_form_returns_422_naming_field(
     embedded: System, changes: dict[str, object], field: str
 ) -> None:
     person = {"name": "Kim Öst", "phone": PHONE, "wish": "join", "consent": True}
@@ -70,14 +73,14 @@ def test_a_wrong_form_names_the_field(
 
 
 def curious_people(system: System, activity_id: str) -> int:
-    """How many of them have signed up to an activity, as its unit reads it."""
+    """Return the number of prospects signed up for the activity in the campaign service."""
     system.settle()
     items = system.call("GET", "campaign", f"/activities?unit={UNIT}").json()["items"]
     counts: dict[str, int] = {each["id"]: each["signed_up_prospects"] for each in items}
     return counts[activity_id]
 
 
-def test_who_comes_to_a_meeting_is_signed_up_until_they_withdraw(embedded: System) -> None:
+def test_activity_signup_counts_until_withdrawn_or_discarded(embedded: System) -> None:
     tomorrow = today() + timedelta(days=1)
     times = {"starts_at": f"{tomorrow}T17:00:00Z", "ends_at": f"{tomorrow}T19:00:00Z"}
     meeting = {"unit": UNIT, "kind": "theme_meeting", "title": "Skolan", "mode": "physical"}
@@ -100,7 +103,7 @@ def test_who_comes_to_a_meeting_is_signed_up_until_they_withdraw(embedded: Syste
     assert [curious_people(embedded, each) for each in (first, second)] == [0, 0]
 
 
-def test_nobody_erases_a_member_by_using_their_id(embedded: System) -> None:
+def test_withdrawing_form_with_member_id_does_not_erase_member(embedded: System) -> None:
     member = {"unit": UNIT, "joined_on": str(today()), "source": "digital", "name": "Kim Öst"}
     member_id = embedded.call("POST", "membership", "/members", member).json()["id"]
     form = register(embedded, name="Kim Dahl", id=member_id)
@@ -115,7 +118,7 @@ def test_nobody_erases_a_member_by_using_their_id(embedded: System) -> None:
     assert response.status_code == 201, response.text
 
 
-def test_the_funnel_does_not_tell_whether_a_member_has_the_number(embedded: System) -> None:
+def test_funnel_does_not_reveal_whether_phone_belongs_to_member(embedded: System) -> None:
     member = {"unit": "1287", "joined_on": "2024-05-06", "source": "digital", "name": "Eva Ek"}
     assert embedded.call("POST", "membership", "/members", {**member, "phone": "+46701740691"}).ok
 

@@ -1,4 +1,7 @@
-"""A stranger who knows a person's name and number cannot delete, alter or flood their request."""
+"""Tests that a stranger cannot delete, alter or flood another person's request.
+
+The stranger is assumed to know the person's name and phone number.
+"""
 
 from dataclasses import replace
 from datetime import timedelta
@@ -57,7 +60,7 @@ class Form:
             discard_requests(session, session.get_one(Prospect, prospect_id))
 
     def wishes(self) -> dict[UUID, list[str]]:
-        """The wishes of each open prospect."""
+        """Return the wishes of each open prospect by id."""
         with self.database.read_only() as session:
             query = select(Prospect.id).where(Prospect.status.in_(OPEN_STATUSES))
             wishes = wishes_of(session, session.scalars(query).all())
@@ -73,7 +76,7 @@ def form(database: Database, vault: Vault) -> Form:
     return Form(database, vault)
 
 
-def test_later_wish_does_not_hide_joining(form: Form) -> None:
+def test_wish_to_join_outranks_later_wishes(form: Form) -> None:
     for wish in ("know_more", "join", "come", "know_more"):
         form.send(wish=wish)
 
@@ -106,7 +109,7 @@ def test_withdrawn_request_does_not_extend_retention(
         assert delete_old_prospects(session, clock.today()) == 1
 
 
-def test_withdrawal_keeps_an_officers_registration(form: Form) -> None:
+def test_withdrawal_keeps_prospect_registered_by_officer(form: Form) -> None:
     stranger = form.send()
     prospect = register(form.database, form.vault, name="Kim Öst", phone=PHONE)
 
@@ -132,7 +135,9 @@ def test_signup_is_withdrawn_with_its_last_request(form: Form) -> None:
 
 
 @pytest.mark.parametrize("contact", [{}, {"phone": None, "email": "kim@example.org"}])
-def test_number_limit_stops_flood_but_loses_no_wish(form: Form, contact: dict[str, Any]) -> None:
+def test_phone_limit_caps_prospects_without_dropping_requests(
+    form: Form, contact: dict[str, Any]
+) -> None:
     flood = [form.send(name=f"Namn {n}", wish="know_more", **contact) for n in range(12)]
     form.send(**contact)
     assert form.in_funnel() == MAX_PROSPECTS_PER_NUMBER
@@ -158,12 +163,12 @@ def test_unit_limit_refuses_known_and_unknown_people_alike(
     form.send()
 
 
-def test_key_with_another_request_is_refused(form: Form) -> None:
+def test_reusing_key_for_different_request_conflicts(form: Form) -> None:
     with pytest.raises(Conflict):
         form.send_again(replace(form.send(wish="come"), wish="join"))
 
 
-def test_discard_erases_spam_and_takes_it_from_the_funnel(form: Form) -> None:
+def test_discard_erases_prospect_and_removes_it_from_funnel(form: Form) -> None:
     form.send()
     form.send(wish="come")
     (spam,) = form.wishes()
@@ -179,12 +184,14 @@ def test_discard_erases_spam_and_takes_it_from_the_funnel(form: Form) -> None:
             claim_prospect(lock_prospects(session, {spam}, lambda _: True), spam, uuid4())
 
 
-def test_discard_refuses_a_prospect_whom_an_officer_registered(form: Form) -> None:
+def test_discard_rejects_prospect_registered_by_officer(form: Form) -> None:
     with pytest.raises(Conflict):
         form.discard(register(form.database, form.vault).id)
 
 
-def test_request_during_a_strangers_withdrawal_is_kept(postgresql: Database, vault: Vault) -> None:
+def test_request_survives_concurrent_withdrawal_by_stranger(
+    postgresql: Database, vault: Vault
+) -> None:
     form = Form(postgresql, vault)
     stranger = form.send(wish="come")
     own = replace(stranger, id=uuid4(), key=uuid4().hex, wish="join")

@@ -1,4 +1,4 @@
-"""What training says to membership, as its subscription hands it over."""
+"""Test helpers that build and apply events from the training service."""
 
 from datetime import date
 from typing import Any
@@ -14,13 +14,13 @@ COMPLETED = "training.course_completed.v1"
 
 
 def event(event_type: str, **data: Any) -> Event:
-    """An event with the fields that membership reads."""
+    """Build an event with only the fields that membership reads."""
     return Event(uuid4(), "training", event_type, "2024-05-06T10:00:00Z", data, 1, "epoch")
 
 
 def opened(member_id: UUID, kind: str = "digital_introduction", **changes: Any) -> Event:
-    """A member is owed training."""
-    said = {
+    """Build an `obligation_opened` event for the member."""
+    defaults = {
         "obligation_id": uuid4(),
         "member_id": member_id,
         "kind": kind,
@@ -29,27 +29,27 @@ def opened(member_id: UUID, kind: str = "digital_introduction", **changes: Any) 
         "due_on": date(2024, 6, 6),
         "offered_on": None,
     }
-    return event(OPENED, **{**said, **changes})
+    return event(OPENED, **{**defaults, **changes})
 
 
 def met(before: Event, offered_on: date) -> Event:
-    """The training was offered."""
+    """Build the `obligation_met` event that follows `before`."""
     later = {"version": before.data["version"] + 1, "offered_on": offered_on}
     return event(MET, **{**before.data, **later})
 
 
 def completed(member_id: UUID, on: date, kind: str = "digital_introduction") -> Event:
-    """A member completed a course."""
+    """Build a `course_completed` event for the member."""
     return event(COMPLETED, member_id=member_id, kind=kind, completed_on=on)
 
 
 def follow(database: Database, *events: Event) -> None:
-    """Hear of obligations."""
+    """Apply obligation events in one transaction."""
     with database.transaction() as session:
         apply_obligations(session, events)
 
 
 def complete(database: Database, *events: Event, change: int = 1) -> None:
-    """Hear of completions, or with -1 of mistakes among them."""
+    """Apply course completion events. Pass `change=-1` to void them."""
     with database.transaction() as session:
         apply_completions(session, events, change)

@@ -1,4 +1,4 @@
-"""The welcome officer's list: who is new, the nearest deadline first."""
+"""Tests for the welcome officer's list of new members."""
 
 from dataclasses import asdict, replace
 from datetime import date, timedelta
@@ -35,31 +35,29 @@ TODAY = clock.today()
 
 
 def ahead(days: int) -> date:
-    """The day so many days from now."""
+    """Return the date `days` days from today."""
     return TODAY + timedelta(days=days)
 
 
 def new(database: Database, vault: Vault, ago: int = 10, **changes: Any) -> UUID:
-    """Who joined so many days ago."""
+    """Create a member who joined `ago` days ago, and return their id."""
     return member(database, vault, **{"joined_on": ahead(-ago), **changes})
 
 
 def listed(database: Database, unit: str = "SE") -> list[Row]:
-    """The list, read in pages of two."""
-    asked = request_of(WelcomeQuery, {"unit": unit, "limit": 2})
-    found: list[Row] = []
+    """Return all new members of the unit, fetched in pages of two."""
+    query = request_of(WelcomeQuery, {"unit": unit, "limit": 2})
+    rows: list[Row] = []
     with database.read_only() as session:
         while True:
-            page = list_new_members(session, load_tree(session), asked)
-            found += map(asdict, page.items)
+            page = list_new_members(session, load_tree(session), query)
+            rows += map(asdict, page.items)
             if page.next is None:
-                return found
-            asked = replace(asked, cursor=page.next)
+                return rows
+            query = replace(query, cursor=page.next)
 
 
-def test_new_members_come_in_the_order_of_the_nearest_deadline(
-    database: Database, vault: Vault
-) -> None:
+def test_new_members_are_sorted_by_nearest_deadline(database: Database, vault: Vault) -> None:
     late, soon, done, unheard, later = (new(database, vault) for _ in range(5))
     follow(
         database,
@@ -70,17 +68,15 @@ def test_new_members_come_in_the_order_of_the_nearest_deadline(
         met(opened(done), TODAY),
     )
 
-    found = listed(database)
+    rows = listed(database)
 
-    assert [row["member_id"] for row in found[:3]] == [late, soon, later]
-    assert {row["member_id"] for row in found[3:]} == {done, unheard}
-    assert [row["due_on"] for row in found] == [ahead(-3), ahead(2), ahead(9), None, None]
-    assert found[0]["education"]["due_on"] == ahead(90)
+    assert [row["member_id"] for row in rows[:3]] == [late, soon, later]
+    assert {row["member_id"] for row in rows[3:]} == {done, unheard}
+    assert [row["due_on"] for row in rows] == [ahead(-3), ahead(2), ahead(9), None, None]
+    assert rows[0]["education"]["due_on"] == ahead(90)
 
 
-def test_who_joined_long_ago_is_new_while_something_is_owed(
-    database: Database, vault: Vault
-) -> None:
+def test_member_stays_listed_while_training_is_owed(database: Database, vault: Vault) -> None:
     owed, done = new(database, vault, 300), new(database, vault, 300)
     introduction = opened(done)
     follow(database, opened(owed), introduction, met(introduction, TODAY))
@@ -89,7 +85,9 @@ def test_who_joined_long_ago_is_new_while_something_is_owed(
 
 
 @pytest.mark.parametrize("source", ["import", "digital"])
-def test_joining_day_decides_who_is_new(database: Database, vault: Vault, source: str) -> None:
+def test_join_date_decides_listing_regardless_of_source(
+    database: Database, vault: Vault, source: str
+) -> None:
     recent, veteran = (new(database, vault, days, source=source) for days in (10, 400))
     follow(database, opened(veteran, "member_education", due_on=ahead(90)))
 
@@ -105,7 +103,7 @@ def test_former_members_and_other_units_are_not_listed(database: Database, vault
     assert listed(database, "1281") == []
 
 
-def test_units_without_a_welcome_officer_are_shown(database: Database, vault: Vault) -> None:
+def test_units_without_welcome_officer_are_listed(database: Database, vault: Vault) -> None:
     with database.read_only() as session:
         before = units_without_welcome_officer(session, load_tree(session), "1280")
     start(database, assigning(member(database, vault), role="welcome_officer"))
@@ -117,14 +115,12 @@ def test_units_without_a_welcome_officer_are_shown(database: Database, vault: Va
 
 
 def free(database: Database, unit: str) -> set[UUID]:
-    """The mentors who have nobody."""
+    """Return the ids of the unit's mentors who have no mentee."""
     with database.read_only() as session:
         return set(list_free_mentors(session, load_tree(session), unit))
 
 
-def test_mentors_of_the_unit_and_below_who_have_nobody_are_free(
-    database: Database, vault: Vault
-) -> None:
+def test_mentors_without_mentee_are_listed_as_free(database: Database, vault: Vault) -> None:
     busy, idle = mentor(database, vault), mentor(database, vault)
     above = mentor(database, vault, unit="skane")
     mentorship, _ = begin(database, mentoring(busy, member(database, vault)))

@@ -1,4 +1,4 @@
-"""Membership hears from training what a new member is owed and offered, in both modes."""
+"""End-to-end tests that training events update a new member's journey."""
 
 from uuid import uuid4
 
@@ -6,7 +6,7 @@ from infra import clock
 from tests.conftest import System
 
 
-def test_what_training_offers_is_a_step_of_the_journey(system: System) -> None:
+def test_training_offer_appears_in_journey(system: System) -> None:
     today = clock.today().isoformat()
     member = str(uuid4())
     joining = {"unit": "2480", "joined_on": today, "source": "digital", "name": "Åsa Öberg"}

@@ -1,4 +1,4 @@
-"""A journey comes out the same however its events come."""
+"""Tests that a journey does not depend on the order or batching of its events."""
 
 from dataclasses import asdict
 from datetime import date
@@ -29,13 +29,13 @@ EDUCATION = date(2024, 11, 6)
 
 
 def steps(database: Database, member_id: UUID) -> Row:
-    """What is known of the member's way."""
+    """Return the member's journey steps as a dict."""
     with database.read_only() as session:
         return asdict(journey_steps(session, [member_id])[member_id])
 
 
 def nearest(database: Database, member_id: UUID) -> date | None:
-    """The nearest day of what is owed."""
+    """Return the member's next training deadline."""
     with database.read_only() as session:
         return session.scalars(
             select(Journey.next_due_on).where(Journey.member_id == member_id)
@@ -43,7 +43,7 @@ def nearest(database: Database, member_id: UUID) -> date | None:
 
 
 def rows(database: Database) -> int:
-    """How many rows there are of any journey."""
+    """Count all rows in the journey and owed training tables."""
     with database.read_only() as session:
         return sum(
             session.scalar(select(func.count()).select_from(model)) or 0
@@ -51,7 +51,7 @@ def rows(database: Database) -> int:
         )
 
 
-def test_a_journey_has_each_step_with_its_days(database: Database, vault: Vault) -> None:
+def test_journey_shows_dates_of_each_step(database: Database, vault: Vault) -> None:
     new = member(database, vault)
     introduction = opened(new)
     follow(database, introduction, opened(new, "member_education", due_on=EDUCATION))
@@ -60,9 +60,9 @@ def test_a_journey_has_each_step_with_its_days(database: Database, vault: Vault)
     start(database, assigning(new))
 
     with database.read_only() as session:
-        found = asdict(describe_journey(session, get_row(session, Member, new)))
+        result = asdict(describe_journey(session, get_row(session, Member, new)))
 
-    assert found == {
+    assert result == {
         "member_id": new,
         "unit": "1280",
         "asked_on": None,
@@ -75,13 +75,13 @@ def test_a_journey_has_each_step_with_its_days(database: Database, vault: Vault)
     assert nearest(database, new) == EDUCATION
 
 
-def test_of_whom_nothing_was_heard_nothing_is_known(database: Database, vault: Vault) -> None:
-    found = steps(database, member(database, vault))
+def test_member_without_events_has_empty_steps(database: Database, vault: Vault) -> None:
+    result = steps(database, member(database, vault))
 
-    assert found == {"introduction": None, "education": None, "first_activity_on": None}
+    assert result == {"introduction": None, "education": None, "first_activity_on": None}
 
 
-def test_events_in_any_order_or_twice_come_out_the_same(database: Database) -> None:
+def test_reordered_or_duplicate_events_give_same_journey(database: Database) -> None:
     for order in permutations(range(3)):
         new = uuid4()
         first = opened(new, due_on=date(2023, 6, 6), opened_on=date(2023, 5, 6))
@@ -91,12 +91,12 @@ def test_events_in_any_order_or_twice_come_out_the_same(database: Database) -> N
             follow(database, events[place])
         follow(database, *events)
 
-        found = steps(database, new)["introduction"]
-        assert (found["due_on"], found["offered_on"]) == (date(2024, 6, 6), OFFERED)
+        result = steps(database, new)["introduction"]
+        assert (result["due_on"], result["offered_on"]) == (date(2024, 6, 6), OFFERED)
         assert nearest(database, new) is None
 
 
-def test_several_events_of_one_member_in_one_batch_are_one_journey(database: Database) -> None:
+def test_batch_can_hold_several_events_for_one_member(database: Database) -> None:
     new, other = uuid4(), uuid4()
     introduction = opened(new)
 
@@ -106,7 +106,7 @@ def test_several_events_of_one_member_in_one_batch_are_one_journey(database: Dat
     assert nearest(database, other) == date(2024, 6, 6)
 
 
-def test_the_nearest_day_is_of_what_is_still_owed(database: Database) -> None:
+def test_next_due_on_is_earliest_open_deadline(database: Database) -> None:
     new = uuid4()
     education = opened(new, "member_education", due_on=EDUCATION)
     follow(database, education)
@@ -116,14 +116,14 @@ def test_the_nearest_day_is_of_what_is_still_owed(database: Database) -> None:
     assert nearest(database, new) == date(2024, 6, 6)
 
 
-def test_only_what_is_a_step_is_followed(database: Database) -> None:
+def test_training_that_is_not_a_step_is_ignored(database: Database) -> None:
     follow(database, opened(uuid4(), "leader_education"))
     complete(database, completed(uuid4(), DONE, "academy"))
 
     assert rows(database) == 0
 
 
-def test_who_is_no_member_has_no_journey_by_attending(database: Database) -> None:
+def test_attendance_by_unknown_member_creates_no_journey(database: Database) -> None:
     with database.transaction() as session:
         attended = event("campaign.activity_attended.v1", member_id=uuid4(), held_on=DONE)
         apply_attendance(session, [attended])
@@ -131,9 +131,7 @@ def test_who_is_no_member_has_no_journey_by_attending(database: Database) -> Non
     assert rows(database) == 0
 
 
-def test_the_first_completion_and_the_first_activity_count(
-    database: Database, vault: Vault
-) -> None:
+def test_journey_keeps_earliest_completion_and_activity(database: Database, vault: Vault) -> None:
     new = member(database, vault)
     for day in (date(2024, 8, 1), DONE, date(2024, 9, 1)):
         complete(database, completed(new, day), completed(new, day, "member_education"))
@@ -141,15 +139,13 @@ def test_the_first_completion_and_the_first_activity_count(
             attended = event("campaign.activity_attended.v1", member_id=new, held_on=day)
             apply_attendance(session, [attended, attended])
 
-    found = steps(database, new)
-    assert found["introduction"]["completed_on"] == DONE
-    assert found["education"]["completed_on"] == DONE
-    assert found["first_activity_on"] == DONE
+    result = steps(database, new)
+    assert result["introduction"]["completed_on"] == DONE
+    assert result["education"]["completed_on"] == DONE
+    assert result["first_activity_on"] == DONE
 
 
-def test_a_completion_that_was_a_mistake_leaves_the_next_one_in_any_order(
-    database: Database, vault: Vault
-) -> None:
+def test_voided_completion_falls_back_to_next_completion(database: Database, vault: Vault) -> None:
     steps_in_order = [(DONE, 1), (DONE, -1), (EDUCATION, 1)]
     for order in permutations(steps_in_order):
         new = member(database, vault)
@@ -160,7 +156,7 @@ def test_a_completion_that_was_a_mistake_leaves_the_next_one_in_any_order(
         assert steps(database, new)["introduction"] is None
 
 
-def test_nothing_is_kept_of_who_is_erased_or_merged(database: Database, vault: Vault) -> None:
+def test_late_events_do_not_recreate_erased_journey(database: Database, vault: Vault) -> None:
     new = member(database, vault)
     follow(database, opened(new))
     complete(database, completed(new, DONE))
@@ -176,20 +172,20 @@ def test_nothing_is_kept_of_who_is_erased_or_merged(database: Database, vault: V
     assert rows(database) == 0
 
 
-def test_a_merge_makes_one_journey_of_two(database: Database) -> None:
-    gone, kept = uuid4(), uuid4()
-    follow(database, met(opened(gone, opened_on=date(2024, 5, 7)), OFFERED), opened(kept))
-    complete(database, completed(gone, DONE), completed(kept, date(2024, 8, 1)))
+def test_merge_combines_two_journeys(database: Database) -> None:
+    gone, target = uuid4(), uuid4()
+    follow(database, met(opened(gone, opened_on=date(2024, 5, 7)), OFFERED), opened(target))
+    complete(database, completed(gone, DONE), completed(target, date(2024, 8, 1)))
 
     with database.transaction() as session:
-        merge_journeys(session, gone, kept)
-        merge_journeys(session, gone, kept)
-    complete(database, completed(kept, date(2024, 9, 1)))
+        merge_journeys(session, gone, target)
+        merge_journeys(session, gone, target)
+    complete(database, completed(target, date(2024, 9, 1)))
 
-    assert steps(database, kept)["introduction"] == {
+    assert steps(database, target)["introduction"] == {
         "due_on": date(2024, 6, 6),
         "offered_on": OFFERED,
         "completed_on": DONE,
     }
-    assert nearest(database, kept) is None
+    assert nearest(database, target) is None
     assert rows(database) == 2

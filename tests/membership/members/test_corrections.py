@@ -1,4 +1,4 @@
-"""A mistake about a membership is corrected as if it had never been made."""
+"""Tests for voiding leaves and correcting memberships."""
 
 from datetime import date, timedelta
 from typing import Any
@@ -42,17 +42,17 @@ LATER = date(2024, 10, 1)
 def stay(
     database: Database, member_id: UUID, left_on: date = LEFT, reach: Any = str
 ) -> dict[UUID, str]:
-    """Void a leave; returns what stays ended."""
+    """Void a leave, and return the reason for each row that could not be reopened."""
     with database.transaction() as session:
-        found = get_row(session, Member, member_id, lock=True)
-        return void_leave(session, lock_tree(session), found, left_on, reach)
+        row = get_row(session, Member, member_id, lock=True)
+        return void_leave(session, lock_tree(session), row, left_on, reach)
 
 
 def correct(database: Database, member_id: UUID, **changes: Any) -> Member:
     with database.transaction() as session:
-        found = get_row(session, Member, member_id, lock=True)
-        correct_membership(session, lock_tree(session), found, CorrectionRequest(**changes))
-        return found
+        row = get_row(session, Member, member_id, lock=True)
+        correct_membership(session, lock_tree(session), row, CorrectionRequest(**changes))
+        return row
 
 
 def rejoin(database: Database, member_id: UUID, unit: str = "1280") -> None:
@@ -65,7 +65,7 @@ def names(database: Database) -> list[str]:
     return [name for name, _ in published(database)]
 
 
-def test_a_leave_that_was_a_mistake_is_as_if_it_had_not_been(
+def test_voiding_leave_restores_membership_assignments_and_mentorships(
     database: Database, vault: Vault
 ) -> None:
     holder, mentee = mentor(database, vault), member(database, vault)
@@ -78,8 +78,8 @@ def test_a_leave_that_was_a_mistake_is_as_if_it_had_not_been(
     assert stay(database, holder) == {}
 
     with database.transaction() as session:
-        found = get_row(session, Member, holder)
-        assert (found.status, found.left_on, found.reason) == ("member", None, None)
+        row = get_row(session, Member, holder)
+        assert (row.status, row.left_on, row.reason) == ("member", None, None)
         assert post.id in {each.id for each in lock_open_assignments(session, holder)}
         assert len(lock_open_mentorships(session, mentee)) == 1
     facts = published(database)
@@ -94,9 +94,7 @@ def test_a_leave_that_was_a_mistake_is_as_if_it_had_not_been(
     assert published(database) == []
 
 
-def test_a_post_with_a_new_holder_stays_with_them_and_is_named(
-    database: Database, vault: Vault
-) -> None:
+def test_voiding_leave_reports_post_taken_by_successor(database: Database, vault: Vault) -> None:
     former, successor = member(database, vault), member(database, vault)
     post, task = elected(former), assigning(former)
     start(database, post)
@@ -112,9 +110,7 @@ def test_a_post_with_a_new_holder_stays_with_them_and_is_named(
         assert [each.id for each in lock_open_assignments(session, former)] == [task.id]
 
 
-def test_of_a_leave_before_a_rejoin_one_membership_is_left(
-    database: Database, vault: Vault
-) -> None:
+def test_voiding_leave_after_rejoin_combines_memberships(database: Database, vault: Vault) -> None:
     holder = member(database, vault)
     start(database, assigning(holder))
     leave(database, holder, LEFT)
@@ -124,9 +120,9 @@ def test_of_a_leave_before_a_rejoin_one_membership_is_left(
     stay(database, holder)
 
     with database.transaction() as session:
-        found = get_row(session, Member, holder)
-        assert (found.joined_unit, found.joined_on, found.unit) == ("1280", JOINED, "1281")
-        assert (found.previous_left_on, found.moved_on) == (None, LATER)
+        row = get_row(session, Member, holder)
+        assert (row.joined_unit, row.joined_on, row.unit) == ("1280", JOINED, "1281")
+        assert (row.previous_left_on, row.moved_on) == (None, LATER)
     assert names(database)[:4] == [
         "membership_voided",
         "membership_voided",
@@ -135,7 +131,7 @@ def test_of_a_leave_before_a_rejoin_one_membership_is_left(
     ]
 
 
-def test_a_leave_from_a_unit_out_of_reach_stays(database: Database, vault: Vault) -> None:
+def test_voiding_leave_requires_access_to_previous_unit(database: Database, vault: Vault) -> None:
     holder = member(database, vault)
     leave(database, holder, LEFT)
     rejoin(database, holder, "1281")
@@ -148,7 +144,7 @@ def test_a_leave_from_a_unit_out_of_reach_stays(database: Database, vault: Vault
         stay(database, holder, reach=reach)
 
 
-def test_another_day_than_that_of_the_leave_is_refused(database: Database, vault: Vault) -> None:
+def test_voiding_leave_with_wrong_date_is_rejected(database: Database, vault: Vault) -> None:
     former = member(database, vault)
     leave(database, former, LEFT)
 
@@ -158,7 +154,7 @@ def test_another_day_than_that_of_the_leave_is_refused(database: Database, vault
     assert set(refused.value.errors) == {"left_on"}
 
 
-def test_a_wrong_reason_and_day_of_leaving_are_corrected(database: Database, vault: Vault) -> None:
+def test_leave_date_and_reason_can_be_corrected(database: Database, vault: Vault) -> None:
     former = member(database, vault)
     start(database, assigning(former))
     leave(database, former, LEFT)
@@ -176,7 +172,7 @@ def test_a_wrong_reason_and_day_of_leaving_are_corrected(database: Database, vau
     assert facts["assignment_ended"]["ended_on"] == str(LATER)
 
 
-def test_a_wrong_joining_day_and_unit_are_corrected(database: Database, vault: Vault) -> None:
+def test_join_date_and_unit_can_be_corrected(database: Database, vault: Vault) -> None:
     newcomer = member(database, vault)
     start(database, assigning(newcomer, unit="skane"))
     forget(database)
@@ -196,7 +192,7 @@ def test_a_wrong_joining_day_and_unit_are_corrected(database: Database, vault: V
     assert published(database) == []
 
 
-def test_a_wrong_unit_before_a_transfer_moves_its_beginning(
+def test_correcting_join_unit_updates_origin_of_first_transfer(
     database: Database, vault: Vault
 ) -> None:
     moved = member(database, vault)
@@ -219,7 +215,7 @@ def test_a_wrong_unit_before_a_transfer_moves_its_beginning(
         ({"left_on": LEFT}, "left_on"),
     ],
 )
-def test_a_correction_that_cannot_be_right_names_the_field(
+def test_invalid_correction_is_rejected_naming_field(
     database: Database, vault: Vault, changes: dict[str, Any], field: str
 ) -> None:
     holder = member(database, vault)
@@ -233,9 +229,7 @@ def test_a_correction_that_cannot_be_right_names_the_field(
     assert published(database) == []
 
 
-def test_a_unit_in_which_the_member_has_a_post_is_not_corrected(
-    database: Database, vault: Vault
-) -> None:
+def test_unit_correction_conflicts_with_post_in_old_unit(database: Database, vault: Vault) -> None:
     holder = member(database, vault)
     start(database, elected(holder))
 
@@ -243,7 +237,7 @@ def test_a_unit_in_which_the_member_has_a_post_is_not_corrected(
         correct(database, holder, unit="1281")
 
 
-def test_a_former_member_of_another_register_was_never_counted(
+def test_imported_former_member_is_published_only_when_restored(
     database: Database, vault: Vault
 ) -> None:
     imported = member(database, vault, left_on=LEFT, reason="unpaid")
@@ -255,7 +249,7 @@ def test_a_former_member_of_another_register_was_never_counted(
     assert names(database) == ["member_joined"]
 
 
-def test_of_two_memberships_only_the_one_that_was_counted_is_voided(
+def test_corrections_do_not_publish_imported_past_membership(
     database: Database, vault: Vault
 ) -> None:
     imported = member(database, vault, left_on=LEFT, reason="unpaid")
@@ -270,7 +264,7 @@ def test_of_two_memberships_only_the_one_that_was_counted_is_voided(
     assert joins == [str(LATER)] * 2
 
 
-def test_a_branch_cannot_make_up_a_former_member_who_stays(
+def test_member_restored_by_branch_is_flagged_registered_locally(
     database: Database, vault: Vault
 ) -> None:
     with working_on(Context(caller="branch", unit="1280")):

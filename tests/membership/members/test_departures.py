@@ -1,4 +1,4 @@
-"""What a member carries ends with the membership, or with belonging to the unit."""
+"""Tests that assignments and mentorships end when a member leaves or transfers."""
 
 from datetime import date
 from uuid import UUID
@@ -30,26 +30,24 @@ LEFT = date(2024, 9, 1)
 
 
 def move(database: Database, member_id: UUID, unit: str, on: date = LEFT) -> bool:
-    """Move a member to another unit; answers whether it was new."""
+    """Transfer a member to another unit. Returns False for a replayed request."""
     with database.transaction() as session:
         tree = lock_tree(session)
         return transfer_member(session, tree, member_id, TransferRequest(unit=unit, on=on))[1]
 
 
 def ended(database: Database) -> dict[str, str]:
-    """The day on which each assignment that ended did so."""
+    """Return the end date of each published `assignment_ended` event by assignment id."""
     facts = [data for name, data in published(database) if name == "assignment_ended"]
     return {data["assignment_id"]: data["ended_on"] for data in facts}
 
 
 def ids(*requests: AssignmentRequest) -> set[str]:
-    """Their ids, as published."""
+    """Return the requests' ids as strings, as they appear in events."""
     return {str(request.id) for request in requests}
 
 
-def test_all_that_a_member_carries_ends_on_the_day_of_the_leave(
-    database: Database, vault: Vault
-) -> None:
+def test_leave_ends_all_assignments_and_mentorships(database: Database, vault: Vault) -> None:
     holder = mentor(database, vault)
     post, task = elected(holder, unit="skane"), assigning(holder)
     start(database, post)
@@ -70,7 +68,7 @@ def test_all_that_a_member_carries_ends_on_the_day_of_the_leave(
     assert {data.get("ended_on", "2024-09-01") for _, data in facts} == {"2024-09-01"}
 
 
-def test_a_mentorship_ends_when_the_mentee_leaves(database: Database, vault: Vault) -> None:
+def test_mentorship_ends_when_mentee_leaves(database: Database, vault: Vault) -> None:
     one, other = mentor(database, vault), member(database, vault)
     begin(database, mentoring(one, other))
 
@@ -81,7 +79,7 @@ def test_a_mentorship_ends_when_the_mentee_leaves(database: Database, vault: Vau
         assert len(lock_open_assignments(session, one)) == 1
 
 
-def test_what_started_after_a_leave_that_is_told_late_ends_as_it_started(
+def test_backdated_leave_ends_later_assignment_on_its_start_date(
     database: Database, vault: Vault
 ) -> None:
     holder = member(database, vault)
@@ -92,7 +90,7 @@ def test_what_started_after_a_leave_that_is_told_late_ends_as_it_started(
     assert list(ended(database).values()) == ["2024-10-01"]
 
 
-def test_what_had_ended_before_stays_as_it_was(database: Database, vault: Vault) -> None:
+def test_leave_does_not_change_ended_assignments(database: Database, vault: Vault) -> None:
     holder = member(database, vault)
     assignment, _ = start(database, assigning(holder))
     with database.transaction() as session:
@@ -104,9 +102,7 @@ def test_what_had_ended_before_stays_as_it_was(database: Database, vault: Vault)
     assert [name for name, _ in published(database)] == ["member_left"]
 
 
-def test_the_tasks_of_units_that_a_member_moves_out_of_end(
-    database: Database, vault: Vault
-) -> None:
+def test_transfer_ends_assignments_in_units_left_behind(database: Database, vault: Vault) -> None:
     holder = member(database, vault)
     branch, district = elected(holder), elected(holder, unit="skane")
     party = elected(holder, unit="SE")

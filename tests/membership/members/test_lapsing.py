@@ -1,4 +1,4 @@
-"""Whom to call before they lapse: whose fee is, or soon will be, unpaid."""
+"""Tests for listing members whose fee has expired or expires soon."""
 
 from datetime import date, timedelta
 from typing import Any
@@ -30,13 +30,13 @@ TODAY = clock.today()
 
 
 def paid(days: int | None, **changes: Any) -> MemberRequest:
-    """One who has paid for so many days more."""
+    """Build a join request with the fee paid until `days` days from today."""
     until = None if days is None else TODAY + timedelta(days=days)
     return joining(paid_until=until, **changes)
 
 
 def join(database: Database, vault: Vault, *requests: MemberRequest) -> list[UUID]:
-    """Let them join; their ids."""
+    """Register the members and return their ids."""
     with database.transaction() as session:
         outcomes = join_all(session, lock_tree(session), requests, vault)
     assert all(outcome.created for outcome in outcomes)
@@ -44,20 +44,18 @@ def join(database: Database, vault: Vault, *requests: MemberRequest) -> list[UUI
 
 
 def found(database: Database, unit: str = "SE", **query: Any) -> Page[Member]:
-    """A page of those who are about to lapse."""
+    """Return a page of members whose fee has expired or expires soon."""
     whole = request_of(LapsingQuery, {"unit": unit, **query})
     with database.read_only() as session:
         return list_lapsing(session, load_tree(session), whole)
 
 
 def ids(page: Page[Member]) -> list[UUID]:
-    """Who is on a page, in order."""
+    """Return the member ids on a page, in order."""
     return [member.id for member in page.items]
 
 
-def test_who_is_unpaid_or_soon_will_be_is_listed_the_earliest_first(
-    database: Database, vault: Vault
-) -> None:
+def test_lapsing_members_are_listed_by_earliest_expiry(database: Database, vault: Vault) -> None:
     soon, past, last, _, _, today = join(
         database, vault, paid(7), paid(-90), paid(30), paid(31), paid(None), paid(0)
     )
@@ -66,7 +64,7 @@ def test_who_is_unpaid_or_soon_will_be_is_listed_the_earliest_first(
 
 
 @pytest.mark.parametrize(("within", "expected"), [(0, 1), (6, 1), (7, 2), (366, 3)])
-def test_how_far_to_look_is_asked_for(
+def test_within_parameter_limits_days_until_expiry(
     database: Database, vault: Vault, within: int, expected: int
 ) -> None:
     join(database, vault, paid(0), paid(7), paid(200))
@@ -74,7 +72,7 @@ def test_how_far_to_look_is_asked_for(
     assert len(ids(found(database, within=within))) == expected
 
 
-def test_a_unit_has_those_below_it(database: Database, vault: Vault) -> None:
+def test_list_covers_unit_and_its_descendants(database: Database, vault: Vault) -> None:
     malmo, solna = join(database, vault, paid(1), paid(2, unit="0184"))
 
     assert ids(found(database, "1280")) == ids(found(database, "skane")) == [malmo]
@@ -83,7 +81,7 @@ def test_a_unit_has_those_below_it(database: Database, vault: Vault) -> None:
     assert ids(found(database, "0180")) == []
 
 
-def test_who_has_left_is_not_called(database: Database, vault: Vault) -> None:
+def test_former_member_is_not_listed(database: Database, vault: Vault) -> None:
     gone, _ = join(database, vault, paid(1), paid(2))
 
     with database.transaction() as session:
@@ -92,7 +90,7 @@ def test_who_has_left_is_not_called(database: Database, vault: Vault) -> None:
     assert gone not in ids(found(database))
 
 
-def test_who_is_back_has_nothing_paid_yet(database: Database, vault: Vault) -> None:
+def test_rejoined_member_without_payment_is_not_listed(database: Database, vault: Vault) -> None:
     (back,) = join(database, vault, paid(1))
     with database.transaction() as session:
         end_membership(session, back, LeaveRequest(left_on=TODAY, reason="unpaid"))
@@ -102,8 +100,8 @@ def test_who_is_back_has_nothing_paid_yet(database: Database, vault: Vault) -> N
     assert ids(found(database)) == []
 
 
-def test_the_list_goes_on_where_the_page_ended(database: Database, vault: Vault) -> None:
-    # Many on one day: the id decides among them.
+def test_pagination_returns_every_member_once(database: Database, vault: Vault) -> None:
+    # Many members share an expiry date, so the id must break ties.
     join(database, vault, *(paid(day % 3) for day in range(25)))
     whole = ids(found(database))
 
@@ -121,14 +119,14 @@ def test_the_list_goes_on_where_the_page_ended(database: Database, vault: Vault)
 
 
 @pytest.mark.parametrize("cursor", ["x", "W10", "WyIyMDI2LTAxLTAxIiw1XQ"])
-def test_a_cursor_that_was_not_handed_out_is_refused(database: Database, cursor: str) -> None:
+def test_invalid_cursor_is_rejected(database: Database, cursor: str) -> None:
     with pytest.raises(Invalid) as refused:
         found(database, cursor=cursor)
 
     assert set(refused.value.errors) == {"cursor"}
 
 
-def test_a_fee_may_be_paid_for_any_time_to_come(database: Database, vault: Vault) -> None:
+def test_paid_until_accepts_maximum_date(database: Database, vault: Vault) -> None:
     (member_id,) = join(database, vault, joining(paid_until=date(9999, 12, 31)))
 
     assert member_id not in ids(found(database, within=366))

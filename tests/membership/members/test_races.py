@@ -1,4 +1,4 @@
-"""Two at once, on PostgreSQL: one waits for the other, and both are told the truth."""
+"""Tests for race conditions between two concurrent transactions on PostgreSQL."""
 
 from collections.abc import Callable, Iterator
 from dataclasses import replace
@@ -37,19 +37,19 @@ CLOSING = UnitPatch(on=DAY, open=False, name=None, parent=None)
 
 @pytest.fixture(scope="module")
 def shared(databases: PostgresServer) -> Iterator[Database]:
-    """A migrated database of membership on a real server."""
+    """A migrated membership database on a real PostgreSQL server."""
     with migrated(databases, "membership_races") as made:
         yield made
 
 
 @pytest.fixture
 def postgresql(shared: Database) -> Database:
-    """The database with the small edition and nobody in it."""
+    """The shared database, reset to the small unit tree with no people."""
     return emptied(shared)
 
 
 def join(vault: Vault, **changes: Any) -> Callable[[Session], Any]:
-    """The work of joining, as the service does it."""
+    """Return a function that registers a member the way the service does."""
     request = joining(**{"unit": "0003", **changes})
 
     def work(session: Session) -> Any:
@@ -60,25 +60,29 @@ def join(vault: Vault, **changes: Any) -> Callable[[Session], Any]:
 
 
 def close(session: Session) -> Any:
-    """The work of closing a branch."""
+    """Close branch 0003."""
     return change_unit(session, lock_tree(session), "0003", CLOSING)
 
 
-def test_nobody_joins_a_unit_that_is_just_being_closed(postgresql: Database, vault: Vault) -> None:
+def test_join_fails_if_unit_closes_concurrently(postgresql: Database, vault: Vault) -> None:
     refused = during(postgresql, close, join(vault)).exception()
 
     assert isinstance(refused, Invalid)
     assert [name for name, _ in published(postgresql)] == ["unit_changed"]
 
 
-def test_a_unit_that_somebody_just_joins_is_not_closed(postgresql: Database, vault: Vault) -> None:
+def test_closing_unit_fails_if_member_joins_concurrently(
+    postgresql: Database, vault: Vault
+) -> None:
     refused = during(postgresql, join(vault), close).exception()
 
     assert isinstance(refused, Conflict)
     assert [name for name, _ in published(postgresql)] == ["member_joined"]
 
 
-def test_of_two_with_one_id_one_is_new(postgresql: Database, vault: Vault) -> None:
+def test_concurrent_joins_with_same_id_create_one_member(
+    postgresql: Database, vault: Vault
+) -> None:
     work = join(vault)
 
     _, new = during(postgresql, work, work).result()
@@ -90,7 +94,9 @@ def test_of_two_with_one_id_one_is_new(postgresql: Database, vault: Vault) -> No
 NUMBER = "198001021230"
 
 
-def test_of_two_who_are_one_person_one_joins(postgresql: Database, vault: Vault) -> None:
+def test_concurrent_joins_of_same_person_create_one_member(
+    postgresql: Database, vault: Vault
+) -> None:
     first, second = (join(vault, id=uuid4(), personal_number=NUMBER) for _ in range(2))
 
     refused = during(postgresql, first, second).exception()
@@ -100,7 +106,7 @@ def test_of_two_who_are_one_person_one_joins(postgresql: Database, vault: Vault)
     assert [name for name, _ in published(postgresql)] == ["member_joined"]
 
 
-def test_of_two_batches_with_one_person_in_both_each_other_item_joins(
+def test_concurrent_batches_reject_only_the_shared_person(
     postgresql: Database, vault: Vault
 ) -> None:
     def batch(session: Session) -> Any:
@@ -116,7 +122,7 @@ def test_of_two_batches_with_one_person_in_both_each_other_item_joins(
     assert len(published(postgresql)) == 5
 
 
-def test_of_two_members_who_tell_the_same_number_one_has_it(
+def test_concurrent_updates_to_same_personal_number_conflict(
     postgresql: Database, vault: Vault
 ) -> None:
     with postgresql.transaction() as session:
@@ -131,7 +137,7 @@ def test_of_two_members_who_tell_the_same_number_one_has_it(
     assert isinstance(refused, Conflict)
 
 
-def test_of_two_merges_alike_one_is_new(postgresql: Database, vault: Vault) -> None:
+def test_concurrent_identical_merges_publish_one_event(postgresql: Database, vault: Vault) -> None:
     with postgresql.transaction() as session:
         mistake, into = (join(vault)(session)[0] for _ in range(2))
 
@@ -144,7 +150,7 @@ def test_of_two_merges_alike_one_is_new(postgresql: Database, vault: Vault) -> N
     assert [name for name, _ in published(postgresql)][2:] == ["member_merged"]
 
 
-def test_probable_duplicates_are_listed_page_by_page(postgresql: Database, vault: Vault) -> None:
+def test_duplicate_list_is_paginated_on_postgresql(postgresql: Database, vault: Vault) -> None:
     family = {"email": "familjen@example.se"}
     with postgresql.transaction() as session:
         ids = sorted(join(vault, **family)(session)[0].id for _ in range(3))
@@ -156,12 +162,14 @@ def test_probable_duplicates_are_listed_page_by_page(postgresql: Database, vault
         first = list_duplicates(session, tree, query)
         second = list_duplicates(session, tree, replace(query, cursor=first.next))
 
-    found = [(pair.first, pair.second, pair.email) for pair in (*first.items, *second.items)]
-    assert found == [(ids[0], ids[2], 1), (ids[1], ids[2], 1)]
+    pairs = [(pair.first, pair.second, pair.email) for pair in (*first.items, *second.items)]
+    assert pairs == [(ids[0], ids[2], 1), (ids[1], ids[2], 1)]
     assert second.next is None
 
 
-def test_of_two_transfers_alike_one_is_new(postgresql: Database, vault: Vault) -> None:
+def test_concurrent_identical_transfers_publish_one_event(
+    postgresql: Database, vault: Vault
+) -> None:
     with postgresql.transaction() as session:
         member, _ = join(vault)(session)
 
@@ -176,7 +184,7 @@ def test_of_two_transfers_alike_one_is_new(postgresql: Database, vault: Vault) -
     assert len(published(postgresql)) == 2
 
 
-def test_of_two_rejoins_alike_one_is_new(postgresql: Database, vault: Vault) -> None:
+def test_concurrent_identical_rejoins_publish_one_event(postgresql: Database, vault: Vault) -> None:
     with postgresql.transaction() as session:
         member, _ = join(vault)(session)
         end_membership(session, member.id, LeaveRequest(left_on=DAY, reason="unpaid"))
@@ -193,7 +201,7 @@ def test_of_two_rejoins_alike_one_is_new(postgresql: Database, vault: Vault) -> 
     assert names == ["member_joined", "member_left", "member_joined"]
 
 
-def test_of_two_who_add_a_word_one_does(postgresql: Database) -> None:
+def test_concurrent_requests_add_vocabulary_word_once(postgresql: Database) -> None:
     def add(session: Session) -> Any:
         return add_word(session, WordRequest(kind="interest", word="cykling", label=None))
 
@@ -202,7 +210,7 @@ def test_of_two_who_add_a_word_one_does(postgresql: Database) -> None:
     assert not new
 
 
-def test_two_editions_at_once_are_loaded_one_after_the_other(postgresql: Database) -> None:
+def test_concurrent_edition_loads_are_serialised(postgresql: Database) -> None:
     edition = [*small_edition(), unit("0004", "branch", "syd")]
 
     def load(session: Session) -> EditionResponse:
@@ -214,7 +222,7 @@ def test_two_editions_at_once_are_loaded_one_after_the_other(postgresql: Databas
     assert len(published(postgresql)) == 1
 
 
-def test_of_two_changes_alike_one_is_an_event(postgresql: Database) -> None:
+def test_concurrent_identical_unit_changes_publish_one_event(postgresql: Database) -> None:
     _, new = during(postgresql, close, close).result()
 
     assert not new

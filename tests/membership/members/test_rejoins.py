@@ -1,4 +1,4 @@
-"""Who has left may be a member again, any number of times; every membership is kept."""
+"""Tests for former members who rejoin, and for the history of their memberships."""
 
 from dataclasses import replace
 from datetime import date, timedelta
@@ -28,26 +28,26 @@ TOMORROW = clock.today() + timedelta(days=1)
 
 @pytest.fixture
 def member(database: Database, vault: Vault) -> Member:
-    """One who was a member of Malmö from May 2024, and left in September."""
+    """A former member of Malmö who joined in May 2024 and left in September 2024."""
     with database.transaction() as session:
         request = joining(paid_until=date(2024, 12, 31), recruited_by="m-7")
-        made, _ = join(session, lock_tree(session), request, vault)
+        created, _ = join(session, lock_tree(session), request, vault)
         clear_published(session)
-    leave(database, made, LEFT)
+    leave(database, created, LEFT)
     with database.transaction() as session:
         clear_published(session)
-    return made
+    return created
 
 
 def leave(database: Database, member: Member, left_on: date, reason: str = "unpaid") -> bool:
-    """End the membership; whether that was new."""
+    """End the membership. Returns False for a replayed request."""
     with database.transaction() as session:
         request = LeaveRequest(left_on=left_on, reason=reason)
         return end_membership(session, member.id, request)[1]
 
 
 def rejoin(database: Database, member: Member, **changes: Any) -> tuple[Member, bool]:
-    """Begin another membership."""
+    """Rejoin the member, with `changes` applied to the default request."""
     request = replace(RejoinRequest(unit="0114", joined_on=BACK, source="recruiter"), **changes)
     with database.transaction() as session:
         tree = lock_tree(session)
@@ -62,13 +62,13 @@ def move(database: Database, member: Member, unit: str, on: date) -> Member:
 
 
 def past(database: Database, member: Member) -> list[PastMembership]:
-    """The memberships before the present one, in order."""
+    """Return the member's past memberships, oldest first."""
     query = select(PastMembership).where(PastMembership.member_id == member.id)
     with database.read_only() as session:
         return list(session.scalars(query.order_by(PastMembership.number)))
 
 
-def test_a_rejoin_begins_a_membership_and_says_when_the_last_one_ended(
+def test_rejoin_publishes_member_joined_with_previous_left_on(
     database: Database, member: Member
 ) -> None:
     back, new = rejoin(database, member)
@@ -92,22 +92,22 @@ def test_a_rejoin_begins_a_membership_and_says_when_the_last_one_ended(
     ]
 
 
-def test_the_membership_before_goes_on_as_a_past_one(database: Database, vault: Vault) -> None:
+def test_rejoin_stores_previous_membership(database: Database, vault: Vault) -> None:
     with database.transaction() as session:
         tree = lock_tree(session)
-        made, _ = join(session, tree, joining(source="union"), vault)
-    move(database, made, "0115", date(2024, 7, 1))
-    leave(database, made, LEFT, "own_request")
-    rejoin(database, made)
+        created, _ = join(session, tree, joining(source="union"), vault)
+    move(database, created, "0115", date(2024, 7, 1))
+    leave(database, created, LEFT, "own_request")
+    rejoin(database, created)
 
-    (first,) = past(database, made)
+    (first,) = past(database, created)
 
     assert (first.number, first.source, first.reason) == (1, "union", "own_request")
     assert (first.unit, first.joined_on) == ("1280", date(2024, 5, 6))
     assert (first.left_unit, first.left_on) == ("0115", LEFT)
 
 
-def test_the_same_rejoin_again_changes_nothing(database: Database, member: Member) -> None:
+def test_rejoin_is_idempotent(database: Database, member: Member) -> None:
     rejoin(database, member)
 
     again, new = rejoin(database, member)
@@ -119,7 +119,9 @@ def test_the_same_rejoin_again_changes_nothing(database: Database, member: Membe
 @pytest.mark.parametrize(
     "other", [{"unit": "0115"}, {"joined_on": BACK + timedelta(days=1)}, {"source": "union"}]
 )
-def test_a_member_does_not_rejoin(database: Database, member: Member, other: Row) -> None:
+def test_second_rejoin_with_different_fields_conflicts(
+    database: Database, member: Member, other: Row
+) -> None:
     rejoin(database, member)
 
     with pytest.raises(Conflict):
@@ -128,18 +130,16 @@ def test_a_member_does_not_rejoin(database: Database, member: Member, other: Row
     assert len(published(database)) == 1
 
 
-def test_who_never_left_does_not_rejoin_even_as_they_joined(
-    database: Database, vault: Vault
-) -> None:
+def test_member_who_never_left_cannot_rejoin(database: Database, vault: Vault) -> None:
     with database.transaction() as session:
-        made, _ = join(session, lock_tree(session), joining(), vault)
+        created, _ = join(session, lock_tree(session), joining(), vault)
 
     with pytest.raises(Conflict):
-        rejoin(database, made, unit="1280", joined_on=date(2024, 5, 6), source="digital")
+        rejoin(database, created, unit="1280", joined_on=date(2024, 5, 6), source="digital")
 
 
 @pytest.mark.parametrize("status", ["erased", "merged"])
-def test_who_is_erased_or_merged_does_not_rejoin(
+def test_erased_or_merged_member_cannot_rejoin(
     database: Database, member: Member, status: str
 ) -> None:
     with database.transaction() as session:
@@ -151,22 +151,24 @@ def test_who_is_erased_or_merged_does_not_rejoin(
     assert published(database) == []
 
 
-def test_who_is_not_there_does_not_rejoin(database: Database) -> None:
+def test_unknown_member_cannot_rejoin(database: Database) -> None:
     with pytest.raises(NotFound):
         rejoin(database, Member(id=uuid4()))
 
 
 @pytest.mark.parametrize("reason", LEAVE_REASONS)
-def test_the_reason_of_the_leave_bars_nobody(database: Database, vault: Vault, reason: str) -> None:
+def test_rejoin_is_allowed_for_every_leave_reason(
+    database: Database, vault: Vault, reason: str
+) -> None:
     with database.transaction() as session:
-        made, _ = join(session, lock_tree(session), joining(), vault)
-    leave(database, made, LEFT, reason)
+        created, _ = join(session, lock_tree(session), joining(), vault)
+    leave(database, created, LEFT, reason)
 
-    assert rejoin(database, made)[1]
+    assert rejoin(database, created)[1]
 
 
 @pytest.mark.parametrize("day", [LEFT - timedelta(days=1), TOMORROW])
-def test_nobody_rejoins_before_leaving_or_in_the_future(
+def test_rejoin_date_before_leave_or_in_future_is_rejected(
     database: Database, member: Member, day: date
 ) -> None:
     with pytest.raises(Invalid) as refused:
@@ -178,7 +180,7 @@ def test_nobody_rejoins_before_leaving_or_in_the_future(
 
 
 @pytest.mark.parametrize("unit", ["nowhere", "SE", "skane"])
-def test_nobody_rejoins_where_there_are_no_members(
+def test_rejoin_rejects_party_district_or_unknown_unit(
     database: Database, member: Member, unit: str
 ) -> None:
     with pytest.raises(Invalid) as refused:
@@ -187,11 +189,11 @@ def test_nobody_rejoins_where_there_are_no_members(
     assert set(refused.value.errors) == {"unit"}
 
 
-def test_one_may_rejoin_on_the_very_day_of_leaving(database: Database, member: Member) -> None:
+def test_member_can_rejoin_on_day_of_leaving(database: Database, member: Member) -> None:
     assert rejoin(database, member, joined_on=LEFT)[1]
 
 
-def test_nobody_leaves_twice_on_one_day(database: Database, member: Member) -> None:
+def test_member_cannot_leave_twice_on_same_day(database: Database, member: Member) -> None:
     rejoin(database, member, joined_on=LEFT)
 
     with pytest.raises(Invalid) as refused:
@@ -200,7 +202,7 @@ def test_nobody_leaves_twice_on_one_day(database: Database, member: Member) -> N
     assert leave(database, member, LEFT + timedelta(days=1), "death")
 
 
-def test_a_late_repeat_of_an_earlier_leave_ends_no_later_membership(
+def test_replayed_old_leave_does_not_end_current_membership(
     database: Database, member: Member
 ) -> None:
     rejoin(database, member, joined_on=LEFT)
@@ -211,7 +213,7 @@ def test_a_late_repeat_of_an_earlier_leave_ends_no_later_membership(
         assert get_row(session, Member, member.id).status == "member"
 
 
-def test_a_late_repeat_of_an_earlier_rejoin_begins_no_other_membership(
+def test_replayed_old_rejoin_does_not_start_new_membership(
     database: Database, member: Member
 ) -> None:
     rejoin(database, member)
@@ -226,7 +228,7 @@ def test_a_late_repeat_of_an_earlier_rejoin_begins_no_other_membership(
     assert [each.number for each in past(database, member)] == [1, 2]
 
 
-def test_leave_and_rejoin_go_on_for_ever(database: Database, member: Member) -> None:
+def test_member_can_leave_and_rejoin_repeatedly(database: Database, member: Member) -> None:
     day = LEFT
     for _ in range(5):
         day += timedelta(days=30)
@@ -234,24 +236,22 @@ def test_leave_and_rejoin_go_on_for_ever(database: Database, member: Member) -> 
         day += timedelta(days=30)
         leave(database, member, day)
 
-    kept = past(database, member)
+    memberships = past(database, member)
     facts = published(database)
 
-    assert [each.number for each in kept] == [1, 2, 3, 4, 5]
-    assert all(a.left_on <= b.joined_on for a, b in pairwise(kept))
+    assert [each.number for each in memberships] == [1, 2, 3, 4, 5]
+    assert all(a.left_on <= b.joined_on for a, b in pairwise(memberships))
     assert [name for name, _ in facts] == ["member_joined", "member_left"] * 5
     left = [LEFT.isoformat(), *(data["left_on"] for name, data in facts if "left" in name)]
     assert [data["previous_left_on"] for name, data in facts if "joined" in name] == left[:-1]
 
 
-def test_joining_again_by_the_first_request_is_the_same_after_a_rejoin(
-    database: Database, vault: Vault
-) -> None:
+def test_replayed_join_after_rejoin_returns_stored_member(database: Database, vault: Vault) -> None:
     request = joining()
     with database.transaction() as session:
-        made, _ = join(session, lock_tree(session), request, vault)
-    leave(database, made, LEFT)
-    rejoin(database, made)
+        created, _ = join(session, lock_tree(session), request, vault)
+    leave(database, created, LEFT)
+    rejoin(database, created)
 
     with database.transaction() as session:
         again, new = join(session, lock_tree(session), request, vault)
@@ -259,9 +259,7 @@ def test_joining_again_by_the_first_request_is_the_same_after_a_rejoin(
     assert (again.unit, again.joined_on, new) == ("0114", BACK, False)
 
 
-def test_a_member_who_is_back_moves_from_the_day_of_the_rejoin_on(
-    database: Database, member: Member
-) -> None:
+def test_transfer_cannot_be_dated_before_rejoin(database: Database, member: Member) -> None:
     rejoin(database, member)
 
     with pytest.raises(Invalid) as refused:

@@ -1,4 +1,4 @@
-"""How many leave within a year of joining, by when they joined."""
+"""Tests for counting members who leave within a year, by period of joining."""
 
 from collections import defaultdict
 from datetime import date
@@ -42,26 +42,26 @@ def _today(monkeypatch: pytest.MonkeyPatch) -> None:
 
 
 def join(database: Database, vault: Vault, joined_on: date, unit: str = "1280") -> Member:
-    """Let somebody join on a day."""
+    """Register a member who joined on the given day."""
     with database.transaction() as session:
         request = joining(unit=unit, joined_on=joined_on)
         return members_joins.join(session, lock_tree(session), request, vault)[0]
 
 
 def leave(database: Database, member: Member, left_on: date) -> None:
-    """Let somebody leave on a day."""
+    """End the membership on the given day."""
     with database.transaction() as session:
         end_membership(session, member.id, LeaveRequest(left_on=left_on, reason="unpaid"))
 
 
 def cohorts(database: Database, unit: str = "SE") -> list[YearResponse]:
-    """The years of a unit."""
+    """Return the unit's retention figures by year."""
     with database.read_only() as session:
         return retention_by_year(session, load_tree(session), unit)
 
 
 def year(found: list[YearResponse], wanted: int) -> tuple[int, int, float | None, bool]:
-    """One of the years: joined, left, share, complete."""
+    """Return (joined, left, share, complete) for one year."""
     (one,) = (each for each in found if each.year == wanted)
     return one.joined, one.left, one.share, one.complete
 
@@ -79,7 +79,7 @@ def year(found: list[YearResponse], wanted: int) -> tuple[int, int, float | None
         (date(2024, 1, 1), date(2026, 1, 1), 0),
     ],
 )
-def test_who_leaves_before_the_day_comes_round_left_within_a_year(
+def test_leave_counts_only_before_first_anniversary(
     database: Database, vault: Vault, joined_on: date, left_on: date, left: int
 ) -> None:
     leave(database, join(database, vault, joined_on), left_on)
@@ -87,7 +87,7 @@ def test_who_leaves_before_the_day_comes_round_left_within_a_year(
     assert year(cohorts(database), joined_on.year) == (1, left, float(left), True)
 
 
-def test_the_share_is_of_all_who_joined_that_year(database: Database, vault: Vault) -> None:
+def test_share_is_leaves_divided_by_joins(database: Database, vault: Vault) -> None:
     for day in (date(2024, 1, 1), date(2024, 6, 1), date(2024, 12, 31)):
         join(database, vault, day)
     leave(database, join(database, vault, date(2024, 3, 1)), date(2024, 9, 1))
@@ -95,23 +95,21 @@ def test_the_share_is_of_all_who_joined_that_year(database: Database, vault: Vau
     assert year(cohorts(database), 2024) == (4, 1, 0.25, True)
 
 
-def test_a_year_in_which_nobody_joined_is_there_without_a_share(
-    database: Database, vault: Vault
-) -> None:
+def test_year_without_joins_is_listed_with_null_share(database: Database, vault: Vault) -> None:
     join(database, vault, date(2022, 5, 1))
     join(database, vault, date(2024, 5, 1))
 
-    found = cohorts(database)
+    result = cohorts(database)
 
-    assert [each.year for each in found] == [2026, 2025, 2024, 2023, 2022]
-    assert year(found, 2023) == (0, 0, None, True)
+    assert [each.year for each in result] == [2026, 2025, 2024, 2023, 2022]
+    assert year(result, 2023) == (0, 0, None, True)
 
 
-def test_a_unit_that_nobody_joined_has_no_years(database: Database) -> None:
+def test_unit_without_joins_has_no_cohorts(database: Database) -> None:
     assert cohorts(database) == []
 
 
-def test_a_year_is_complete_once_all_who_joined_had_their_twelve_months(
+def test_year_is_complete_twelve_months_after_it_ends(
     database: Database, vault: Vault, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     join(database, vault, date(2024, 12, 31))
@@ -123,9 +121,7 @@ def test_a_year_is_complete_once_all_who_joined_had_their_twelve_months(
     assert [complete(date(2025, 12, 31)), complete(date(2026, 1, 1))] == [False, True]
 
 
-def test_the_quarters_of_a_year_add_up_to_it_and_end_with_the_present_one(
-    database: Database, vault: Vault
-) -> None:
+def test_quarters_add_up_to_their_year(database: Database, vault: Vault) -> None:
     for month in (1, 3, 4, 12):
         leave(database, join(database, vault, date(2025, month, 15)), date(2026, 2, 1))
     join(database, vault, date(2026, 10, 1))
@@ -140,7 +136,7 @@ def test_the_quarters_of_a_year_add_up_to_it_and_end_with_the_present_one(
     assert (before.joined, before.left, before.complete) == (4, 3, False)
 
 
-def test_a_quarter_that_has_not_begun_is_not_there(
+def test_future_quarters_are_omitted(
     database: Database, vault: Vault, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     join(database, vault, date(2026, 1, 1))
@@ -151,7 +147,7 @@ def test_a_quarter_that_has_not_begun_is_not_there(
     assert [each.quarter for each in only.quarters] == [1, 2]
 
 
-def test_a_membership_belongs_where_it_began(database: Database, vault: Vault) -> None:
+def test_membership_counts_in_unit_where_it_began(database: Database, vault: Vault) -> None:
     member = join(database, vault, date(2024, 5, 6))
     with database.transaction() as session:
         moving = TransferRequest(unit="0184", on=date(2024, 8, 1))
@@ -163,7 +159,7 @@ def test_a_membership_belongs_where_it_began(database: Database, vault: Vault) -
     assert cohorts(database, "0184") == []
 
 
-def test_a_rejoin_is_a_membership_of_its_own(database: Database, vault: Vault) -> None:
+def test_rejoin_counts_as_separate_membership(database: Database, vault: Vault) -> None:
     member = join(database, vault, date(2023, 5, 6))
     leave(database, member, date(2023, 9, 1))
     with database.transaction() as session:
@@ -177,7 +173,7 @@ def test_a_rejoin_is_a_membership_of_its_own(database: Database, vault: Vault) -
     assert [each.joined for each in cohorts(database, "0184")] == [0, 0, 1]
 
 
-def test_who_is_merged_into_another_never_joined(database: Database, vault: Vault) -> None:
+def test_merged_member_is_not_counted_as_join(database: Database, vault: Vault) -> None:
     kept, mistake = (join(database, vault, date(2024, 5, 6)) for _ in range(2))
     with database.transaction() as session:
         get_row(session, Member, mistake.id).status = "merged"
@@ -186,7 +182,7 @@ def test_who_is_merged_into_another_never_joined(database: Database, vault: Vaul
     assert year(cohorts(database), 2024) == (1, 0, 0.0, True)
 
 
-def test_postgresql_counts_the_same(
+def test_postgresql_and_sqlite_give_same_counts(
     databases: PostgresServer, database: Database, vault: Vault
 ) -> None:
     databases.create_databases(["membership_retention"])
@@ -202,11 +198,11 @@ def test_postgresql_counts_the_same(
             again = RejoinRequest(unit="1280", joined_on=date(2025, 8, 1), source="digital")
             rejoin_member(session, lock_tree(session), member.id, again)
 
-    found = [cohorts(where, unit) for unit in ("SE", "skane") for where in (database, other)]
+    result = [cohorts(where, unit) for unit in ("SE", "skane") for where in (database, other)]
 
     other.close()
-    assert found[0] == found[1] == found[2] == found[3]
-    assert year(found[0], 2024) == (12, 5, 5 / 12, True)
+    assert result[0] == result[1] == result[2] == result[3]
+    assert year(result[0], 2024) == (12, 5, 5 / 12, True)
 
 
 Lives = list[tuple[str, list[tuple[date, date | None]]]]
@@ -214,19 +210,22 @@ Lives = list[tuple[str, list[tuple[date, date | None]]]]
 
 @st.composite
 def lives(draw: st.DrawFn) -> Lives:
-    """Of each member, where, and from when to when they were one; the last may go on."""
+    """Generate members as (unit, list of join and leave dates).
+
+    A member's last membership may still be open.
+    """
     days = st.dates(date(2022, 12, 1), TODAY)
-    found: Lives = []
+    result: Lives = []
     for _ in range(draw(st.integers(1, 12))):
         unit = draw(st.sampled_from(("0001", "0002", "0003", "0001-by")))
         ends = sorted(draw(st.lists(days, min_size=1, max_size=6, unique=True)))
-        found.append((unit, list(zip_longest(ends[::2], ends[1::2]))))
-    return found
+        result.append((unit, list(zip_longest(ends[::2], ends[1::2]))))
+    return result
 
 
 @tried(40)
 @given(lives())
-def test_the_cohorts_are_those_of_a_plain_recount(lived: Lives) -> None:
+def test_cohorts_match_naive_recount(lived: Lives) -> None:
     joined: dict[int, int] = defaultdict(int)
     left: dict[int, int] = defaultdict(int)
     rows: list[Member | PastMembership] = []
@@ -240,11 +239,11 @@ def test_the_cohorts_are_those_of_a_plain_recount(lived: Lives) -> None:
                 left[start.year] += end is not None and end < _a_year_after(start)
     with TemporaryDirectory() as folder:
         database = _filled(Path(folder), rows)
-        found = cohorts(database, "norr")
+        result = cohorts(database, "norr")
         database.close()
 
-    assert {each.year: each.joined for each in found if each.joined} == joined
-    assert {each.year: each.left for each in found if each.joined} == left
+    assert {each.year: each.joined for each in result if each.joined} == joined
+    assert {each.year: each.left for each in result if each.joined} == left
 
 
 def _filled(folder: Path, rows: list[Any]) -> Database:

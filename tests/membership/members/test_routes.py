@@ -1,4 +1,4 @@
-"""What callers are answered over HTTP about the vocabulary, and about memberships that go on."""
+"""HTTP tests for vocabulary, rejoins, member updates, lapsing fees and retention."""
 
 from datetime import timedelta
 from typing import Any
@@ -27,7 +27,7 @@ def patch(
     scopes: str = "membership:write membership:personal",
     unit: str = "SE",
 ) -> requests.Response:
-    """Correct what a member has told."""
+    """Send a PATCH request for the member."""
     headers = {"Authorization": f"Bearer {membership.token(scopes, unit)}"}
     if purpose is not None:
         headers["X-Purpose"] = purpose
@@ -36,7 +36,7 @@ def patch(
 
 
 def gone(membership: Running, **changes: Any) -> Row:
-    """One who has left."""
+    """Create a member who has left, and return the leave response."""
     member = joined(membership, **changes)
     leaving = {"left_on": "2024-09-01", "reason": "exclusion"}
     status, left = post(membership, f"/members/{member['id']}/leave", leaving)
@@ -45,12 +45,12 @@ def gone(membership: Running, **changes: Any) -> Row:
 
 
 def published(membership: Running, member: Row, after: int) -> list[Row]:
-    """What the events after a position say of a member."""
+    """Return the payloads of the member's events after position `after`."""
     items = get(membership, f"/events?after={after}&limit=5000")["items"]
     return [item["data"] for item in items if item["data"].get("member_id") == member["id"]]
 
 
-def test_a_word_that_the_party_adds_may_be_used_at_once(membership: Running) -> None:
+def test_new_vocabulary_word_is_usable_immediately(membership: Running) -> None:
     word = {"kind": "interest", "word": f"ord {uuid4().hex}", "label": "Ett ord"}
     joining = {"unit": "1280", "joined_on": "2024-05-06", "source": "digital", "name": "Åsa"}
     joining["interests"] = [word["word"]]  # type: ignore[assignment]
@@ -65,16 +65,16 @@ def test_a_word_that_the_party_adds_may_be_used_at_once(membership: Running) -> 
     assert post(membership, "/members", joining)[0] == 201
 
 
-def test_the_vocabulary_is_read_by_kind_from_any_unit(membership: Running) -> None:
+def test_branch_token_can_list_vocabulary_by_kind(membership: Running) -> None:
     token = membership.token("membership:read", "1280")
 
-    found = get(membership, "/vocabulary?kind=competence&limit=500", token=token)
+    result = get(membership, "/vocabulary?kind=competence&limit=500", token=token)
     page = get(membership, "/vocabulary?limit=3")
     rest = get(membership, f"/vocabulary?limit=500&cursor={page['next']}")
     whole = get(membership, "/vocabulary?limit=500")
 
-    assert {"kind": "competence", "word": "ekonomi", "label": "Ekonomi"} in found["items"]
-    assert {word["kind"] for word in found["items"]} == {"competence"}
+    assert {"kind": "competence", "word": "ekonomi", "label": "Ekonomi"} in result["items"]
+    assert {word["kind"] for word in result["items"]} == {"competence"}
     assert page["items"] + rest["items"] == whole["items"]
 
 
@@ -91,7 +91,9 @@ def test_the_vocabulary_is_read_by_kind_from_any_unit(membership: Running) -> No
         ({"more": 1}, {"more"}),
     ],
 )
-def test_a_bad_word_names_the_field(membership: Running, changes: Row, fields: set[str]) -> None:
+def test_invalid_word_returns_422_naming_field(
+    membership: Running, changes: Row, fields: set[str]
+) -> None:
     body = {"kind": "interest", "word": "cykling", "label": None, **changes}
 
     status, problem = post(membership, "/vocabulary", body)
@@ -99,13 +101,13 @@ def test_a_bad_word_names_the_field(membership: Running, changes: Row, fields: s
     assert (status, set(problem["errors"])) == (422, fields)
 
 
-def test_only_the_party_adds_words(membership: Running) -> None:
+def test_adding_word_requires_party_wide_token(membership: Running) -> None:
     body = {"kind": "interest", "word": "cykling"}
 
     assert post(membership, "/vocabulary", body, token=membership.token(unit="skane"))[0] == 403
 
 
-def test_who_has_left_is_a_member_again(membership: Running) -> None:
+def test_former_member_can_rejoin(membership: Running) -> None:
     before = head(membership)
     member = gone(membership, unit="0114", recruited_by="m-7", interests=["skola"])
     path = f"/members/{member['id']}/rejoin"
@@ -132,12 +134,12 @@ def test_who_has_left_is_a_member_again(membership: Running) -> None:
     }
 
 
-def test_who_is_not_there_does_not_rejoin(membership: Running) -> None:
+def test_unknown_member_cannot_rejoin(membership: Running) -> None:
     assert post(membership, f"/members/{NOBODY}/rejoin", BACK)[0] == 404
     assert post(membership, "/members/7/rejoin", BACK)[0] == 404
 
 
-def test_a_rejoin_stays_in_the_callers_part(membership: Running) -> None:
+def test_rejoin_requires_access_to_old_and_new_unit(membership: Running) -> None:
     here, there = gone(membership), gone(membership, unit="0114")
     token = membership.token("membership:write", "skane")
 
@@ -161,7 +163,9 @@ def test_a_rejoin_stays_in_the_callers_part(membership: Running) -> None:
         ({"name": "Åsa"}, {"name"}),
     ],
 )
-def test_a_bad_rejoin_names_the_field(membership: Running, changes: Row, fields: set[str]) -> None:
+def test_invalid_rejoin_returns_422_naming_field(
+    membership: Running, changes: Row, fields: set[str]
+) -> None:
     member = gone(membership)
 
     status, problem = post(membership, f"/members/{member['id']}/rejoin", {**BACK, **changes})
@@ -170,7 +174,7 @@ def test_a_bad_rejoin_names_the_field(membership: Running, changes: Row, fields:
     assert get(membership, f"/members/{member['id']}") == member
 
 
-def test_what_is_corrected_is_answered_as_far_as_it_is_open(membership: Running) -> None:
+def test_patch_response_and_log_omit_personal_data(membership: Running) -> None:
     body = {
         "name": "Sigbritt Hemlig",
         "email": "hemlig@example.se",
@@ -188,15 +192,15 @@ def test_what_is_corrected_is_answered_as_far_as_it_is_open(membership: Running)
     assert [answer.status_code for answer in answers] == [200, 200]
     assert answers[0].json() == answers[1].json()
     assert head(membership) == before
-    shown = answers[0].json()
-    assert shown["interests"] == ["vård"]
-    assert (shown["recruited_by"], shown["paid_until"]) == ("m-9", "2026-12-31")
+    updated = answers[0].json()
+    assert updated["interests"] == ["vård"]
+    assert (updated["recruited_by"], updated["paid_until"]) == ("m-9", "2026-12-31")
     log = membership.log.read_text(encoding="utf-8")
     for secret in ("Hemlig", "hemlig@", "Kommunal"):
         assert secret not in answers[0].text + log
 
 
-def test_what_is_open_needs_neither_purpose_nor_the_personal_scope(membership: Running) -> None:
+def test_patching_interests_needs_no_purpose_or_personal_scope(membership: Running) -> None:
     member = joined(membership)
 
     answer = patch(membership, member, {"interests": []}, None, "membership:write")
@@ -216,7 +220,7 @@ def test_what_is_open_needs_neither_purpose_nor_the_personal_scope(membership: R
         {"affiliations": []},
     ],
 )
-def test_what_is_personal_needs_the_scope_and_a_purpose(membership: Running, change: Row) -> None:
+def test_patching_personal_data_needs_scope_and_purpose(membership: Running, change: Row) -> None:
     member = joined(membership)
     body = {"interests": ["vård"], **change}
 
@@ -231,7 +235,7 @@ def test_what_is_personal_needs_the_scope_and_a_purpose(membership: Running, cha
     assert patch(membership, member, body).status_code == 200
 
 
-def test_nobody_is_corrected_out_of_the_callers_part(membership: Running) -> None:
+def test_district_token_cannot_patch_member_of_another_district(membership: Running) -> None:
     member = joined(membership, unit="0114")
 
     assert patch(membership, member, {"interests": ["vård"]}, unit="skane").status_code == 403
@@ -262,7 +266,7 @@ def test_nobody_is_corrected_out_of_the_callers_part(membership: Running) -> Non
         ({"status": "left"}, "status"),
     ],
 )
-def test_a_bad_correction_names_the_field_and_changes_nothing(
+def test_invalid_patch_returns_422_and_changes_nothing(
     membership: Running, body: Row, field: str
 ) -> None:
     member = joined(membership)
@@ -273,17 +277,17 @@ def test_a_bad_correction_names_the_field_and_changes_nothing(
     assert get(membership, f"/members/{member['id']}") == member
 
 
-def test_who_soon_will_be_unpaid_is_listed_by_id_alone(membership: Running) -> None:
+def test_lapsing_members_are_listed_without_personal_data(membership: Running) -> None:
     until = [(TODAY + timedelta(days=days)).isoformat() for days in (20, 3, 90)]
     late, soon, _ = (joined(membership, unit="2403", paid_until=day) for day in until)
 
-    found = get(membership, "/lapsing?unit=2403")["items"]
+    result = get(membership, "/lapsing?unit=2403")["items"]
     longer = get(membership, "/lapsing?unit=2403&within=90")["items"]
     page = get(membership, "/lapsing?unit=2403&limit=1")
     rest = get(membership, f"/lapsing?unit=2403&cursor={page['next']}")["items"]
 
-    assert [row["id"] for row in found] == [soon["id"], late["id"]]
-    assert found[0] == {
+    assert [row["id"] for row in result] == [soon["id"], late["id"]]
+    assert result[0] == {
         "id": soon["id"],
         "unit": "2403",
         "joined_on": "2024-05-06",
@@ -291,22 +295,20 @@ def test_who_soon_will_be_unpaid_is_listed_by_id_alone(membership: Running) -> N
         "call": None,
     }
     assert len(longer) == 3
-    assert page["items"] + rest == found
+    assert page["items"] + rest == result
 
 
 @pytest.mark.parametrize(
     ("name", "value"),
     [("within", "367"), ("within", "-1"), ("within", "x"), ("unit", "nowhere"), ("x", "1")],
 )
-def test_a_bad_question_for_who_lapses_is_refused(
-    membership: Running, name: str, value: str
-) -> None:
+def test_invalid_lapsing_query_returns_422(membership: Running, name: str, value: str) -> None:
     answer = membership.call("GET", "membership", f"/lapsing?{name}={value}")
 
     assert (answer.status_code, set(answer.json()["errors"])) == (422, {name})
 
 
-def test_how_many_stay_is_told_by_cohort(membership: Running) -> None:
+def test_retention_is_reported_by_year_and_quarter(membership: Running) -> None:
     joined(membership, unit="2401")
     gone(membership, unit="2401")
 
@@ -330,7 +332,7 @@ def test_how_many_stay_is_told_by_cohort(membership: Running) -> None:
 
 
 @pytest.mark.parametrize("path", ["/lapsing", "/retention"])
-def test_what_is_told_of_a_unit_is_told_in_its_part_alone(membership: Running, path: str) -> None:
+def test_district_token_is_limited_to_its_district(membership: Running, path: str) -> None:
     token = membership.token("membership:read", "skane")
 
     def status(unit: str) -> int:
@@ -351,7 +353,7 @@ def test_what_is_told_of_a_unit_is_told_in_its_part_alone(membership: Running, p
         ("GET", "/retention", "membership:write"),
     ],
 )
-def test_every_route_needs_its_scope(
+def test_every_route_requires_its_scope(
     membership: Running, method: str, path: str, scopes: str
 ) -> None:
     without = membership.http.request(method, membership.url("membership") + path, timeout=90)

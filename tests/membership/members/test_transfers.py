@@ -1,4 +1,4 @@
-"""Members move between units without joining or leaving."""
+"""Tests for transferring members between units."""
 
 from datetime import date, timedelta
 from uuid import uuid4
@@ -23,11 +23,11 @@ DAY = date(2024, 8, 1)
 
 @pytest.fixture
 def member(database: Database, vault: Vault) -> Member:
-    """A member of Malmö since May 2024."""
+    """A member of the Malmö branch who joined in May 2024."""
     with database.transaction() as session:
-        made, _ = join(session, lock_tree(session), joining(), vault)
+        created, _ = join(session, lock_tree(session), joining(), vault)
         clear_published(session)
-    return made
+    return created
 
 
 def move(database: Database, member: Member, unit: str, on: date = DAY) -> tuple[Member, bool]:
@@ -43,7 +43,7 @@ def leave(database: Database, member: Member, left_on: date) -> None:
         end_membership(session, member.id, LeaveRequest(left_on=left_on, reason="unpaid"))
 
 
-def test_a_transfer_names_both_units(database: Database, member: Member) -> None:
+def test_transfer_event_names_old_and_new_unit(database: Database, member: Member) -> None:
     moved, new = move(database, member, "0114")
 
     data = {"member_id": str(member.id), "from_unit": "1280", "to_unit": "0114"}
@@ -52,14 +52,14 @@ def test_a_transfer_names_both_units(database: Database, member: Member) -> None
     assert published(database) == [("member_transferred", {**data, "on": "2024-08-01"})]
 
 
-def test_the_same_transfer_again_changes_nothing(database: Database, member: Member) -> None:
+def test_transfer_is_idempotent(database: Database, member: Member) -> None:
     move(database, member, "0114")
 
     assert move(database, member, "0114")[1] is False
     assert len(published(database)) == 1
 
 
-def test_a_late_repeat_of_an_earlier_transfer_does_not_move_the_member_back(
+def test_replayed_old_transfer_does_not_move_member_back(
     database: Database, member: Member
 ) -> None:
     move(database, member, "0114")
@@ -71,20 +71,25 @@ def test_a_late_repeat_of_an_earlier_transfer_does_not_move_the_member_back(
     assert (repeated.unit, repeated.status, new) == ("0115", "left", False)
 
 
-def test_every_transfer_is_kept(database: Database, member: Member) -> None:
+def test_every_transfer_is_stored(database: Database, member: Member) -> None:
     move(database, member, "0114")
     move(database, member, "1280", DAY + timedelta(days=9))
 
     with database.read_only() as session:
-        kept = session.scalars(select(Transfer).order_by(Transfer.id)).all()
-    assert [(row.from_unit, row.to_unit) for row in kept] == [("1280", "0114"), ("0114", "1280")]
+        transfers = session.scalars(select(Transfer).order_by(Transfer.id)).all()
+    assert [(row.from_unit, row.to_unit) for row in transfers] == [
+        ("1280", "0114"),
+        ("0114", "1280"),
+    ]
 
 
-def test_joining_again_is_the_same_after_a_transfer(database: Database, vault: Vault) -> None:
+def test_replayed_join_after_transfer_returns_stored_member(
+    database: Database, vault: Vault
+) -> None:
     request = joining()
     with database.transaction() as session:
-        made, _ = join(session, lock_tree(session), request, vault)
-    move(database, made, "0114")
+        created, _ = join(session, lock_tree(session), request, vault)
+    move(database, created, "0114")
 
     with database.transaction() as session:
         again, new = join(session, lock_tree(session), request, vault)
@@ -92,12 +97,12 @@ def test_joining_again_is_the_same_after_a_transfer(database: Database, vault: V
     assert (again.unit, new) == ("0114", False)
 
 
-def test_a_transfer_to_the_unit_one_is_in_is_refused(database: Database, member: Member) -> None:
+def test_transfer_to_current_unit_conflicts(database: Database, member: Member) -> None:
     with pytest.raises(Conflict):
         move(database, member, "1280")
 
 
-def test_who_has_left_is_not_transferred(database: Database, member: Member) -> None:
+def test_former_member_cannot_be_transferred(database: Database, member: Member) -> None:
     leave(database, member, DAY)
 
     with pytest.raises(Conflict):
@@ -105,7 +110,7 @@ def test_who_has_left_is_not_transferred(database: Database, member: Member) -> 
 
 
 @pytest.mark.parametrize("unit", ["nowhere", "SE", "skane"])
-def test_a_transfer_to_a_unit_without_members_is_refused(
+def test_transfer_rejects_party_district_or_unknown_unit(
     database: Database, member: Member, unit: str
 ) -> None:
     with pytest.raises(Invalid) as refused:
@@ -114,7 +119,7 @@ def test_a_transfer_to_a_unit_without_members_is_refused(
     assert set(refused.value.errors) == {"unit"}
 
 
-def test_a_transfer_to_a_closed_unit_is_refused(database: Database, member: Member) -> None:
+def test_transfer_to_closed_unit_is_rejected(database: Database, member: Member) -> None:
     with database.transaction() as session:
         request = UnitPatch(on=DAY, open=False, name=None, parent=None)
         change_unit(session, lock_tree(session), "0114", request)
@@ -124,7 +129,7 @@ def test_a_transfer_to_a_closed_unit_is_refused(database: Database, member: Memb
 
 
 @pytest.mark.parametrize("on", [date(2024, 5, 5), clock.today() + timedelta(days=1)])
-def test_a_transfer_before_joining_or_in_the_future_is_refused(
+def test_transfer_before_joining_or_in_future_is_rejected(
     database: Database, member: Member, on: date
 ) -> None:
     with pytest.raises(Invalid) as refused:
@@ -134,9 +139,7 @@ def test_a_transfer_before_joining_or_in_the_future_is_refused(
     assert published(database) == []
 
 
-def test_neither_a_transfer_nor_a_leave_comes_before_the_last_transfer(
-    database: Database, member: Member
-) -> None:
+def test_transfer_or_leave_cannot_predate_last_transfer(database: Database, member: Member) -> None:
     move(database, member, "0114")
 
     with pytest.raises(Invalid) as moving:
@@ -148,13 +151,15 @@ def test_neither_a_transfer_nor_a_leave_comes_before_the_last_transfer(
     assert set(leaving.value.errors) == {"left_on"}
 
 
-def test_who_leaves_leaves_the_unit_of_the_transfer(database: Database, member: Member) -> None:
+def test_leave_after_transfer_is_published_with_new_unit(
+    database: Database, member: Member
+) -> None:
     move(database, member, "0114")
     leave(database, member, DAY)
 
     assert published(database)[-1][1]["unit"] == "0114"
 
 
-def test_who_is_not_there_is_not_transferred(database: Database) -> None:
+def test_transferring_unknown_member_raises_not_found(database: Database) -> None:
     with pytest.raises(NotFound):
         move(database, Member(id=uuid4()), "0114")

@@ -1,4 +1,4 @@
-"""What a member has told is corrected field by field, and who the member is stays sealed."""
+"""Tests for updating a member's fields while personal data stays encrypted."""
 
 from dataclasses import asdict, fields, replace
 from datetime import UTC, date, datetime, timedelta
@@ -39,28 +39,28 @@ TOMORROW = clock.today() + timedelta(days=1)
 
 @pytest.fixture
 def member(database: Database, vault: Vault) -> Member:
-    """A member of Malmö since May 2024."""
+    """A member of the Malmö branch who joined in May 2024."""
     with database.transaction() as session:
         request = joining(interests=["skola"], recruited_by="m-7", affiliations=["ssu"])
-        made, _ = join(session, lock_tree(session), request, vault)
+        created, _ = join(session, lock_tree(session), request, vault)
         clear_published(session)
-    return made
+    return created
 
 
 def patch(database: Database, vault: Vault, member: Member, **changes: Any) -> Member:
-    """Change something."""
+    """Apply `changes` to the member in one transaction."""
     with database.transaction() as session:
         return update_member(session, member.id, MemberPatch(**changes), vault)
 
 
 def told(vault: Vault, member: Member) -> Row:
-    """What is sealed."""
+    """Return the member's decrypted personal data."""
     personal: Row = vault.decrypt(member.personal)
     return personal
 
 
 def stored(database: Database, member: Member) -> Member:
-    """The member as it is now."""
+    """Reload the member from the database."""
     with database.read_only() as session:
         return get_row(session, Member, member.id)
 
@@ -79,7 +79,7 @@ def stored(database: Database, member: Member) -> Member:
         ("union", UNION, {**asdict(UNION), "consent_at": "2024-06-01T12:00:00.000000Z"}),
     ],
 )
-def test_a_personal_field_changes_alone(
+def test_updating_one_personal_field_leaves_others_unchanged(
     database: Database, vault: Vault, member: Member, field: str, value: Any, kept: Any
 ) -> None:
     before = told(vault, member)
@@ -99,17 +99,17 @@ def test_a_personal_field_changes_alone(
         ("paid_until", date(2026, 12, 31)),
     ],
 )
-def test_an_open_field_changes_and_what_is_sealed_is_not_touched(
+def test_updating_public_field_leaves_encrypted_data_unchanged(
     database: Database, vault: Vault, member: Member, field: str, value: Any
 ) -> None:
     patch(database, vault, member, **{field: value})
 
-    found = stored(database, member)
-    assert getattr(found, field) == value
-    assert found.personal == member.personal
+    row = stored(database, member)
+    assert getattr(row, field) == value
+    assert row.personal == member.personal
 
 
-def test_union_is_withdrawn_by_null(database: Database, vault: Vault, member: Member) -> None:
+def test_null_clears_union(database: Database, vault: Vault, member: Member) -> None:
     patch(database, vault, member, union=UNION)
 
     patch(database, vault, member, union=None)
@@ -117,7 +117,7 @@ def test_union_is_withdrawn_by_null(database: Database, vault: Vault, member: Me
     assert told(vault, stored(database, member))["union"] is None
 
 
-def test_the_same_again_changes_nothing_and_nothing_is_published(
+def test_update_is_idempotent_and_publishes_no_event(
     database: Database, vault: Vault, member: Member
 ) -> None:
     once = patch(database, vault, member, name="Åsa Lind", interests=["vård"], union=UNION)
@@ -129,7 +129,7 @@ def test_the_same_again_changes_nothing_and_nothing_is_published(
     assert published(database) == []
 
 
-def test_what_is_told_can_be_read_nowhere_in_the_database(
+def test_updated_personal_data_is_not_stored_in_plaintext(
     database: Database, vault: Vault, member: Member
 ) -> None:
     patch(database, vault, member, name="Sigbritt", phone="070-999 88 77", union=UNION)
@@ -152,7 +152,7 @@ def test_what_is_told_can_be_read_nowhere_in_the_database(
         ({"competences": ["skola"]}, "competences"),
     ],
 )
-def test_what_cannot_be_is_refused_whole(
+def test_one_invalid_field_rejects_whole_update(
     database: Database, vault: Vault, member: Member, changes: Row, field: str
 ) -> None:
     before = stored(database, member)
@@ -165,7 +165,7 @@ def test_what_cannot_be_is_refused_whole(
     assert (after.personal, after.recruited_by) == (before.personal, "m-7")
 
 
-def test_a_birth_is_before_the_first_join_of_all(
+def test_birth_date_cannot_be_after_first_join(
     database: Database, vault: Vault, member: Member
 ) -> None:
     with database.transaction() as session:
@@ -179,9 +179,7 @@ def test_a_birth_is_before_the_first_join_of_all(
     patch(database, vault, member, birth_date=date(2024, 5, 6))
 
 
-def test_what_was_told_by_one_who_left_is_corrected_too(
-    database: Database, vault: Vault, member: Member
-) -> None:
+def test_former_member_can_be_updated(database: Database, vault: Vault, member: Member) -> None:
     with database.transaction() as session:
         end_membership(session, member.id, LeaveRequest(left_on=date(2024, 9, 1), reason="unpaid"))
 
@@ -189,7 +187,7 @@ def test_what_was_told_by_one_who_left_is_corrected_too(
 
 
 @pytest.mark.parametrize("status", ["erased", "merged"])
-def test_nothing_is_told_of_one_who_is_erased_or_merged(
+def test_erased_or_merged_member_cannot_be_updated(
     database: Database, vault: Vault, member: Member, status: str
 ) -> None:
     with database.transaction() as session:
@@ -199,12 +197,12 @@ def test_nothing_is_told_of_one_who_is_erased_or_merged(
         patch(database, vault, member, interests=["vård"])
 
 
-def test_nothing_is_told_of_one_who_is_not_there(database: Database, vault: Vault) -> None:
+def test_updating_unknown_member_raises_not_found(database: Database, vault: Vault) -> None:
     with pytest.raises(NotFound):
         patch(database, vault, Member(id=uuid4()), name="Nobody")
 
 
-def test_every_personal_field_is_known_as_one() -> None:
+def test_every_patch_field_is_classified_personal_or_public() -> None:
     patches: list[Row] = [{name: None, "interests": []} for name in PERSONAL_FIELDS]
     public: Row = dict.fromkeys(UPDATABLE_FIELDS)
 
@@ -227,7 +225,7 @@ def test_every_personal_field_is_known_as_one() -> None:
         ({"status": "left"}, {"status"}),
     ],
 )
-def test_what_is_no_correction_is_refused(body: Row, names: set[str]) -> None:
+def test_schema_rejects_invalid_patch_body(body: Row, names: set[str]) -> None:
     with pytest.raises(Invalid) as refused:
         load(MemberPatch, body)
 

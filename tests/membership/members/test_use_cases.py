@@ -1,4 +1,4 @@
-"""Members join and leave once, and who they are stays sealed."""
+"""Tests for joining and leaving, including replays and encryption of personal data."""
 
 from dataclasses import replace
 from datetime import UTC, date, datetime, timedelta
@@ -38,7 +38,7 @@ TOMORROW = clock.today() + timedelta(days=1)
 
 
 def join(database: Database, vault: Vault, request: MemberRequest) -> tuple[Member, bool]:
-    """Let one join."""
+    """Create a member from the join request."""
     with database.transaction() as session:
         return members_joins.join(session, lock_tree(session), request, vault)
 
@@ -46,7 +46,7 @@ def join(database: Database, vault: Vault, request: MemberRequest) -> tuple[Memb
 def join_all(
     database: Database, vault: Vault, requests: list[MemberRequest]
 ) -> list[Outcome[Member]]:
-    """Let many join."""
+    """Register a batch of members in one transaction."""
     with database.transaction() as session:
         return members_joins.join_all(session, lock_tree(session), requests, vault)
 
@@ -59,12 +59,12 @@ def leave(database: Database, member: Member, left_on: date, reason: str) -> tup
 
 
 def count(database: Database) -> int:
-    """How many are stored."""
+    """Return the number of stored members."""
     with database.read_only() as session:
         return session.scalar(select(func.count()).select_from(Member)) or 0
 
 
-def test_joining_stores_a_member_and_publishes_it(database: Database, vault: Vault) -> None:
+def test_join_stores_member_and_publishes_member_joined(database: Database, vault: Vault) -> None:
     request = joining()
 
     member, new = join(database, vault, request)
@@ -85,16 +85,14 @@ def test_joining_stores_a_member_and_publishes_it(database: Database, vault: Vau
     ]
 
 
-def test_joining_without_an_id_is_given_one(database: Database, vault: Vault) -> None:
+def test_join_without_id_generates_one(database: Database, vault: Vault) -> None:
     first, _ = join(database, vault, joining(id=None))
     second, _ = join(database, vault, joining(id=None))
 
     assert first.id != second.id
 
 
-def test_joining_again_with_the_same_body_answers_the_stored_member(
-    database: Database, vault: Vault
-) -> None:
+def test_replayed_join_returns_stored_member(database: Database, vault: Vault) -> None:
     consent_at = datetime(2024, 5, 6, 12, tzinfo=UTC)
     union = UnionRequest(organisation="Kommunal", official=True, consent_at=consent_at)
     request = joining(
@@ -131,7 +129,7 @@ def test_joining_again_with_the_same_body_answers_the_stored_member(
         {"paid_until": date(2025, 5, 6)},
     ],
 )
-def test_an_id_that_another_member_has_is_refused(
+def test_reusing_member_id_with_different_fields_conflicts(
     database: Database, vault: Vault, other: Row
 ) -> None:
     request = joining()
@@ -143,7 +141,7 @@ def test_an_id_that_another_member_has_is_refused(
     assert len(published(database)) == 1
 
 
-def test_the_same_body_is_still_the_same_after_a_leave(database: Database, vault: Vault) -> None:
+def test_replayed_join_after_leave_returns_former_member(database: Database, vault: Vault) -> None:
     request = joining()
     member, _ = join(database, vault, request)
     leave(database, member, date(2025, 1, 1), "unpaid")
@@ -154,7 +152,7 @@ def test_the_same_body_is_still_the_same_after_a_leave(database: Database, vault
 
 
 @pytest.mark.parametrize("code", ["nowhere", "SE", "skane"])
-def test_members_belong_to_no_district_and_no_unknown_unit(
+def test_join_rejects_party_district_or_unknown_unit(
     database: Database, vault: Vault, code: str
 ) -> None:
     with pytest.raises(Invalid) as refused:
@@ -165,7 +163,7 @@ def test_members_belong_to_no_district_and_no_unknown_unit(
     assert published(database) == []
 
 
-def test_members_belong_to_associations_and_clubs_but_no_side_organisation(
+def test_join_accepts_associations_and_clubs_but_not_side_organisations(
     database: Database, vault: Vault
 ) -> None:
     kinds = [("a", "association", "1280"), ("c", "club", "1280"), ("s", "side_organisation", "SE")]
@@ -179,7 +177,7 @@ def test_members_belong_to_associations_and_clubs_but_no_side_organisation(
         join(database, vault, joining(unit="s"))
 
 
-def test_nobody_joins_a_closed_unit(database: Database, vault: Vault) -> None:
+def test_join_rejects_closed_unit(database: Database, vault: Vault) -> None:
     with database.transaction() as session:
         request = UnitPatch(on=clock.today(), open=False, name=None, parent=None)
         change_unit(session, lock_tree(session), "1280", request)
@@ -208,7 +206,7 @@ def test_nobody_joins_a_closed_unit(database: Database, vault: Vault) -> None:
         ),
     ],
 )
-def test_days_that_cannot_be_are_refused(
+def test_join_rejects_impossible_dates(
     database: Database, vault: Vault, changes: Row, field: str
 ) -> None:
     with pytest.raises(Invalid) as refused:
@@ -218,9 +216,7 @@ def test_days_that_cannot_be_are_refused(
     assert count(database) == 0
 
 
-def test_who_a_member_is_can_be_read_nowhere_in_the_database(
-    database: Database, vault: Vault
-) -> None:
+def test_personal_data_is_not_stored_in_plaintext(database: Database, vault: Vault) -> None:
     request = joining(
         name="Sigbritt",
         personal_number="198001021230",
@@ -237,19 +233,19 @@ def test_who_a_member_is_can_be_read_nowhere_in_the_database(
     assert vault.decrypt(member.personal)["name"] == "Sigbritt"
 
 
-def test_a_batch_answers_every_item_in_order_and_a_bad_one_spoils_none(
+def test_batch_returns_ordered_outcomes_despite_invalid_items(
     database: Database, vault: Vault
 ) -> None:
-    stored, twice, bad, taken = joining(), joining(), joining(unit="skane"), uuid4()
+    stored, twice, bad, reused_id = joining(), joining(), joining(unit="skane"), uuid4()
     join(database, vault, stored)
     batch = [
         stored,
         twice,
         bad,
-        joining(id=taken),
+        joining(id=reused_id),
         twice,
         replace(stored, name="Other"),
-        joining(id=taken, name="Other"),
+        joining(id=reused_id, name="Other"),
         joining(id=None),
     ]
 
@@ -263,7 +259,7 @@ def test_a_batch_answers_every_item_in_order_and_a_bad_one_spoils_none(
     assert len(published(database)) == 4
 
 
-def test_a_batch_again_creates_nothing(database: Database, vault: Vault) -> None:
+def test_replayed_batch_creates_nothing(database: Database, vault: Vault) -> None:
     batch = [joining() for _ in range(20)]
     join_all(database, vault, batch)
 
@@ -273,7 +269,7 @@ def test_a_batch_again_creates_nothing(database: Database, vault: Vault) -> None
     assert len(published(database)) == 20
 
 
-def test_a_batch_of_a_thousand_joins_is_one_transaction(database: Database, vault: Vault) -> None:
+def test_batch_accepts_one_thousand_joins(database: Database, vault: Vault) -> None:
     batch = [joining(interests=["skola", "vård"]) for _ in range(1000)]
 
     outcomes = join_all(database, vault, batch)
@@ -281,7 +277,7 @@ def test_a_batch_of_a_thousand_joins_is_one_transaction(database: Database, vaul
     assert all(outcome.created for outcome in outcomes)
 
 
-def test_leaving_ends_the_membership_and_publishes_it(database: Database, vault: Vault) -> None:
+def test_leave_ends_membership_and_publishes_member_left(database: Database, vault: Vault) -> None:
     member, _ = join(database, vault, joining())
     with database.transaction() as session:
         clear_published(session)
@@ -298,7 +294,7 @@ def test_leaving_ends_the_membership_and_publishes_it(database: Database, vault:
     assert published(database) == [("member_left", {**data, "reason": "own_request"})]
 
 
-def test_leaving_again_the_same_way_changes_nothing(database: Database, vault: Vault) -> None:
+def test_leave_is_idempotent(database: Database, vault: Vault) -> None:
     member, _ = join(database, vault, joining())
     leave(database, member, date(2024, 9, 1), "unpaid")
 
@@ -309,7 +305,7 @@ def test_leaving_again_the_same_way_changes_nothing(database: Database, vault: V
 @pytest.mark.parametrize(
     ("left_on", "reason"), [(date(2024, 9, 2), "unpaid"), (date(2024, 9, 1), "death")]
 )
-def test_leaving_again_another_way_is_refused(
+def test_second_leave_with_different_date_or_reason_conflicts(
     database: Database, vault: Vault, left_on: date, reason: str
 ) -> None:
     member, _ = join(database, vault, joining())
@@ -320,7 +316,7 @@ def test_leaving_again_another_way_is_refused(
 
 
 @pytest.mark.parametrize("left_on", [date(2024, 5, 5), TOMORROW])
-def test_nobody_leaves_before_joining_or_in_the_future(
+def test_leave_before_joining_or_in_future_is_rejected(
     database: Database, vault: Vault, left_on: date
 ) -> None:
     member, _ = join(database, vault, joining())
@@ -332,14 +328,14 @@ def test_nobody_leaves_before_joining_or_in_the_future(
     assert len(published(database)) == 1
 
 
-def test_one_may_leave_on_the_very_day_of_joining(database: Database, vault: Vault) -> None:
+def test_member_can_leave_on_day_of_joining(database: Database, vault: Vault) -> None:
     member, _ = join(database, vault, joining())
 
     assert leave(database, member, date(2024, 5, 6), "death")[1]
 
 
 @pytest.mark.parametrize("status", ["erased", "merged"])
-def test_who_is_no_member_any_more_neither_leaves_nor_moves(
+def test_erased_or_merged_member_cannot_leave_or_transfer(
     database: Database, vault: Vault, status: str
 ) -> None:
     member, _ = join(database, vault, joining())
@@ -355,6 +351,6 @@ def test_who_is_no_member_any_more_neither_leaves_nor_moves(
     assert len(published(database)) == 1
 
 
-def test_who_is_not_there_does_not_leave(database: Database) -> None:
+def test_leave_of_unknown_member_raises_not_found(database: Database) -> None:
     with pytest.raises(NotFound), database.transaction() as session:
         end_membership(session, uuid4(), LeaveRequest(left_on=date(2024, 9, 1), reason="unpaid"))

@@ -1,4 +1,4 @@
-"""Mentorships: somebody who is a mentor, somebody else who has one mentor at a time."""
+"""Tests for starting, ending, listing and merging mentorships."""
 
 from dataclasses import replace
 from datetime import date, timedelta
@@ -46,7 +46,7 @@ def end(database: Database, mentorship: Mentorship, on: date) -> tuple[Mentorshi
 
 
 def errors(database: Database, request: MentorshipRequest) -> dict[str, list[str]]:
-    """Why the request is refused, and nothing is published."""
+    """Assert that the request is rejected without events, and return its errors."""
     with pytest.raises(Invalid) as refused:
         begin(database, request)
     assert published(database) == []
@@ -54,25 +54,25 @@ def errors(database: Database, request: MentorshipRequest) -> dict[str, list[str
 
 
 def wrong(database: Database, request: MentorshipRequest) -> set[str]:
-    """The fields that are named when the request is refused."""
+    """Assert that the request is rejected, and return the names of the invalid fields."""
     return set(errors(database, request))
 
 
-def test_a_mentorship_begins_and_ends_without_telling_who(database: Database, vault: Vault) -> None:
+def test_mentorship_events_contain_no_member_ids(database: Database, vault: Vault) -> None:
     request = mentoring(mentor(database, vault), member(database, vault))
 
     mentorship, new = begin(database, request)
     ended, over = end(database, mentorship, LATER)
 
     assert (new, over, ended.ended_on) == (True, True, LATER)
-    told = {"mentorship_id": str(request.id), "unit": "1280"}
+    payload = {"mentorship_id": str(request.id), "unit": "1280"}
     assert published(database) == [
-        ("mentorship_started", {**told, "started_on": "2024-06-01"}),
-        ("mentorship_ended", {**told, "ended_on": "2024-09-01"}),
+        ("mentorship_started", {**payload, "started_on": "2024-06-01"}),
+        ("mentorship_ended", {**payload, "ended_on": "2024-09-01"}),
     ]
 
 
-def test_the_same_request_again_changes_nothing(database: Database, vault: Vault) -> None:
+def test_repeated_request_is_idempotent(database: Database, vault: Vault) -> None:
     request = mentoring(mentor(database, vault), member(database, vault))
     mentorship, _ = begin(database, request)
     end(database, mentorship, LATER)
@@ -86,13 +86,13 @@ def test_the_same_request_again_changes_nothing(database: Database, vault: Vault
     assert len(published(database)) == 2
 
 
-def test_nobody_is_their_own_mentor(database: Database, vault: Vault) -> None:
+def test_member_cannot_be_own_mentor(database: Database, vault: Vault) -> None:
     alone = mentor(database, vault)
 
     assert wrong(database, mentoring(alone, alone)) == {"mentor_id"}
 
 
-def test_who_has_left_neither_has_nor_is_a_mentor(database: Database, vault: Vault) -> None:
+def test_former_member_cannot_be_mentor_or_mentee(database: Database, vault: Vault) -> None:
     one, other = mentor(database, vault), mentor(database, vault)
     leave(database, other, LATER)
     forget(database)
@@ -102,9 +102,7 @@ def test_who_has_left_neither_has_nor_is_a_mentor(database: Database, vault: Vau
     assert wrong(database, mentoring(one, uuid4())) == {"mentee_id"}
 
 
-def test_a_mentor_holds_that_role_there_or_above_by_that_day(
-    database: Database, vault: Vault
-) -> None:
+def test_mentor_must_hold_role_in_unit_or_ancestor(database: Database, vault: Vault) -> None:
     mentee, plain = member(database, vault), member(database, vault)
     start(database, assigning(plain, role="activity_leader"))
     late, above = mentor(database, vault, started_on=LATER), mentor(database, vault, unit="skane")
@@ -117,7 +115,7 @@ def test_a_mentor_holds_that_role_there_or_above_by_that_day(
     assert begin(database, mentoring(above, mentee))[1]
 
 
-def test_a_refusal_tells_nothing_of_members_elsewhere(database: Database, vault: Vault) -> None:
+def test_error_does_not_reveal_members_of_other_units(database: Database, vault: Vault) -> None:
     mentee = member(database, vault)
     late = member(database, vault, unit="0114", joined_on=LATER)
     present, former = (member(database, vault, unit="0114") for _ in range(2))
@@ -129,7 +127,7 @@ def test_a_refusal_tells_nothing_of_members_elsewhere(database: Database, vault:
         assert errors(database, mentoring(elsewhere, mentee)) == unknown
 
 
-def test_a_mentee_belongs_to_the_unit(database: Database, vault: Vault) -> None:
+def test_mentee_must_belong_to_unit(database: Database, vault: Vault) -> None:
     request = mentoring(mentor(database, vault), member(database, vault, unit="1281"))
 
     assert wrong(database, request) == {"mentee_id"}
@@ -137,7 +135,7 @@ def test_a_mentee_belongs_to_the_unit(database: Database, vault: Vault) -> None:
 
 
 @pytest.mark.parametrize("day", [JOINED - timedelta(days=1), TOMORROW])
-def test_a_start_before_joining_or_in_the_future_is_refused(
+def test_start_date_before_joining_or_in_future_is_rejected(
     database: Database, vault: Vault, day: date
 ) -> None:
     request = mentoring(mentor(database, vault), member(database, vault), started_on=day)
@@ -146,7 +144,7 @@ def test_a_start_before_joining_or_in_the_future_is_refused(
 
 
 @pytest.mark.parametrize("on", [STARTED - timedelta(days=1), TOMORROW])
-def test_an_end_before_the_start_or_in_the_future_is_refused(
+def test_end_date_before_start_or_in_future_is_rejected(
     database: Database, vault: Vault, on: date
 ) -> None:
     mentorship, _ = begin(database, mentoring(mentor(database, vault), member(database, vault)))
@@ -157,14 +155,12 @@ def test_an_end_before_the_start_or_in_the_future_is_refused(
     assert set(refused.value.errors) == {"ended_on"}
 
 
-def test_what_is_not_there_does_not_end(database: Database) -> None:
+def test_ending_unknown_id_raises_not_found(database: Database) -> None:
     with pytest.raises(NotFound), database.transaction() as session:
         end_mentorship(session, uuid4(), LATER)
 
 
-def test_a_mentee_has_one_mentor_at_a_time_and_a_mentor_many_mentees(
-    database: Database, vault: Vault
-) -> None:
+def test_mentee_has_one_mentor_at_a_time(database: Database, vault: Vault) -> None:
     one, other = mentor(database, vault), mentor(database, vault)
     mentee = member(database, vault)
     mentorship, _ = begin(database, mentoring(one, mentee))
@@ -179,14 +175,16 @@ def test_a_mentee_has_one_mentor_at_a_time_and_a_mentor_many_mentees(
 
 
 def listed(database: Database, **query: Any) -> list[UUID]:
-    """The ids of a list."""
-    asked = {"unit": "SE", "member_id": None, "open": None, "limit": 100, "cursor": None}
+    """Return the ids of the rows that the list query returns."""
+    defaults = {"unit": "SE", "member_id": None, "open": None, "limit": 100, "cursor": None}
     with database.read_only() as session:
-        page = list_mentorships(session, load_tree(session), MentorshipsQuery(**{**asked, **query}))
+        page = list_mentorships(
+            session, load_tree(session), MentorshipsQuery(**{**defaults, **query})
+        )
         return [each.id for each in page.items]
 
 
-def test_mentorships_are_listed_by_unit_member_and_state(database: Database, vault: Vault) -> None:
+def test_list_filters_by_unit_member_and_state(database: Database, vault: Vault) -> None:
     one, mentee = mentor(database, vault), member(database, vault)
     first, _ = begin(database, mentoring(one, member(database, vault)))
     second, _ = begin(database, mentoring(one, mentee, started_on=LATER))
@@ -199,63 +197,59 @@ def test_mentorships_are_listed_by_unit_member_and_state(database: Database, vau
     assert listed(database, open=False) == [first.id]
 
 
-def test_what_is_held_of_a_member_is_told_without_the_other_and_forgotten(
+def test_mentorships_are_exported_without_member_ids_and_erased(
     database: Database, vault: Vault
 ) -> None:
     one, other = mentor(database, vault), member(database, vault)
     begin(database, mentoring(one, other))
 
     with database.transaction() as session:
-        (told,) = export_mentorships(session, vault, one)
+        (payload,) = export_mentorships(session, vault, one)
         (seen,) = export_mentorships(session, vault, other)
         erase_mentorships(session, one)
         assert export_mentorships(session, vault, other) == []
-    assert (told["as"], seen["as"]) == ("mentor", "mentee")
-    assert not {str(one), str(other)} & {str(value) for value in told.values()}
+    assert (payload["as"], seen["as"]) == ("mentor", "mentee")
+    assert not {str(one), str(other)} & {str(value) for value in payload.values()}
 
 
 def open_with(database: Database, member_id: UUID) -> list[tuple[UUID, UUID]]:
-    """The two of each open mentorship that the member has."""
+    """Return (mentor id, mentee id) for each of the member's open mentorships."""
     with database.transaction() as session:
-        found = lock_open_mentorships(session, member_id)
-        return [(each.mentor_id, each.mentee_id) for each in found]
+        mentorships = lock_open_mentorships(session, member_id)
+        return [(each.mentor_id, each.mentee_id) for each in mentorships]
 
 
-def test_a_merge_moves_mentorships(database: Database, vault: Vault) -> None:
-    one, gone, kept = mentor(database, vault), member(database, vault), member(database, vault)
+def test_merge_moves_mentorships_to_target(database: Database, vault: Vault) -> None:
+    one, gone, target = mentor(database, vault), member(database, vault), member(database, vault)
     begin(database, mentoring(one, gone))
 
     with database.transaction() as session:
-        reassign_mentorships(session, gone, kept)
+        reassign_mentorships(session, gone, target)
 
-    assert open_with(database, kept) == [(one, kept)]
+    assert open_with(database, target) == [(one, target)]
 
 
-def test_a_merge_ends_what_would_be_double_or_with_oneself(
-    database: Database, vault: Vault
-) -> None:
+def test_merge_does_not_give_mentee_second_mentor(database: Database, vault: Vault) -> None:
     one, other = mentor(database, vault), mentor(database, vault)
-    gone, kept = mentor(database, vault), member(database, vault)
+    gone, target = mentor(database, vault), member(database, vault)
     begin(database, mentoring(one, gone))
-    begin(database, mentoring(other, kept))
+    begin(database, mentoring(other, target))
     mentored = member(database, vault)
     begin(database, mentoring(gone, mentored))
     forget(database)
 
     with database.transaction() as session:
-        reassign_mentorships(session, gone, kept)
+        reassign_mentorships(session, gone, target)
 
-    assert set(open_with(database, kept)) == {(other, kept), (kept, mentored)}
+    assert set(open_with(database, target)) == {(other, target), (target, mentored)}
     assert [name for name, _ in published(database)] == ["mentorship_ended"]
 
 
-def test_a_merge_of_mentor_and_mentee_ends_their_mentorship(
-    database: Database, vault: Vault
-) -> None:
-    gone, kept = mentor(database, vault), member(database, vault)
-    begin(database, mentoring(gone, kept))
+def test_merging_mentor_and_mentee_ends_their_mentorship(database: Database, vault: Vault) -> None:
+    gone, target = mentor(database, vault), member(database, vault)
+    begin(database, mentoring(gone, target))
 
     with database.transaction() as session:
-        reassign_mentorships(session, gone, kept)
+        reassign_mentorships(session, gone, target)
 
-    assert open_with(database, kept) == []
+    assert open_with(database, target) == []

@@ -1,4 +1,4 @@
-"""What the tests of the member panel begin with."""
+"""Shared helpers for the member panel tests."""
 
 from datetime import date, timedelta
 from typing import Any
@@ -20,7 +20,7 @@ TODAY = clock.today()
 
 
 def people(database: Database, vault: Vault, count: int, unit: str) -> list[UUID]:
-    """New members of a unit, whose events are gone."""
+    """Create `count` members in the unit, discard their events, and return their ids."""
     with database.transaction() as session:
         requests = [joining(unit=unit) for _ in range(count)]
         outcomes = join_all(session, lock_tree(session), requests, vault)
@@ -29,7 +29,7 @@ def people(database: Database, vault: Vault, count: int, unit: str) -> list[UUID
 
 
 def wave(database: Database, **changes: Any) -> Wave:
-    """A planned wave, open today."""
+    """Create a wave that is open today."""
     request = {
         "id": uuid4(),
         "name": "Våren",
@@ -44,21 +44,21 @@ def wave(database: Database, **changes: Any) -> Wave:
 def invite(
     database: Database, wave_id: UUID, size: int, seed: int = 1
 ) -> list[tuple[UUID, str]] | None:
-    """Draw members; their tokens."""
+    """Draw members and return (member id, token) pairs, or None for a replay."""
     with database.transaction() as session:
         tree = load_tree(session)
         return invite_sample(session, tree, wave_id, InvitationsRequest(seed=seed, size=size))[1]
 
 
 def tokens(database: Database, wave_id: UUID, size: int, seed: int = 1) -> list[str]:
-    """The tokens of a new draw."""
-    told = invite(database, wave_id, size, seed)
-    assert told is not None
-    return [token for _, token in told]
+    """Draw members and return their tokens."""
+    invitations = invite(database, wave_id, size, seed)
+    assert invitations is not None
+    return [token for _, token in invitations]
 
 
 def said(**changes: Any) -> Row:
-    """What an answer says."""
+    """Return the fields of a valid panel answer, with `changes` applied."""
     answers = {
         "participated": True,
         "rewarding": 4,
@@ -71,17 +71,16 @@ def said(**changes: Any) -> Row:
 
 
 def answer(database: Database, token: str, **changes: Any) -> None:
-    """Answer with a token."""
+    """Submit a panel answer with the token."""
     with database.transaction() as session:
         record_answer(session, PanelRequest(token=token, **said(**changes)))
 
 
 def close(database: Database, wave_id: UUID) -> Wave:
-    """Close a wave."""
     with database.transaction() as session:
         return close_wave(session, wave_id)
 
 
 def closing_on(day: date) -> Row:
-    """The days of a wave that ends then."""
+    """Return `opens_on` and `closes_on` for a wave that closes on `day`."""
     return {"opens_on": day - timedelta(days=3), "closes_on": day}

@@ -1,4 +1,4 @@
-"""No group of answers that is published, or that is left when others are subtracted, is small."""
+"""Tests that no small group of panel answers is published or derivable by subtraction."""
 
 from collections import Counter
 from uuid import uuid4
@@ -15,9 +15,9 @@ TOOK_PART, DID_NOT = "145321", "005321"
 
 
 def units(**answers: int) -> Counter[str]:
-    """How many answers are published for each unit, if so many of each district took part."""
-    told = answers_to_publish(uuid4(), {unit: [TOOK_PART] * n for unit, n in answers.items()})
-    return Counter(event.unit for event in told)
+    """Return the number of published answers per unit, given the answers per district."""
+    events = answers_to_publish(uuid4(), {unit: [TOOK_PART] * n for unit, n in answers.items()})
+    return Counter(event.unit for event in events)
 
 
 @pytest.mark.parametrize(
@@ -34,35 +34,37 @@ def units(**answers: int) -> Counter[str]:
         ({"skane": 9, "local": 30}, {}),
     ],
 )
-def test_a_few_answers_are_published_with_the_next_smallest_district(
+def test_small_groups_are_pooled_with_next_smallest_district(
     answers: dict[str, int], published: dict[str, int]
 ) -> None:
     assert units(**answers) == published
 
 
-def test_a_question_that_few_answered_is_left_out() -> None:
+def test_question_with_too_few_answers_is_omitted() -> None:
     answers = {"skane": [TOOK_PART] * 9 + [DID_NOT] * 9}
-    told = answers_to_publish(uuid4(), answers)
+    events = answers_to_publish(uuid4(), answers)
 
-    assert Counter((event.unit, event.rewarding) for event in told) == {("skane", None): 18}
+    assert Counter((event.unit, event.rewarding) for event in events) == {("skane", None): 18}
 
 
 @given(
     st.dictionaries(st.sampled_from(["SE", "local", *"abcd"]), st.tuples(*[st.integers(0, 25)] * 2))
 )
 @tried(200)
-def test_each_question_has_enough_answers_in_each_unit(counts: dict[str, tuple[int, int]]) -> None:
-    """A caller who invented all local members can subtract their answers."""
+def test_each_published_unit_has_enough_answers_per_question(
+    counts: dict[str, tuple[int, int]],
+) -> None:
+    """Local answers are not counted, because a caller who faked them could subtract them."""
     answers = {unit: [TOOK_PART] * n + [DID_NOT] * m for unit, (n, m) in counts.items()}
-    told = answers_to_publish(uuid4(), answers)
+    events = answers_to_publish(uuid4(), answers)
     took_part, did_not = counts.get("local", (0, 0))
     independent = sum(map(len, answers.values())) - took_part - did_not
 
-    published = Counter(event.unit for event in told)
-    rewarding = Counter(event.unit for event in told if event.rewarding is not None)
+    published = Counter(event.unit for event in events)
+    rewarding = Counter(event.unit for event in events if event.rewarding is not None)
     everybody = sum(map(len, answers.values()))
     assert published.total() == (everybody if independent >= MIN_PANEL_ANSWERS else 0)
-    if told:
+    if events:
         published["SE"] -= took_part + did_not
     if rewarding:
         rewarding["SE"] -= took_part

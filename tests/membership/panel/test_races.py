@@ -1,4 +1,4 @@
-"""Two at once at the panel, on PostgreSQL: a token is used once, a wave closed once."""
+"""Tests concurrent panel answers, draws and wave closing on PostgreSQL."""
 
 from collections.abc import Callable, Iterator
 from datetime import timedelta
@@ -26,52 +26,52 @@ TABLES = ("panel_drawn", "panel_draw", "panel_invitation", "panel_tally", "panel
 
 @pytest.fixture(scope="module")
 def shared(databases: PostgresServer) -> Iterator[Database]:
-    """A migrated database of membership on a real server."""
+    """A migrated membership database on a real PostgreSQL server."""
     with migrated(databases, "membership_panel") as made:
         yield made
 
 
 @pytest.fixture
 def postgresql(shared: Database, vault: Vault) -> Database:
-    """The database with the small edition and twenty members in it."""
+    """The shared database, reset to the small unit tree and twenty members."""
     people(emptied(shared, *TABLES), vault, 20, "0003")
     return shared
 
 
 def answering(token: str) -> Callable[[Session], Any]:
-    """The work of answering, as the service does it."""
+    """Return a function that submits an answer, as the service does."""
     return lambda session: record_answer(session, PanelRequest(token=token, **said()))
 
 
 def closing(found: Wave) -> Callable[[Session], Any]:
-    """The work of closing a wave."""
+    """Return a function that closes the wave."""
     return lambda session: close_wave(session, found.id)
 
 
-def test_of_two_uses_of_a_token_one_is_counted(postgresql: Database) -> None:
-    found = wave(postgresql)
-    token, *_ = tokens(postgresql, found.id, 20)
+def test_token_used_twice_concurrently_counts_once(postgresql: Database) -> None:
+    panel_wave = wave(postgresql)
+    token, *_ = tokens(postgresql, panel_wave.id, 20)
 
     refused = during(postgresql, answering(token), answering(token)).exception()
 
     assert isinstance(refused, Conflict)
-    assert answered(postgresql, found) == 1
+    assert answered(postgresql, panel_wave) == 1
 
 
-def test_answers_at_once_in_a_district_are_all_counted(postgresql: Database) -> None:
-    found = wave(postgresql)
-    first, second, *_ = tokens(postgresql, found.id, 20)
+def test_concurrent_answers_in_one_district_are_all_counted(postgresql: Database) -> None:
+    panel_wave = wave(postgresql)
+    first, second, *_ = tokens(postgresql, panel_wave.id, 20)
 
     assert during(postgresql, answering(first), answering(second)).exception() is None
-    assert answered(postgresql, found) == 2
+    assert answered(postgresql, panel_wave) == 2
 
 
-def test_an_answer_while_the_wave_closes_is_refused_or_published(postgresql: Database) -> None:
-    found = wave(postgresql)
-    first, *others = tokens(postgresql, found.id, 20)
+def test_answer_racing_with_close_is_published_or_rejected(postgresql: Database) -> None:
+    panel_wave = wave(postgresql)
+    first, *others = tokens(postgresql, panel_wave.id, 20)
     answer(postgresql, *others[:9])
 
-    assert during(postgresql, answering(first), closing(found)).exception() is None
+    assert during(postgresql, answering(first), closing(panel_wave)).exception() is None
     assert len(published(postgresql)) == 10
 
     again = wave(postgresql)
@@ -81,43 +81,43 @@ def test_an_answer_while_the_wave_closes_is_refused_or_published(postgresql: Dat
     assert len(published(postgresql)) == 10
 
 
-def test_a_wave_that_two_close_at_once_is_published_once(postgresql: Database) -> None:
-    found = wave(postgresql)
-    answer(postgresql, *tokens(postgresql, found.id, 20)[:10])
+def test_concurrent_closes_publish_wave_once(postgresql: Database) -> None:
+    panel_wave = wave(postgresql)
+    answer(postgresql, *tokens(postgresql, panel_wave.id, 20)[:10])
 
-    during(postgresql, closing(found), closing(found)).result()
+    during(postgresql, closing(panel_wave), closing(panel_wave)).result()
 
     assert len(published(postgresql)) == 10
 
 
-def test_a_replica_passes_by_the_wave_that_another_closes(postgresql: Database) -> None:
-    found = wave(postgresql)
-    tomorrow = found.closes_on + timedelta(days=1)
+def test_replica_skips_wave_that_another_replica_is_closing(postgresql: Database) -> None:
+    panel_wave = wave(postgresql)
+    tomorrow = panel_wave.closes_on + timedelta(days=1)
     with postgresql.transaction() as session:
         assert close_finished_wave(session, tomorrow)
         with postgresql.transaction() as other:
             assert not close_finished_wave(other, tomorrow)
 
 
-def test_of_two_draws_alike_one_tells_tokens(postgresql: Database) -> None:
-    found = wave(postgresql)
+def test_second_of_two_identical_concurrent_draws_gets_no_tokens(postgresql: Database) -> None:
+    panel_wave = wave(postgresql)
 
     def draw(session: Session) -> Any:
         tree = load_tree(session)
-        return invite_sample(session, tree, found.id, InvitationsRequest(seed=1, size=5))[1]
+        return invite_sample(session, tree, panel_wave.id, InvitationsRequest(seed=1, size=5))[1]
 
     assert during(postgresql, draw, draw).result() is None
 
 
 def answered(database: Database, found: Wave) -> int:
-    """How many answers there are."""
+    """Return the wave's number of answers."""
     with database.read_only() as session:
         (shown,) = waves_with_counts(session, [found])
     return int(shown.answered)
 
 
 def answer(database: Database, *answering_tokens: str) -> None:
-    """Answer with each token."""
+    """Submit one answer for each token."""
     with database.transaction() as session:
         for token in answering_tokens:
             record_answer(session, PanelRequest(token=token, **said()))

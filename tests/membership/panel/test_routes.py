@@ -1,4 +1,4 @@
-"""The panel over HTTP: a token is all the right there is, and no request leaves a trace."""
+"""Tests the panel over HTTP. Answers need only a token and are never logged."""
 
 import sqlite3
 from contextlib import closing
@@ -31,39 +31,39 @@ GOOD = {
 
 
 def planning(**changes: Any) -> Row:
-    """A wave to plan, open today."""
+    """Return the request body for a wave that is open today."""
     days = {"opens_on": str(TODAY), "closes_on": str(TODAY + timedelta(days=7))}
     return {"name": "Våren", **days, **changes}
 
 
 def joined(membership: Running, count: int) -> None:
-    """New members."""
+    """Create `count` members."""
     body = {"unit": "1280", "joined_on": "2024-05-06", "source": "digital", "name": "Åsa"}
     answer = post(membership, "/members/batch", {"items": [body] * count})[1]
     assert answer["created"] == count
 
 
 def wave(membership: Running, **changes: Any) -> str:
-    """The path of a new wave."""
+    """Create a wave and return its URL path."""
     status, made = post(membership, "/panel/waves", planning(**changes))
     assert status == 201
     return f"/panel/waves/{made['id']}"
 
 
 def tokens(membership: Running, path: str, size: int) -> list[str]:
-    """The tokens of a draw."""
+    """Draw members and return their tokens."""
     status, made = post(membership, f"{path}/invitations", {"seed": 1, "size": size})
     assert status == 201
     return [each["token"] for each in made["invitations"]]
 
 
 def send(membership: Running, body: Any, **headers: str) -> requests.Response:
-    """An answer, without Authorization."""
+    """Post a panel answer without an Authorization header."""
     url = membership.url("membership") + "/panel/answers"
     return requests.post(url, json=body, headers=headers, timeout=90)
 
 
-def test_a_wave_goes_from_its_plan_to_its_end(membership: Running) -> None:
+def test_wave_can_be_planned_drawn_answered_and_closed(membership: Running) -> None:
     joined(membership, 12)
     body = planning(id=str(uuid4()), sample=1000)
     first, again = (post(membership, "/panel/waves", body) for _ in range(2))
@@ -99,29 +99,29 @@ def test_a_wave_goes_from_its_plan_to_its_end(membership: Running) -> None:
     assert closed[1] in listed
 
 
-def test_an_answer_leaves_no_request_behind_and_its_event_says_nothing_of_one(
+def test_answer_request_is_untraceable_in_logs_and_events(
     membership: Running,
 ) -> None:
     joined(membership, 10)
     path = wave(membership)
-    given = tokens(membership, path, 10)
+    invitation_tokens = tokens(membership, path, 10)
     before = membership.log.read_text(encoding="utf-8")
     head = membership.call("GET", "membership", "/events?limit=1").json()["head"]
     marks = {"X-Request-Id": "letter-4711", "traceparent": f"00-{TRACE}-b7ad6b7169203331-01"}
 
-    answers = [send(membership, {**GOOD, "token": token}, **marks) for token in given]
-    refused = send(membership, {**GOOD, "token": given[0]}, **marks)
-    wrong = send(membership, {**GOOD, "token": given[0], "voice_matters": 6}, **marks)
+    answers = [send(membership, {**GOOD, "token": token}, **marks) for token in invitation_tokens]
+    refused = send(membership, {**GOOD, "token": invitation_tokens[0]}, **marks)
+    wrong = send(membership, {**GOOD, "token": invitation_tokens[0], "voice_matters": 6}, **marks)
     closing = {"Authorization": f"Bearer {membership.token()}", "X-Request-Id": "closing-4711"}
     url = membership.url("membership") + path
     assert requests.post(f"{url}/close", json={}, headers=closing, timeout=90).ok
 
-    told = [each.status_code for each in (*answers, refused, wrong)]
-    assert told == [201] * 10 + [409, 422]
+    statuses = [each.status_code for each in (*answers, refused, wrong)]
+    assert statuses == [201] * 10 + [409, 422]
     assert not any("X-Request-Id" in each.headers for each in (*answers, refused, wrong))
     log = membership.log.read_text(encoding="utf-8").removeprefix(before)
     assert '"route":"/panel/waves/<uuid:wave_id>/close"' in log
-    for mark in ("/panel/answers", "letter-4711", TRACE, *given):
+    for mark in ("/panel/answers", "letter-4711", TRACE, *invitation_tokens):
         assert mark not in log
     events = eventually(lambda: published(membership, path, head), "the answers are in the feed")
     assert len(events) == 10
@@ -132,14 +132,14 @@ def test_an_answer_leaves_no_request_behind_and_its_event_says_nothing_of_one(
 
 
 def published(membership: Running, path: str, after: int) -> list[Row]:
-    """The panel's events of a wave behind a position, once all of the feed have their place."""
+    """Return the wave's events after feed position `after`, or [] while any are pending."""
     feed = membership.call("GET", "membership", f"/events?after={after}&limit=5000").json()
     wave_id = path.rsplit("/", 1)[1]
-    found = [e for e in feed["items"] if e["data"].get("wave_id") == wave_id]
-    return [] if feed["pending"] else found
+    events = [e for e in feed["items"] if e["data"].get("wave_id") == wave_id]
+    return [] if feed["pending"] else events
 
 
-def test_a_used_a_late_and_a_foreign_token_are_refused(membership: Running) -> None:
+def test_used_expired_and_unknown_tokens_are_rejected(membership: Running) -> None:
     joined(membership, 3)
     path = wave(membership)
     used, late = tokens(membership, path, 2)
@@ -179,7 +179,7 @@ def test_a_used_a_late_and_a_foreign_token_are_refused(membership: Running) -> N
         ({"comment": "fritext"}, "comment"),
     ],
 )
-def test_a_bad_answer_names_the_field_and_leaves_the_token_good(
+def test_invalid_answer_names_field_and_does_not_consume_token(
     membership: Running, changes: Row, field: str
 ) -> None:
     joined(membership, 1)
@@ -211,7 +211,7 @@ def test_a_bad_answer_names_the_field_and_leaves_the_token_good(
         ("/close", {"on": str(TODAY)}, {"on"}),
     ],
 )
-def test_a_bad_wave_or_draw_names_the_field(
+def test_invalid_wave_or_draw_request_names_the_field(
     membership: Running, path: str, body: Row, fields: set[str]
 ) -> None:
     where = wave(membership, sample=10) + path if path else "/panel/waves"
@@ -221,7 +221,7 @@ def test_a_bad_wave_or_draw_names_the_field(
     assert (status, set(problem["errors"])) == (422, fields)
 
 
-def test_only_panel_scope_draws_members_tokens(membership: Running) -> None:
+def test_drawing_invitations_requires_panel_scope(membership: Running) -> None:
     path = f"{wave(membership)}/invitations"
     others = membership.token(" ".join(set(SCOPES) - {"membership:panel"}))
 
@@ -231,7 +231,7 @@ def test_only_panel_scope_draws_members_tokens(membership: Running) -> None:
     assert not any("membership:panel" in scopes for scopes in ROLES.values())
 
 
-def test_the_panel_is_the_whole_partys(membership: Running) -> None:
+def test_wave_routes_require_party_wide_token(membership: Running) -> None:
     path = wave(membership)
     token = membership.token("membership:read membership:write membership:panel", "skane")
 
@@ -246,8 +246,8 @@ def test_the_panel_is_the_whole_partys(membership: Running) -> None:
     assert membership.call("GET", "membership", f"/panel/waves/{uuid4()}").status_code == 404
 
 
-def test_a_wave_whose_last_day_has_passed_is_closed_at_the_next_start(tmp_path: Any) -> None:
-    # The day goes by in the database: the process's own clock is that of the machine.
+def test_expired_wave_is_closed_on_service_start(tmp_path: Any) -> None:
+    # Backdate the wave in the database, because the service process uses the real clock.
     before = fork_server.start(["membership"], tmp_path)
     try:
         joined(before, MIN_PANEL_ANSWERS)

@@ -1,4 +1,4 @@
-"""Members are drawn at random, the same by the same seed, of each district its part."""
+"""Tests that sampling is random, reproducible by seed and proportional by district."""
 
 from datetime import timedelta
 from uuid import UUID, uuid4
@@ -27,7 +27,7 @@ from tests.membership.panel.sample_waves import (
 from tests.switches import count_switches
 
 
-def test_a_seed_draws_the_same_of_the_same_members_in_whatever_order() -> None:
+def test_seed_draws_same_members_regardless_of_input_order() -> None:
     of = {"norr": [uuid4() for _ in range(60)], "syd": [uuid4() for _ in range(40)]}
     turned = {code: ids[::-1] for code, ids in of.items()}
 
@@ -39,36 +39,38 @@ def test_a_seed_draws_the_same_of_the_same_members_in_whatever_order() -> None:
     assert draw_members(8, 20, of) != first
 
 
-def test_each_member_is_drawn_about_as_often_as_any_other() -> None:
+def test_members_are_drawn_with_roughly_equal_frequency() -> None:
     ids = [UUID(int=number) for number in range(50)]
     times = dict.fromkeys(ids, 0)
     for seed in range(400):
         for member_id in draw_members(seed, 10, {"norr": ids})["norr"]:
             times[member_id] += 1
 
-    # 80 are expected; 8 is the deviation of one, 40 are five.
+    # The expected count is 80 with a standard deviation of 8, so this allows five deviations.
     assert all(40 < count < 120 for count in times.values())
 
 
-def test_a_draw_is_stratified_and_told_once(database: Database, vault: Vault) -> None:
+def test_draw_is_stratified_and_returns_tokens_only_once(database: Database, vault: Vault) -> None:
     people(database, vault, 60, "1280")
     people(database, vault, 40, "0180")
-    found = wave(database)
+    panel_wave = wave(database)
 
-    told = invite(database, found.id, 50)
+    invitations = invite(database, panel_wave.id, 50)
 
-    assert told is not None
-    assert len({member_id for member_id, _ in told}) == len({token for _, token in told}) == 50
-    assert all(len(token) == 43 for _, token in told)
-    assert invite(database, found.id, 50) is None
+    assert invitations is not None
+    assert (
+        len({member_id for member_id, _ in invitations})
+        == len({token for _, token in invitations})
+        == 50
+    )
+    assert all(len(token) == 43 for _, token in invitations)
+    assert invite(database, panel_wave.id, 50) is None
     with database.read_only() as session:
         tallies = session.execute(select(Tally.unit, Tally.invited).order_by(Tally.unit)).all()
     assert [tuple(row) for row in tallies] == [("skane", 30), ("stockholms-arbetarekommun", 20)]
 
 
-def test_the_same_seed_draws_the_same_members_for_another_wave(
-    database: Database, vault: Vault
-) -> None:
+def test_same_seed_draws_same_members_for_another_wave(database: Database, vault: Vault) -> None:
     people(database, vault, 40, "1280")
     first, second = (invite(database, wave(database).id, 10, seed=3) for _ in range(2))
 
@@ -78,41 +80,37 @@ def test_the_same_seed_draws_the_same_members_for_another_wave(
     assert {token for _, token in first}.isdisjoint({token for _, token in second})
 
 
-def test_nobody_is_drawn_twice_for_a_wave_and_nobody_who_left(
-    database: Database, vault: Vault
-) -> None:
-    there = people(database, vault, 20, "1280")
+def test_draw_skips_former_and_already_drawn_members(database: Database, vault: Vault) -> None:
+    member_ids = people(database, vault, 20, "1280")
     (gone,) = people(database, vault, 1, "1280")
     with database.transaction() as session:
         end_membership(session, gone, LeaveRequest(left_on=TODAY, reason="unpaid"))
-    found = wave(database)
+    panel_wave = wave(database)
 
     drawn_ids = []
     for seed, size in ((1, 12), (2, 12), (3, 5)):
-        told = invite(database, found.id, size, seed)
-        assert told is not None
-        drawn_ids += [member_id for member_id, _ in told]
+        invitations = invite(database, panel_wave.id, size, seed)
+        assert invitations is not None
+        drawn_ids += [member_id for member_id, _ in invitations]
 
-    assert sorted(drawn_ids) == sorted(there)
+    assert sorted(drawn_ids) == sorted(member_ids)
 
 
-def test_a_seed_for_another_size_and_a_size_beyond_the_sample_are_refused(
-    database: Database, vault: Vault
-) -> None:
+def test_draw_rejects_reused_seed_and_size_above_sample(database: Database, vault: Vault) -> None:
     people(database, vault, 30, "1280")
-    found = wave(database, sample=20)
-    tokens(database, found.id, 15)
+    panel_wave = wave(database, sample=20)
+    tokens(database, panel_wave.id, 15)
 
     with pytest.raises(Conflict):
-        invite(database, found.id, 14)
+        invite(database, panel_wave.id, 14)
     with pytest.raises(Invalid) as refused:
-        invite(database, found.id, 6, seed=2)
+        invite(database, panel_wave.id, 6, seed=2)
 
     assert set(refused.value.errors) == {"size"}
-    assert len(tokens(database, found.id, 5, seed=2)) == 5
+    assert len(tokens(database, panel_wave.id, 5, seed=2)) == 5
 
 
-def test_nobody_is_drawn_for_a_wave_that_is_over_or_not_there(
+def test_draw_rejects_closed_expired_or_unknown_wave(
     database: Database, vault: Vault, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     people(database, vault, 5, "1280")
@@ -128,27 +126,25 @@ def test_nobody_is_drawn_for_a_wave_that_is_over_or_not_there(
         invite(database, past.id, 2)
 
 
-def test_a_token_is_kept_as_a_hash_without_its_member(database: Database, vault: Vault) -> None:
-    there = people(database, vault, 30, "1280")
-    found = wave(database)
-    told = invite(database, found.id, 20)
+def test_token_is_stored_hashed_and_without_member_id(database: Database, vault: Vault) -> None:
+    member_ids = people(database, vault, 30, "1280")
+    panel_wave = wave(database)
+    invitations = invite(database, panel_wave.id, 20)
 
-    assert told is not None
+    assert invitations is not None
     with database.read_only() as session:
-        kept = session.execute(text("SELECT * FROM panel_invitation")).all()
-    secret = {part for member_id, token in told for part in (token, member_id.hex)}
-    assert {row.token for row in kept} == {hash_token(token) for _, token in told}
-    assert not secret & {str(value) for row in kept for value in row}
-    assert not {i.hex for i in there} & {row.token.hex() for row in kept}
+        rows = session.execute(text("SELECT * FROM panel_invitation")).all()
+    secret = {part for member_id, token in invitations for part in (token, member_id.hex)}
+    assert {row.token for row in rows} == {hash_token(token) for _, token in invitations}
+    assert not secret & {str(value) for row in rows for value in row}
+    assert not {i.hex for i in member_ids} & {row.token.hex() for row in rows}
     assert Invitation.__table__.columns.keys() == ["token", "wave_id", "unit", "used"]
 
 
-def test_the_places_of_tokens_and_members_are_each_by_their_own_key(
-    database: Database, vault: Vault
-) -> None:
+def test_row_order_does_not_link_tokens_to_members(database: Database, vault: Vault) -> None:
     people(database, vault, 40, "1280")
-    found = wave(database)
-    invite(database, found.id, 30)
+    panel_wave = wave(database)
+    invite(database, panel_wave.id, 30)
 
     with database.read_only() as session:
         stored = session.execute(text("SELECT token FROM panel_invitation ORDER BY rowid"))
@@ -160,21 +156,21 @@ def test_the_places_of_tokens_and_members_are_each_by_their_own_key(
     assert drawn_ids == sorted(drawn_ids)
 
 
-def test_a_district_of_whom_few_are_asked_is_not_kept_with_their_answers(
+def test_district_with_few_invitations_is_tallied_under_party(
     database: Database, vault: Vault
 ) -> None:
     people(database, vault, 9, "0980")
     people(database, vault, 10, "1280")
-    found = wave(database)
+    panel_wave = wave(database)
 
-    invite(database, found.id, 19)
+    invite(database, panel_wave.id, 19)
 
     with database.read_only() as session:
-        kept = session.execute(select(Tally.unit, Tally.invited).order_by(Tally.unit)).all()
-    assert [tuple(row) for row in kept] == [("SE", 9), ("skane", 10)]
+        rows = session.execute(select(Tally.unit, Tally.invited).order_by(Tally.unit)).all()
+    assert [tuple(row) for row in rows] == [("SE", 9), ("skane", 10)]
 
 
-def test_members_whom_a_district_may_have_invented_do_not_answer_for_it(
+def test_members_registered_by_district_token_are_tallied_separately(
     database: Database, vault: Vault
 ) -> None:
     people(database, vault, 12, "1280")
@@ -186,7 +182,7 @@ def test_members_whom_a_district_may_have_invented_do_not_answer_for_it(
     assert dict(invited) == {"skane": 12, "local": 8}
 
 
-def test_a_draw_in_parts_stores_rows_in_the_order_of_their_keys(
+def test_chunked_draw_stores_rows_in_key_order(
     database: Database, vault: Vault, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setattr("services.membership.panel.sampling.MEMBERS_PER_PART", 10)
@@ -194,7 +190,7 @@ def test_a_draw_in_parts_stores_rows_in_the_order_of_their_keys(
     with count_switches() as switches:
         invite(database, wave(database).id, 30)
 
-    # Three parts each of members, drawn members and invitations.
+    # Members, drawn rows and invitations each take three chunks, with two switches between them.
     assert switches.call_count == 3 * 2
     with database.read_only() as session:
         members = session.scalars(select(Drawn.member_id).order_by(text("rowid"))).all()

@@ -1,4 +1,4 @@
-"""The panel is answered once a token, while it is open; nothing ties an answer to anyone."""
+"""Tests that panel answers are anonymous, single-use and limited to open waves."""
 
 import random
 import secrets
@@ -45,21 +45,21 @@ DAY = timedelta(days=1)
 
 
 def numbers(database: Database, found: Wave) -> tuple[int, int]:
-    """How many were invited and how many answered."""
+    """Return the wave's invitation and answer counts."""
     with database.read_only() as session:
         (shown,) = waves_with_counts(session, [found])
     return shown.invited, shown.answered
 
 
 def stored(database: Database, model: type[Base]) -> list[Row]:
-    """All rows, in the order in which they lie there."""
+    """Return all rows of the table in physical storage order."""
     with database.read_only() as session:
         rows = session.execute(text(f"SELECT * FROM {model.__tablename__} ORDER BY rowid"))
         return [dict(row._mapping) for row in rows]
 
 
 def close_over(database: Database) -> int:
-    """Close what is over, as the timer does; how many there were."""
+    """Close all expired waves, as the job does, and return how many were closed."""
     closed = 0
     while True:
         with database.transaction() as session:
@@ -68,7 +68,7 @@ def close_over(database: Database) -> int:
         closed += 1
 
 
-def test_a_wave_is_planned_once(database: Database) -> None:
+def test_planning_wave_is_idempotent(database: Database) -> None:
     request = WaveRequest(id=uuid4(), name="Hösten", opens_on=TODAY, closes_on=TODAY, sample=500)
     with database.transaction() as session:
         first, again = plan_wave(session, request), plan_wave(session, request)
@@ -83,72 +83,72 @@ def test_a_wave_is_planned_once(database: Database) -> None:
 @pytest.mark.parametrize(
     "days", [closing_on(TODAY - DAY), {"opens_on": TODAY + DAY, "closes_on": TODAY}]
 )
-def test_a_wave_that_is_over_before_it_begins_is_refused(database: Database, days: Row) -> None:
+def test_wave_closing_in_past_or_before_opening_is_rejected(database: Database, days: Row) -> None:
     with pytest.raises(Invalid) as refused:
         wave(database, **days)
 
     assert set(refused.value.errors) == {"closes_on"}
 
 
-def test_an_answer_is_counted_and_publishes_nothing(database: Database, vault: Vault) -> None:
+def test_answer_is_counted_but_publishes_no_event(database: Database, vault: Vault) -> None:
     people(database, vault, 12, "1280")
-    found = wave(database)
-    token, *_ = tokens(database, found.id, 12)
+    panel_wave = wave(database)
+    token, *_ = tokens(database, panel_wave.id, 12)
 
     answer(database, token)
 
-    assert numbers(database, found) == (12, 1)
+    assert numbers(database, panel_wave) == (12, 1)
     assert published(database) == []
 
 
-def test_a_repeated_a_foreign_an_early_and_a_late_token_are_refused_alike(
+def test_used_early_and_late_tokens_get_the_same_error(
     database: Database, vault: Vault, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     people(database, vault, 12, "1280")
-    found = wave(database, **closing_on(TODAY))
+    panel_wave = wave(database, **closing_on(TODAY))
     early = wave(database, opens_on=TODAY + DAY)
     ended = wave(database)
-    used, unused, *_ = tokens(database, found.id, 12)
+    used, unused, *_ = tokens(database, panel_wave.id, 12)
     not_yet, closed = tokens(database, early.id, 1)[0], tokens(database, ended.id, 1)[0]
     answer(database, used)
     close(database, ended.id)
     before = [stored(database, model) for model in (Invitation, Tally)]
-    told = set()
+    messages = set()
 
     for token in (used, not_yet, closed):
         with pytest.raises(Conflict) as refused:
             answer(database, token)
-        told.add(refused.value.detail)
+        messages.add(refused.value.detail)
     monkeypatch.setattr(clock, "today", lambda: TODAY + DAY)
     with pytest.raises(Conflict) as refused:
         answer(database, unused)
-    told.add(refused.value.detail)
+    messages.add(refused.value.detail)
     for foreign in ("", "x", used[:-1], used.swapcase(), hash_token(unused).hex()):
         with pytest.raises(NotFound):
             answer(database, foreign)
 
-    assert len(told) == 1
+    assert len(messages) == 1
     assert [stored(database, model) for model in (Invitation, Tally)] == before
 
 
-def test_answers_in_another_order_leave_the_same_behind(database: Database, vault: Vault) -> None:
+def test_stored_tally_does_not_depend_on_answer_order(database: Database, vault: Vault) -> None:
     people(database, vault, 30, "1280")
-    kept = []
+    tallies = []
     answers: list[Row] = [{"voice_matters": 1 + number % 5} for number in range(20)]
     for seed in (1, 2):
-        found = wave(database)
-        given = tokens(database, found.id, 30, seed)
+        panel_wave = wave(database)
+        given = tokens(database, panel_wave.id, 30, seed)
         random.Random(seed).shuffle(given)
         random.Random(seed).shuffle(answers)
         for token, changes in zip(given, answers, strict=False):
             answer(database, token, **changes)
-        rows = [row for row in stored(database, Tally) if row["wave_id"] == found.id.hex]
-        kept.append([{**row, "wave_id": None} for row in rows])
+        rows = [row for row in stored(database, Tally) if row["wave_id"] == panel_wave.id.hex]
+        tallies.append([{**row, "wave_id": None} for row in rows])
 
-    assert kept[0] == kept[1]
+    assert tallies[0] == tallies[1]
 
 
-def test_what_is_kept_of_answers_has_no_place_for_a_token_a_member_or_an_hour() -> None:
+def test_panel_tables_have_no_column_linking_answers_to_members() -> None:
     columns = {model: set(model.__table__.columns.keys()) for model in (Tally, Invitation, Drawn)}
 
     assert columns == {
@@ -158,56 +158,54 @@ def test_what_is_kept_of_answers_has_no_place_for_a_token_a_member_or_an_hour() 
     }
 
 
-def test_a_closed_wave_publishes_each_answer_and_keeps_none(
-    database: Database, vault: Vault
-) -> None:
+def test_closing_wave_publishes_and_deletes_its_answers(database: Database, vault: Vault) -> None:
     people(database, vault, 20, "1280")
-    found = wave(database)
-    given = tokens(database, found.id, 20)
+    panel_wave = wave(database)
+    given = tokens(database, panel_wave.id, 20)
     for token in given[:10]:
         answer(database, token)
     for token in given[10:16]:
         answer(database, token, participated=False, rewarding=None, voice_matters=1)
 
-    closed = close(database, found.id)
+    closed = close(database, panel_wave.id)
 
     facts = published(database)
     assert closed.closed_on == TODAY
     assert {name for name, _ in facts} == {"panel_answered"}
-    whole = {"wave_id": str(found.id), "unit": "skane"}
+    whole = {"wave_id": str(panel_wave.id), "unit": "skane"}
     without = said(participated=False, voice_matters=1)
     del without["rewarding"]
     assert Counter(str(sorted(data.items())) for _, data in facts) == {
         str(sorted((whole | said()).items())): 10,
         str(sorted((whole | without).items())): 6,
     }
-    assert numbers(database, found) == (20, 16)
+    assert numbers(database, panel_wave) == (20, 16)
     assert [row["answers"] for row in stored(database, Tally)] == ["[]"]
     assert [row["used"] for row in stored(database, Invitation)] == [True] * 20
 
 
-def test_the_order_of_what_is_published_is_that_of_chance(
+def test_answers_are_published_in_random_order(
     database: Database, vault: Vault, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     people(database, vault, 25, "1280")
     orders = []
     for seed in (1, 1, 2):
         monkeypatch.setattr(secrets, "SystemRandom", lambda seed=seed: random.Random(seed))
-        found = wave(database)
-        for number, token in enumerate(tokens(database, found.id, 25)):
+        panel_wave = wave(database)
+        for number, token in enumerate(tokens(database, panel_wave.id, 25)):
             answer(database, token, voice_matters=1 + number // 5)
         before = len(published(database))
-        close(database, found.id)
+        close(database, panel_wave.id)
         orders.append([data["voice_matters"] for _, data in published(database)[before:]])
 
     assert orders[0] == orders[1] != orders[2]
     assert all(sorted(order) != order for order in orders)
-    # A fair shuffle leaves five alike together twice in a thousand times.
+    # A fair shuffle produces a run of five equal grades about twice in a thousand tries.
     assert all(longest_run(order) < 5 for order in orders)
 
 
 def longest_run(order: list[int]) -> int:
-    """The most neighbours that are alike."""
+    """Return the length of the longest run of equal values."""
     longest = run = 1
     for one, other in pairwise(order):
         run = run + 1 if one == other else 1
@@ -215,13 +213,13 @@ def longest_run(order: list[int]) -> int:
     return longest
 
 
-def test_a_wave_is_closed_once(database: Database, vault: Vault) -> None:
+def test_closing_wave_is_idempotent(database: Database, vault: Vault) -> None:
     people(database, vault, 12, "1280")
-    found = wave(database)
-    for token in tokens(database, found.id, 12):
+    panel_wave = wave(database)
+    for token in tokens(database, panel_wave.id, 12):
         answer(database, token)
 
-    first, again = close(database, found.id), close(database, found.id)
+    first, again = close(database, panel_wave.id), close(database, panel_wave.id)
 
     assert first.closed_on == again.closed_on == TODAY
     assert len(published(database)) == 12
@@ -229,14 +227,14 @@ def test_a_wave_is_closed_once(database: Database, vault: Vault) -> None:
         close(database, uuid4())
 
 
-def test_a_wave_closes_by_itself_after_its_last_day(
+def test_wave_closes_automatically_after_its_last_day(
     database: Database, vault: Vault, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     people(database, vault, 12, "1280")
     over = [wave(database, **closing_on(TODAY)) for _ in range(2)]
     still = wave(database, closes_on=TODAY + DAY)
-    for found in (*over, still):
-        for token in tokens(database, found.id, 12)[:10]:
+    for panel_wave in (*over, still):
+        for token in tokens(database, panel_wave.id, 12)[:10]:
             answer(database, token)
 
     assert close_over(database) == 0
@@ -245,13 +243,11 @@ def test_a_wave_closes_by_itself_after_its_last_day(
     assert close_over(database) == 0
 
     assert Counter(data["wave_id"] for _, data in published(database)) == {
-        str(found.id): 10 for found in over
+        str(panel_wave.id): 10 for panel_wave in over
     }
 
 
-def test_waves_are_listed_the_last_to_open_first_with_their_numbers(
-    database: Database, vault: Vault
-) -> None:
+def test_waves_are_listed_newest_first_with_counts(database: Database, vault: Vault) -> None:
     people(database, vault, 12, "1280")
     later, sooner = wave(database, opens_on=TODAY + DAY), wave(database)
     for token in tokens(database, sooner.id, 7)[:3]:
@@ -267,12 +263,10 @@ def test_waves_are_listed_the_last_to_open_first_with_their_numbers(
     assert [(row.invited, row.answered) for row in shown] == [(0, 0), (7, 3)]
 
 
-def test_a_member_is_told_and_forgotten_as_drawn_and_no_more(
-    database: Database, vault: Vault
-) -> None:
+def test_drawn_record_is_exported_and_erased(database: Database, vault: Vault) -> None:
     (member_id,) = people(database, vault, 1, "1280")
-    found = wave(database)
-    invite(database, found.id, 1)
+    panel_wave = wave(database)
+    invite(database, panel_wave.id, 1)
 
     with database.transaction() as session:
         held = export_panel(session, vault, member_id)
@@ -283,26 +277,30 @@ def test_a_member_is_told_and_forgotten_as_drawn_and_no_more(
     assert held == [{"panel_wave": "Våren", "opens_on": TODAY.isoformat()}]
     assert after == []
     assert stored(database, Drawn) == []
-    assert numbers(database, found) == (1, 0)
+    assert numbers(database, panel_wave) == (1, 0)
 
 
-def test_an_answer_fits_the_digits_that_it_is_kept_as(database: Database, vault: Vault) -> None:
+def test_answer_survives_round_trip_through_digit_encoding(
+    database: Database, vault: Vault
+) -> None:
     people(database, vault, 10, "1280")
-    found = wave(database)
+    panel_wave = wave(database)
     extremes: list[dict[str, Any]] = [
         said(rewarding=None),
         said(participated=False, rewarding=None),
         dict.fromkeys(QUESTIONS, 5) | {"participated": True},
         dict.fromkeys(QUESTIONS, 1) | {"participated": True},
     ]
-    for token, given in zip(tokens(database, found.id, 10), extremes, strict=False):
+    for token, given in zip(tokens(database, panel_wave.id, 10), extremes, strict=False):
         answer(database, token, **given)
 
     with database.read_only() as session:
         (tally,) = session.scalars(select(Tally))
     assert tally.answers == ["005321", "105321", "111111", "155555"]
-    facts = [vars(fact) for fact in answers_to_publish(found.id, {"skane": tally.answers * 10})]
-    wanted = [{k: fact[k] for k in QUESTIONS} for fact in facts]
-    assert sorted(map(str, wanted)) == sorted(
+    facts = [
+        vars(fact) for fact in answers_to_publish(panel_wave.id, {"skane": tally.answers * 10})
+    ]
+    decoded = [{k: fact[k] for k in QUESTIONS} for fact in facts]
+    assert sorted(map(str, decoded)) == sorted(
         str({name: given[name] for name in QUESTIONS}) for given in extremes * 10
     )

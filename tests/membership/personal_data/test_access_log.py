@@ -1,4 +1,4 @@
-"""Personal data is shown to who may see it and says why, and the log that says so is kept."""
+"""Tests that reading personal data needs a scope and a purpose, and is logged."""
 
 from base64 import urlsafe_b64encode
 from dataclasses import replace
@@ -44,7 +44,7 @@ PERSONAL_DATA = {
 def ask(
     membership: Running, path: str, why: str | None = WHY, scopes: str = SEEING, unit: str = "SE"
 ) -> requests.Response:
-    """A GET with a purpose, unless it is None."""
+    """Send a GET request with `why` as the X-Purpose header, unless it is None."""
     headers = {"Authorization": f"Bearer {membership.token(scopes, unit)}"}
     if why is not None:
         headers["X-Purpose"] = why
@@ -52,7 +52,7 @@ def ask(
 
 
 def joined(membership: Running, unit: str = "1280", **told: Any) -> str:
-    """The id of a new member."""
+    """Create a member and return its id."""
     person = {**people.somebody(), **PERSONAL_DATA, **told}
     body = {"unit": unit, "joined_on": "2024-05-06", "source": "digital", **person}
     answer = membership.call("POST", "membership", "/members", body)
@@ -61,25 +61,25 @@ def joined(membership: Running, unit: str = "1280", **told: Any) -> str:
 
 
 def log_of(membership: Running, member_id: str) -> list[Row]:
-    """The member's access log but for this look at it."""
+    """Return the member's access log, without the entry that this read adds."""
     items: list[Row] = ask(membership, f"/members/{member_id}/access-log").json()["items"]
     return items[:-1]
 
 
 def someone(database: Database, vault: Vault) -> Member:
-    """A new member."""
+    """Create a member."""
     with database.transaction() as session:
         return join(session, lock_tree(session), joining(), vault)[0]
 
 
 def note(database: Database, member_id: UUID, **changes: str) -> None:
-    """Somebody saw a member."""
-    given = {"who": "someone", "purpose": WHY, "what": "read", **changes}
+    """Add an access log entry for the member."""
+    entry = {"who": "someone", "purpose": WHY, "what": "read", **changes}
     with database.transaction() as session:
-        log_access(session, members=[member_id], **given)
+        log_access(session, members=[member_id], **entry)
 
 
-def test_who_says_why_is_shown_who_a_member_is_and_that_is_noted(membership: Running) -> None:
+def test_purpose_header_returns_personal_data_and_logs_access(membership: Running) -> None:
     person = people.somebody()
     member_id = joined(membership, **person)
 
@@ -102,7 +102,7 @@ def test_who_says_why_is_shown_who_a_member_is_and_that_is_noted(membership: Run
     assert row == {"member_id": member_id, "who": "test", "purpose": WHY, "what": "read"}
 
 
-def test_without_a_purpose_nothing_personal_is_shown_and_nothing_noted(membership: Running) -> None:
+def test_read_without_purpose_omits_personal_data_and_logs_nothing(membership: Running) -> None:
     member_id = joined(membership)
 
     for scopes in (READING, SEEING):
@@ -113,7 +113,7 @@ def test_without_a_purpose_nothing_personal_is_shown_and_nothing_noted(membershi
     assert log_of(membership, member_id) == []
 
 
-def test_a_purpose_without_the_scope_is_refused(membership: Running) -> None:
+def test_purpose_without_personal_scope_is_forbidden(membership: Running) -> None:
     member_id = joined(membership)
 
     for path in (f"/members/{member_id}", "/members?unit=1280"):
@@ -133,12 +133,12 @@ def test_a_purpose_without_the_scope_is_refused(membership: Running) -> None:
         "om ٠٧٠١٢٣٤",
     ],
 )
-def test_a_purpose_that_is_none_or_tells_of_somebody_is_refused(
+def test_purpose_that_is_malformed_or_contains_personal_data_fails(
     membership: Running, why: str
 ) -> None:
     member_id = joined(membership)
 
-    # What is no Latin-1 travels as UTF-8.
+    # Send the header as UTF-8 bytes, because the HTTP client only encodes Latin-1.
     refused = ask(membership, f"/members/{member_id}", why.encode().decode("latin-1"))
 
     assert (refused.status_code, set(refused.json()["errors"])) == (422, {"X-Purpose"})
@@ -147,7 +147,7 @@ def test_a_purpose_that_is_none_or_tells_of_somebody_is_refused(
 
 
 @pytest.mark.parametrize("path", ["access-log", "export"])
-def test_what_is_all_personal_needs_the_scope_and_a_purpose(membership: Running, path: str) -> None:
+def test_access_log_and_export_require_scope_and_purpose(membership: Running, path: str) -> None:
     member_id = joined(membership)
 
     assert ask(membership, f"/members/{member_id}/{path}", scopes=READING).status_code == 403
@@ -156,7 +156,7 @@ def test_what_is_all_personal_needs_the_scope_and_a_purpose(membership: Running,
     assert ask(membership, f"/members/{uuid4()}/{path}").status_code == 404
 
 
-def test_a_list_notes_each_member_that_it_shows_and_no_other(membership: Running) -> None:
+def test_list_logs_access_only_for_returned_members(membership: Running) -> None:
     ids = [joined(membership, "0115") for _ in range(3)]
 
     page = ask(membership, "/members?unit=0115&limit=2").json()["items"]
@@ -168,7 +168,7 @@ def test_a_list_notes_each_member_that_it_shows_and_no_other(membership: Running
         assert whats == (["list"] if member_id in seen else [])
 
 
-def test_the_log_shows_each_look_at_itself(membership: Running) -> None:
+def test_reading_access_log_is_itself_logged(membership: Running) -> None:
     member_id = joined(membership)
 
     first, second = (ask(membership, f"/members/{member_id}/access-log").json() for _ in range(2))
@@ -178,7 +178,7 @@ def test_the_log_shows_each_look_at_itself(membership: Running) -> None:
     assert len(second["items"]) == 2
 
 
-def test_outside_the_callers_unit_nothing_is_shown_nor_noted(membership: Running) -> None:
+def test_read_outside_token_unit_is_forbidden_and_not_logged(membership: Running) -> None:
     member_id = joined(membership, "0114")
 
     for path in ("", "/access-log", "/export"):
@@ -187,7 +187,7 @@ def test_outside_the_callers_unit_nothing_is_shown_nor_noted(membership: Running
     assert log_of(membership, member_id) == []
 
 
-def test_the_log_comes_in_pages_the_first_access_first(either: Database, vault: Vault) -> None:
+def test_access_log_is_paged_oldest_first(either: Database, vault: Vault) -> None:
     member = someone(either, vault)
     for number in range(5):
         note(either, member.id, who=f"reader {number}")
@@ -202,15 +202,13 @@ def test_the_log_comes_in_pages_the_first_access_first(either: Database, vault: 
 
 
 @pytest.mark.parametrize("number", [2**63, -(2**63), 2**64 - 1])
-def test_a_cursor_beyond_every_row_is_refused(database: Database, number: int) -> None:
+def test_out_of_range_cursor_is_rejected(database: Database, number: int) -> None:
     cursor = urlsafe_b64encode(f"[{number}]".encode()).decode()
     with database.read_only() as session, pytest.raises(Invalid):
         accesses_to_member(session, [uuid4()], replace(ALL, cursor=cursor))
 
 
-def test_one_who_was_merged_into_another_is_found_under_the_others_id(
-    either: Database, vault: Vault
-) -> None:
+def test_access_log_includes_entries_of_merged_members(either: Database, vault: Vault) -> None:
     kept, mistake, older, other = (someone(either, vault).id for _ in range(4))
     with either.transaction() as session:
         for merged, into in ((mistake, kept), (older, mistake)):
@@ -230,7 +228,7 @@ def test_one_who_was_merged_into_another_is_found_under_the_others_id(
 @pytest.mark.parametrize(
     "statement", ["UPDATE access_log SET who = 'nobody'", "DELETE FROM access_log"]
 )
-def test_the_database_lets_nobody_change_the_log(
+def test_database_rejects_update_and_delete_on_access_log(
     either: Database, vault: Vault, statement: str
 ) -> None:
     member = someone(either, vault)
@@ -243,7 +241,7 @@ def test_the_database_lets_nobody_change_the_log(
     assert (kept["who"], kept["purpose"], kept["what"]) == ("someone", WHY, "read")
 
 
-def test_postgresql_lets_nobody_empty_the_log(postgresql: Database) -> None:
+def test_postgresql_rejects_truncating_access_log(postgresql: Database) -> None:
     _refused(postgresql, "TRUNCATE access_log")
 
 
@@ -252,17 +250,17 @@ def _refused(database: Database, statement: str) -> None:
         session.execute(text(statement))
 
 
-def test_every_kind_of_access_has_room(either: Database, vault: Vault) -> None:
+def test_every_access_kind_fits_in_its_column(either: Database, vault: Vault) -> None:
     member = someone(either, vault)
     for what in ACCESS_KINDS:
         note(either, member.id, what=what, purpose="å" * 200, who="x" * 1000)
 
     with either.read_only() as session:
-        found = export_accesses(session, vault, member.id)
-    assert [row["what"] for row in found] == list(ACCESS_KINDS)
+        entries = export_accesses(session, vault, member.id)
+    assert [row["what"] for row in entries] == list(ACCESS_KINDS)
 
 
-def test_who_learns_that_somebody_is_a_member_is_in_their_log(membership: Running) -> None:
+def test_duplicate_error_is_logged_for_existing_member(membership: Running) -> None:
     person = people.somebody()
     member_id = joined(membership, **person)
     other, dummy = joined(membership, personal_number=None), joined(membership)
@@ -294,7 +292,7 @@ def test_who_learns_that_somebody_is_a_member_is_in_their_log(membership: Runnin
     assert log_of(membership, other) == []
 
 
-def test_finding_a_prospect_by_registering_them_again_is_logged(membership: Running) -> None:
+def test_registering_existing_prospect_again_is_logged(membership: Running) -> None:
     person = {"unit": "1280", "source": "digital", "phone": "070-174 06 41"}
     body = {**person, "consent_at": "2024-03-01T10:00:00Z"}
     prospect_id = membership.call("POST", "membership", "/prospects", body).json()["id"]
@@ -302,6 +300,6 @@ def test_finding_a_prospect_by_registering_them_again_is_logged(membership: Runn
     again = membership.call("POST", "membership", "/prospects", body, token_of("bo"))
 
     assert again.json()["id"] == prospect_id
-    # Only members have a route to their log.
+    # The access log route only serves members, so create a member with the prospect's id.
     log = log_of(membership, joined(membership, id=prospect_id))
     assert [(row["who"], row["what"]) for row in log] == [("bo", "duplicate")]

@@ -1,4 +1,4 @@
-"""Who was a member before there were marks is marked, and is found as any other from then on."""
+"""Tests the backfill of blind indexes for members who joined before they existed."""
 
 from dataclasses import replace
 from uuid import UUID, uuid4
@@ -29,12 +29,12 @@ ALL = IDENTIFYING_INDEXES + LIKELY_INDEXES
 
 
 def indexes_of(vault: Vault, request: MemberRequest) -> dict[str, bytes | None]:
-    """The marks of somebody who joins with that request."""
+    """Return the blind indexes that this join request would produce."""
     return identity_indexes_of(vault, personal_part(request))
 
 
 def stored(database: Database, vault: Vault, request: MemberRequest | None = None) -> MemberRequest:
-    """The request of somebody who joined before there were marks."""
+    """Create a member without blind indexes, and return the join request."""
     request = request or joining()
     with database.transaction() as session:
         join(session, lock_tree(session), request, vault)
@@ -44,14 +44,14 @@ def stored(database: Database, vault: Vault, request: MemberRequest | None = Non
 
 
 def marked(database: Database, member_id: UUID | None) -> dict[str, bytes | None]:
-    """The marks of a member."""
+    """Return the member's stored blind indexes."""
     with database.read_only() as session:
         columns = [getattr(Member, name) for name in ALL]
-        found = session.execute(select(*columns).where(Member.id == member_id)).one()
-        return dict(zip(ALL, found, strict=True))
+        row = session.execute(select(*columns).where(Member.id == member_id)).one()
+        return dict(zip(ALL, row, strict=True))
 
 
-def test_each_gets_the_marks_that_they_would_have_joined_with(
+def test_backfill_creates_same_indexes_as_join(
     either: Database, vault: Vault, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setattr("services.membership.personal_data.backfill_identity_indexes.BATCH_SIZE", 2)
@@ -63,7 +63,7 @@ def test_each_gets_the_marks_that_they_would_have_joined_with(
         assert marked(either, request.id) == indexes_of(vault, request)
 
 
-def test_the_same_person_is_refused_from_then_on(database: Database, vault: Vault) -> None:
+def test_duplicate_is_rejected_after_backfill(database: Database, vault: Vault) -> None:
     request = stored(database, vault)
     list(backfill_indexes(database, vault))
 
@@ -72,7 +72,9 @@ def test_the_same_person_is_refused_from_then_on(database: Database, vault: Vaul
 
 
 @pytest.mark.parametrize("status", ["merged", "erased"])
-def test_who_is_merged_or_erased_gets_none(database: Database, vault: Vault, status: str) -> None:
+def test_backfill_skips_merged_and_erased_members(
+    database: Database, vault: Vault, status: str
+) -> None:
     request = stored(database, vault)
     with database.transaction() as session:
         of_them = Member.id == request.id

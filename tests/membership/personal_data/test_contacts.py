@@ -1,4 +1,4 @@
-"""With a purpose, the lists to work from say whom to call, and nothing else about the person."""
+"""Tests that work lists include contact details only when a purpose is stated."""
 
 from typing import Any
 
@@ -25,7 +25,7 @@ def listed(membership: Running, path: str, *, purpose: str | None) -> list[Row]:
 
 @pytest.fixture(scope="module")
 def tyra(membership: Running) -> Row:
-    """A new member whose fee is due, with an assignment; and a prospect in another unit."""
+    """A new member with a fee due and an assignment. She is also a prospect in another unit."""
     today = str(clock.today())
     body: dict[str, Any] = {"unit": "1280", "source": "digital", **PERSON}
     consent = {"unit": "0180", "consent_at": f"{today}T00:00:00Z"}
@@ -36,7 +36,7 @@ def tyra(membership: Running) -> Row:
     return member
 
 
-def test_who_has_moved_away_is_not_shown(membership: Running) -> None:
+def test_contact_is_omitted_for_member_who_moved_away(membership: Running) -> None:
     today = str(clock.today())
     person = {"name": "Ulla Provsson", "phone": "+46701740626", "email": "ulla@example.org"}
     body = {"unit": "1280", "source": "digital", "joined_on": "2024-05-06", **person}
@@ -52,7 +52,9 @@ def test_who_has_moved_away_is_not_shown(membership: Running) -> None:
 
 
 @pytest.mark.parametrize("path", ["/welcome", "/lapsing", "/assignments", "/prospects"])
-def test_a_list_shows_contacts_for_a_purpose(membership: Running, tyra: Row, path: str) -> None:
+def test_list_includes_contacts_only_with_purpose(
+    membership: Running, tyra: Row, path: str
+) -> None:
     with_purpose = listed(membership, path, purpose="Välkomstsamtal")
     without = listed(membership, path, purpose=None)
     assert PERSON in [each.get("contact") for each in with_purpose]

@@ -1,4 +1,4 @@
-"""A missing or wrong data key stops membership, with the remedy."""
+"""Tests that a missing or wrong data key stops the service with a helpful error."""
 
 import json
 import shutil
@@ -46,10 +46,10 @@ def home(register: Path, tmp_path: Path) -> Path:
 def refusal(home: Path, env: dict[str, str]) -> str:
     ports = zip(SERVICES, free_ports(len(SERVICES)), strict=True)
     addresses = {f"SAMTAL_{name.upper()}_ADDRESS": f"127.0.0.1:{port}" for name, port in ports}
-    done = fork_server.samtal(["run"], home, addresses | env, ok=False)
-    assert done.returncode == 2
-    assert "Traceback" not in done.stderr
-    return done.stderr
+    result = fork_server.samtal(["run"], home, addresses | env, ok=False)
+    assert result.returncode == 2
+    assert "Traceback" not in result.stderr
+    return result.stderr
 
 
 def test_lost_secrets_file_is_not_replaced(home: Path) -> None:
@@ -68,18 +68,18 @@ def test_lost_secrets_file_is_not_replaced(home: Path) -> None:
         json.dumps({"token_key": "x" * 48, "data_keys": ["cut short"]}),
     ],
 )
-def test_damaged_secrets_file_stops_the_start(home: Path, content: str) -> None:
+def test_damaged_secrets_file_prevents_startup(home: Path, content: str) -> None:
     (home / "secrets.json").write_text(content)
     assert "secrets.json is damaged" in refusal(home, STORED_KEY)
 
 
-def test_wrong_key_stops_the_start_and_changes_nothing(home: Path) -> None:
+def test_wrong_key_prevents_startup_and_changes_nothing(home: Path) -> None:
     assert "Set SAMTAL_DATA_KEY" in refusal(home, {"SAMTAL_DATA_KEY": OTHER_KEY})
     with membership(home) as running:
         assert running.call("POST", "membership", "/members", JOIN).status_code == 201
 
 
-def test_register_of_another_key_fails_readiness_and_reads(home: Path) -> None:
+def test_data_encrypted_with_another_key_fails_readiness_and_reads(home: Path) -> None:
     with membership(home) as running:
         with closing(sqlite3.connect(home / "membership.db", timeout=90)) as database, database:
             foreign = [Cipher([OTHER_KEY]).encrypt({})]

@@ -1,6 +1,6 @@
-"""The digests of requests stay the same, so that a replay finds what an earlier release stored.
+"""Tests that request digests are stable across releases, so that replays still match.
 
-They match for the sender of the first request alone.
+A digest only matches for the sender of the original request.
 """
 
 from dataclasses import dataclass
@@ -40,7 +40,7 @@ PERSON: dict[str, Any] = {
 }
 
 
-def test_the_digest_of_a_join(database: Database, vault: Vault) -> None:
+def test_join_digest_is_stable(database: Database, vault: Vault) -> None:
     body = {
         "joined_on": "2024-05-06",
         "source": "digital",
@@ -63,14 +63,12 @@ def test_the_digest_of_a_join(database: Database, vault: Vault) -> None:
 
 @dataclass(frozen=True, kw_only=True)
 class NextMemberRequest(MemberRequest):
-    """A join of a later release, which has one more field."""
+    """A join request from a future release that has one extra field."""
 
     language: str | None
 
 
-def test_a_new_field_of_a_join_changes_the_digest_only_if_it_is_set(
-    database: Database, vault: Vault
-) -> None:
+def test_new_join_field_changes_digest_only_when_set(database: Database, vault: Vault) -> None:
     body = {"id": str(uuid4()), "joined_on": "2024-05-06", "source": "digital"}
     request = load(MemberRequest, PERSON | body)
     with database.transaction() as session:
@@ -83,7 +81,7 @@ def test_a_new_field_of_a_join_changes_the_digest_only_if_it_is_set(
             join(session, tree, NextMemberRequest(**vars(request), language="fi"), vault)
 
 
-def test_the_digest_of_a_prospect(database: Database, vault: Vault) -> None:
+def test_prospect_digest_is_stable(database: Database, vault: Vault) -> None:
     body = {
         "consent_at": "2024-03-01T12:00:00Z",
         "source": "conversation",
@@ -99,7 +97,7 @@ def test_the_digest_of_a_prospect(database: Database, vault: Vault) -> None:
     )
 
 
-def test_the_digest_of_a_follow_up(database: Database, vault: Vault) -> None:
+def test_follow_up_digest_is_stable(database: Database, vault: Vault) -> None:
     body = {
         "unit": "1280",
         "agreed_on": "2024-05-06",
@@ -135,7 +133,7 @@ def test_the_digest_of_a_follow_up(database: Database, vault: Vault) -> None:
         ),
     ],
 )
-def test_only_the_sender_learns_that_a_repeat_matches(
+def test_replay_matches_only_for_original_sender(
     membership: Running, path: str, body: Row, wrong: Row
 ) -> None:
     request = {"id": str(uuid4()), "unit": "1280", **body}
@@ -151,7 +149,7 @@ def test_only_the_sender_learns_that_a_repeat_matches(
     assert right_guess[0] == 409
 
 
-def test_a_batch_of_guesses_tells_no_name_and_no_personal_number(membership: Running) -> None:
+def test_batch_of_guesses_does_not_reveal_member_name(membership: Running) -> None:
     known = {"unit": "1280", "joined_on": "2024-05-06", "source": "digital"}
     request = {**known, "id": str(uuid4()), "name": "Åsa Öberg"}
     assert post(membership, "/members", request, token=token_of("anna", "SE"))[0] == 201

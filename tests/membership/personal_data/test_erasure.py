@@ -1,4 +1,4 @@
-"""Who has left is forgotten, once and for good; what is counted stays."""
+"""Tests that erasing a former member is permanent and keeps the data for statistics."""
 
 from dataclasses import replace
 from datetime import date
@@ -32,7 +32,7 @@ LEFT = LeaveRequest(left_on=date(2024, 9, 1), reason="own_request")
 
 @pytest.fixture
 def request_to_join() -> MemberRequest:
-    """Somebody with everything that can be told."""
+    """A join request with many optional fields filled in."""
     return joining(
         interests=["skola"],
         competences=["ekonomi"],
@@ -42,13 +42,13 @@ def request_to_join() -> MemberRequest:
 
 
 def join(database: Database, vault: Vault, request: MemberRequest) -> UUID:
-    """Let one join."""
+    """Create a member from the join request."""
     with database.transaction() as session:
         return members_joins.join(session, lock_tree(session), request, vault)[0].id
 
 
 def left(database: Database, vault: Vault, request: MemberRequest | None = None) -> UUID:
-    """One who joined and left."""
+    """Create a former member and return its id."""
     member_id = join(database, vault, request or joining())
     with database.transaction() as session:
         end_membership(session, member_id, LEFT)
@@ -56,30 +56,31 @@ def left(database: Database, vault: Vault, request: MemberRequest | None = None)
 
 
 def erase(database: Database, member_id: UUID) -> tuple[Member, bool]:
-    """Forget one."""
     with database.transaction() as session:
         return erase_member(session, member_id, reaches_all)
 
 
 def stored(database: Database, member_id: UUID) -> Member:
-    """The member as it is in the database."""
+    """Read the member from the database."""
     with database.read_only() as session:
         return get_row(session, Member, member_id)
 
 
 def become(database: Database, member_id: UUID, **changes: Any) -> None:
-    """Change a member past the rules."""
+    """Update the member's row directly, bypassing validation."""
     with database.transaction() as session:
         session.execute(update(Member).where(Member.id == member_id).values(changes))
 
 
 def erasures(database: Database, *ids: UUID) -> list[str]:
-    """Which of these were told to be erased, in order."""
-    told = [data["member_id"] for name, data in published(database) if name == "member_erased"]
-    return [member_id for member_id in told if UUID(member_id) in ids]
+    """Return which of these ids have a `member_erased` event, in publication order."""
+    erased_ids = [
+        data["member_id"] for name, data in published(database) if name == "member_erased"
+    ]
+    return [member_id for member_id in erased_ids if UUID(member_id) in ids]
 
 
-def test_who_left_is_forgotten_and_the_counts_stay(
+def test_erasure_removes_personal_data_and_keeps_statistics(
     either: Database, vault: Vault, request_to_join: MemberRequest
 ) -> None:
     member_id = left(either, vault, request_to_join)
@@ -88,17 +89,17 @@ def test_who_left_is_forgotten_and_the_counts_stay(
 
     assert new
     assert member.status == "erased"
-    kept = stored(either, member_id)
-    assert (kept.personal, kept.digest) == (b"", None)
-    assert (kept.interests, kept.competences) == ([], [])
-    assert (kept.recruited_by, kept.prospect_id, kept.paid_until) == (None, None, None)
-    assert decrypt_member(vault, kept) == dict.fromkeys(PERSONAL_FIELDS)
-    assert (kept.unit, kept.source, kept.joined_on) == ("1280", "digital", date(2024, 5, 6))
-    assert (kept.left_on, kept.leave_reason) == (date(2024, 9, 1), "own_request")
+    row = stored(either, member_id)
+    assert (row.personal, row.digest) == (b"", None)
+    assert (row.interests, row.competences) == ([], [])
+    assert (row.recruited_by, row.prospect_id, row.paid_until) == (None, None, None)
+    assert decrypt_member(vault, row) == dict.fromkeys(PERSONAL_FIELDS)
+    assert (row.unit, row.source, row.joined_on) == ("1280", "digital", date(2024, 5, 6))
+    assert (row.left_on, row.leave_reason) == (date(2024, 9, 1), "own_request")
     assert erasures(either, member_id) == [str(member_id)]
 
 
-def test_erasing_again_changes_nothing(either: Database, vault: Vault) -> None:
+def test_erasure_is_idempotent(either: Database, vault: Vault) -> None:
     member_id = left(either, vault)
     erase(either, member_id)
 
@@ -108,7 +109,7 @@ def test_erasing_again_changes_nothing(either: Database, vault: Vault) -> None:
     assert erasures(either, member_id) == [str(member_id)]
 
 
-def test_a_member_is_not_erased(database: Database, vault: Vault) -> None:
+def test_current_member_cannot_be_erased(database: Database, vault: Vault) -> None:
     member_id = join(database, vault, joining())
 
     with pytest.raises(Conflict):
@@ -118,12 +119,12 @@ def test_a_member_is_not_erased(database: Database, vault: Vault) -> None:
     assert erasures(database, member_id) == []
 
 
-def test_who_is_not_there_is_not_erased(database: Database) -> None:
+def test_erasing_unknown_member_raises_not_found(database: Database) -> None:
     with pytest.raises(NotFound):
         erase(database, uuid4())
 
 
-def test_the_request_by_which_one_joined_brings_nothing_back(
+def test_replayed_join_does_not_restore_erased_member(
     database: Database, vault: Vault, request_to_join: MemberRequest
 ) -> None:
     member_id = left(database, vault, request_to_join)
@@ -137,7 +138,7 @@ def test_the_request_by_which_one_joined_brings_nothing_back(
     assert published(database) == before
 
 
-def test_an_erased_member_neither_leaves_nor_moves(database: Database, vault: Vault) -> None:
+def test_erased_member_cannot_leave_or_transfer(database: Database, vault: Vault) -> None:
     member_id = left(database, vault)
     erase(database, member_id)
 
@@ -152,7 +153,7 @@ def test_an_erased_member_neither_leaves_nor_moves(database: Database, vault: Va
     assert stored(database, member_id).status == "erased"
 
 
-def test_transfers_stay_for_the_counts(database: Database, vault: Vault) -> None:
+def test_erasure_keeps_transfers_for_statistics(database: Database, vault: Vault) -> None:
     member_id = join(database, vault, joining())
     with database.transaction() as session:
         move = TransferRequest(unit="0114", on=date(2024, 8, 1))
@@ -162,11 +163,11 @@ def test_transfers_stay_for_the_counts(database: Database, vault: Vault) -> None
     erase(database, member_id)
 
     with database.read_only() as session:
-        (kept,) = session.scalars(select(Transfer).where(Transfer.member_id == member_id))
-    assert (kept.from_unit, kept.to_unit) == ("1280", "0114")
+        (row,) = session.scalars(select(Transfer).where(Transfer.member_id == member_id))
+    assert (row.from_unit, row.to_unit) == ("1280", "0114")
 
 
-def test_who_was_merged_into_them_is_forgotten_as_well(either: Database, vault: Vault) -> None:
+def test_erasure_also_erases_merged_members(either: Database, vault: Vault) -> None:
     member_id, mistake, older = (left(either, vault) for _ in range(3))
     become(either, mistake, status="merged", merged_into=member_id)
     become(either, older, status="merged", merged_into=mistake)
@@ -174,14 +175,16 @@ def test_who_was_merged_into_them_is_forgotten_as_well(either: Database, vault: 
     erase(either, member_id)
 
     for merged in (mistake, older):
-        kept = stored(either, merged)
-        assert (kept.status, kept.personal) == ("merged", b"")
+        row = stored(either, merged)
+        assert (row.status, row.personal) == ("merged", b"")
     assert set(erasures(either, member_id, mistake, older)) == set(
         map(str, (member_id, mistake, older))
     )
 
 
-def test_a_mistake_that_was_merged_is_forgotten_alone(database: Database, vault: Vault) -> None:
+def test_erasing_merged_duplicate_leaves_target_member_intact(
+    database: Database, vault: Vault
+) -> None:
     member_id, mistake = join(database, vault, joining()), left(database, vault)
     become(database, mistake, status="merged", merged_into=member_id)
 
@@ -193,7 +196,7 @@ def test_a_mistake_that_was_merged_is_forgotten_alone(database: Database, vault:
     assert erasures(database, member_id, mistake) == [str(mistake)]
 
 
-def test_with_a_member_who_was_merged_everything_goes(database: Database, vault: Vault) -> None:
+def test_erasure_clears_join_digest_of_merged_member(database: Database, vault: Vault) -> None:
     member_id, mistake = left(database, vault), left(database, vault)
     with database.transaction() as session:
         merge_members(session, vault, mistake, member_id, lambda _: None)
@@ -206,7 +209,7 @@ def test_with_a_member_who_was_merged_everything_goes(database: Database, vault:
     assert erase(database, member_id)[1] is False
 
 
-def test_every_noun_forgets_before_the_member_is_blank(
+def test_erase_functions_run_before_member_row_is_cleared(
     database: Database,
     vault: Vault,
     request_to_join: MemberRequest,
@@ -225,7 +228,7 @@ def test_every_noun_forgets_before_the_member_is_blank(
     assert seen == [(member_id, request_to_join.recruited_by)]
 
 
-def test_of_two_erasures_at_once_one_is_new(postgresql: Database, vault: Vault) -> None:
+def test_concurrent_erasures_publish_one_event(postgresql: Database, vault: Vault) -> None:
     member_id = left(postgresql, vault)
 
     def work(session: Session) -> tuple[Member, bool]:
@@ -237,7 +240,7 @@ def test_of_two_erasures_at_once_one_is_new(postgresql: Database, vault: Vault) 
     assert erasures(postgresql, member_id) == [str(member_id)]
 
 
-def test_who_comes_back_in_that_moment_is_not_erased(postgresql: Database, vault: Vault) -> None:
+def test_member_who_rejoins_concurrently_is_not_erased(postgresql: Database, vault: Vault) -> None:
     member_id = left(postgresql, vault)
 
     def come_back(session: Session) -> None:
@@ -251,7 +254,7 @@ def test_who_comes_back_in_that_moment_is_not_erased(postgresql: Database, vault
     assert decrypt_member(vault, stored(postgresql, member_id))["name"] is not None
 
 
-def test_over_http_who_left_is_erased_once(membership: Running) -> None:
+def test_erase_route_erases_former_member_idempotently(membership: Running) -> None:
     member_id = joined(membership)
     path = f"/members/{member_id}/erase"
     erasing_token = membership.token("membership:erase")
@@ -260,9 +263,9 @@ def test_over_http_who_left_is_erased_once(membership: Running) -> None:
     leaving = {"left_on": "2024-09-01", "reason": "unpaid"}
     membership.call("POST", "membership", f"/members/{member_id}/leave", leaving)
     first, again = (membership.call("POST", "membership", path, {}, erasing_token) for _ in "12")
-    said_more = membership.call("POST", "membership", path, {"why": "x"}, erasing_token)
+    with_extra_field = membership.call("POST", "membership", path, {"why": "x"}, erasing_token)
 
-    assert [a.status_code for a in (while_a_member, first, again, said_more)] == [
+    assert [a.status_code for a in (while_a_member, first, again, with_extra_field)] == [
         409,
         200,
         200,
@@ -276,7 +279,7 @@ def test_over_http_who_left_is_erased_once(membership: Running) -> None:
     assert whats == ["read", "access_log"]
 
 
-def test_erasing_needs_its_scope_and_reach(membership: Running) -> None:
+def test_erase_route_requires_scope_and_access_to_unit(membership: Running) -> None:
     path = f"/members/{joined(membership)}/erase"
 
     for scopes, unit in (

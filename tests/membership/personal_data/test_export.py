@@ -1,4 +1,4 @@
-"""An export is everything that is held of a person, under whichever id."""
+"""Tests that an export has all of a person's data, including merged records."""
 
 from datetime import date
 from typing import Any
@@ -27,21 +27,21 @@ DAY = date(2024, 8, 1)
 
 
 def someone(database: Database, vault: Vault, **changes: Any) -> UUID:
-    """A new member of Malmö."""
+    """Create a member in Malmö and return its id."""
     with database.transaction() as session:
         request = joining(**changes)
         return join(session, lock_tree(session), request, vault)[0].id
 
 
 def moved(database: Database, member_id: UUID) -> None:
-    """A transfer to another unit."""
+    """Transfer the member to another unit."""
     with database.transaction() as session:
         request = TransferRequest(unit="0114", on=DAY)
         transfer_member(session, lock_tree(session), member_id, request)
 
 
 def was_member_before(database: Database, member_id: UUID) -> None:
-    """A membership before the present one."""
+    """Add a past membership to the member."""
     earlier = PastMembership(
         member_id=member_id,
         number=1,
@@ -57,71 +57,69 @@ def was_member_before(database: Database, member_id: UUID) -> None:
 
 
 def exported(database: Database, vault: Vault, member_id: UUID) -> Any:
-    """The export as its receiver reads it."""
+    """Return the member's export as plain JSON values."""
     with database.read_only() as session:
         return json.plain(export_member(session, vault, member_id))
 
 
-def test_all_that_is_held_is_there(either: Database, vault: Vault) -> None:
+def test_export_includes_member_history_and_access_log(either: Database, vault: Vault) -> None:
     member_id = someone(either, vault, interests=["skola"], phone="+46701234567")
     was_member_before(either, member_id)
     moved(either, member_id)
     with either.transaction() as session:
         log_access(session, who="a clerk", members=[member_id], purpose=WHY, what="read")
 
-    found = exported(either, vault, member_id)
+    result = exported(either, vault, member_id)
 
-    member = found["member"]
+    member = result["member"]
     assert (member["id"], member["unit"], member["joined_unit"]) == (str(member_id), "0114", "1280")
     assert (member["interests"], member["recruited_by"]) == (["skola"], None)
     assert member["personal"]["phone"] == "+46701234567"
-    (earlier,) = found["past_memberships"]
+    (earlier,) = result["past_memberships"]
     assert (earlier["joined_on"], earlier["left_on"]) == ("2020-01-01", "2021-01-01")
-    (move,) = found["transfers"]
+    (move,) = result["transfers"]
     assert (move["from_unit"], move["to_unit"], move["on"]) == ("1280", "0114", "2024-08-01")
-    (access,) = found["access_log"]
+    (access,) = result["access_log"]
     assert (access["who"], access["purpose"]) == ("a clerk", WHY)
-    assert found["merged"] == []
+    assert result["merged"] == []
 
 
-def test_no_column_of_a_member_is_left_out_but_digests_and_indexes(
-    database: Database, vault: Vault
-) -> None:
-    found = exported(database, vault, someone(database, vault))
+def test_export_omits_only_binary_member_columns(database: Database, vault: Vault) -> None:
+    result = exported(database, vault, someone(database, vault))
 
-    left_out = [c for c in Member.__table__.columns if c.key not in found["member"]]
+    left_out = [c for c in Member.__table__.columns if c.key not in result["member"]]
     assert "digest" in [column.key for column in left_out]
     assert all(isinstance(column.type, LargeBinary) for column in left_out)
-    assert set(found["member"]["personal"]) == {*PERSONAL_FIELDS, "gender"}
+    assert set(result["member"]["personal"]) == {*PERSONAL_FIELDS, "gender"}
 
 
-def test_what_is_held_of_others_is_not_there(either: Database, vault: Vault) -> None:
+def test_export_excludes_other_members_data(either: Database, vault: Vault) -> None:
     member_id, other = someone(either, vault), someone(either, vault, name="Någon Annan")
     moved(either, other)
     was_member_before(either, other)
 
-    found = exported(either, vault, member_id)
+    result = exported(either, vault, member_id)
 
-    assert str(other) not in str(found)
-    assert "Annan" not in str(found)
-    assert (found["past_memberships"], found["transfers"]) == ([], [])
+    assert str(other) not in str(result)
+    assert "Annan" not in str(result)
+    assert (result["past_memberships"], result["transfers"]) == ([], [])
 
 
-def test_what_was_merged_into_the_member_is_there_too(either: Database, vault: Vault) -> None:
+def test_export_includes_merged_members(either: Database, vault: Vault) -> None:
     member_id, mistake = someone(either, vault), someone(either, vault, email="annan@example.se")
     moved(either, mistake)
     with either.transaction() as session:
         changed = {"status": "merged", "merged_into": member_id}
         session.execute(update(Member).where(Member.id == mistake).values(changed))
 
-    found = exported(either, vault, member_id)
+    result = exported(either, vault, member_id)
 
-    (merged,) = found["merged"]
+    (merged,) = result["merged"]
     assert merged["personal"]["email"] == "annan@example.se"
-    assert [move["member_id"] for move in found["transfers"]] == [str(mistake)]
+    assert [move["member_id"] for move in result["transfers"]] == [str(mistake)]
 
 
-def test_every_noun_that_holds_something_is_asked(
+def test_export_calls_every_registered_export_function(
     database: Database, vault: Vault, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     member_id = someone(database, vault)
@@ -135,16 +133,16 @@ def test_every_noun_that_holds_something_is_asked(
     assert exported(database, vault, member_id)["posts"] == [{"of": str(member_id)}]
 
 
-def test_who_is_not_there_is_not_exported(database: Database, vault: Vault) -> None:
+def test_exporting_unknown_member_raises_not_found(database: Database, vault: Vault) -> None:
     with pytest.raises(NotFound):
         exported(database, vault, uuid4())
 
 
-def test_an_export_is_answered_and_is_in_itself(membership: Running) -> None:
+def test_export_route_returns_personal_data_and_logs_itself(membership: Running) -> None:
     member_id = joined(membership)
 
-    found = ask(membership, f"/members/{member_id}/export").json()
+    result = ask(membership, f"/members/{member_id}/export").json()
 
-    assert found["member"]["personal"]["name"] == "Åsa Öberg"
-    assert found["member"]["personal"]["union"]["organisation"] == "Kommunal"
-    assert [row["what"] for row in found["access_log"]] == ["export"]
+    assert result["member"]["personal"]["name"] == "Åsa Öberg"
+    assert result["member"]["personal"]["union"]["organisation"] == "Kommunal"
+    assert [row["what"] for row in result["access_log"]] == ["export"]

@@ -1,4 +1,4 @@
-"""One person is one member, also of two who join at the same instant, and of a whole batch."""
+"""Tests that a person cannot be registered twice, by single joins or in a batch."""
 
 from collections.abc import Iterator
 from dataclasses import replace
@@ -43,13 +43,13 @@ NUMBER = "198001021230"
 
 
 def count(database: Database) -> int:
-    """How many are stored."""
+    """Return the number of stored members."""
     with database.read_only() as session:
         return session.scalar(select(func.count()).select_from(Member)) or 0
 
 
 def refused(database: Database, vault: Vault, request: MemberRequest) -> Duplicate:
-    """Why one does not join; nobody is stored, and nothing published."""
+    """Assert that the join raises Duplicate without side effects, and return the error."""
     before = count(database), published(database)
     with pytest.raises(Duplicate) as found:
         join(database, vault, request)
@@ -65,7 +65,7 @@ def refused(database: Database, vault: Vault, request: MemberRequest) -> Duplica
         ({"name": "Åsa Öberg", "phone": "+46701234567"}, "phone"),
     ],
 )
-def test_the_same_person_does_not_join_twice(
+def test_same_person_cannot_join_twice(
     database: Database, vault: Vault, same: Row, field: str
 ) -> None:
     member, _ = join(database, vault, joining(**same))
@@ -79,19 +79,24 @@ def test_the_same_person_does_not_join_twice(
         assert told not in str(duplicate) + str(duplicate.errors)
 
 
-def test_only_the_number_is_named_where_more_is_the_same(database: Database, vault: Vault) -> None:
+def test_duplicate_error_names_only_personal_number_when_several_match(
+    database: Database, vault: Vault
+) -> None:
     other = joining()
     join(database, vault, other)
     member, _ = join(database, vault, joining(personal_number=NUMBER))
 
     duplicate = refused(database, vault, replace(other, id=uuid4(), personal_number=NUMBER))
 
-    # The others would tell of a person with another number.
+    # The other matching fields belong to a person with a different number, so they must not be
+    # revealed.
     assert set(duplicate.errors) == {"personal_number"}
     assert duplicate.member_id == member.id
 
 
-def test_a_father_and_his_son_are_two_members(database: Database, vault: Vault) -> None:
+def test_namesakes_with_different_personal_numbers_can_share_phone(
+    database: Database, vault: Vault
+) -> None:
     shared: Row = {"name": "Lars Provsson", "email": None, "phone": "+46401234567"}
     numbers = ("195001019818", "198001019820")
 
@@ -110,7 +115,7 @@ def test_a_father_and_his_son_are_two_members(database: Database, vault: Vault) 
         ({"email": "asa@example.se"}, {"email": "Asa@example.se"}),
     ],
 )
-def test_case_and_spaces_make_nobody_another(
+def test_duplicate_detection_ignores_case_and_spacing(
     database: Database, vault: Vault, first: Row, second: Row
 ) -> None:
     same = {"name": "Åsa Öberg", "email": "asa@example.se"}
@@ -129,14 +134,14 @@ def test_case_and_spaces_make_nobody_another(
         {"name": "Anna Andersson", "email": None, "phone": None, "personal_number": None},
     ],
 )
-def test_families_share_addresses_and_others_a_name(
+def test_shared_email_phone_or_name_alone_is_not_duplicate(
     database: Database, vault: Vault, same: Row
 ) -> None:
     assert join(database, vault, joining(**same))[1]
     assert join(database, vault, joining(**same))[1]
 
 
-def test_a_refusal_says_the_same_of_members_and_former_members(
+def test_duplicate_error_is_identical_for_current_and_former_members(
     database: Database, vault: Vault
 ) -> None:
     member, _ = join(database, vault, joining(personal_number=NUMBER))
@@ -150,9 +155,7 @@ def test_a_refusal_says_the_same_of_members_and_former_members(
     assert duplicate.member_id == member.id
 
 
-def test_the_same_request_again_is_the_member_and_no_duplicate(
-    database: Database, vault: Vault
-) -> None:
+def test_replayed_join_is_not_rejected_as_duplicate(database: Database, vault: Vault) -> None:
     request = joining(personal_number=NUMBER)
     join(database, vault, request)
 
@@ -160,7 +163,7 @@ def test_the_same_request_again_is_the_member_and_no_duplicate(
     assert join_all(database, vault, [request] * 3)[2].problem is None
 
 
-def test_of_two_alike_in_a_batch_the_first_joins(database: Database, vault: Vault) -> None:
+def test_batch_accepts_only_first_of_two_duplicates(database: Database, vault: Vault) -> None:
     one = joining(personal_number=NUMBER)
     batch = [joining(), one, joining(), replace(joining(), personal_number=NUMBER), one]
 
@@ -175,7 +178,7 @@ def test_of_two_alike_in_a_batch_the_first_joins(database: Database, vault: Vaul
     assert len(published(database)) == 3
 
 
-def test_one_who_is_like_a_refused_one_alone_joins(database: Database, vault: Vault) -> None:
+def test_rejected_batch_item_does_not_block_later_items(database: Database, vault: Vault) -> None:
     stored = joining()
     join(database, vault, stored)
     like_both = joining(name=stored.name, email=stored.email, personal_number=NUMBER)
@@ -185,9 +188,7 @@ def test_one_who_is_like_a_refused_one_alone_joins(database: Database, vault: Va
     assert [o.created for o in outcomes] == [False, True]
 
 
-def test_an_id_that_is_taken_leaves_no_mark_of_whoever_asked_for_it(
-    database: Database, vault: Vault
-) -> None:
+def test_join_rejected_for_used_id_stores_no_indexes(database: Database, vault: Vault) -> None:
     taken, other = joining(), joining()
     join(database, vault, taken)
 
@@ -198,7 +199,7 @@ def test_an_id_that_is_taken_leaves_no_mark_of_whoever_asked_for_it(
 
 
 @pytest.mark.parametrize(("strangers", "most"), [(1, 1), (1000, 1)])
-def test_number_of_statements_does_not_grow_with_the_batch(
+def test_statement_count_does_not_grow_with_batch_size(
     database: Database, vault: Vault, strangers: int, most: int
 ) -> None:
     seen: list[str] = []
@@ -218,7 +219,7 @@ VAULT = Vault(Cipher([Fernet.generate_key().decode()]), BlindIndex(b"a key for a
 
 @pytest.fixture(scope="module")
 def shared(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Database]:
-    """One database for all examples, which empty it themselves."""
+    """One database shared by all Hypothesis examples. Each example empties it first."""
     folder = tmp_path_factory.mktemp("marks")
     made = new_database(f"sqlite:///{folder}/membership.db", "membership")
     with made.transaction() as session:
@@ -228,7 +229,7 @@ def shared(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Database]:
 
 
 def some_people() -> st.SearchStrategy[list[Row]]:
-    """Joins of a few people who have much in common."""
+    """Generate short lists of people whose details often overlap."""
     told = st.fixed_dictionaries(
         {
             "name": st.sampled_from(["Anna", "ANNA", "Bo"]),
@@ -241,7 +242,7 @@ def some_people() -> st.SearchStrategy[list[Row]]:
 
 
 def joined_by(told: list[Row]) -> list[bool]:
-    """Who joins when they come one after the other, by the rule alone."""
+    """Predict which people would be accepted if they joined one at a time."""
     number_of: dict[Any, str | None] = {}
     found = []
     for person in told:
@@ -259,7 +260,7 @@ def joined_by(told: list[Row]) -> list[bool]:
 
 @tried(150)
 @given(told=some_people(), data=st.data())
-def test_a_batch_lets_those_in_who_would_join_one_by_one(
+def test_batch_accepts_same_people_as_sequential_joins(
     shared: Database, told: list[Row], data: st.DataObject
 ) -> None:
     stored = data.draw(st.integers(0, len(told)))
@@ -276,7 +277,7 @@ def test_a_batch_lets_those_in_who_would_join_one_by_one(
 
 
 def marks_of(database: Database, member_id: UUID) -> dict[str, bytes | None]:
-    """All marks of a member."""
+    """Return all of the member's blind indexes."""
     columns = [getattr(Member, name) for name in IDENTIFYING_INDEXES + LIKELY_INDEXES]
     with database.read_only() as session:
         found = session.execute(select(*columns).where(Member.id == member_id)).one()
@@ -284,15 +285,13 @@ def marks_of(database: Database, member_id: UUID) -> dict[str, bytes | None]:
 
 
 def renew(database: Database, vault: Vault, member: Member, **changes: Any) -> None:
-    """The member tells something else from now on."""
+    """Recompute the member's blind indexes with `changes` applied to their details."""
     with database.transaction() as session:
         personal: PersonalData = vault.decrypt(member.personal) | changes
         update_identity_indexes(session, vault, member.id, personal)
 
 
-def test_a_member_who_tells_something_else_is_found_by_that_alone(
-    database: Database, vault: Vault
-) -> None:
+def test_updated_member_matches_only_new_details(database: Database, vault: Vault) -> None:
     request = joining()
     member, _ = join(database, vault, request)
 
@@ -304,7 +303,7 @@ def test_a_member_who_tells_something_else_is_found_by_that_alone(
     assert refused(database, vault, now).member_id == member.id
 
 
-def test_what_a_member_tells_again_changes_no_mark(database: Database, vault: Vault) -> None:
+def test_unchanged_details_leave_indexes_unchanged(database: Database, vault: Vault) -> None:
     member, _ = join(database, vault, joining(personal_number=NUMBER, member_number="7"))
     before = marks_of(database, member.id)
 
@@ -314,7 +313,9 @@ def test_what_a_member_tells_again_changes_no_mark(database: Database, vault: Va
     assert None not in before.values()
 
 
-def test_a_member_does_not_become_another_one(database: Database, vault: Vault) -> None:
+def test_update_to_another_members_personal_number_is_rejected(
+    database: Database, vault: Vault
+) -> None:
     other, _ = join(database, vault, joining(personal_number=NUMBER))
     member, _ = join(database, vault, joining())
     before = marks_of(database, member.id)
@@ -326,7 +327,7 @@ def test_a_member_does_not_become_another_one(database: Database, vault: Vault) 
     assert marks_of(database, member.id) == before
 
 
-def test_who_is_forgotten_is_found_by_nothing(database: Database, vault: Vault) -> None:
+def test_member_with_erased_indexes_no_longer_matches(database: Database, vault: Vault) -> None:
     request = joining(personal_number=NUMBER)
     member, _ = join(database, vault, request)
 
@@ -337,7 +338,7 @@ def test_who_is_forgotten_is_found_by_nothing(database: Database, vault: Vault) 
     assert join(database, vault, replace(request, id=uuid4()))[1]
 
 
-def test_a_mark_tells_nothing_without_the_key(database: Database, vault: Vault) -> None:
+def test_blind_indexes_differ_between_keys(database: Database, vault: Vault) -> None:
     other = Vault(Cipher([Fernet.generate_key().decode()]), BlindIndex(b"another key"))
     person = personal_part(joining(personal_number=NUMBER, member_number="7"))
 
@@ -346,7 +347,7 @@ def test_a_mark_tells_nothing_without_the_key(database: Database, vault: Vault) 
     assert len({*ours.values(), *theirs.values()}) == 2 * len(IDENTIFYING_INDEXES + LIKELY_INDEXES)
 
 
-def test_a_number_that_somebody_has_is_told_of_also_where_no_id_is_sent(
+def test_duplicate_personal_number_is_reported_without_request_id(
     database: Database, vault: Vault
 ) -> None:
     number = "198001021230"
@@ -362,7 +363,7 @@ def test_a_number_that_somebody_has_is_told_of_also_where_no_id_is_sent(
         assert not members_joins.join_all(session, load_tree(session), [first], vault)[0].created
 
 
-def test_who_is_erased_joins_anew_by_number_without_an_id(database: Database, vault: Vault) -> None:
+def test_erased_person_joining_again_gets_new_id(database: Database, vault: Vault) -> None:
     request = joining(personal_number="198001021230", id=None)
     with database.transaction() as session:
         member, _ = members_joins.join(session, load_tree(session), request, vault)

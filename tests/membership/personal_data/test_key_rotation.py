@@ -1,4 +1,4 @@
-"""Whatever is sealed is sealed anew with the first key, and nothing else is touched."""
+"""Tests that key rotation re-encrypts all encrypted columns and changes nothing else."""
 
 from collections.abc import Iterator
 from dataclasses import replace
@@ -49,28 +49,28 @@ NOT_ENCRYPTED = {
     "prospect.phone_mark",
     "prospect_name_word.mark",
 }
-"""Columns of bytes that are indexes or digests, which no key opens."""
+"""Binary columns that hold blind indexes or digests rather than ciphertext."""
 
 
 def someone(database: Database, key: str, name: str = "Åsa Öberg") -> UUID:
-    """A new member, sealed with a key."""
+    """Create a member whose personal data is encrypted with `key`."""
     vault = Vault(Cipher([key]), BlindIndex(b"a key for tests"))
     with database.transaction() as session:
         return join(session, lock_tree(session), joining(name=name), vault)[0].id
 
 
 def sealed(database: Database, member_id: UUID) -> bytes:
-    """What is sealed of a member."""
+    """Return the member's stored personal data."""
     with database.read_only() as session:
         return get_row(session, Member, member_id).personal
 
 
 def total(chunks: list[RotatedBatch], what: str) -> int:
-    """The sum of a number over the members' chunks."""
+    """Sum one RotatedBatch field over the batches for `member.personal`."""
     return sum(getattr(chunk, what) for chunk in chunks if chunk.column == "member.personal")
 
 
-def test_every_row_is_sealed_with_the_first_key(
+def test_rotation_encrypts_every_row_with_first_key(
     either: Database, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setattr("services.membership.personal_data.key_rotation.BATCH_SIZE", 2)
@@ -82,7 +82,7 @@ def test_every_row_is_sealed_with_the_first_key(
     assert names == [f"Person {number}" for number in range(5)]
 
 
-def test_what_is_sealed_with_it_already_and_what_is_erased_stay_as_they_are(
+def test_rotation_skips_erased_and_already_rotated_rows(
     either: Database,
 ) -> None:
     done, gone = someone(either, NEW), someone(either, OLD)
@@ -96,7 +96,7 @@ def test_what_is_sealed_with_it_already_and_what_is_erased_stay_as_they_are(
     assert sealed(either, gone) == b""
 
 
-def test_it_tells_what_it_did_and_the_second_time_does_nothing(database: Database) -> None:
+def test_rotation_reports_counts_and_is_idempotent(database: Database) -> None:
     for key in (OLD, OLD, NEW, LOST):
         someone(database, key)
     with database.read_only() as session:
@@ -115,7 +115,7 @@ def test_it_tells_what_it_did_and_the_second_time_does_nothing(database: Databas
     assert [total(second, what) for what in ("rows", "renewed", "unreadable")] == [4, 0, 1]
 
 
-def test_broken_off_it_goes_on_when_it_is_begun_again(
+def test_interrupted_rotation_can_be_restarted(
     database: Database, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setattr("services.membership.personal_data.key_rotation.BATCH_SIZE", 2)
@@ -129,7 +129,7 @@ def test_broken_off_it_goes_on_when_it_is_begun_again(
     assert all(Cipher([NEW]).decrypt(sealed(database, each)) for each in ids)
 
 
-def test_indexes_are_what_they_were(database: Database) -> None:
+def test_rotation_does_not_change_blind_indexes(database: Database) -> None:
     before = Vaults(Cipher([OLD])).open(database).index("email", "asa@example.se")
 
     list(rotate_rows(database, KEYS))
@@ -176,7 +176,7 @@ def test_erased_person_stays_erased_after_rotation(database: Database) -> None:
         join(session, lock_tree(session), replace(request, id=None), vault)
 
 
-def test_no_sealed_column_is_forgotten() -> None:
+def test_every_encrypted_column_is_listed_for_rotation() -> None:
     import_module("services.membership.service")
     tables = [
         cast("Table", mapper.local_table)

@@ -1,4 +1,4 @@
-"""Numbers, addresses and names have one form each; what is none is refused, not repeated."""
+"""Tests normalisation of personal numbers, e-mail addresses, phone numbers and names."""
 
 import time
 from datetime import timedelta
@@ -33,11 +33,11 @@ from tests.membership.sample_members import number_of
         "800102\u00a0-\u00a01230",
     ],
 )
-def test_a_personal_number_has_one_form(text: str) -> None:
+def test_personal_number_is_normalised_to_twelve_digits(text: str) -> None:
     assert normalise_personal_number(text) == "198001021230"
 
 
-def test_a_plus_sign_is_of_somebody_who_is_100_or_older() -> None:
+def test_plus_sign_means_age_100_or_older() -> None:
     assert normalise_personal_number("241111+9817") == "192411119817"
     assert normalise_personal_number("850101-9809") == "198501019809"
 
@@ -45,12 +45,12 @@ def test_a_plus_sign_is_of_somebody_who_is_100_or_older() -> None:
 @pytest.mark.parametrize(
     "text", ["19850072-9838", "19850060-9840", "19850291-9809", "19850491-9807"]
 )
-def test_a_coordination_number_without_a_birthday_is_one_too(text: str) -> None:
+def test_coordination_number_with_unknown_birthday_is_accepted(text: str) -> None:
     number = normalise_personal_number(text)
     assert (number, birth_date_of(None, number)) == (text.replace("-", ""), None)
 
 
-def test_a_coordination_number_is_one_too() -> None:
+def test_coordination_number_is_accepted() -> None:
     digits = "800162123"
     number = f"19{digits}{luhn.calc_check_digit(digits)}"
 
@@ -58,13 +58,13 @@ def test_a_coordination_number_is_one_too() -> None:
 
 
 @pytest.mark.parametrize("digit", "123456789")
-def test_a_personal_number_with_another_check_digit_is_refused(digit: str) -> None:
+def test_wrong_check_digit_is_rejected(digit: str) -> None:
     with pytest.raises(ValueError, match="no personal number"):
         normalise_personal_number(f"19800102-123{digit}")
 
 
 @given(st.integers(0, 9_999_999), st.integers(0, 9), st.integers(1, 9))
-def test_any_one_digit_that_is_wrong_is_found(number: int, place: int, more: int) -> None:
+def test_any_single_wrong_digit_is_detected(number: int, place: int, more: int) -> None:
     good = people.personal_number(number).replace("-", "")
     at = place + 2
     wrong = f"{good[:at]}{(int(good[at]) + more) % 10}{good[at + 1 :]}"
@@ -77,17 +77,17 @@ def test_any_one_digit_that_is_wrong_is_found(number: int, place: int, more: int
 @pytest.mark.parametrize(
     "day", ["19801302", "19800230", "19800100", "19800192", "19801362", "19800092", "00000101"]
 )
-def test_a_day_that_there_is_not_is_refused(day: str) -> None:
+def test_personal_number_with_impossible_date_is_rejected(day: str) -> None:
     with pytest.raises(ValueError, match="no personal number"):
         normalise_personal_number(number_of(day))
 
 
-def test_coordination_number_of_a_future_year_is_refused() -> None:
+def test_coordination_number_with_future_year_is_rejected() -> None:
     with pytest.raises(ValueError, match="not born yet"):
         normalise_personal_number(number_of(f"{clock.today().year + 1}0060"))
 
 
-def test_nobody_is_born_tomorrow() -> None:
+def test_personal_number_with_future_birth_date_is_rejected() -> None:
     today = clock.today()
 
     assert normalise_personal_number(number_of(f"{today:%Y%m%d}"))
@@ -96,7 +96,7 @@ def test_nobody_is_born_tomorrow() -> None:
 
 
 @pytest.mark.parametrize("text", ["", "80010212", "٢٠٠٠٠١٠١١٢٣٤", "19800102123x", "1" * 10_000])
-def test_what_is_no_personal_number_is_refused(text: str) -> None:
+def test_malformed_personal_number_is_rejected(text: str) -> None:
     with pytest.raises(ValueError, match="no"):
         normalise_personal_number(text)
 
@@ -109,14 +109,14 @@ def test_what_is_no_personal_number_is_refused(text: str) -> None:
         ("asa+parti@example.co.uk", "asa+parti@example.co.uk"),
     ],
 )
-def test_an_address_has_its_domain_in_lower_case(text: str, kept: str) -> None:
+def test_email_domain_is_lower_cased(text: str, kept: str) -> None:
     assert normalise_email(text) == kept
 
 
 @pytest.mark.parametrize(
     "text", ["asa", "asa@example", "a@b@c.se", "asa@example..se", ".asa@example.se", "a b@c.se"]
 )
-def test_what_is_no_address_is_refused_and_not_repeated(text: str) -> None:
+def test_invalid_email_is_rejected_without_echoing_it(text: str) -> None:
     with pytest.raises(ValueError, match="no e-mail address") as refused:
         normalise_email(text)
 
@@ -125,7 +125,7 @@ def test_what_is_no_address_is_refused_and_not_repeated(text: str) -> None:
 
 
 @pytest.mark.parametrize("text", ["x" * 10_000, f"{'x' * 10_000}@example.se", "a@" + "b." * 5_000])
-def test_an_address_of_ten_thousand_characters_is_refused_at_once(text: str) -> None:
+def test_very_long_email_is_rejected_quickly(text: str) -> None:
     times = []
     for _ in range(20):
         begun = time.perf_counter()
@@ -133,7 +133,7 @@ def test_an_address_of_ten_thousand_characters_is_refused_at_once(text: str) -> 
             normalise_email(text)
         times.append(time.perf_counter() - begun)
 
-    # On a busy machine others run in between, though not each time.
+    # Use the fastest run, because other processes can slow down individual runs on a busy machine.
     assert min(times) < 0.01
 
 
@@ -141,16 +141,16 @@ def test_an_address_of_ten_thousand_characters_is_refused_at_once(text: str) -> 
     "text",
     ["070-123 45 67", "0701234567", "+46 70 123 45 67", "+46 (0)70-123 45 67", "0046701234567"],
 )
-def test_a_swedish_number_has_one_form(text: str) -> None:
+def test_swedish_phone_number_is_normalised_to_e164(text: str) -> None:
     assert normalise_phone(text) == "+46701234567"
 
 
-def test_a_number_of_another_country_keeps_it() -> None:
+def test_foreign_phone_number_keeps_country_code() -> None:
     assert normalise_phone("+47 22 12 34 56") == "+4722123456"
 
 
 @pytest.mark.parametrize("text", ["ring", "1234", "1" * 16, "+999 123 45 67", ""])
-def test_what_is_no_telephone_number_is_refused(text: str) -> None:
+def test_invalid_phone_number_is_rejected(text: str) -> None:
     with pytest.raises(ValueError, match=r"no .*telephone number"):
         normalise_phone(text)
 
@@ -166,17 +166,17 @@ def test_what_is_no_telephone_number_is_refused(text: str) -> None:
         ("Ali\u00a0Öz", "Ali Öz"),
     ],
 )
-def test_a_name_is_the_same_in_any_case_width_and_spacing(one: str, other: str) -> None:
+def test_fold_name_ignores_case_width_and_spacing(one: str, other: str) -> None:
     assert fold_name(one) == fold_name(other)
 
 
 @pytest.mark.parametrize(("one", "other"), [("Åsa", "Asa"), ("محمد", "محمود"), ("李", "季")])
-def test_other_letters_are_another_name(one: str, other: str) -> None:
+def test_fold_name_keeps_different_letters_distinct(one: str, other: str) -> None:
     assert fold_name(one) != fold_name(other)
 
 
 @given(st.text(min_size=1, max_size=200))
-def test_a_name_folded_is_folded(name: str) -> None:
+def test_fold_name_is_idempotent(name: str) -> None:
     folded = fold_name(name)
 
     assert fold_name(folded) == folded
@@ -196,12 +196,12 @@ DOMAINS = (
 
 
 @given(LOCAL, st.integers(0, 70), st.sampled_from(DOMAINS))
-def test_an_address_is_what_the_library_makes_of_it(local: str, more: int, domain: str) -> None:
+def test_email_fast_path_agrees_with_validation_library(local: str, more: int, domain: str) -> None:
     text = f"{local}{'x' * more}@{domain}"
     try:
-        wanted = validate_email(text, check_deliverability=False).normalized
+        expected = validate_email(text, check_deliverability=False).normalized
     except EmailNotValidError:
         with pytest.raises(ValueError, match="no e-mail address"):
             normalise_email(text)
     else:
-        assert normalise_email(text) == wanted
+        assert normalise_email(text) == expected

@@ -1,4 +1,4 @@
-"""Only the member's own unit sees who somebody with a protected identity is."""
+"""Tests that only a protected member's own unit can see their identity."""
 
 from typing import Any
 
@@ -15,7 +15,7 @@ UNION = {"organisation": "Kommunal", "official": False, "consent_at": "2026-01-0
 
 @pytest.fixture(scope="module")
 def vera(membership: Running) -> Row:
-    """A new member with a protected identity, whose fee is due."""
+    """A new member with a protected identity and a fee due."""
     today = str(clock.today())
     body = {"unit": "1280", "source": "digital", "joined_on": today, "paid_until": today}
     status, member = post(
@@ -28,7 +28,7 @@ def vera(membership: Running) -> Row:
 
 
 def ask(membership: Running, unit: str, path: str, body: Any = None) -> Any:
-    """The answer to a caller of a unit who says why."""
+    """Send a request with an X-Purpose header and a token for `unit`."""
     headers = {"Authorization": f"Bearer {membership.token(unit=unit)}", "X-Purpose": "Samtal"}
     return membership.http.request(
         "GET" if body is None else "POST",
@@ -40,7 +40,7 @@ def ask(membership: Running, unit: str, path: str, body: Any = None) -> Any:
 
 
 @pytest.mark.parametrize("path", ["/welcome?limit=500", "/lapsing?limit=500", "/members/search"])
-def test_lists_and_search_leave_out_who_is_protected(
+def test_lists_and_search_hide_protected_member_from_other_units(
     membership: Running, vera: Row, path: str
 ) -> None:
     body = {"name": "Hemligsson"} if path == "/members/search" else None
@@ -50,7 +50,9 @@ def test_lists_and_search_leave_out_who_is_protected(
     assert seen == {"SE": False, "1280": True}
 
 
-def test_others_read_no_personal_data_and_export_nothing(membership: Running, vera: Row) -> None:
+def test_only_own_unit_reads_or_exports_protected_personal_data(
+    membership: Running, vera: Row
+) -> None:
     path = f"/members/{vera['id']}"
 
     assert "personal" not in ask(membership, "skane", path).json()
@@ -60,7 +62,7 @@ def test_others_read_no_personal_data_and_export_nothing(membership: Running, ve
     assert ask(membership, "1280", f"{path}/export").status_code == 200
 
 
-def test_others_cannot_end_the_protection(membership: Running, vera: Row) -> None:
+def test_other_units_cannot_remove_protection(membership: Running, vera: Row) -> None:
     path = f"{membership.url('membership')}/members/{vera['id']}"
     headers = {"Authorization": f"Bearer {membership.token()}"}
 
@@ -70,7 +72,9 @@ def test_others_cannot_end_the_protection(membership: Running, vera: Row) -> Non
     assert "own unit" in answer.json()["detail"]
 
 
-def test_units_above_learn_nothing_by_comparing(membership: Running, vera: Row) -> None:
+def test_union_filter_and_duplicate_error_hide_protected_member(
+    membership: Running, vera: Row
+) -> None:
     by_union = "/members?union=Kommunal&limit=500"
     seen = {unit: vera["id"] in ask(membership, unit, by_union).text for unit in ("SE", "1280")}
     assert seen == {"SE": False, "1280": True}
@@ -81,7 +85,7 @@ def test_units_above_learn_nothing_by_comparing(membership: Running, vera: Row) 
     assert (refusal.status_code, "member_id" in refusal.json()) == (409, False)
 
 
-def test_only_the_own_unit_moves_or_merges_who_is_protected(membership: Running, vera: Row) -> None:
+def test_only_own_unit_can_move_or_merge_protected_member(membership: Running, vera: Row) -> None:
     other = {"unit": "1281", "source": "digital", "joined_on": "2024-05-06", "name": "Bo Ny"}
     other_id = ask(membership, "SE", "/members", {**other, "phone": "+46701740628"}).json()["id"]
     path, day = f"/members/{vera['id']}", str(clock.today())
@@ -93,7 +97,7 @@ def test_only_the_own_unit_moves_or_merges_who_is_protected(membership: Running,
         assert ask(membership, "SE", f"{path}/{action}", body).status_code == 403, action
 
 
-def test_a_leave_and_a_rejoin_do_not_move_who_is_protected(membership: Running) -> None:
+def test_leave_and_rejoin_cannot_move_protected_member(membership: Running) -> None:
     club = {"code": "1280-skydd", "name": "Skydd", "kind": "association", "parent": "1280"}
     assert post(membership, "/units", club)[0] == 201
     path = f"/members/{joined(membership, unit=club['code'], protected=True)['id']}"
@@ -106,9 +110,7 @@ def test_a_leave_and_a_rejoin_do_not_move_who_is_protected(membership: Running) 
     assert ask(membership, "1280", f"{path}/rejoin", {**rejoin, "unit": club["code"]}).ok
 
 
-def test_no_filter_reveals_the_interests_of_who_is_protected(
-    membership: Running, vera: Row
-) -> None:
+def test_filters_do_not_reveal_protected_members_interests(membership: Running, vera: Row) -> None:
     for query in ("interest=skola", "mapped=true"):
         path = f"/members?{query}&limit=500"
         seen = {unit: vera["id"] in ask(membership, unit, path).text for unit in ("SE", "1280")}
@@ -116,7 +118,7 @@ def test_no_filter_reveals_the_interests_of_who_is_protected(
     assert vera["id"] in ask(membership, "SE", "/members?limit=500").text
 
 
-def test_no_action_reveals_the_interests_of_who_is_protected(membership: Running) -> None:
+def test_write_responses_do_not_reveal_protected_members_interests(membership: Running) -> None:
     member = joined(membership, protected=True, interests=["skola"], recruited_by="m-7")
     path, day = f"/members/{member['id']}", str(clock.today())
     for method, action, body in (
@@ -133,7 +135,7 @@ def test_no_action_reveals_the_interests_of_who_is_protected(membership: Running
     assert ask(membership, "1280", path).json()["interests"] == ["skola"]
 
 
-def test_only_the_own_unit_voids_a_merge_into_who_is_protected(membership: Running) -> None:
+def test_only_own_unit_can_void_merge_into_protected_member(membership: Running) -> None:
     duplicate, member = joined(membership), joined(membership, protected=True)
     path = f"/members/{duplicate['id']}/merge"
     assert ask(membership, "1280", path, {"into": member["id"]}).ok

@@ -1,4 +1,4 @@
-"""Lists are limited to a union for callers who say why, and only by what people agreed to."""
+"""Tests filtering lists by trade union, which requires a stated purpose."""
 
 from datetime import UTC, datetime, timedelta
 from typing import Any
@@ -26,7 +26,7 @@ def union(organisation: str, *, official: bool) -> UnionRequest:
 
 
 def listed(database: Database, vault: Vault | None, **changes: Any) -> list[list[Prospect]]:
-    """The list in pages of two."""
+    """Return the prospect ids of every page, with a page size of two."""
     query = request_of(ProspectsQuery, {"unit": "1280", "limit": 2, **changes})
     pages = []
     with database.read_only() as session:
@@ -44,7 +44,7 @@ def listed(database: Database, vault: Vault | None, **changes: Any) -> list[list
             query = request_of(ProspectsQuery, {**vars(query), "cursor": page.next})
 
 
-def test_no_page_before_the_last_is_empty(database: Database, vault: Vault) -> None:
+def test_only_last_filtered_page_can_be_empty(database: Database, vault: Vault) -> None:
     unions = [None] * 5 + [union("Kommunal", official=True), union("IF Metall", official=False)]
     ids = [
         register(database, vault, union=each, consent_at=CONSENT + timedelta(days=day)).id
@@ -56,7 +56,7 @@ def test_no_page_before_the_last_is_empty(database: Database, vault: Vault) -> N
     assert len(listed(database, None)) == 4
 
 
-def test_a_small_limit_does_not_cost_a_query_for_each_person(vault: Vault) -> None:
+def test_small_limit_does_not_cause_one_query_per_row(vault: Vault) -> None:
     in_union = vault.encrypt({"union": {"organisation": "Kommunal", "official": False}})
     rows = [b""] * 2000 + [in_union] * 3
     reads = []
@@ -74,7 +74,7 @@ def test_a_small_limit_does_not_cost_a_query_for_each_person(vault: Vault) -> No
     assert len(reads) < 20
 
 
-def test_without_a_purpose_nobody_is_selected_by_union(database: Database) -> None:
+def test_union_filter_requires_purpose(database: Database) -> None:
     with pytest.raises(Invalid) as refused:
         listed(database, None, union="Kommunal")
     assert set(refused.value.errors) == {"union"}

@@ -1,4 +1,4 @@
-"""Prospects for tests: requests and stored ones."""
+"""Helpers that build prospect requests and stored prospects for tests."""
 
 from datetime import UTC, date, datetime
 from itertools import count
@@ -17,11 +17,14 @@ from services.membership.units.use_cases import lock_tree
 CONSENT = datetime(2024, 3, 1, 12, tzinfo=UTC)
 CONSENT_DAY = date(2024, 3, 1)
 NUMBERS = count(1)
-"""Two people with one address and the same first name would be one prospect."""
+"""Makes first names unique.
+
+Prospects with the same contact details and first name would be deduplicated.
+"""
 
 
 def registering(**changes: Any) -> ProspectRequest:
-    """A request to register."""
+    """Build a ProspectRequest with `changes` applied."""
     request = {
         "id": uuid4(),
         "unit": "1280",
@@ -40,7 +43,7 @@ def registering(**changes: Any) -> ProspectRequest:
 
 
 def register(database: Database, vault: Vault, **changes: Any) -> Prospect:
-    """A prospect who is stored."""
+    """Register a prospect and return it."""
     with database.transaction() as session:
         tree = lock_tree(session)
         prospect, _ = register_prospect(session, tree, registering(**changes), vault)
@@ -48,7 +51,7 @@ def register(database: Database, vault: Vault, **changes: Any) -> Prospect:
 
 
 def asking(asked_on: date, **changes: Any) -> AskRequest:
-    """A request to record an ask."""
+    """Build an AskRequest with `changes` applied."""
     request = {"id": uuid4(), "asked_on": asked_on, "by": "v-1", "answer": None}
     return AskRequest(**{**request, **changes})
 
@@ -56,21 +59,21 @@ def asking(asked_on: date, **changes: Any) -> AskRequest:
 def ask(
     database: Database, prospect_id: UUID, asked_on: date, **changes: Any
 ) -> tuple[RecruitmentContact, bool]:
-    """Record an ask."""
+    """Record that the prospect was asked to join."""
     with database.transaction() as session:
         return contact_prospect(session, prospect_id, asking(asked_on, **changes))
 
 
 def decline(database: Database, prospect_id: UUID, on: date) -> tuple[Prospect, bool]:
-    """Note that the prospect declined."""
+    """Record that the prospect declined."""
     with database.transaction() as session:
         prospect = get_prospect(session, prospect_id, lock=True)
         return prospect, prospect.decline(on)
 
 
 def stored(database: Database, prospect_id: UUID) -> Prospect:
-    """The row, whatever its status."""
+    """Return the prospect's row, even if it is marked as deleted."""
     with database.read_only() as session:
-        found = session.get(Prospect, prospect_id)
-    assert found is not None
-    return found
+        prospect = session.get(Prospect, prospect_id)
+    assert prospect is not None
+    return prospect

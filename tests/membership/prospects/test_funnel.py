@@ -1,4 +1,4 @@
-"""The funnel: how far prospects come, by source and by unit, and how many ask them."""
+"""Tests the recruitment funnel's counts by source and by unit."""
 
 from dataclasses import asdict
 from datetime import UTC, date, datetime, timedelta
@@ -15,13 +15,13 @@ from tests.membership.sample_members import Row, joining
 
 
 def seen(database: Database, unit: str = "SE") -> dict[str, Any]:
-    """The funnel of a unit."""
+    """Return the unit's funnel as a dict."""
     with database.read_only() as session:
         return asdict(recruitment_funnel(session, load_tree(session), unit))
 
 
 def after(days: int) -> date:
-    """So many days after the consent."""
+    """Return the date `days` days after the consent."""
     return CONSENT_DAY + timedelta(days=days)
 
 
@@ -34,7 +34,10 @@ def come(
     by: str = "v-1",
     **changes: Any,
 ) -> None:
-    """A prospect who is asked, and joins, so many days after the consent."""
+    """Register a prospect, and optionally record that they were asked and joined.
+
+    `asked` and `joined` are numbers of days after the consent.
+    """
     prospect = register(database, vault, **changes)
     if asked is not None:
         ask(database, prospect.id, after(asked), by=by)
@@ -45,22 +48,20 @@ def come(
 
 
 def child(found: Row, unit: str) -> Row:
-    """What is told of one child."""
+    """Return the funnel's row for one child unit."""
     return next(row for row in found["children"] if row["unit"] == unit)
 
 
-def test_nobody_makes_an_empty_funnel(database: Database) -> None:
-    found = seen(database)
+def test_funnel_is_empty_without_prospects(database: Database) -> None:
+    funnel = seen(database)
 
-    assert found["sources"] == []
-    assert len(found["children"]) == 26
-    assert set(child(found, "skane").values()) == {"skane", "Skåne", 0}
-    assert set(found["remainder"].values()) == {0}
+    assert funnel["sources"] == []
+    assert len(funnel["children"]) == 26
+    assert set(child(funnel, "skane").values()) == {"skane", "Skåne", 0}
+    assert set(funnel["remainder"].values()) == {0}
 
 
-def test_each_source_has_its_steps_and_the_median_days_between(
-    database: Database, vault: Vault
-) -> None:
+def test_each_source_has_step_counts_and_median_days(database: Database, vault: Vault) -> None:
     come(database, vault, source="digital")
     come(database, vault, source="digital", asked=2)
     come(database, vault, source="digital", asked=4, joined=14)
@@ -91,15 +92,13 @@ def test_each_source_has_its_steps_and_the_median_days_between(
     ]
 
 
-def test_who_says_to_have_joined_before_being_asked_took_no_days(
-    database: Database, vault: Vault
-) -> None:
+def test_join_before_being_asked_counts_as_zero_days(database: Database, vault: Vault) -> None:
     come(database, vault, asked=9, joined=7)
 
     assert seen(database)["sources"][0]["days_to_join"] == 0
 
 
-def test_each_child_counts_all_below_it_and_the_remainder_the_rest(
+def test_children_count_their_subtrees_and_remainder_counts_the_rest(
     database: Database, vault: Vault
 ) -> None:
     come(database, vault, unit="SE")
@@ -121,9 +120,7 @@ def test_each_child_counts_all_below_it_and_the_remainder_the_rest(
     assert district["sources"][0]["prospects"] == 2
 
 
-def test_different_people_who_asked_are_counted_once_a_child(
-    database: Database, vault: Vault
-) -> None:
+def test_each_recruiter_is_counted_once_per_child_unit(database: Database, vault: Vault) -> None:
     come(database, vault, unit="1280", asked=1, by="v-1")
     come(database, vault, unit="1280", asked=2, by="v-1")
     come(database, vault, unit="1281", asked=2, by="v-1")
@@ -133,7 +130,7 @@ def test_different_people_who_asked_are_counted_once_a_child(
     assert child(seen(database, "skane"), "1280")["askers"] == 1
 
 
-def test_days_are_counted_across_the_ends_of_months_and_years(
+def test_days_are_counted_across_month_and_year_boundaries(
     database: Database, vault: Vault
 ) -> None:
     consent_at = datetime(2023, 12, 30, 12, tzinfo=UTC)
@@ -143,7 +140,7 @@ def test_days_are_counted_across_the_ends_of_months_and_years(
     assert seen(database)["sources"][0]["days_to_ask"] == 62
 
 
-def test_of_a_period_those_count_who_were_registered_in_it(
+def test_period_filter_selects_prospects_by_registration_date(
     database: Database, vault: Vault
 ) -> None:
     early, late = (CONSENT - timedelta(days=40), CONSENT + timedelta(days=40))
@@ -153,9 +150,9 @@ def test_of_a_period_those_count_who_were_registered_in_it(
 
     def of(first: date | None, last: date | None) -> tuple[int, int, int, int]:
         with database.read_only() as session:
-            found = asdict(recruitment_funnel(session, load_tree(session), "SE", first, last))
-        skane = child(found, "skane")
-        total = sum(row["prospects"] for row in found["sources"])
+            funnel = asdict(recruitment_funnel(session, load_tree(session), "SE", first, last))
+        skane = child(funnel, "skane")
+        total = sum(row["prospects"] for row in funnel["sources"])
         return total, skane["prospects"], skane["not_yet_asked"], skane["askers"]
 
     assert of(None, None) == (3, 3, 1, 2)

@@ -1,4 +1,4 @@
-"""Prospects and countings on PostgreSQL, two at once: both are told the truth."""
+"""Tests concurrent prospect operations and segment counts on PostgreSQL."""
 
 from collections.abc import Iterator
 from datetime import UTC, date, datetime
@@ -36,21 +36,21 @@ NOW = datetime(2025, 6, 1, 1, tzinfo=UTC)
 
 @pytest.fixture(scope="module")
 def shared(databases: PostgresServer) -> Iterator[Database]:
-    """A migrated database of membership on a real server."""
+    """A migrated membership database on a real PostgreSQL server."""
     with migrated(databases, "membership_prospects") as made:
         yield made
 
 
 @pytest.fixture
 def postgresql(shared: Database) -> Database:
-    """The database with the small edition and nobody in it."""
+    """The shared database, reset to the small unit tree with no people."""
     with shared.transaction() as session:
         session.execute(text("UPDATE counting SET run = 0, shown = 0"))
         session.execute(text("UPDATE counting SET counted_on = NULL, begun_at = NULL"))
     return emptied(shared, "prospect_ask", "prospect", "segment_count")
 
 
-def test_of_two_who_join_as_one_prospect_one_does(postgresql: Database, vault: Vault) -> None:
+def test_only_one_concurrent_join_can_claim_prospect(postgresql: Database, vault: Vault) -> None:
     prospect = register(postgresql, vault, unit="0003")
 
     def join(session: Session) -> bool:
@@ -62,7 +62,9 @@ def test_of_two_who_join_as_one_prospect_one_does(postgresql: Database, vault: V
     assert stored(postgresql, prospect.id).status == "joined"
 
 
-def test_who_registers_twice_at_once_is_one_prospect(postgresql: Database, vault: Vault) -> None:
+def test_concurrent_registrations_of_same_person_create_one_prospect(
+    postgresql: Database, vault: Vault
+) -> None:
     def register_person(session: Session) -> UUID:
         request = registering(unit="0003", name="Anna Ek")
         return register_prospect(session, locked_tree(session), request, vault)[0].id
@@ -72,7 +74,7 @@ def test_who_registers_twice_at_once_is_one_prospect(postgresql: Database, vault
     assert ids == [second.result()]
 
 
-def test_nobody_is_asked_who_is_just_joining(postgresql: Database, vault: Vault) -> None:
+def test_asking_prospect_during_their_join_conflicts(postgresql: Database, vault: Vault) -> None:
     prospect = register(postgresql, vault, unit="0003")
 
     def join(session: Session) -> None:
@@ -88,7 +90,7 @@ def test_nobody_is_asked_who_is_just_joining(postgresql: Database, vault: Vault)
     assert stored(postgresql, prospect.id).asks == 0
 
 
-def test_two_asks_at_once_are_both_counted(postgresql: Database, vault: Vault) -> None:
+def test_concurrent_asks_are_both_counted(postgresql: Database, vault: Vault) -> None:
     prospect = register(postgresql, vault, unit="0003")
 
     def ask(session: Session) -> None:
@@ -108,7 +110,7 @@ def test_two_replicas_delete_different_prospects(postgresql: Database, vault: Va
     assert counts == [3, 1]
 
 
-def test_a_batch_of_prospects_joins_and_is_listed_counted_and_forgotten(
+def test_prospect_join_list_funnel_and_deletion_work_on_postgresql(
     postgresql: Database, vault: Vault
 ) -> None:
     found = [register(postgresql, vault, unit="0003") for _ in range(6)]
@@ -133,7 +135,7 @@ def test_a_batch_of_prospects_joins_and_is_listed_counted_and_forgotten(
     assert statuses == ["deleted", *["joined"] * 5, "registered"]
 
 
-def test_one_of_two_replicas_counts(postgresql: Database, vault: Vault) -> None:
+def test_only_one_replica_runs_segment_count(postgresql: Database, vault: Vault) -> None:
     with postgresql.transaction() as session:
         tree = locked_tree(session)
         requests = [joining(unit="0003", interests=["skola"]) for _ in range(9)]

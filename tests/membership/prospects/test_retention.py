@@ -1,4 +1,4 @@
-"""What is known of a prospect is kept for a time, and goes when the member is forgotten."""
+"""Tests prospect retention, and the erasure of prospects together with their member."""
 
 from datetime import date, timedelta
 from uuid import uuid4
@@ -36,19 +36,19 @@ NEXT = timedelta(days=1)
 
 
 def delete_old(database: Database, before: date, limit: int = 500) -> int:
-    """As the timer does."""
+    """Delete old prospects as the job does, and return the count."""
     with database.transaction() as session:
         return delete_old_prospects(session, before, limit)
 
 
 def join(database: Database, vault: Vault, **changes: object) -> Member:
-    """A new member."""
+    """Create a member."""
     with database.transaction() as session:
         tree = lock_tree(session)
         return members_joins.join(session, tree, joining(**changes), vault)[0]
 
 
-def test_who_was_not_heard_of_since_is_deleted_once(database: Database, vault: Vault) -> None:
+def test_inactive_prospect_is_deleted_once(database: Database, vault: Vault) -> None:
     prospect = register(database, vault, interests=["skola"], conversation_id=uuid4())
 
     assert delete_old(database, CONSENT_DAY) == 0
@@ -61,7 +61,7 @@ def test_who_was_not_heard_of_since_is_deleted_once(database: Database, vault: V
     assert (after.interests, after.unit, after.source) == ([], "1280", "conversation")
 
 
-def test_an_ask_keeps_a_prospect_for_another_while(database: Database, vault: Vault) -> None:
+def test_asking_prospect_restarts_retention_period(database: Database, vault: Vault) -> None:
     prospect = register(database, vault)
     ask(database, prospect.id, SPRING)
 
@@ -69,7 +69,7 @@ def test_an_ask_keeps_a_prospect_for_another_while(database: Database, vault: Va
     assert delete_old(database, SPRING + NEXT) == 1
 
 
-def test_who_declined_is_deleted_as_well_but_never_who_joined(
+def test_retention_deletes_declined_but_not_joined_prospects(
     database: Database, vault: Vault
 ) -> None:
     declined, joined = register(database, vault), register(database, vault)
@@ -80,14 +80,16 @@ def test_who_declined_is_deleted_as_well_but_never_who_joined(
     assert stored(database, joined.id).status == "joined"
 
 
-def test_the_old_are_deleted_a_few_at_a_time(database: Database, vault: Vault) -> None:
+def test_old_prospects_are_deleted_in_batches(database: Database, vault: Vault) -> None:
     for _ in range(5):
         register(database, vault)
 
     assert [delete_old(database, SPRING, 2) for _ in range(4)] == [2, 2, 1, 0]
 
 
-def test_who_is_deleted_is_not_there_any_more(database: Database, vault: Vault) -> None:
+def test_deleted_prospect_cannot_be_asked_declined_or_recreated(
+    database: Database, vault: Vault
+) -> None:
     prospect_id = uuid4()
     register(database, vault, id=prospect_id)
     delete_old(database, SPRING)
@@ -100,7 +102,7 @@ def test_who_is_deleted_is_not_there_any_more(database: Database, vault: Vault) 
         register(database, vault, id=prospect_id)
 
 
-def test_the_funnel_counts_the_deleted(database: Database, vault: Vault) -> None:
+def test_funnel_still_counts_deleted_prospects(database: Database, vault: Vault) -> None:
     asked, declined, untouched = (register(database, vault) for _ in range(3))
     ask(database, asked.id, SPRING)
     decline(database, declined.id, SPRING)
@@ -117,9 +119,7 @@ def test_the_funnel_counts_the_deleted(database: Database, vault: Vault) -> None
     assert counted().joined == 1
 
 
-def test_what_is_held_of_a_member_is_json_and_without_who_asked(
-    database: Database, vault: Vault
-) -> None:
+def test_prospect_export_is_json_and_omits_recruiter(database: Database, vault: Vault) -> None:
     conversation = uuid4()
     prospect = register(database, vault, interests=["skola"], conversation_id=conversation)
     ask(database, prospect.id, SPRING, by="v-77", answer="joined")
@@ -145,9 +145,7 @@ def test_what_is_held_of_a_member_is_json_and_without_who_asked(
     ]
 
 
-def test_a_forgotten_members_prospect_tells_nothing_but_counts(
-    database: Database, vault: Vault
-) -> None:
+def test_erased_members_prospect_keeps_only_funnel_data(database: Database, vault: Vault) -> None:
     prospect = register(database, vault, interests=["skola"], conversation_id=uuid4())
     member = join(database, vault, prospect_id=prospect.id)
 
@@ -164,7 +162,7 @@ def test_a_forgotten_members_prospect_tells_nothing_but_counts(
     assert set(refused.value.errors) == {"prospect_id"}
 
 
-def test_a_prospect_reached_as_the_forgotten_member_was_is_deleted_within_reach(
+def test_delete_same_person_deletes_only_matching_reachable_prospects(
     database: Database, vault: Vault
 ) -> None:
     same, other = register(database, vault, phone=None), register(database, vault, email=None)
@@ -182,7 +180,7 @@ def test_a_prospect_reached_as_the_forgotten_member_was_is_deleted_within_reach(
     assert stored(database, elsewhere.id).personal is not None
 
 
-def test_the_prospect_goes_along_when_members_are_merged(database: Database, vault: Vault) -> None:
+def test_merge_reassigns_prospect_to_target_member(database: Database, vault: Vault) -> None:
     prospect = register(database, vault)
     mistake, kept = join(database, vault, prospect_id=prospect.id), join(database, vault)
 
@@ -193,7 +191,7 @@ def test_the_prospect_goes_along_when_members_are_merged(database: Database, vau
 
 
 def fill_form(database: Database, vault: Vault) -> Prospect:
-    """The only prospect, after somebody has filled the public form."""
+    """Submit the public interest form, and return the only prospect."""
     person = {"name": "Kim Öst", "phone": "+46701740605", "email": None, "consent": True}
     about = {"unit": "1280", "wish": "come", "activity_id": None, "conversation_id": None}
     request = InterestRequest(id=uuid4(), key=uuid4().hex, **person, **about)
@@ -208,7 +206,7 @@ def count_keys(database: Database) -> int:
 
 
 @pytest.mark.parametrize("then", ["delete", "join"])
-def test_nothing_recognises_a_person_whose_details_are_gone(
+def test_interest_key_is_removed_when_prospect_joins_or_expires(
     database: Database, vault: Vault, then: str
 ) -> None:
     prospect = fill_form(database, vault)
@@ -221,7 +219,7 @@ def test_nothing_recognises_a_person_whose_details_are_gone(
     assert count_keys(database) == 0
 
 
-def test_who_fills_the_form_again_is_kept_for_another_while(
+def test_resubmitting_form_restarts_retention_period(
     database: Database, vault: Vault, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     now = clock.now()

@@ -1,4 +1,4 @@
-"""What callers are answered about prospects, the funnel and segments, and what bad input leaves."""
+"""Tests the HTTP routes for prospects, the funnel and segments."""
 
 from datetime import timedelta
 from pathlib import Path
@@ -23,30 +23,30 @@ CONSENT = "2024-03-01T10:00:00Z"
 
 
 def registering(**changes: Any) -> Row:
-    """A body to register with."""
+    """Return a request body for registering a prospect."""
     body = {"unit": "1280", "consent_at": CONSENT, "source": "conversation"}
     return {**body, **changes}
 
 
 def union(**changes: Any) -> Row:
-    """What a prospect tells of their union."""
+    """Return the `union` part of a prospect request."""
     return {"organisation": "IF Metall", "consent_at": CONSENT, **changes}
 
 
 def registered(running: Running, **changes: Any) -> Row:
-    """A new prospect."""
+    """Register a new prospect."""
     status, prospect = post(running, "/prospects", registering(**changes))
     assert status == 201
     return prospect
 
 
 def events(running: Running, name: str) -> list[Row]:
-    """The data of the events of that name."""
+    """Return the data of all events with this name."""
     items = get(running, "/events?limit=5000")["items"]
     return [event["data"] for event in items if event["type"] == f"membership.{name}.v1"]
 
 
-def test_a_prospect_is_registered_asked_and_joins(membership: Running) -> None:
+def test_prospect_can_be_registered_asked_and_joined(membership: Running) -> None:
     prospect = registered(membership, name="Nyfiken", email="ny@example.se", interests=["skola"])
     assert prospect == {
         "id": prospect["id"],
@@ -89,7 +89,7 @@ def test_a_prospect_is_registered_asked_and_joins(membership: Running) -> None:
     assert (found["joined_on"], found["asks"]) == ("2024-05-01", 1)
 
 
-def test_declining_is_an_action(membership: Running) -> None:
+def test_decline_is_idempotent_but_conflicts_on_another_date(membership: Running) -> None:
     path = f"/prospects/{registered(membership)['id']}/decline"
 
     first = post(membership, path, {"declined_on": "2024-04-01"})
@@ -99,7 +99,7 @@ def test_declining_is_an_action(membership: Running) -> None:
     assert post(membership, path, {"declined_on": "2024-04-02"})[0] == 409
 
 
-def test_the_list_goes_page_by_page_the_longest_waiting_first(membership: Running) -> None:
+def test_prospect_list_is_paged_oldest_consent_first(membership: Running) -> None:
     ids = [
         registered(membership, unit="2584", consent_at=f"2024-03-0{day}T10:00:00Z")["id"]
         for day in (3, 1, 2)
@@ -113,7 +113,7 @@ def test_the_list_goes_page_by_page_the_longest_waiting_first(membership: Runnin
     assert rest["next"] is None
 
 
-def test_who_may_act_in_a_district_acts_there_alone(membership: Running) -> None:
+def test_district_token_is_limited_to_its_district(membership: Running) -> None:
     token = membership.token("membership:write membership:read", "skane")
     there = registered(membership, unit="0114")["id"]
     asking = {"asked_on": "2024-04-01", "by": "v-1"}
@@ -131,7 +131,7 @@ def test_who_may_act_in_a_district_acts_there_alone(membership: Running) -> None
         assert status("GET", f"{path}?unit=SE") == 403
 
 
-def test_who_reads_nothing_does_not_learn_that_a_person_was_known(membership: Running) -> None:
+def test_caller_without_read_scope_always_gets_new_prospect(membership: Running) -> None:
     body = registering(phone="070-174 06 31")
     known = registered(membership, phone="070-174 06 31", name="Känd")
     same = post(membership, "/prospects", body)
@@ -147,7 +147,7 @@ def test_who_reads_nothing_does_not_learn_that_a_person_was_known(membership: Ru
 
 
 @pytest.mark.parametrize("is_known", [False, True])
-def test_no_later_request_tells_a_website_that_a_person_was_known(
+def test_website_token_cannot_detect_known_person_through_later_requests(
     membership: Running, is_known: bool
 ) -> None:
     body = registering(id=str(uuid4()), phone=f"070-174 06 3{2 + is_known}")
@@ -169,7 +169,7 @@ def test_no_later_request_tells_a_website_that_a_person_was_known(
     assert statuses == [201, 200, 409, 201]
 
 
-def test_a_join_takes_no_prospect_of_another_unit(membership: Running) -> None:
+def test_join_cannot_claim_prospect_of_another_unit(membership: Running) -> None:
     prospect = registered(membership, unit="0114", name="Nyfiken")
     joining = {"unit": "1280", "joined_on": "2024-05-01", "source": "digital", "name": "Bo"}
     taking = {**joining, "prospect_id": prospect["id"]}
@@ -197,7 +197,7 @@ def test_a_join_takes_no_prospect_of_another_unit(membership: Running) -> None:
         ("POST", f"/prospects/{NOBODY}/decline", "membership:read"),
     ],
 )
-def test_every_route_needs_its_scope(
+def test_every_route_requires_its_scope(
     membership: Running, method: str, path: str, scope: str
 ) -> None:
     without = membership.http.request(method, membership.url("membership") + path, timeout=90)
@@ -235,7 +235,7 @@ BAD_PROSPECTS: list[tuple[str, Any]] = [
 ]
 
 
-def test_a_bad_field_is_named_and_nothing_is_kept(membership: Running) -> None:
+def test_invalid_field_is_named_and_nothing_is_stored(membership: Running) -> None:
     before = len(events(membership, "prospect_registered"))
     for field, value in BAD_PROSPECTS:
         status, problem = post(membership, "/prospects", registering(**{field: value}))
@@ -262,7 +262,7 @@ def test_a_bad_field_is_named_and_nothing_is_kept(membership: Running) -> None:
         ("decline", {"declined_on": TOMORROW}, {"declined_on"}),
     ],
 )
-def test_a_bad_ask_or_decline_names_the_field(
+def test_invalid_ask_or_decline_names_the_field(
     membership: Running, path: str, body: Row, fields: set[str]
 ) -> None:
     prospect = registered(membership, unit="0180")
@@ -286,18 +286,18 @@ def test_a_bad_ask_or_decline_names_the_field(
         "/segments?limit=5",
     ],
 )
-def test_a_bad_query_is_refused(membership: Running, path: str) -> None:
+def test_invalid_query_is_rejected(membership: Running, path: str) -> None:
     assert membership.call("GET", "membership", path).status_code == 422
 
 
-def test_who_is_not_there_is_not_found(membership: Running) -> None:
+def test_unknown_id_returns_404(membership: Running) -> None:
     asking = {"asked_on": "2024-04-01", "by": "v-1"}
 
     assert post(membership, f"/prospects/{NOBODY}/asks", asking)[0] == 404
     assert post(membership, f"/prospects/{NOBODY}/decline", {"declined_on": "2024-04-01"})[0] == 404
 
 
-def test_no_answer_event_or_log_line_tells_who_a_prospect_is(membership: Running) -> None:
+def test_responses_events_and_logs_omit_prospects_personal_data(membership: Running) -> None:
     told = {"name": "Sigrun Dold", "email": "dold@example.se", "phone": "0709998877"}
     prospect = registered(membership, **told, union=union(organisation="Dolda facket"))
     ask = {"asked_on": "2024-04-01", "by": "v-1", "answer": "declined"}
@@ -313,7 +313,7 @@ def test_no_answer_event_or_log_line_tells_who_a_prospect_is(membership: Running
         assert secret not in seen
 
 
-def test_the_funnel_is_answered_for_a_unit(membership: Running) -> None:
+def test_funnel_route_returns_counts_for_unit(membership: Running) -> None:
     prospect = registered(membership, unit="0319", source="union")
     ask = {"asked_on": "2024-03-11", "by": "v-1"}
     post(membership, f"/prospects/{prospect['id']}/asks", ask)
@@ -333,7 +333,7 @@ def test_the_funnel_is_answered_for_a_unit(membership: Running) -> None:
 
 
 def after_a_start(home: Path, ports: Any) -> Row:
-    """What a new process shows, once it has counted the segments and deleted the old."""
+    """Start the service, wait for its segment and retention jobs, and return its state."""
     running = fork_server.start(["membership"], home, ports=ports)
     try:
         eventually(lambda: get(running, "/segments")["counted_on"], "the segments are counted")
@@ -350,7 +350,7 @@ def after_a_start(home: Path, ports: Any) -> Row:
 
 
 @pytest.mark.long
-def test_the_segments_are_counted_once_a_day_and_old_prospects_deleted(tmp_path: Path) -> None:
+def test_jobs_count_segments_once_daily_and_delete_old_prospects(tmp_path: Path) -> None:
     first = fork_server.start(["membership"], tmp_path)
     try:
         registered(first)
@@ -373,7 +373,7 @@ def test_the_segments_are_counted_once_a_day_and_old_prospects_deleted(tmp_path:
 
 
 def joining(name: str, birth_date: str, unit: str) -> Row:
-    """An item of a batch."""
+    """Return one item for a batch request."""
     return {
         "unit": unit,
         "joined_on": "2024-05-06",
@@ -386,7 +386,9 @@ def joining(name: str, birth_date: str, unit: str) -> Row:
 @pytest.mark.parametrize(
     "told", [{"email": "Utesluten@Example.se"}, {"phone": "0046 70-998 11 22"}]
 )
-def test_who_was_excluded_is_on_no_list_however_written(membership: Running, told: Row) -> None:
+def test_excluded_member_is_not_listed_regardless_of_contact_formatting(
+    membership: Running, told: Row
+) -> None:
     member = {**joining("Utesluten", "1960-01-01", "2580"), "email": "utesluten@example.se"}
     post(membership, "/members", {**member, "id": EXCLUDED, "phone": "070-998 11 22"})
     leaving = {"left_on": "2024-09-01", "reason": "exclusion"}
@@ -398,7 +400,7 @@ def test_who_was_excluded_is_on_no_list_however_written(membership: Running, tol
         assert prospect["id"] not in [row["id"] for row in listed]
 
 
-def test_who_a_prospect_is_is_shown_to_who_may_know_and_says_why(membership: Running) -> None:
+def test_prospect_personal_data_requires_scope_and_purpose(membership: Running) -> None:
     told = {"name": "Nyfiken Nilsson", "email": "nyfiken@example.se", "phone": None}
     prospect = registered(membership, **told)
     url = f"{membership.url('membership')}/prospects/{prospect['id']}"

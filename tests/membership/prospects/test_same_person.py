@@ -1,4 +1,4 @@
-"""A person who registers twice in a unit is one prospect. Other units learn nothing of it."""
+"""Tests that a person who registers twice in the same unit stays one prospect."""
 
 from datetime import date, timedelta
 from typing import Any
@@ -20,7 +20,9 @@ LATER = CONSENT + timedelta(days=40)
 ANNA: dict[str, Any] = {"name": "Anna Ek", "email": "anna@example.se", "phone": None}
 
 
-def test_new_details_are_added_to_the_first_registration(database: Database, vault: Vault) -> None:
+def test_repeat_registration_adds_details_to_existing_prospect(
+    database: Database, vault: Vault
+) -> None:
     first = register(database, vault, **ANNA, interests=["skola"])
     again = {"name": "anna", "email": "Anna@Example.se", "phone": "+46701112233"}
     second = register(database, vault, **again, interests=["vård", "skola"], consent_at=LATER)
@@ -39,14 +41,14 @@ def test_new_details_are_added_to_the_first_registration(database: Database, vau
     [{"name": "Bo Ek"}, {"unit": "1281"}, {"email": "bo@example.se"}, {"email": None}],
     ids=["relative", "other unit", "other address", "no address"],
 )
-def test_others_are_prospects_of_their_own(
+def test_different_name_unit_or_email_creates_new_prospect(
     database: Database, vault: Vault, changes: dict[str, Any]
 ) -> None:
     first = register(database, vault, **ANNA)
     assert register(database, vault, **{**ANNA, **changes}).id != first.id
 
 
-def test_who_declined_can_register_anew(database: Database, vault: Vault) -> None:
+def test_declined_person_can_register_as_new_prospect(database: Database, vault: Vault) -> None:
     first = register(database, vault, **ANNA)
     decline(database, first.id, date(2024, 3, 2))
     assert register(database, vault, **ANNA, consent_at=LATER).id != first.id

@@ -1,4 +1,4 @@
-"""The list of whom to ask has those who may be asked, and nobody who was a member of the unit."""
+"""Tests that the contact list has open prospects and omits the unit's former members."""
 
 from datetime import UTC, date, datetime
 from uuid import UUID
@@ -24,7 +24,7 @@ DAY = date(2024, 6, 1)
 
 
 def listed(database: Database, unit: str = "SE", status: str | None = None) -> list[UUID]:
-    """Who is on the list, in order."""
+    """Return the ids of the listed prospects, in order."""
     query = request_of(ProspectsQuery, {"unit": unit, "status": status})
     with database.read_only() as session:
         page = list_prospects_to_contact(session, load_tree(session), query)
@@ -34,7 +34,7 @@ def listed(database: Database, unit: str = "SE", status: str | None = None) -> l
 def former(
     database: Database, vault: Vault, mark: str, value: str, reason: str, unit: str = "1280"
 ) -> Member:
-    """One who was a member, and is found by a mark."""
+    """Create a former member whose blind index column `mark` matches `value`."""
     with database.transaction() as session:
         tree = lock_tree(session)
         member, _ = join(session, tree, joining(email=None, phone=None, unit=unit), vault)
@@ -46,9 +46,7 @@ def former(
     return member
 
 
-def test_the_list_has_those_who_may_be_asked_the_longest_waiting_first(
-    database: Database, vault: Vault
-) -> None:
+def test_list_shows_open_prospects_oldest_consent_first(database: Database, vault: Vault) -> None:
     late = register(database, vault, consent_at=datetime(2024, 5, 1, tzinfo=UTC))
     early = register(database, vault, consent_at=datetime(2024, 4, 1, tzinfo=UTC))
     declined, joined = register(database, vault), register(database, vault)
@@ -65,7 +63,7 @@ def test_the_list_has_those_who_may_be_asked_the_longest_waiting_first(
     assert listed(database, status="joined") == [joined.id]
 
 
-def test_the_list_is_of_a_unit_and_all_below_it(database: Database, vault: Vault) -> None:
+def test_list_covers_unit_and_its_sub_units(database: Database, vault: Vault) -> None:
     here, there = register(database, vault), register(database, vault, unit="0114")
 
     assert listed(database, "skane") == [here.id]
@@ -76,7 +74,7 @@ def test_the_list_is_of_a_unit_and_all_below_it(database: Database, vault: Vault
 @pytest.mark.parametrize(
     ("mark", "value"), [("email_mark", "nyfiken@example.se"), ("phone_mark", "0701234567")]
 )
-def test_who_was_a_member_is_never_on_it(
+def test_prospect_matching_former_member_is_not_listed(
     database: Database, vault: Vault, mark: str, value: str, reason: str
 ) -> None:
     register(database, vault, email="Nyfiken@Example.se")
@@ -92,7 +90,7 @@ def test_who_was_a_member_is_never_on_it(
         assert count_not_yet_asked(session, tree) == {"1280": 1}
 
 
-def test_an_e_mail_address_is_no_telephone_number(database: Database, vault: Vault) -> None:
+def test_email_index_does_not_match_phone_index(database: Database, vault: Vault) -> None:
     prospect = register(database, vault)
 
     former(database, vault, "email_mark", "0701234567", "exclusion")
@@ -101,7 +99,7 @@ def test_an_e_mail_address_is_no_telephone_number(database: Database, vault: Vau
 
 
 @pytest.mark.parametrize("unit", ["1280", "SE"])
-def test_a_member_elsewhere_takes_nobody_off_a_list(
+def test_member_of_another_unit_does_not_hide_prospect(
     database: Database, vault: Vault, unit: str
 ) -> None:
     prospect = register(database, vault)
@@ -114,7 +112,7 @@ def test_a_member_elsewhere_takes_nobody_off_a_list(
 
 
 @pytest.mark.parametrize("unit", ["1280-rosengard", "1280", "skane", "SE"])
-def test_a_member_below_the_unit_is_known_to_it(
+def test_member_of_sub_unit_hides_matching_prospect(
     database: Database, vault: Vault, unit: str
 ) -> None:
     with database.transaction() as session:

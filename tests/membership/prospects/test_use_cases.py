@@ -1,4 +1,4 @@
-"""Prospects are kept with their consent, asked, and join or decline; who they are stays sealed."""
+"""Tests registering, asking, declining and joining prospects, and their encryption."""
 
 from dataclasses import replace
 from datetime import UTC, date, datetime, timedelta
@@ -35,27 +35,27 @@ SPRING, SUMMER, AUTUMN = date(2024, 4, 1), date(2024, 7, 1), date(2024, 10, 1)
 
 
 def register_again(database: Database, vault: Vault, request: ProspectRequest) -> tuple[Any, bool]:
-    """Send a request to register."""
+    """Register a prospect from the request. Returns the prospect and whether it is new."""
     with database.transaction() as session:
         return register_prospect(session, lock_tree(session), request, vault)
 
 
 def join(database: Database, vault: Vault, *requests: MemberRequest) -> list[Any]:
-    """Let some join in one batch."""
+    """Process the join requests as one batch."""
     with database.transaction() as session:
         return join_all(session, lock_tree(session), requests, vault)
 
 
-def test_registering_keeps_a_prospect_and_publishes_it(database: Database, vault: Vault) -> None:
+def test_registering_stores_prospect_and_publishes_event(database: Database, vault: Vault) -> None:
     prospect = register(database, vault)
 
     assert (prospect.status, prospect.registered_on) == ("registered", CONSENT_DAY)
     data = {"prospect_id": str(prospect.id), "unit": "1280", "source": "conversation"}
-    told = {**data, "registered_on": str(CONSENT_DAY)}
-    assert published(database) == [("prospect_registered", told)]
+    expected = {**data, "registered_on": str(CONSENT_DAY)}
+    assert published(database) == [("prospect_registered", expected)]
 
 
-def test_who_a_prospect_is_can_be_read_nowhere_in_the_database(
+def test_prospect_personal_data_is_never_stored_in_plaintext(
     database: Database, vault: Vault
 ) -> None:
     prospect = register(
@@ -78,9 +78,7 @@ def test_who_a_prospect_is_can_be_read_nowhere_in_the_database(
     assert opened["name"] == "Sigbritt"
 
 
-def test_registering_again_with_the_same_body_answers_the_stored_prospect(
-    database: Database, vault: Vault
-) -> None:
+def test_replayed_registration_returns_stored_prospect(database: Database, vault: Vault) -> None:
     request = registering(
         union=UnionRequest(organisation="TCO", official=False, consent_at=CONSENT)
     )
@@ -110,7 +108,7 @@ def test_registering_again_with_the_same_body_answers_the_stored_prospect(
         {"birth_year": BirthYearRequest(year=1990, consent_at=CONSENT)},
     ],
 )
-def test_an_id_that_another_prospect_has_is_refused(
+def test_reusing_prospect_id_with_different_data_conflicts(
     database: Database, vault: Vault, other: Row
 ) -> None:
     request = registering()
@@ -121,7 +119,9 @@ def test_an_id_that_another_prospect_has_is_refused(
 
 
 @pytest.mark.parametrize("unit", ["SE", "skane", "1280"])
-def test_prospects_may_be_of_any_level(database: Database, vault: Vault, unit: str) -> None:
+def test_prospect_can_belong_to_unit_at_any_level(
+    database: Database, vault: Vault, unit: str
+) -> None:
     assert register(database, vault, unit=unit).unit == unit
 
 
@@ -141,7 +141,7 @@ def test_prospects_may_be_of_any_level(database: Database, vault: Vault, unit: s
         ),
     ],
 )
-def test_what_cannot_be_is_refused_and_nothing_kept(
+def test_invalid_registration_is_rejected_and_publishes_nothing(
     database: Database, vault: Vault, changes: Row, field: str
 ) -> None:
     with pytest.raises(Invalid) as refused:
@@ -151,22 +151,22 @@ def test_what_cannot_be_is_refused_and_nothing_kept(
     assert published(database) == []
 
 
-def test_asking_is_recorded_and_published(database: Database, vault: Vault) -> None:
+def test_ask_is_recorded_and_published(database: Database, vault: Vault) -> None:
     prospect = register(database, vault)
     with database.transaction() as session:
         clear_published(session)
 
-    made, new = ask(database, prospect.id, SPRING)
+    contact, new = ask(database, prospect.id, SPRING)
 
     assert new
-    assert (made.prospect_id, made.unit, made.by) == (prospect.id, "1280", "v-1")
+    assert (contact.prospect_id, contact.unit, contact.by) == (prospect.id, "1280", "v-1")
     after = stored(database, prospect.id)
     assert (after.status, after.asks, after.asked_on) == ("asked", 1, SPRING)
     data = {"prospect_id": str(prospect.id), "unit": "1280", "asked_on": "2024-04-01"}
     assert published(database) == [("prospect_asked", data)]
 
 
-def test_of_several_asks_the_first_day_and_the_last_answer_count(
+def test_multiple_asks_keep_earliest_date_and_latest_answer(
     database: Database, vault: Vault
 ) -> None:
     prospect = register(database, vault)
@@ -180,7 +180,7 @@ def test_of_several_asks_the_first_day_and_the_last_answer_count(
     assert (after.status, after.answer, after.heard_on) == ("asked", "later", AUTUMN)
 
 
-def test_an_ask_sent_again_is_the_stored_one_and_another_is_refused(
+def test_ask_replay_is_idempotent_but_changed_request_conflicts(
     database: Database, vault: Vault
 ) -> None:
     prospect, other = register(database, vault), register(database, vault)
@@ -203,7 +203,7 @@ def test_an_ask_sent_again_is_the_stored_one_and_another_is_refused(
 
 
 @pytest.mark.parametrize("day", [CONSENT_DAY - timedelta(days=1), TOMORROW])
-def test_nobody_is_asked_before_the_consent_or_in_the_future(
+def test_ask_before_consent_or_in_future_is_rejected(
     database: Database, vault: Vault, day: date
 ) -> None:
     prospect = register(database, vault)
@@ -215,7 +215,7 @@ def test_nobody_is_asked_before_the_consent_or_in_the_future(
     assert stored(database, prospect.id).status == "registered"
 
 
-def test_an_answer_that_declines_ends_it(database: Database, vault: Vault) -> None:
+def test_declined_answer_marks_prospect_as_declined(database: Database, vault: Vault) -> None:
     prospect = register(database, vault)
 
     ask(database, prospect.id, SPRING, answer="declined")
@@ -226,7 +226,7 @@ def test_an_answer_that_declines_ends_it(database: Database, vault: Vault) -> No
         ask(database, prospect.id, SUMMER)
 
 
-def test_declining_again_the_same_day_changes_nothing_and_another_day_is_refused(
+def test_decline_is_idempotent_but_conflicts_on_another_date(
     database: Database, vault: Vault
 ) -> None:
     prospect = register(database, vault)
@@ -238,7 +238,7 @@ def test_declining_again_the_same_day_changes_nothing_and_another_day_is_refused
 
 
 @pytest.mark.parametrize("day", [SPRING - timedelta(days=1), TOMORROW])
-def test_nobody_declines_before_the_last_ask_or_in_the_future(
+def test_decline_before_last_ask_or_in_future_is_rejected(
     database: Database, vault: Vault, day: date
 ) -> None:
     prospect = register(database, vault)
@@ -250,14 +250,16 @@ def test_nobody_declines_before_the_last_ask_or_in_the_future(
     assert set(refused.value.errors) == {"declined_on"}
 
 
-def test_who_is_not_there_is_neither_asked_nor_declines(database: Database) -> None:
+def test_asking_or_declining_unknown_prospect_raises_not_found(database: Database) -> None:
     with pytest.raises(NotFound):
         ask(database, uuid4(), SPRING)
     with pytest.raises(NotFound):
         decline(database, uuid4(), SPRING)
 
 
-def test_a_prospect_who_joins_is_a_prospect_no_longer(database: Database, vault: Vault) -> None:
+def test_join_marks_prospect_joined_and_erases_personal_data(
+    database: Database, vault: Vault
+) -> None:
     prospect = register(database, vault)
     ask(database, prospect.id, SPRING, answer="joined")
     request = joining(prospect_id=prospect.id, joined_on=SUMMER, unit="0114")
@@ -275,27 +277,25 @@ def test_a_prospect_who_joins_is_a_prospect_no_longer(database: Database, vault:
         decline(database, prospect.id, AUTUMN)
 
 
-def test_a_batch_of_prospects_joins_each_its_own(database: Database, vault: Vault) -> None:
-    found = [register(database, vault) for _ in range(20)]
-    requests = [joining(prospect_id=prospect.id) for prospect in found]
+def test_batch_join_links_each_prospect_to_its_member(database: Database, vault: Vault) -> None:
+    prospects = [register(database, vault) for _ in range(20)]
+    requests = [joining(prospect_id=prospect.id) for prospect in prospects]
 
     join(database, vault, *requests, joining())
 
     became = {request.prospect_id: request.id for request in requests}
-    for prospect in found:
+    for prospect in prospects:
         assert stored(database, prospect.id).member_id == became[prospect.id]
 
 
-def test_an_unknown_prospect_is_refused_and_spoils_no_other(
-    database: Database, vault: Vault
-) -> None:
+def test_unknown_prospect_rejects_only_its_own_batch_item(database: Database, vault: Vault) -> None:
     bad, good = join(database, vault, joining(prospect_id=uuid4()), joining())
 
     assert set(bad.problem.errors) == {"prospect_id"}
     assert good.created
 
 
-def test_a_prospect_becomes_one_member(database: Database, vault: Vault) -> None:
+def test_prospect_can_become_only_one_member(database: Database, vault: Vault) -> None:
     prospect = register(database, vault)
     first = joining(prospect_id=prospect.id)
     one, other = join(database, vault, first, joining(prospect_id=prospect.id))
@@ -309,7 +309,7 @@ def test_a_prospect_becomes_one_member(database: Database, vault: Vault) -> None
     assert stored(database, prospect.id).member_id == first.id
 
 
-def test_a_member_who_is_there_is_no_other_prospect(database: Database, vault: Vault) -> None:
+def test_repeated_join_with_added_prospect_id_conflicts(database: Database, vault: Vault) -> None:
     prospect, request = register(database, vault), joining()
     join(database, vault, request)
 
@@ -319,7 +319,7 @@ def test_a_member_who_is_there_is_no_other_prospect(database: Database, vault: V
     assert stored(database, prospect.id).status == "registered"
 
 
-def test_who_had_declined_may_join_all_the_same(database: Database, vault: Vault) -> None:
+def test_declined_prospect_can_still_join(database: Database, vault: Vault) -> None:
     prospect = register(database, vault)
     decline(database, prospect.id, SPRING)
 
@@ -329,7 +329,7 @@ def test_who_had_declined_may_join_all_the_same(database: Database, vault: Vault
     assert (after.status, after.declined_on) == ("joined", None)
 
 
-def test_an_ask_keeps_no_more_than_who_when_and_what(database: Database, vault: Vault) -> None:
+def test_ask_row_stores_only_the_expected_columns(database: Database, vault: Vault) -> None:
     prospect = register(database, vault, name="Sigbritt")
     ask(database, prospect.id, SPRING)
 
@@ -346,7 +346,7 @@ def test_an_ask_keeps_no_more_than_who_when_and_what(database: Database, vault: 
     }
 
 
-def test_the_day_of_the_consent_is_the_day_in_stockholm(database: Database, vault: Vault) -> None:
+def test_consent_day_uses_stockholm_time(database: Database, vault: Vault) -> None:
     late = datetime(2024, 2, 29, 23, 30, tzinfo=UTC)
 
     assert register(database, vault, consent_at=late).registered_on == CONSENT_DAY

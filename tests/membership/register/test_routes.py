@@ -1,4 +1,4 @@
-"""A register that is sent again changes what differs, and says so."""
+"""Tests that re-importing a register applies and reports only the differences."""
 
 from typing import Any
 
@@ -31,7 +31,7 @@ def ask(membership: Running, method: str, path: str, body: Any = None, **headers
 
 
 def send(membership: Running, *rows: Row, **options: bool) -> list[str]:
-    """The status of each row, sent as an update."""
+    """Send the rows as an update batch and return each row's status."""
     body = {"items": rows, "update": True, **options}
     response = ask(membership, "POST", "/members/batch", body, **{"X-Purpose": "Import"})
     return [result["status"] for result in response["results"]]
@@ -41,11 +41,11 @@ def read(membership: Running, **details: str) -> Row:
     body = {**details, "unit": "SE"}
     response = ask(membership, "POST", "/members/search", body, **{"X-Purpose": "Kontroll"})
     (member,) = response["members"]
-    found: Row = member
-    return found
+    result: Row = member
+    return result
 
 
-def test_only_what_differs_is_changed(membership: Running) -> None:
+def test_update_changes_only_fields_that_differ(membership: Running) -> None:
     moved = {**SVEA, "unit": "0180", "email": "svea@example.org"}
     del moved["phone"]
 
@@ -64,7 +64,7 @@ def test_only_what_differs_is_changed(membership: Running) -> None:
     assert ("patch", "Import") in [(each["what"], each["purpose"]) for each in log]
 
 
-def test_a_wrong_row_changes_nothing(membership: Running) -> None:
+def test_rejected_row_changes_nothing(membership: Running) -> None:
     first = {**SVEA, "member_number": "7", "name": "Bo Ek", "phone": "070-174 06 21"}
     second = {**SVEA, "member_number": "8", "name": "Eva Ek", "phone": "070-174 06 22"}
     assert send(membership, first, second) == ["created", "created"]
@@ -74,7 +74,7 @@ def test_a_wrong_row_changes_nothing(membership: Running) -> None:
     assert read(membership, phone="0701740621")["interests"] == []
 
 
-def test_a_dry_run_gives_no_id_that_tells_of_a_person(membership: Running) -> None:
+def test_dry_run_returns_random_ids_for_new_members(membership: Running) -> None:
     row = {**SVEA, "member_number": None, "phone": None, "personal_number": "19800102-9811"}
     body = {"items": [row], "dry_run": True}
     answers = [ask(membership, "POST", "/members/batch", body) for _ in range(2)]
@@ -83,9 +83,9 @@ def test_a_dry_run_gives_no_id_that_tells_of_a_person(membership: Running) -> No
     assert first["id"] != second["id"]
 
 
-def test_a_dry_run_does_not_tell_who_is_registered(membership: Running) -> None:
+def test_dry_run_does_not_reveal_existing_members(membership: Running) -> None:
     def answers(name: str, phone: str) -> list[Row]:
-        """The results for a person with an invented personal number, sent twice."""
+        """Dry-run repeated joins with a made-up personal number, and return the results."""
         person = {**SVEA, "member_number": None, "name": name, "phone": phone}
         person["personal_number"] = "19800102-9811"
         items = [person, person, {**person, "source": "digital"}]
@@ -98,7 +98,7 @@ def test_a_dry_run_does_not_tell_who_is_registered(membership: Running) -> None:
     assert answers("Siv Ek", "070-174 06 24") == answers("Ingen Alls", "070-174 06 25")
 
 
-def test_a_match_is_in_the_access_log_even_if_nothing_changes(membership: Running) -> None:
+def test_match_is_logged_even_if_nothing_changes(membership: Running) -> None:
     row = {**SVEA, "member_number": "11", "name": "Ida Ek", "phone": "070-174 06 23"}
     assert send(membership, row) == ["created"]
     assert send(membership, row, dry_run=True) == ["exists"]
@@ -109,9 +109,7 @@ def test_a_match_is_in_the_access_log_even_if_nothing_changes(membership: Runnin
 
 
 @pytest.mark.parametrize("dry_run", [False, True])
-def test_a_match_is_in_the_access_log_even_if_the_row_is_rejected(
-    membership: Running, dry_run: bool
-) -> None:
+def test_match_is_logged_even_if_row_is_rejected(membership: Running, dry_run: bool) -> None:
     row = {**SVEA, "member_number": f"12-{dry_run}", "phone": None}
     member = ask(membership, "POST", "/members", row)
     early = {**row, "paid_until": "2001-12-31"}
@@ -125,7 +123,7 @@ def test_a_match_is_in_the_access_log_even_if_the_row_is_rejected(
     assert [each["purpose"] for each in log] == ["Sök", "Insyn"]
 
 
-def test_former_members_count_in_no_year(membership: Running) -> None:
+def test_importing_former_member_publishes_no_events(membership: Running) -> None:
     head = ask(membership, "GET", "/events?limit=1")["head"]
     former = {
         **SVEA,
@@ -146,10 +144,10 @@ def test_former_members_count_in_no_year(membership: Running) -> None:
 
 
 @pytest.mark.parametrize("changes", [{"left_on": "2022-01-31"}, {"reason": "death"}])
-def test_a_leave_has_a_day_and_a_reason(membership: Running, changes: Row) -> None:
+def test_leave_requires_both_date_and_reason(membership: Running, changes: Row) -> None:
     assert send(membership, {**SVEA, **changes}) == ["rejected"]
 
 
-def test_an_update_needs_a_purpose(membership: Running) -> None:
+def test_update_requires_purpose_header(membership: Running) -> None:
     response = ask(membership, "POST", "/members/batch", {"items": [SVEA], "update": True})
     assert set(response["errors"]) == {"X-Purpose"}

@@ -1,4 +1,4 @@
-"""A row is applied or rejected with the reason. It exists only if it equals the register."""
+"""Tests that each imported row is applied, rejected with a reason, or already matches."""
 
 from dataclasses import dataclass
 from datetime import date, timedelta
@@ -35,7 +35,7 @@ class Register:
     vault: Vault
 
     def store(self, *rows: Row, update: bool = True) -> list[Outcome[Member]]:
-        """Afterwards, `events` has what these rows published."""
+        """Import the rows. Afterwards, `events` holds only the events from this import."""
         loaded = [load(RegisterRow, row) for row in rows]
         with self.database.transaction() as session:
             clear_published(session)
@@ -104,13 +104,15 @@ DIFFERENCES: list[Row] = [
 ]
 
 
-def test_differences_cover_every_field_of_a_row() -> None:
+def test_difference_fixtures_cover_every_row_field() -> None:
     covered = {name for changes in DIFFERENCES for name in changes}
     assert covered | {"id", "member_number", "prospect_id"} == set(RegisterRow.__dataclass_fields__)
 
 
 @pytest.mark.parametrize("changes", DIFFERENCES, ids="-".join)
-def test_differing_row_is_named_and_then_applied_once(register: Register, changes: Row) -> None:
+def test_differing_row_is_reported_by_compare_and_applied_once(
+    register: Register, changes: Row
+) -> None:
     register.add(person())
 
     assert register.errors(person(**changes), update=False) == {name: [DIFFERS] for name in changes}
@@ -118,14 +120,14 @@ def test_differing_row_is_named_and_then_applied_once(register: Register, change
 
 
 @pytest.mark.parametrize("field", ["id", "prospect_id"])
-def test_field_that_cannot_change_rejects_the_whole_row(register: Register, field: str) -> None:
+def test_change_to_immutable_field_rejects_whole_row(register: Register, field: str) -> None:
     member = register.add(person())
 
     assert list(register.errors(person(unit="0180", **{field: str(uuid4())}))) == [field]
     assert register.read(member, "unit") == ("1266",)
 
 
-def test_replayed_row_is_compared_with_later_changes(register: Register) -> None:
+def test_replayed_row_is_compared_with_current_member_data(register: Register) -> None:
     row = person(member_number=None, phone="070-174 06 20")
     member = register.add(row)
     with register.database.transaction() as session:
@@ -134,12 +136,12 @@ def test_replayed_row_is_compared_with_later_changes(register: Register) -> None
     assert register.errors(row, update=False) == {"phone": [DIFFERS]}
 
 
-def test_row_without_source_keeps_the_source(register: Register) -> None:
+def test_row_without_source_keeps_existing_source(register: Register) -> None:
     register.add(person(source="digital", interests=["skola", "klimat"]))
     assert register.status(person(interests=["klimat", "skola"])) == "exists"
 
 
-def test_member_number_and_paid_until_are_enough(register: Register) -> None:
+def test_member_number_alone_identifies_member_for_update(register: Register) -> None:
     member = register.add(person())
 
     assert register.status({"member_number": "7003", "paid_until": "2030-12-31"}) == "changed"
@@ -217,7 +219,7 @@ def test_same_move_twice_on_one_day_is_rejected(register: Register) -> None:
 
 @pytest.mark.parametrize("update", [False, True])
 @pytest.mark.parametrize("row", [person(), {"member_number": "7003", "paid_until": "2030-12-31"}])
-def test_old_row_does_not_undo_a_leave(register: Register, row: Row, update: bool) -> None:
+def test_outdated_row_does_not_undo_leave(register: Register, row: Row, update: bool) -> None:
     member = register.add(person())
     register.store(person(**LEAVE))
 
@@ -226,7 +228,7 @@ def test_old_row_does_not_undo_a_leave(register: Register, row: Row, update: boo
 
 
 @pytest.mark.parametrize("row", [person(), person(**LEAVE), {"member_number": "7003", **LEAVE}])
-def test_old_row_does_not_undo_a_return(register: Register, row: Row) -> None:
+def test_outdated_row_does_not_undo_rejoin(register: Register, row: Row) -> None:
     register.add(person(**LEAVE))
     assert register.status(person(joined_on="2025-03-03")) == "changed"
 
@@ -251,7 +253,7 @@ def test_old_row_does_not_undo_a_return(register: Register, row: Row) -> None:
         ),
     ],
 )
-def test_impossible_row_is_rejected_with_its_field(
+def test_invalid_row_is_rejected_and_names_the_field(
     register: Register, stored: Row, row: Row, field: str
 ) -> None:
     register.add(person(**stored))
@@ -281,7 +283,7 @@ def test_later_row_finds_member_created_in_same_batch(register: Register) -> Non
     ],
     ids="".join,
 )
-def test_erased_person_returns_only_with_a_new_join(
+def test_erased_person_can_return_only_with_new_join_date(
     either: Database, vault: Vault, key: Row
 ) -> None:
     register, row = Register(either, vault), person(member_number=None) | key
@@ -296,7 +298,7 @@ def test_erased_person_returns_only_with_a_new_join(
     assert "was erased" in register.errors(row)["joined_on"][0]
 
 
-def test_join_on_day_of_erased_membership_is_rejected(register: Register) -> None:
+def test_erased_one_day_membership_cannot_be_reimported(register: Register) -> None:
     row = person(joined_on=TODAY)
     register.erase(register.add({**row, "left_on": TODAY, "reason": "own_request"}))
     assert list(register.errors(row)) == ["joined_on"]
@@ -308,7 +310,7 @@ def test_row_with_id_of_erased_member_is_rejected(register: Register) -> None:
     assert "was erased" in register.errors(row)["id"][0]
 
 
-def test_merged_duplicate_returns_neither_before_nor_after_erasure(register: Register) -> None:
+def test_merged_duplicate_is_rejected_before_and_after_erasure(register: Register) -> None:
     duplicate = person(member_number="8", joined_on="2021-01-01")
     member = register.add(person(**LEAVE))
     register.merge(register.add(duplicate), member)

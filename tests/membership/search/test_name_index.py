@@ -1,4 +1,4 @@
-"""The index of names follows every change, and covers members who joined before there was one."""
+"""Tests building and backfilling the name search index."""
 
 from uuid import UUID
 
@@ -19,7 +19,7 @@ def found(session: Session, vault: Vault, word: str) -> list[UUID]:
     return list(session.scalars(select(NameWord.member_id).where(NameWord.mark == mark)))
 
 
-def test_earlier_members_are_indexed_once(database: Database, vault: Vault) -> None:
+def test_backfill_indexes_existing_members_once(database: Database, vault: Vault) -> None:
     asa, unreadable = joining(name="Åsa Öberg"), joining(name="!")
     with database.transaction() as session:
         join_all(session, lock_tree(session), [asa, unreadable], vault)
@@ -30,7 +30,7 @@ def test_earlier_members_are_indexed_once(database: Database, vault: Vault) -> N
         assert session.scalar(select(func.count()).select_from(NameWord)) == 5
 
 
-def test_other_requests_run_while_long_names_are_indexed(database: Database, vault: Vault) -> None:
+def test_indexing_long_names_yields_to_other_requests(database: Database, vault: Vault) -> None:
     name = " ".join(chr(0x4E00 + n) for n in range(100))
     requests = [joining(name=name) for _ in range(30)]
     with database.transaction() as session, count_switches() as switches:

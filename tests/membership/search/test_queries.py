@@ -1,4 +1,4 @@
-"""A name is found as it is typed on a phone, for members and prospects alike."""
+"""Tests that name search tolerates casual spelling, for both members and prospects."""
 
 from uuid import UUID
 
@@ -23,7 +23,7 @@ from tests.membership.sample_members import joining
 
 @pytest.fixture(scope="module")
 def vault() -> Vault:
-    """One for all tests, since they share the database on PostgreSQL."""
+    """One vault for all tests, because they share the PostgreSQL database."""
     return Vault(Cipher([Fernet.generate_key().decode()]), BlindIndex(b"a key for tests"))
 
 
@@ -67,7 +67,7 @@ def test_search_ignores_accents_and_matches_word_starts(
         assert not both & search(either, vault, typed), typed
 
 
-def test_renewed_prospect_is_found_by_the_new_name(database: Database, vault: Vault) -> None:
+def test_reregistered_prospect_is_found_by_new_name(database: Database, vault: Vault) -> None:
     prospect = register(database, vault, name="Kim Ek")
     register(database, vault, name="Kim Lund")
 

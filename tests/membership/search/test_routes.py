@@ -1,4 +1,4 @@
-"""Whoever is on the phone is found: by name, number or address, within the caller's units."""
+"""Tests searching by name, number or e-mail address within the caller's units."""
 
 import sqlite3
 from contextlib import closing
@@ -15,7 +15,7 @@ SCOPES = "membership:read membership:personal"
 
 
 def ask(membership: Running, method: str, path: str, unit: str, body: Any = None) -> Any:
-    """The response to a request with a purpose."""
+    """Send a request with an X-Purpose header and a token for `unit`."""
     headers = {
         "Authorization": f"Bearer {membership.token(SCOPES, unit)}",
         "X-Purpose": "Medlemmen ringer",
@@ -63,11 +63,11 @@ def svea(membership: Running) -> Row:
         {"name": "Ek", "phone": "+46 70 174 06 15"},
     ],
 )
-def test_any_detail_finds_the_member(membership: Running, svea: Row, details: Row) -> None:
+def test_member_is_found_by_any_search_field(membership: Running, svea: Row, details: Row) -> None:
     assert names(membership, **details) == ["Sigrun Sjögård-Ek"]
 
 
-def test_nobody_else_is_found(membership: Running, svea: Row) -> None:
+def test_search_excludes_non_matches_and_other_units(membership: Running, svea: Row) -> None:
     assert names(membership, name="Sigrid") == []
     assert names(membership, name="Sigrun", phone="0701740616") == []
     assert names(membership, "0180", name="Sigrun") == []
@@ -76,7 +76,7 @@ def test_nobody_else_is_found(membership: Running, svea: Row) -> None:
     assert set(search(membership, name="?")[1]["errors"]) == {"name"}
 
 
-def test_a_search_is_in_the_access_log_and_needs_its_scope(membership: Running, svea: Row) -> None:
+def test_search_is_logged_and_requires_its_scope(membership: Running, svea: Row) -> None:
     names(membership, name="Sigrun")
     log = ask(membership, "GET", f"/members/{svea['id']}/access-log", "1280").json()["items"]
     assert ("search", "Medlemmen ringer") in [(each["what"], each["purpose"]) for each in log]
@@ -84,7 +84,7 @@ def test_a_search_is_in_the_access_log_and_needs_its_scope(membership: Running, 
     assert post(membership, "/members/search", {"name": "Sigrun"}, token=token)[0] == 403
 
 
-def test_search_says_when_more_members_fit(membership: Running) -> None:
+def test_search_sets_truncated_above_fifty_matches(membership: Running) -> None:
     member = {"unit": "1281", "joined_on": "2024-05-06", "source": "digital", "name": "Ulf Lund"}
     for count, truncated in ((50, False), (1, True)):
         post(

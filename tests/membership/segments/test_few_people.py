@@ -1,6 +1,7 @@
-"""An attack: a caller adds members of their own to a branch, and reads all published numbers.
+"""Simulates a differencing attack on the published segment counts.
 
-They learn whether a member is in a union if nothing else could have led to the same numbers.
+The attacker adds fake members to a branch and reads all published counts. The attack succeeds if
+the counts are consistent with only one union status for a real member.
 """
 
 from collections import Counter
@@ -19,10 +20,10 @@ from services.membership.segments.published_numbers import Cell, Place, Publicat
 from tests.example_counts import tried
 
 OWN, *BRANCHES = [Place(district, f"{district}{n}") for n in range(4) for district in "abc"]
-"""The branch in which the caller knows everybody, and all others."""
+"""OWN is the branch whose members the attacker knows. BRANCHES are all the others."""
 
 LOCAL = Place(OWN.district, OWN.district)
-"""Where those members count whom callers for the district have registered."""
+"""The place where members registered with the district's tokens are counted."""
 
 NEW_YEAR = 6
 LAST_DAY = 11
@@ -36,7 +37,7 @@ PARTS = {
 
 
 class Member(NamedTuple):
-    """Is a member from one day until another. Everybody knows that, but not the union."""
+    """A simulated member. The membership dates are public, but union status is secret."""
 
     place: Place
     union: int
@@ -45,7 +46,7 @@ class Member(NamedTuple):
 
 
 def publish(members: Sequence[Member]) -> list[list[tuple[str, str, int]]]:
-    """Everything that is published, by day."""
+    """Return the published counts for each simulated day."""
     publication = Publication()
     published = []
     for day in range(LAST_DAY):
@@ -57,7 +58,7 @@ def publish(members: Sequence[Member]) -> list[list[tuple[str, str, int]]]:
 
 
 def count(members: Sequence[Member], day: int) -> dict[Cell, dict[Place, Numbers]]:
-    """The members of a day, as the daily run counts them."""
+    """Count the members on `day` the same way as the daily job."""
     alike: Counter[tuple[str, Place, int]] = Counter()
     for member in members:
         if member.joined <= day < member.left:
@@ -76,15 +77,18 @@ def count(members: Sequence[Member], day: int) -> dict[Cell, dict[Place, Numbers
 
 
 def is_learned(members: Sequence[Member], index: int, honest: int) -> bool:
-    """Whether the numbers tell if a member is in a union. The caller knows all but the `honest`."""
+    """Return whether the published counts reveal the union status of `members[index]`.
+
+    The first `honest` members are real. The attacker knows the status of all the others.
+    """
     published = publish(members)
     return all(publish(world) != published for world in other_worlds(members, index, honest))
 
 
 def other_worlds(members: Sequence[Member], index: int, honest: int) -> Iterator[list[Member]]:
-    """Here the member is in a union if they are not, and the other way round.
+    """Yield alternative member lists in which this member's union status is flipped.
 
-    Either nobody else differs, or another member has changed places with them.
+    Either no other member changes, or one real member swaps status with them.
     """
     member = members[index]
     is_in_union = member.union != NONE
@@ -99,7 +103,7 @@ def other_worlds(members: Sequence[Member], index: int, honest: int) -> Iterator
 
 
 def organisation(random: Random) -> tuple[list[Member], int]:
-    """Honest members who join or leave, and how many; then those whom the caller adds."""
+    """Return random real members followed by fake ones, and the number of real ones."""
     share = random.choice([0.1, 0.3, 0.5, 0.7, 0.9])
     places = random.sample(BRANCHES, random.randint(2, len(BRANCHES)))
 
@@ -126,7 +130,7 @@ def organisation(random: Random) -> tuple[list[Member], int]:
 
 @pytest.fixture(scope="module", autouse=True)
 def _small_districts() -> Iterator[None]:
-    """Some districts are published alone."""
+    """Lower MIN_MEMBERS, so that some districts are published separately."""
     with pytest.MonkeyPatch.context() as patch:
         patch.setattr(published_numbers, "MIN_MEMBERS", 15)
         yield
@@ -134,19 +138,19 @@ def _small_districts() -> Iterator[None]:
 
 @given(st.randoms(use_true_random=False))
 @tried(60)
-def test_no_caller_learns_whether_a_member_is_in_a_union(random: Random) -> None:
+def test_published_counts_never_reveal_union_membership(random: Random) -> None:
     members, honest = organisation(random)
     for index in random.sample(range(honest), 2):
         assert not is_learned(members, index, honest)
 
 
 def spread(times: int, union: int, joined: int = 1, left: int = LAST_DAY) -> list[Member]:
-    """Members alike, evenly over six branches."""
+    """Return `times` identical members, spread evenly over six branches."""
     return [Member(BRANCHES[n % 6], union, joined, left) for n in range(times)]
 
 
 def has_changed(published: Mapping[Place, Numbers], current: Mapping[Place, Numbers]) -> bool:
-    """Whether each part has changed, no matter in which direction."""
+    """A weakened `can_replace` that accepts parts changing in opposite directions."""
     changes = total(add(current, published, times=-1))
     return are_large(current) and min(map(abs, changes)) >= MIN_PEOPLE
 
@@ -154,7 +158,7 @@ def has_changed(published: Mapping[Place, Numbers], current: Mapping[Place, Numb
 def has_grown_or_shrunk(
     published: Mapping[Place, Numbers], current: Mapping[Place, Numbers]
 ) -> bool:
-    """Whether each part has changed, no matter how few are left."""
+    """A weakened `can_replace` that ignores how few members remain in each part."""
     change, opposite = add(current, published, times=-1), add(published, current, times=-1)
     return are_large(change) or are_large(opposite)
 
@@ -217,7 +221,7 @@ def has_grown_or_shrunk(
         ),
     ],
 )
-def test_each_condition_prevents_an_attack(
+def test_each_suppression_rule_prevents_an_attack(
     owner: Any,
     condition: str,
     without: Callable[..., bool] | int,
@@ -225,7 +229,7 @@ def test_each_condition_prevents_an_attack(
     made_up: list[Member],
     monkeypatch: pytest.MonkeyPatch,
 ) -> None:
-    """The first member is the one whom the caller asks about."""
+    """The attack targets the first member, and succeeds only when the rule is weakened."""
     members = honest + made_up
     assert not is_learned(members, 0, len(honest))
 

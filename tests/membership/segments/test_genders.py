@@ -1,4 +1,4 @@
-"""A member's gender is told by choice, encrypted, and exported to nobody else."""
+"""Tests storing and exporting a member's optional, encrypted gender."""
 
 import pytest
 
@@ -14,7 +14,7 @@ from services.membership.segments.genders import set_gender
 from tests.membership.assignments.sample_assignments import member
 
 
-def test_only_the_export_of_the_member_has_it(database: Database, vault: Vault) -> None:
+def test_gender_survives_member_update_and_is_exported(database: Database, vault: Vault) -> None:
     member_id = member(database, vault)
     for gender in ("man", "woman"):
         with database.transaction() as session:
@@ -27,7 +27,7 @@ def test_only_the_export_of_the_member_has_it(database: Database, vault: Vault) 
     assert (exported["personal"]["gender"], exported["personal"]["name"]) == ("woman", "Åsa Lind")
 
 
-def test_it_is_refused_for_an_erased_member(database: Database, vault: Vault) -> None:
+def test_setting_gender_of_erased_member_conflicts(database: Database, vault: Vault) -> None:
     member_id = member(database, vault)
     with database.transaction() as session:
         session.get_one(Member, member_id).personal = b""

@@ -1,4 +1,4 @@
-"""The timer that counts the segments: once a day, and it ends at once when the service stops."""
+"""Tests the daily segment count job, including shutdown in the middle of a run."""
 
 from datetime import date
 from typing import Any
@@ -21,7 +21,7 @@ from tests.membership.sample_members import joining, published
 
 
 class Settings:
-    """What the timer is told."""
+    """The settings that the job reads."""
 
     young_age = 30
 
@@ -31,9 +31,13 @@ def service(database: Database, vault: Vault, monkeypatch: pytest.MonkeyPatch) -
     """The service with its dependencies and 45 members, 15 of them young."""
     monkeypatch.setattr("services.membership.segments.jobs.PAGE_MEMBERS", 10)
     monkeypatch.setattr("services.membership.segments.jobs.MEMBERS_PER_YIELD", 4)
-    made: Any = MembershipService()
-    made.database, made.tree, made.settings = database, VersionCache(load_tree), Settings()
-    made.open_vault, made.stopping = lambda: vault, lambda: False
+    instance: Any = MembershipService()
+    instance.database, instance.tree, instance.settings = (
+        database,
+        VersionCache(load_tree),
+        Settings(),
+    )
+    instance.open_vault, instance.stopping = lambda: vault, lambda: False
     with database.transaction() as session:
         born = [date(1950, 1, 1), date(1960, 1, 1), clock.today().replace(day=1)] * 15
         units = ("1280", "1281", "1282", "1283", "0114") * 9
@@ -43,25 +47,23 @@ def service(database: Database, vault: Vault, monkeypatch: pytest.MonkeyPatch) -
         ]
         outcomes = join_all(session, lock_tree(session), requests, vault)
     assert all(outcome.created for outcome in outcomes)
-    return made
+    return instance
 
 
 def young(database: Database) -> int | None:
-    """How many are shown."""
+    """Return the party's current count of young members."""
     with database.read_only() as session:
-        found: int | None = segments_of_unit(session, "SE").young
-    return found
+        result: int | None = segments_of_unit(session, "SE").young
+    return result
 
 
-def test_the_timer_counts_everybody(service: Any, database: Database) -> None:
+def test_job_counts_all_members(service: Any, database: Database) -> None:
     service.count_segments()
 
     assert young(database) == 15
 
 
-def test_a_stop_ends_a_counting_which_is_begun_anew_at_once(
-    service: Any, database: Database
-) -> None:
+def test_run_aborted_by_shutdown_can_restart_immediately(service: Any, database: Database) -> None:
     answers = iter([False, False, False, True])
     service.stopping = lambda: next(answers)
     service.count_segments()
@@ -73,7 +75,7 @@ def test_a_stop_ends_a_counting_which_is_begun_anew_at_once(
     assert young(database) == 15
 
 
-def test_a_database_that_is_away_is_waited_for(
+def test_job_recovers_after_database_outage(
     service: Any, database: Database, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     def away(*_: object) -> None:
@@ -88,7 +90,7 @@ def test_a_database_that_is_away_is_waited_for(
     assert young(database) == 15
 
 
-def test_one_who_counted_too_long_shows_nothing(service: Any, database: Database) -> None:
+def test_superseded_run_shows_no_counts(service: Any, database: Database) -> None:
     def overtaken() -> bool:
         with database.transaction() as session:
             _locked(session).run += 1
@@ -101,12 +103,12 @@ def test_one_who_counted_too_long_shows_nothing(service: Any, database: Database
 
 
 def _locked(session: Session) -> SegmentRun:
-    found = session.get(SegmentRun, 1)
-    assert found is not None
-    return found
+    result = session.get(SegmentRun, 1)
+    assert result is not None
+    return result
 
 
-def test_a_register_that_stands_still_is_counted_soon_and_once(
+def test_segments_are_counted_once_after_member_count_stabilises(
     service: Any, database: Database, vault: Vault
 ) -> None:
     standstill = StandstillProvider()
@@ -121,13 +123,13 @@ def test_a_register_that_stands_still_is_counted_soon_and_once(
 
     service.count_segments_soon()
     assert young(database) == 15
-    told = published(database)
+    events = published(database)
     for _ in range(3):
         service.count_segments_soon()
-    assert published(database) == told
+    assert published(database) == events
 
 
-def test_where_nobody_is_a_member_there_is_nothing_to_count_soon(database: Database) -> None:
+def test_early_count_is_not_triggered_without_members(database: Database) -> None:
     standstill = StandstillProvider()
     standstill.setup()
     with database.read_only() as session:

@@ -1,4 +1,4 @@
-"""Which districts have numbers of their own, and when published numbers are replaced."""
+"""Tests which districts are published separately, and when counts are updated."""
 
 from infra.security.cell_suppression import Numbers
 from services.membership.segments.published_numbers import (
@@ -13,14 +13,14 @@ NumbersByPlace = dict[Place, Numbers]
 
 
 def district(code: str, in_union: int, others: int, branches: int = 6) -> NumbersByPlace:
-    """Branches that each have so many members in a union, and so many others."""
+    """Return counts for a district whose branches all have the same numbers."""
     return {Place(code, f"{code}{n}"): (in_union, others) for n in range(branches)}
 
 
 def counted(
     earlier: NumbersByPlace, recruited: NumbersByPlace | None = None
 ) -> dict[Cell, NumbersByPlace]:
-    """The cells of a daily run: these numbers, and the members of each place in all."""
+    """Return the cells of a daily run: the given counts plus each place's total."""
     cells = {EARLIER: earlier, RECRUITED: recruited or {}}
     everybody: dict[Cell, NumbersByPlace] = {
         Cell(cell.population, ""): {place: (sum(parts),) for place, parts in numbers.items()}
@@ -29,7 +29,7 @@ def counted(
     return everybody | cells
 
 
-def test_a_district_keeps_its_own_numbers_when_they_are_stored_and_read() -> None:
+def test_separately_published_district_survives_storage_round_trip() -> None:
     publication = Publication()
     publication.update(counted(district("a", 100, 100) | district("b", 50, 100)))
 
@@ -38,7 +38,7 @@ def test_a_district_keeps_its_own_numbers_when_they_are_stored_and_read() -> Non
     assert stored.sums("a", EARLIER) == (600, 600)
 
 
-def test_new_recruits_are_no_reason_to_compare_the_earlier_members() -> None:
+def test_new_recruits_do_not_trigger_publishing_earlier_members() -> None:
     publication = Publication()
     # Each part is large, but a caller may know the members of three branches.
     earlier = district("a", 6, 6, branches=3)
@@ -49,7 +49,7 @@ def test_new_recruits_are_no_reason_to_compare_the_earlier_members() -> None:
     assert publication.sums("SE", EARLIER) == ()
 
 
-def test_a_large_district_whose_published_segment_is_small_gets_no_numbers_of_its_own() -> None:
+def test_large_district_with_small_segment_is_not_published_separately() -> None:
     numbers = district("a", 100, 100) | district("b", 0, 200) | district("c", 100, 100)
     publication = Publication(
         PublishedNumbers(

@@ -1,4 +1,4 @@
-"""Segments are counted once a day, told of nobody few, and published once."""
+"""Tests the daily counting, small-cell suppression and publication of segments."""
 
 from collections import Counter
 from collections.abc import Callable, Sequence
@@ -51,7 +51,7 @@ BRANCHES = ("1280", "1281", "1282", "1283", "1284")
 
 
 def join(database: Database, vault: Vault, times: int, **changes: Any) -> list[Any]:
-    """So many members alike in each branch."""
+    """Create `times` identical members in each branch, or only in `unit` if given."""
     units = [changes.pop("unit")] if "unit" in changes else BRANCHES
     with database.transaction() as session:
         requests = [
@@ -65,29 +65,29 @@ def join(database: Database, vault: Vault, times: int, **changes: Any) -> list[A
 
 
 def tallied(database: Database, vault: Vault, today: date = TODAY, limit: int = 7) -> Tally:
-    """All members, some at a time, and all prospects."""
+    """Return a Tally of all members, read in pages of `limit`, and all prospects."""
     with database.read_only() as session:
         tally, after = Tally(today, 30, holders_of_posts(session)), UUID(int=0)
-        while found := next_members(session, after, limit):
-            tally.count(found, vault)
-            after = found[-1].id
+        while result := next_members(session, after, limit):
+            tally.count(result, vault)
+            after = result[-1].id
         tally.count_prospects(session, load_tree(session))
     return tally
 
 
 def working_for(unit: str) -> AbstractContextManager[None]:
-    """The requests of a caller for the unit."""
+    """Run the enclosed code as a caller with a token for `unit`."""
     return context.working_on(context.current().of("an office", unit))
 
 
 def begin(database: Database, today: date = TODAY, now: datetime = NOW) -> int | None:
-    """Begin a counting."""
+    """Start a segment count run."""
     with database.transaction() as session:
         return begin_run(session, today, now)
 
 
 def complete(database: Database, vault: Vault, run: int | None, today: date = TODAY) -> bool:
-    """Do a counting that was begun."""
+    """Complete a run that has been started."""
     assert run is not None
     with database.transaction() as session:
         tree, tally = load_tree(session), tallied(database, vault, today)
@@ -97,13 +97,13 @@ def complete(database: Database, vault: Vault, run: int | None, today: date = TO
 
 
 def count(database: Database, vault: Vault, today: date = TODAY) -> None:
-    """Count the segments of a day."""
+    """Run the full segment count for one day."""
     now = datetime(today.year, today.month, today.day, 1, tzinfo=UTC)
     assert complete(database, vault, begin(database, today, now), today)
 
 
 def shown(database: Database, unit: str = "SE") -> Row:
-    """What is shown of a unit."""
+    """Return the unit's segment counts as a dict."""
     with database.read_only() as session:
         counts = asdict(segments_of_unit(session, unit))
     for kind in ("interests", "competences"):
@@ -112,7 +112,7 @@ def shown(database: Database, unit: str = "SE") -> Row:
 
 
 def facts(database: Database) -> dict[tuple[str, str], int]:
-    """The counts that are published, by unit and segment."""
+    """Return the counts from `segment_counted` events, keyed by unit and segment."""
     return {
         (data["unit"], data["segment"]): data["count"]
         for name, data in published(database)
@@ -120,7 +120,7 @@ def facts(database: Database) -> dict[tuple[str, str], int]:
     }
 
 
-def test_before_the_first_counting_nothing_is_shown(database: Database) -> None:
+def test_counts_are_empty_before_first_run(database: Database) -> None:
     assert shown(database) == {
         "unit": "SE",
         "counted_on": None,
@@ -148,13 +148,13 @@ def test_every_segment_is_counted_for_the_party(database: Database, vault: Vault
     counted = {"counted_on": TODAY, "not_yet_asked": 5, **words}
     segments = {"young": 10, "union_active": 35, "union_official": 20}
     assert shown(database) == {"unit": "SE", **segments, **counted}
-    # A small district is a part of the party's numbers only.
+    # A small district is not published separately, and only contributes to the party's counts.
     assert shown(database, "skane") == {"unit": "skane", **dict.fromkeys(segments), **counted}
     branch = shown(database, "1280")
     assert (branch["young"], branch["interests"]) == (None, {"skola": 5})
 
 
-def test_a_district_with_many_members_has_numbers_of_its_own_and_a_branch_has_none(
+def test_large_district_is_published_separately_but_branches_are_not(
     database: Database, vault: Vault, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setattr(published_numbers, "MIN_MEMBERS", 20)
@@ -176,18 +176,18 @@ def test_a_district_with_many_members_has_numbers_of_its_own_and_a_branch_has_no
     assert facts(database) == {("SE", "young"): 27, ("skane", "young"): 15}
 
 
-def test_few_are_hidden_and_so_is_what_few_are_not(database: Database, vault: Vault) -> None:
+def test_small_segment_or_small_complement_is_suppressed(database: Database, vault: Vault) -> None:
     join(database, vault, 1, **YOUNG, union=ACTIVE)
     join(database, vault, 5, union=ACTIVE)
 
     count(database, vault)
 
-    found = shown(database)
-    assert (found["young"], found["union_active"]) == (None, None)
+    result = shown(database)
+    assert (result["young"], result["union_active"]) == (None, None)
     assert facts(database) == {}
 
 
-def test_one_branch_alone_is_never_enough(database: Database, vault: Vault) -> None:
+def test_segment_concentrated_in_one_branch_is_suppressed(database: Database, vault: Vault) -> None:
     join(database, vault, 9)
     join(database, vault, 30, unit="1280", **YOUNG)
     join(database, vault, 1, unit="1281", **YOUNG)
@@ -198,7 +198,7 @@ def test_one_branch_alone_is_never_enough(database: Database, vault: Vault) -> N
 
 
 @pytest.mark.parametrize("callers", [["skane"], BRANCHES], ids=["district", "all its branches"])
-def test_members_whom_callers_of_a_district_registered_do_not_reveal_the_others(
+def test_members_added_by_unit_scoped_tokens_cannot_lift_suppression(
     database: Database, vault: Vault, callers: Sequence[str]
 ) -> None:
     join(database, vault, 9)
@@ -216,7 +216,7 @@ def test_members_whom_callers_of_a_district_registered_do_not_reveal_the_others(
     assert shown(database)["union_active"] == 46 + 45 * len(callers)
 
 
-def test_whoever_left_is_not_counted(database: Database, vault: Vault) -> None:
+def test_former_members_are_not_counted(database: Database, vault: Vault) -> None:
     join(database, vault, 5)
     young = join(database, vault, 3, **YOUNG)
     with database.transaction() as session:
@@ -238,22 +238,22 @@ def test_whoever_left_is_not_counted(database: Database, vault: Vault) -> None:
         (None, None),
     ],
 )
-def test_without_a_birth_date_the_personal_number_tells_the_age(
+def test_age_falls_back_to_personal_number(
     database: Database, vault: Vault, number: str | None, young: int | None
 ) -> None:
     join(database, vault, 4)
     ten = join(database, vault, 2)
     with database.transaction() as session:
         for joined in ten:
-            told = {**vault.decrypt(joined.personal), "personal_number": number}
-            get_row(session, Member, joined.id).personal = vault.encrypt(told)
+            personal = {**vault.decrypt(joined.personal), "personal_number": number}
+            get_row(session, Member, joined.id).personal = vault.encrypt(personal)
 
     count(database, vault)
 
     assert shown(database)["young"] == young
 
 
-def test_members_are_counted_once_in_chunks_of_any_size(database: Database, vault: Vault) -> None:
+def test_tally_is_independent_of_page_size(database: Database, vault: Vault) -> None:
     join(database, vault, 3, interests=["skola"])
     join(database, vault, 2, **YOUNG)
     with database.read_only() as session:
@@ -267,7 +267,7 @@ def test_members_are_counted_once_in_chunks_of_any_size(database: Database, vaul
     assert all(rows == words[0] for rows in words)
 
 
-def test_this_years_recruits_are_published_apart(database: Database, vault: Vault) -> None:
+def test_this_years_recruits_are_published_separately(database: Database, vault: Vault) -> None:
     join(database, vault, 5, joined_on=date(2024, 12, 31))
     join(database, vault, 2, joined_on=date(2024, 12, 31), **YOUNG)
     join(database, vault, 3, **THIS_YEAR)
@@ -281,9 +281,7 @@ def test_this_years_recruits_are_published_apart(database: Database, vault: Vaul
     assert published(database)[0][1]["on"] == "2025-06-01"
 
 
-def test_who_left_in_the_year_of_coming_back_is_no_recruit(
-    database: Database, vault: Vault
-) -> None:
+def test_member_who_rejoins_in_same_year_is_not_recruit(database: Database, vault: Vault) -> None:
     join(database, vault, 5, **THIS_YEAR)
     join(database, vault, 5, joined_on=date(2024, 12, 31), **OLD)
     back = join(database, vault, 4, **THIS_YEAR, **YOUNG)
@@ -296,7 +294,7 @@ def test_who_left_in_the_year_of_coming_back_is_no_recruit(
     assert facts(database) == {("SE", "young"): 20, ("SE", "young_recruited"): 10}
 
 
-def test_a_day_is_counted_and_published_once(database: Database, vault: Vault) -> None:
+def test_each_day_is_counted_and_published_once(database: Database, vault: Vault) -> None:
     join(database, vault, 4)
     join(database, vault, 2, **YOUNG)
     count(database, vault)
@@ -306,7 +304,7 @@ def test_a_day_is_counted_and_published_once(database: Database, vault: Vault) -
     assert Counter(name for name, _ in published(database))["segment_counted"] == 1
 
 
-def test_a_number_stays_the_same_until_enough_have_joined(database: Database, vault: Vault) -> None:
+def test_count_is_frozen_until_enough_members_join(database: Database, vault: Vault) -> None:
     born = {"birth_date": date(2000, 1, 1)}
     join(database, vault, 4)
     join(database, vault, 2, **born)
@@ -324,9 +322,7 @@ def test_a_number_stays_the_same_until_enough_have_joined(database: Database, va
         assert session.scalar(select(func.count(func.distinct(SegmentCount.run)))) == 1
 
 
-def test_in_a_new_year_last_years_recruits_are_still_counted(
-    database: Database, vault: Vault
-) -> None:
+def test_last_years_recruits_still_count_in_total(database: Database, vault: Vault) -> None:
     join(database, vault, 3, **THIS_YEAR)
     join(database, vault, 2, **THIS_YEAR, birth_date=date(2000, 1, 1))
     count(database, vault)
@@ -339,9 +335,7 @@ def test_in_a_new_year_last_years_recruits_are_still_counted(
     assert facts(database) == {("SE", "young"): 10}
 
 
-def test_while_one_counts_no_other_begins_unless_it_is_gone(
-    database: Database, vault: Vault
-) -> None:
+def test_second_run_starts_only_after_first_times_out(database: Database, vault: Vault) -> None:
     join(database, vault, 4)
     join(database, vault, 2, **YOUNG)
 
@@ -355,11 +349,11 @@ def test_while_one_counts_no_other_begins_unless_it_is_gone(
     assert len(facts(database)) == 1
 
 
-def test_without_members_there_is_nothing_to_count(database: Database) -> None:
+def test_run_does_not_start_without_members(database: Database) -> None:
     assert begin(database) is None
 
 
-def test_members_who_move_between_branches_do_not_reveal_who_joined(
+def test_transfers_between_branches_do_not_trigger_count_update(
     database: Database, vault: Vault
 ) -> None:
     join(database, vault, 9)
@@ -390,7 +384,7 @@ def rejoin(session: Session, tree: Tree, member_id: UUID) -> None:
 
 
 @pytest.mark.parametrize("restore", [void, rejoin])
-def test_members_whom_a_district_restores_do_not_reveal_who_stays_away(
+def test_members_restored_by_district_do_not_trigger_count_update(
     database: Database, vault: Vault, restore: Callable[[Session, Tree, UUID], None]
 ) -> None:
     join(database, vault, 9)

@@ -1,4 +1,4 @@
-"""What a nominating committee is shown: mandates that end, candidates, shares of no few."""
+"""Tests the nominating committee's lists of mandates, candidates and office holders."""
 
 from dataclasses import asdict
 from datetime import UTC, date, datetime, timedelta
@@ -35,14 +35,16 @@ UNION = UnionRequest(organisation="Kommunal", official=False, consent_at=CONSENT
 
 
 def mandates(database: Database, **query: Any) -> Page[Assignment]:
-    """The mandates that end."""
-    asked = NominationsQuery(**{"unit": "SE", "months": 12, "limit": 100, "cursor": None, **query})
+    """Return a page of ending mandates."""
+    request = NominationsQuery(
+        **{"unit": "SE", "months": 12, "limit": 100, "cursor": None, **query}
+    )
     with database.read_only() as session:
-        return ending_mandates(session, load_tree(session), asked)
+        return ending_mandates(session, load_tree(session), request)
 
 
 def holders(database: Database, unit: str = "SE") -> Row:
-    """Who holds elected posts, in shares."""
+    """Return the unit's office holder count and shares as a dict."""
     with database.read_only() as session:
         return asdict(office_holders(session, load_tree(session), unit))
 
@@ -51,7 +53,7 @@ BRANCHES = ("1280", "1281", "1282", "1283", "1284")
 
 
 def candidates(database: Database, unit: str = "SE") -> list[Row]:
-    """Who would be elected, by competence."""
+    """Return the unit's candidates, grouped by competence."""
     with database.read_only() as session:
         return [
             asdict(each) for each in candidates_by_competence(session, load_tree(session), unit)
@@ -59,14 +61,14 @@ def candidates(database: Database, unit: str = "SE") -> list[Row]:
 
 
 def holder(database: Database, vault: Vault, title: str, **told: Any) -> UUID:
-    """A new member with an elected post."""
+    """Create a member with an elected post."""
     found = member(database, vault, **told)
     start(database, elected(found, title=title, unit=told.get("unit", "1280")))
     return found
 
 
 def hopeful(database: Database, vault: Vault, *competences: str, **changes: Any) -> UUID:
-    """A new member who would be elected."""
+    """Create a member who is willing to stand for election."""
     found = member(database, vault, competences=list(competences), **changes)
     told = WillingnessRequest(tasks=False, posts=True, consent_at=CONSENT)
     with database.transaction() as session:
@@ -74,7 +76,7 @@ def hopeful(database: Database, vault: Vault, *competences: str, **changes: Any)
     return found
 
 
-def test_mandates_that_end_within_the_time_are_listed_by_day(
+def test_mandates_ending_within_period_are_listed_by_end_date(
     database: Database, vault: Vault
 ) -> None:
     one = member(database, vault)
@@ -92,7 +94,7 @@ def test_mandates_that_end_within_the_time_are_listed_by_day(
     assert [each.title for each in mandates(database, cursor=first.next).items] == ["A"]
 
 
-def test_a_mandate_that_was_left_does_not_end_again(database: Database, vault: Vault) -> None:
+def test_ended_assignment_is_not_listed_as_ending_mandate(database: Database, vault: Vault) -> None:
     request = elected(member(database, vault), mandate_until=TODAY)
     assignment, _ = start(database, request)
     with database.transaction() as session:
@@ -101,7 +103,7 @@ def test_a_mandate_that_was_left_does_not_end_again(database: Database, vault: V
     assert mandates(database).items == []
 
 
-def test_candidates_are_willing_members_by_competence(
+def test_candidates_are_willing_members_grouped_by_competence(
     database: Database, vault: Vault, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     both = hopeful(database, vault, "ekonomi", "juridik")
@@ -119,7 +121,7 @@ def test_candidates_are_willing_members_by_competence(
 
 
 def count_segments(database: Database, vault: Vault, day: date = TODAY) -> None:
-    """What the daily run does."""
+    """Run the daily segment count."""
     with database.transaction() as session:
         tally = Tally(day, 30, holders_of_posts(session))
         tally.count(next_members(session, UUID(int=0), 1000), vault)
@@ -128,9 +130,7 @@ def count_segments(database: Database, vault: Vault, day: date = TODAY) -> None:
         assert finish_run(session, run, day, tally.numbers(load_tree(session)))
 
 
-def test_shares_are_of_all_who_hold_an_elected_post_as_of_the_daily_run(
-    database: Database, vault: Vault
-) -> None:
+def test_holder_shares_come_from_daily_segment_count(database: Database, vault: Vault) -> None:
     for number in range(6):
         for unit in BRANCHES:
             union = UNION if number < 3 else None
@@ -144,7 +144,7 @@ def test_shares_are_of_all_who_hold_an_elected_post_as_of_the_daily_run(
     assert holders(database, "1280") == {"members": 6, "young": None, "union": None, "women": None}
 
 
-def test_who_appoints_and_dismisses_many_does_not_learn_about_one(
+def test_mass_appointments_and_dismissals_do_not_reveal_one_holder(
     database: Database, vault: Vault
 ) -> None:
     for unit in BRANCHES:
@@ -177,7 +177,7 @@ def test_who_appoints_and_dismisses_many_does_not_learn_about_one(
     assert holders(database)["union"] == 0.5
 
 
-def test_a_branch_that_elects_made_up_members_does_not_learn_about_another(
+def test_share_is_suppressed_when_holders_are_in_one_branch(
     database: Database, vault: Vault
 ) -> None:
     for number in range(9):
@@ -189,7 +189,7 @@ def test_a_branch_that_elects_made_up_members_does_not_learn_about_another(
     assert holders(database)["union"] is None
 
 
-def test_the_share_of_women_is_of_those_who_told_and_reveals_nobody(
+def test_share_of_women_counts_only_holders_with_stated_gender(
     database: Database, vault: Vault
 ) -> None:
     members = [
@@ -209,7 +209,7 @@ def test_the_share_of_women_is_of_those_who_told_and_reveals_nobody(
     assert holders(database, "1280")["women"] is None
 
 
-def test_a_few_men_hide_the_share(database: Database, vault: Vault) -> None:
+def test_share_of_women_is_suppressed_with_too_few_men(database: Database, vault: Vault) -> None:
     for number in range(6):
         for unit in BRANCHES:
             member_id = holder(database, vault, f"{unit} {number}", unit=unit)

@@ -1,4 +1,4 @@
-"""Tasks of a unit's own: had by one at a time, and until then shown beside whom they may suit."""
+"""Tests local tasks, which have one holder at a time, and their suggested members."""
 
 from dataclasses import replace
 from datetime import UTC, date, datetime, timedelta
@@ -40,40 +40,41 @@ CONSENT = datetime(2024, 6, 1, 12, tzinfo=UTC)
 
 
 def add(database: Database, **changes: Any) -> tuple[LocalTask, bool]:
-    """Add a task."""
     request = {"id": uuid4(), "unit": "1280", "title": "Språkkafé", "interests": ["skola"]}
     with database.transaction() as session:
         return add_task(session, lock_tree(session), TaskRequest(**{**request, **changes}))
 
 
 def willing(database: Database, vault: Vault, *interests: str, **changes: Any) -> UUID:
-    """A new member who would have a task."""
+    """Create a member who is willing to take a task."""
     found = member(database, vault, interests=list(interests), **changes)
     agree(database, found, tasks=True)
     return found
 
 
 def agree(database: Database, member_id: UUID, **changes: Any) -> TaskConsent:
-    """Keep what a member agrees to."""
-    told = WillingnessRequest(**{"tasks": False, "posts": False, "consent_at": CONSENT, **changes})
+    """Store the member's consent to be considered for tasks or posts."""
+    request = WillingnessRequest(
+        **{"tasks": False, "posts": False, "consent_at": CONSENT, **changes}
+    )
     with database.transaction() as session:
-        return set_consent(session, member_id, told)
+        return set_consent(session, member_id, request)
 
 
 def shown(database: Database, unit: str = "SE", **changes: Any) -> dict[UUID, list[UUID]]:
-    """The members beside each open task of a unit and all below it."""
-    asked = request_of(OpenTasksQuery, {"unit": unit, "limit": 1, **changes})
+    """Return the suggested member ids for each open task in the unit's subtree."""
+    query = request_of(OpenTasksQuery, {"unit": unit, "limit": 1, **changes})
     found: dict[UUID, list[UUID]] = {}
     with database.read_only() as session:
         while True:
-            page = list_open_tasks(session, load_tree(session), asked)
+            page = list_open_tasks(session, load_tree(session), query)
             found |= {item.id: item.member_ids for item in page.items}
             if page.next is None:
                 return found
-            asked = replace(asked, cursor=page.next)
+            query = replace(query, cursor=page.next)
 
 
-def test_a_task_is_added_once(database: Database) -> None:
+def test_adding_task_is_idempotent(database: Database) -> None:
     task, new = add(database)
 
     assert new
@@ -83,14 +84,14 @@ def test_a_task_is_added_once(database: Database) -> None:
     assert list(shown(database)) == [task.id]
 
 
-def test_a_task_is_of_a_unit_that_is_there(database: Database) -> None:
+def test_task_for_unknown_unit_is_rejected(database: Database) -> None:
     with pytest.raises(Invalid) as refused:
         add(database, unit="nowhere")
 
     assert set(refused.value.errors) == {"unit"}
 
 
-def test_open_tasks_are_those_of_the_unit_that_nobody_has(database: Database, vault: Vault) -> None:
+def test_task_is_listed_as_open_only_while_unassigned(database: Database, vault: Vault) -> None:
     task, other = add(database)[0], add(database, unit="1281")[0]
     holder = member(database, vault)
     local = {"role": "local", "title": "Värd", "task_id": task.id}
@@ -106,7 +107,7 @@ def test_open_tasks_are_those_of_the_unit_that_nobody_has(database: Database, va
     assert set(shown(database)) == {task.id, other.id}
 
 
-def test_a_task_of_another_unit_is_not_had(database: Database, vault: Vault) -> None:
+def test_task_of_another_unit_cannot_be_assigned(database: Database, vault: Vault) -> None:
     task, _ = add(database, unit="skane")
     local = {"role": "local", "title": "Värd", "task_id": task.id}
 
@@ -116,7 +117,7 @@ def test_a_task_of_another_unit_is_not_had(database: Database, vault: Vault) -> 
     assert set(refused.value.errors) == {"task_id"}
 
 
-def test_beside_a_task_are_willing_members_of_the_unit_who_share_an_interest(
+def test_task_suggests_willing_unit_members_with_shared_interest(
     database: Database, vault: Vault
 ) -> None:
     task, _ = add(database, interests=["skola", "vård"])
@@ -134,7 +135,7 @@ def test_beside_a_task_are_willing_members_of_the_unit_who_share_an_interest(
     assert len(found) == 2
 
 
-def test_a_task_shows_so_many_members_and_the_last_to_join(
+def test_suggested_members_are_truncated_to_most_recently_joined(
     database: Database, vault: Vault, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setattr("services.membership.tasks.open_tasks.MAX_MEMBERS", 2)
@@ -152,7 +153,7 @@ def test_a_task_shows_so_many_members_and_the_last_to_join(
     assert (one.member_ids, one.truncated) == (first, True)
 
 
-def test_what_a_member_agrees_to_holds_until_told_otherwise(
+def test_withdrawing_consent_removes_member_from_suggestions(
     database: Database, vault: Vault
 ) -> None:
     one = willing(database, vault, "skola")
@@ -164,9 +165,7 @@ def test_what_a_member_agrees_to_holds_until_told_otherwise(
     assert published(database) == []
 
 
-def test_a_consent_of_tomorrow_of_nobody_or_after_a_leave_is_refused(
-    database: Database, vault: Vault
-) -> None:
+def test_consent_needs_current_member_and_no_future_date(database: Database, vault: Vault) -> None:
     one = member(database, vault)
 
     with pytest.raises(Invalid) as refused:
@@ -179,7 +178,7 @@ def test_a_consent_of_tomorrow_of_nobody_or_after_a_leave_is_refused(
         agree(database, one)
 
 
-def test_who_rejoins_is_asked_again(database: Database, vault: Vault) -> None:
+def test_rejoined_member_has_no_task_consent(database: Database, vault: Vault) -> None:
     one = willing(database, vault, "skola")
     leave(database, one, date(2024, 9, 1))
 
@@ -190,7 +189,7 @@ def test_who_rejoins_is_asked_again(database: Database, vault: Vault) -> None:
         assert export_consents(session, vault, one) == []
 
 
-def test_a_merge_keeps_the_later_consent(database: Database, vault: Vault) -> None:
+def test_merge_keeps_more_recent_consent(database: Database, vault: Vault) -> None:
     gone, kept, third = (member(database, vault) for _ in range(3))
     agree(database, gone, tasks=True, consent_at=CONSENT + timedelta(days=1))
     agree(database, kept, posts=True)
@@ -205,7 +204,7 @@ def test_a_merge_keeps_the_later_consent(database: Database, vault: Vault) -> No
     assert (found["tasks"], found["posts"]) == (True, False)
 
 
-def test_tasks_are_found_by_interest_and_members_by_competence(
+def test_tasks_filter_by_interest_and_members_by_competence(
     database: Database, vault: Vault
 ) -> None:
     school, care = add(database)[0], add(database, interests=["vård"])[0]
@@ -220,18 +219,16 @@ def test_tasks_are_found_by_interest_and_members_by_competence(
 
 
 def change(database: Database, task_id: UUID, **changes: Any) -> None:
-    """Change a task."""
     with database.transaction() as session:
         change_task(session, session.get_one(LocalTask, task_id), TaskPatch(**changes))
 
 
 def withdraw(database: Database, task_id: UUID) -> None:
-    """Take a task away."""
     with database.transaction() as session:
         withdraw_task(session, session.get_one(LocalTask, task_id))
 
 
-def test_an_assignment_has_the_title_of_its_task(database: Database, vault: Vault) -> None:
+def test_assignment_keeps_task_title_from_its_start(database: Database, vault: Vault) -> None:
     task, _ = add(database)
     request = assigning(member(database, vault), role="local", task_id=task.id)
 
@@ -244,9 +241,7 @@ def test_an_assignment_has_the_title_of_its_task(database: Database, vault: Vaul
     assert start(database, request)[1] is False
 
 
-def test_a_task_changes_and_is_withdrawn_while_nobody_has_it(
-    database: Database, vault: Vault
-) -> None:
+def test_only_unassigned_task_can_be_changed_or_withdrawn(database: Database, vault: Vault) -> None:
     task, _ = add(database)
     assignment, _ = start(
         database, assigning(member(database, vault), role="local", task_id=task.id)

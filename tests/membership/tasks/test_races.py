@@ -1,4 +1,4 @@
-"""Two who begin with something at once, on PostgreSQL: one gets it, both are told the truth."""
+"""Tests concurrent starts of assignments and mentorships on PostgreSQL."""
 
 from collections.abc import Callable, Iterator
 from datetime import date
@@ -29,24 +29,24 @@ LEAVING = LeaveRequest(left_on=date(2024, 9, 1), reason="own_request")
 
 @pytest.fixture(scope="module")
 def shared(databases: PostgresServer) -> Iterator[Database]:
-    """A migrated database of membership on a real server."""
+    """A migrated membership database on a real PostgreSQL server."""
     with migrated(databases, "membership_task_races") as made:
         yield made
 
 
 @pytest.fixture
 def postgresql(shared: Database) -> Database:
-    """The database with the small edition and nobody in it."""
+    """The shared database, reset to the small unit tree with no people."""
     return emptied(shared, "journey", "journey_owed")
 
 
 def someone(database: Database, vault: Vault) -> UUID:
-    """A new member of the branch."""
+    """Create a member in the test branch."""
     return member(database, vault, unit="0003")
 
 
 def starts(request: AssignmentRequest) -> Callable[[Session], Any]:
-    """The work of starting an assignment, as the service does it."""
+    """Return a function that starts the assignment, as the service does."""
 
     def work(session: Session) -> Any:
         tree = locked_tree(session)
@@ -56,11 +56,13 @@ def starts(request: AssignmentRequest) -> Callable[[Session], Any]:
 
 
 def welcoming(holder: UUID) -> AssignmentRequest:
-    """A request for the one welcome officer of the branch."""
+    """Build a request for the branch's single welcome officer post."""
     return assigning(holder, unit="0003", role="welcome_officer")
 
 
-def test_of_two_who_ask_for_one_post_one_gets_it(postgresql: Database, vault: Vault) -> None:
+def test_only_one_concurrent_request_gets_single_holder_post(
+    postgresql: Database, vault: Vault
+) -> None:
     one, other = (starts(welcoming(someone(postgresql, vault))) for _ in range(2))
 
     refused = during(postgresql, one, other).exception()
@@ -70,7 +72,9 @@ def test_of_two_who_ask_for_one_post_one_gets_it(postgresql: Database, vault: Va
     assert [name for name, _ in published(postgresql)] == ["assignment_started"]
 
 
-def test_of_two_requests_alike_one_is_new(postgresql: Database, vault: Vault) -> None:
+def test_identical_concurrent_requests_create_one_assignment(
+    postgresql: Database, vault: Vault
+) -> None:
     work = starts(welcoming(someone(postgresql, vault)))
 
     _, new = during(postgresql, work, work).result()
@@ -79,7 +83,9 @@ def test_of_two_requests_alike_one_is_new(postgresql: Database, vault: Vault) ->
     assert len(published(postgresql)) == 1
 
 
-def test_of_two_first_assignments_one_is_the_first(postgresql: Database, vault: Vault) -> None:
+def test_only_one_concurrent_assignment_is_flagged_as_first(
+    postgresql: Database, vault: Vault
+) -> None:
     holder = someone(postgresql, vault)
     one, other = (starts(assigning(holder, unit="0003")) for _ in range(2))
 
@@ -88,7 +94,7 @@ def test_of_two_first_assignments_one_is_the_first(postgresql: Database, vault: 
     assert sorted(data["first"] for _, data in published(postgresql)) == [False, True]
 
 
-def test_who_is_just_leaving_begins_with_nothing(postgresql: Database, vault: Vault) -> None:
+def test_assignment_is_rejected_while_member_is_leaving(postgresql: Database, vault: Vault) -> None:
     holder = someone(postgresql, vault)
 
     def leave(session: Session) -> Any:
@@ -100,9 +106,7 @@ def test_who_is_just_leaving_begins_with_nothing(postgresql: Database, vault: Va
     assert [name for name, _ in published(postgresql)] == ["member_left"]
 
 
-def test_what_somebody_just_began_with_ends_as_they_leave(
-    postgresql: Database, vault: Vault
-) -> None:
+def test_leave_ends_concurrently_started_assignment(postgresql: Database, vault: Vault) -> None:
     holder = someone(postgresql, vault)
 
     def leave(session: Session) -> Any:
@@ -114,7 +118,7 @@ def test_what_somebody_just_began_with_ends_as_they_leave(
     assert names == ["assignment_started", "member_left", "assignment_ended"]
 
 
-def test_of_two_mentors_at_once_a_mentee_has_one(postgresql: Database, vault: Vault) -> None:
+def test_concurrent_mentorships_for_one_mentee_conflict(postgresql: Database, vault: Vault) -> None:
     mentee = someone(postgresql, vault)
     pairs = []
     for _ in range(2):
@@ -134,9 +138,7 @@ def test_of_two_mentors_at_once_a_mentee_has_one(postgresql: Database, vault: Va
     assert isinstance(refused, Conflict)
 
 
-def test_many_events_of_one_journey_are_taken_over_in_one_statement_each(
-    postgresql: Database, vault: Vault
-) -> None:
+def test_batch_of_journey_events_keeps_latest_versions(postgresql: Database, vault: Vault) -> None:
     members = [someone(postgresql, vault) for _ in range(5)]
     events = [
         opened(each, kind)

@@ -1,4 +1,4 @@
-"""What callers are answered about who carries what, over HTTP."""
+"""Tests the HTTP routes for assignments, mentorships, tasks and nominations."""
 
 from datetime import timedelta
 from typing import Any
@@ -17,17 +17,17 @@ NOBODY = "6f1d0f0e-8a37-4d0a-9f39-0d2b2c0c4a11"
 
 
 def joined(membership: Running, **changes: Any) -> str:
-    """A new member's id."""
+    """Create a member and return its id."""
     return str(requests.joined(membership, **changes)["id"])
 
 
 def assigning(member_id: str, **changes: Any) -> Row:
-    """A body to let a member carry a task."""
+    """Return a request body for starting an assignment."""
     body = {"member_id": member_id, "unit": "1280", "role": "mentor", "started_on": "2024-06-01"}
     return {**body, **changes}
 
 
-def test_an_assignment_is_started_listed_and_ended(membership: Running) -> None:
+def test_assignment_can_be_started_listed_and_ended(membership: Running) -> None:
     member = joined(membership, unit="1262")
     body = assigning(
         member,
@@ -57,7 +57,7 @@ def test_an_assignment_is_started_listed_and_ended(membership: Running) -> None:
     assert get(membership, "/assignments?unit=1262&open=true")["items"] == []
 
 
-def test_what_a_member_carries_ends_when_they_leave_or_move(membership: Running) -> None:
+def test_assignments_end_when_member_leaves_or_transfers(membership: Running) -> None:
     mentor, mentee = joined(membership), joined(membership)
     post(membership, "/assignments", assigning(mentor, unit="skane"))
     post(membership, "/assignments", assigning(mentor, role="activity_leader"))
@@ -82,7 +82,7 @@ def test_what_a_member_carries_ends_when_they_leave_or_move(membership: Running)
     assert listed == [again[1]]
 
 
-def test_a_vacancy_is_filled(membership: Running) -> None:
+def test_assignment_removes_vacancy(membership: Running) -> None:
     path = "/vacancies?unit=1263"
     before = get(membership, path)["items"]
     member = joined(membership, unit="1263")
@@ -94,24 +94,26 @@ def test_a_vacancy_is_filled(membership: Running) -> None:
     assert get(membership, "/welcome?unit=1263")["vacancies"] == []
 
 
-def test_an_open_task_is_shown_to_whom_it_suits_until_somebody_has_it(membership: Running) -> None:
+def test_open_task_lists_suitable_members_until_assigned(membership: Running) -> None:
     member = joined(membership, unit="1264", interests=["kultur"], competences=["ekonomi"])
-    told = {"tasks": True, "posts": True, "consent_at": "2024-06-01T10:00:00Z"}
-    agreed = membership.call("PUT", "membership", f"/members/{member}/willingness", told)
+    consent = {"tasks": True, "posts": True, "consent_at": "2024-06-01T10:00:00Z"}
+    agreed = membership.call("PUT", "membership", f"/members/{member}/willingness", consent)
     body = {"unit": "1264", "title": "Språkkafé", "interests": ["kultur"]}
     status, task = post(membership, "/tasks", body)
     shown = get(membership, "/open-tasks?unit=1264")["items"]
-    found = get(membership, "/nominations?unit=1264")
+    nominations = get(membership, "/nominations?unit=1264")
     local = assigning(member, unit="1264", role="local", title="Värd", task_id=task["id"])
-    taken = post(membership, "/assignments", local)
+    assigned = post(membership, "/assignments", local)
 
-    assert (status, taken[0], agreed.json()["member_id"]) == (201, 201, member)
+    assert (status, assigned[0], agreed.json()["member_id"]) == (201, 201, member)
     assert shown == [{**task, "member_ids": [member], "truncated": False}]
-    assert found["candidates"] == [{"competence": "ekonomi", "members": 1, "member_ids": [member]}]
+    assert nominations["candidates"] == [
+        {"competence": "ekonomi", "members": 1, "member_ids": [member]}
+    ]
     assert get(membership, "/open-tasks?unit=1264")["items"] == []
 
 
-def test_a_new_member_is_on_the_welcome_list(membership: Running) -> None:
+def test_new_member_appears_on_welcome_list(membership: Running) -> None:
     member = joined(membership, unit="1265", joined_on=clock.today().isoformat())
 
     (row,) = get(membership, "/welcome?unit=1265")["items"]
@@ -142,7 +144,7 @@ BAD_ASSIGNMENTS: list[tuple[Row, set[str]]] = [
 ]
 
 
-def test_every_bad_field_of_an_assignment_is_named_and_nothing_comes_of_it(
+def test_invalid_assignment_names_fields_and_stores_nothing(
     membership: Running,
 ) -> None:
     member = joined(membership)
@@ -153,7 +155,7 @@ def test_every_bad_field_of_an_assignment_is_named_and_nothing_comes_of_it(
     assert get(membership, f"/assignments?member_id={member}")["items"] == []
 
 
-def test_a_bad_end_names_the_field(membership: Running) -> None:
+def test_invalid_end_date_names_the_field(membership: Running) -> None:
     _, assignment = post(membership, "/assignments", assigning(joined(membership)))
     path = f"/assignments/{assignment['id']}/end"
 
@@ -164,14 +166,14 @@ def test_a_bad_end_names_the_field(membership: Running) -> None:
     assert post(membership, f"/mentorships/{NOBODY}/end", {"ended_on": "2024-09-01"})[0] == 404
 
 
-def test_who_may_act_in_a_district_acts_there_alone(membership: Running) -> None:
+def test_district_token_is_limited_to_its_district(membership: Running) -> None:
     token = membership.token("membership:write membership:read", "skane")
     here, there = joined(membership), joined(membership, unit="0114")
     _, assignment = post(membership, "/assignments", assigning(there, unit="0114"))
     started = {"started_on": "2024-06-02", "unit": "0114"}
     pair = {"mentor_id": there, "mentee_id": joined(membership, unit="0114"), **started}
     _, mentorship = post(membership, "/mentorships", pair)
-    told = {"tasks": True, "posts": True, "consent_at": "2024-06-01T10:00:00Z"}
+    consent = {"tasks": True, "posts": True, "consent_at": "2024-06-01T10:00:00Z"}
     ending = {"ended_on": "2024-09-01"}
 
     def status(method: str, path: str, body: Any = None) -> int:
@@ -184,8 +186,8 @@ def test_who_may_act_in_a_district_acts_there_alone(membership: Running) -> None
     assert status("POST", "/mentorships", {**pair, "mentee_id": here}) == 403
     assert status("POST", f"/mentorships/{mentorship['id']}/end", ending) == 403
     assert status("POST", "/tasks", {"unit": "0114", "title": "Kör"}) == 403
-    assert status("PUT", f"/members/{there}/willingness", told) == 403
-    assert status("PUT", f"/members/{here}/willingness", told) == 200
+    assert status("PUT", f"/members/{there}/willingness", consent) == 403
+    assert status("PUT", f"/members/{here}/willingness", consent) == 200
     assert status("GET", f"/members/{there}/journey") == 403
     for path in ("assignments", "mentorships", "vacancies", "open-tasks", "nominations", "welcome"):
         assert status("GET", f"/{path}?unit=SE") == 403
@@ -210,7 +212,7 @@ def test_who_may_act_in_a_district_acts_there_alone(membership: Running) -> None
         ("GET", "/welcome", "membership:write"),
     ],
 )
-def test_every_route_needs_its_scope(
+def test_every_route_requires_its_scope(
     membership: Running, method: str, path: str, scopes: str
 ) -> None:
     without = membership.http.request(method, membership.url("membership") + path, timeout=90)
@@ -234,5 +236,5 @@ def test_every_route_needs_its_scope(
         "/welcome?cursor=WyJ4Il0",
     ],
 )
-def test_a_bad_query_is_refused(membership: Running, path: str) -> None:
+def test_invalid_query_is_rejected(membership: Running, path: str) -> None:
     assert membership.call("GET", "membership", path).status_code == 422

@@ -1,4 +1,4 @@
-"""An edition is read from a file, and refused whole when anything about it is wrong."""
+"""Tests parsing an organisation file, and that any error rejects the whole edition."""
 
 from collections import Counter
 from collections.abc import Sequence
@@ -25,19 +25,19 @@ GOOD = ("0001", "By", "1", "norr", "Norr")
 
 
 def read(*rows: Sequence[str]) -> list[EditionUnit]:
-    """The edition of a file with those rows; the header is row 1."""
+    """Parse these rows as an organisation file whose header is row 1."""
     named = (dict(zip(COLUMNS, row, strict=False)) for row in rows)
     return parse_units(enumerate(named, start=2))
 
 
 def wrong_with(edition: list[EditionUnit], *, national: bool = False) -> dict[str, list[str]]:
-    """What `check` says of the edition."""
+    """Assert that `check_organisation` rejects the edition, and return its errors."""
     with pytest.raises(Invalid) as refused:
         check_organisation(edition, national=national)
     return refused.value.errors
 
 
-def test_the_reference_file_is_a_national_edition_with_sums() -> None:
+def test_reference_file_is_national_edition_with_summed_populations() -> None:
     found = reference_units()
 
     check_organisation(found, national=True)
@@ -56,7 +56,7 @@ def test_the_reference_file_is_a_national_edition_with_sums() -> None:
     assert by_code["skane"].population == sum(skane)
 
 
-def test_the_side_organisations_come_with_every_file_of_branches() -> None:
+def test_side_organisations_are_added_to_every_parsed_file() -> None:
     found = read(GOOD)
 
     side = [row for row in found if row.kind == "side_organisation"]
@@ -76,7 +76,7 @@ def test_the_side_organisations_come_with_every_file_of_branches() -> None:
         ([GOOD, ("0002", "B", "1", "norr", "N")], "district_name", "Row 3: the district has two"),
     ],
 )
-def test_a_row_that_cannot_be_read_is_named(
+def test_invalid_row_is_reported_by_number_and_column(
     rows: list[Sequence[str]], column: str, message: str
 ) -> None:
     with pytest.raises(Invalid) as refused:
@@ -86,11 +86,11 @@ def test_a_row_that_cannot_be_read_is_named(
     assert found.startswith(message)
 
 
-def test_an_edition_of_every_kind_of_unit_is_right() -> None:
+def test_edition_with_every_unit_kind_is_valid() -> None:
     check_organisation([*small_edition(), unit("0001-ssu", "club", "0001")], national=False)
 
 
-def test_without_a_root_or_with_two_it_is_refused() -> None:
+def test_edition_must_have_exactly_one_root() -> None:
     two = [*small_edition(), unit("NO", "party", None)]
     other = [unit("NO", "party", None)]
 
@@ -98,7 +98,7 @@ def test_without_a_root_or_with_two_it_is_refused() -> None:
         assert "one root" in wrong_with(edition)["units"][0]
 
 
-def test_a_district_without_a_parent_is_refused_as_a_second_root() -> None:
+def test_district_without_parent_is_rejected_as_second_root() -> None:
     edition = [*small_edition(), unit("vast", "district", None)]
 
     errors = wrong_with(edition)
@@ -106,20 +106,20 @@ def test_a_district_without_a_parent_is_refused_as_a_second_root() -> None:
     assert set(errors) == {"units", "units.8.parent"}
 
 
-def test_an_orphan_is_refused() -> None:
+def test_unit_with_unknown_parent_is_rejected() -> None:
     edition = [*small_edition(), unit("0009", "branch", "nowhere")]
 
     assert wrong_with(edition) == {"units.8.parent": ["There is no such unit in the edition."]}
 
 
-def test_a_cycle_is_refused_and_every_unit_on_it_named() -> None:
+def test_cycle_is_rejected_and_its_units_are_named() -> None:
     edition = [*small_edition(), unit("a", "branch", "b"), unit("b", "branch", "a")]
     edition.append(unit("own", "branch", "own"))
 
     assert set(wrong_with(edition)) == {f"units.{index}.parent" for index in (8, 9, 10)}
 
 
-def test_a_cycle_of_five_thousand_is_found_without_delay() -> None:
+def test_cycle_of_5000_units_is_detected() -> None:
     ring = [unit(f"c{index}", "branch", f"c{(index + 1) % 5000}") for index in range(5000)]
 
     errors = wrong_with(ring)
@@ -128,7 +128,7 @@ def test_a_cycle_of_five_thousand_is_found_without_delay() -> None:
     assert len(errors) == 5001
 
 
-def test_a_code_that_is_there_twice_is_refused() -> None:
+def test_duplicate_unit_code_is_rejected() -> None:
     edition = [*small_edition(), unit("0003", "branch", "norr")]
 
     assert set(wrong_with(edition)) == {"units.5.code", "units.8.code"}
@@ -146,14 +146,14 @@ def test_a_code_that_is_there_twice_is_refused() -> None:
         ("side_organisation", "norr"),
     ],
 )
-def test_a_parent_of_the_wrong_kind_is_refused(kind: str, parent: str) -> None:
+def test_parent_of_wrong_kind_is_rejected(kind: str, parent: str) -> None:
     edition = [*small_edition(), unit("new", kind, parent)]
 
     assert "The parent must be" in wrong_with(edition)["units.8.parent"][0]
 
 
 @pytest.mark.parametrize("without", ["skane", "1280"])
-def test_a_national_edition_with_25_districts_or_289_branches_is_refused(without: str) -> None:
+def test_national_edition_missing_district_or_branch_is_rejected(without: str) -> None:
     edition = [row for row in reference_units() if row.code != without]
 
     errors = wrong_with(edition, national=True)
@@ -162,34 +162,34 @@ def test_a_national_edition_with_25_districts_or_289_branches_is_refused(without
 
 
 def drop_a_district(edition: list[EditionUnit]) -> None:
-    """25 districts, and the branches of one of them orphans."""
+    """Remove one district, leaving its branches without a parent."""
     edition[:] = [row for row in edition if row.code != "skane"]
 
 
 def make_a_cycle(edition: list[EditionUnit]) -> None:
-    """A district below its own branch."""
+    """Make a district the child of one of its own branches."""
     edition[:] = [replace(row, parent="1280") if row.code == "skane" else row for row in edition]
 
 
 def make_an_orphan(edition: list[EditionUnit]) -> None:
-    """A branch below nothing that is known."""
+    """Give a branch an unknown parent."""
     edition[-1] = replace(edition[-1], parent="nowhere")
 
 
 def repeat_one(edition: list[EditionUnit]) -> None:
-    """A code twice, and 291 branches."""
+    """Add a duplicate of the last branch."""
     edition.append(edition[-1])
 
 
 def add_a_root(edition: list[EditionUnit]) -> None:
-    """A second party."""
+    """Add a second party unit."""
     edition.append(unit("NO", "party", None))
 
 
 @pytest.mark.parametrize(
     "spoil", [drop_a_district, make_a_cycle, make_an_orphan, repeat_one, add_a_root]
 )
-def test_a_bad_edition_leaves_the_old_one_and_publishes_nothing(
+def test_invalid_edition_keeps_old_tree_and_publishes_nothing(
     database: Database, spoil: Any
 ) -> None:
     edition = reference_units()

@@ -1,4 +1,4 @@
-"""The tree changes as a whole or a unit at a time, each change an event, and stays a tree."""
+"""Tests changing the unit tree by edition or one unit at a time, and the events sent."""
 
 from collections import Counter
 from dataclasses import replace
@@ -43,54 +43,52 @@ DAY = date(2025, 3, 1)
 
 
 def load(database: Database, edition: list[EditionUnit]) -> EditionResponse:
-    """Load an edition that is not national."""
+    """Load the edition without the national completeness check."""
     with database.transaction() as session:
         return load_edition(session, edition, national=False)
 
 
 def register(database: Database, **request: Any) -> tuple[Unit, bool]:
-    """Register one unit."""
     full = UnitRequest(**{"population": None, "on": None, **request})
     with database.transaction() as session:
         return register_unit(session, lock_tree(session), full)
 
 
 def change(database: Database, code: str, on: date = DAY, **request: Any) -> tuple[Unit, bool]:
-    """Change one unit."""
     full = UnitPatch(**{"on": on, "name": None, "parent": None, "open": None, **request})
     with database.transaction() as session:
         return change_unit(session, lock_tree(session), code, full)
 
 
 def join(database: Database, vault: Vault, unit_code: str) -> Member:
-    """Let somebody join."""
+    """Create a member in the unit."""
     with database.transaction() as session:
         tree = lock_tree(session)
         return members_joins.join(session, tree, joining(unit=unit_code), vault)[0]
 
 
 def found(database: Database, code: str) -> Unit:
-    """The stored unit."""
+    """Read the unit from the database."""
     with database.read_only() as session:
         return get_unit(session, code)
 
 
 def tree_version(database: Database) -> int:
-    """How often the tree has changed."""
+    """Return the tree's version, which increases with every change."""
     with database.read_only() as session:
         return session.scalars(select(TreeVersion.version)).one()
 
 
 @pytest.fixture
 def small(empty: Database) -> Database:
-    """A database with the small edition, whose events are gone."""
+    """A database with the small unit tree and an empty outbox."""
     load(empty, small_edition())
     with empty.transaction() as session:
         clear_published(session)
     return empty
 
 
-def test_the_first_edition_is_registered_whole_from_1900_on(empty: Database) -> None:
+def test_first_edition_registers_all_units_valid_from_1900(empty: Database) -> None:
     with empty.transaction() as session:
         counts = load_edition(session, reference_units(), national=True)
 
@@ -117,7 +115,7 @@ def test_parents_are_published_before_their_children(empty: Database) -> None:
         assert parents[code] is None or parents[code] in codes[:place]
 
 
-def test_an_edition_loaded_twice_changes_nothing(database: Database) -> None:
+def test_loading_same_edition_twice_changes_nothing(database: Database) -> None:
     before = tree_version(database)
 
     with database.transaction() as session:
@@ -128,7 +126,7 @@ def test_an_edition_loaded_twice_changes_nothing(database: Database) -> None:
     assert tree_version(database) == before
 
 
-def test_a_later_edition_publishes_what_differs_from_today_on(small: Database) -> None:
+def test_later_edition_publishes_only_differences_dated_today(small: Database) -> None:
     edition = small_edition()
     edition[3] = replace(edition[3], name="Nytt namn")
     edition[5] = replace(edition[5], parent="norr")
@@ -146,7 +144,7 @@ def test_a_later_edition_publishes_what_differs_from_today_on(small: Database) -
     assert facts["0001"][1]["version"] == 2
 
 
-def test_a_branch_left_out_is_closed_and_local_units_left_out_stay(small: Database) -> None:
+def test_edition_closes_omitted_branch_but_keeps_omitted_association(small: Database) -> None:
     edition = [row for row in small_edition() if row.code not in ("0003", "0001-by", "ssu")]
 
     counts = load(small, edition)
@@ -159,7 +157,7 @@ def test_a_branch_left_out_is_closed_and_local_units_left_out_stay(small: Databa
     assert found(small, "ssu").open
 
 
-def test_a_unit_that_an_edition_has_again_is_open_again(small: Database) -> None:
+def test_edition_reopens_closed_unit_that_it_lists(small: Database) -> None:
     change(small, "0003", open=False)
 
     assert load(small, small_edition()).changed == 1
@@ -167,7 +165,7 @@ def test_a_unit_that_an_edition_has_again_is_open_again(small: Database) -> None
 
 
 @pytest.mark.parametrize("left_out", ["0001", "0002"])
-def test_an_edition_that_would_close_a_unit_with_members_or_associations_is_refused_whole(
+def test_edition_that_closes_non_empty_unit_is_rejected(
     small: Database, vault: Vault, left_out: str
 ) -> None:
     join(small, vault, "0002")
@@ -184,7 +182,7 @@ def test_an_edition_that_would_close_a_unit_with_members_or_associations_is_refu
     assert published(small) == []
 
 
-def test_a_district_may_go_when_the_edition_moves_its_branches(small: Database) -> None:
+def test_edition_can_close_district_after_moving_its_branches(small: Database) -> None:
     edition = [
         replace(row, parent="norr") if row.code == "0003" else row
         for row in small_edition()
@@ -194,7 +192,7 @@ def test_a_district_may_go_when_the_edition_moves_its_branches(small: Database) 
     assert load(small, edition) == EditionResponse(registered=0, changed=1, closed=1, unchanged=6)
 
 
-def test_no_edition_makes_a_unit_one_of_another_kind(small: Database) -> None:
+def test_edition_cannot_change_unit_kind(small: Database) -> None:
     edition = [row for row in small_edition() if row.code != "0001-by"]
     edition.append(unit("0001-by", "club", "0001"))
 
@@ -204,7 +202,7 @@ def test_no_edition_makes_a_unit_one_of_another_kind(small: Database) -> None:
     assert set(refused.value.errors) == {"units.7.kind"}
 
 
-def test_a_unit_is_registered_once(small: Database) -> None:
+def test_registering_unit_is_idempotent(small: Database) -> None:
     request = {"code": "0002-by", "name": "Byn", "kind": "association", "parent": "0002"}
 
     first = register(small, **request)
@@ -224,23 +222,23 @@ def test_a_unit_is_registered_once(small: Database) -> None:
     ]
 
 
-def test_an_association_does_not_take_the_code_of_a_municipality(small: Database) -> None:
+def test_association_cannot_use_municipality_code(small: Database) -> None:
     with pytest.raises(Invalid, match="municipality"):
         register(small, code="0199", name="Byn", kind="association", parent="0002")
 
 
-def test_a_unit_may_be_registered_from_an_earlier_day_on(small: Database) -> None:
+def test_unit_registration_can_be_backdated(small: Database) -> None:
     request = {"code": "0002-by", "name": "Byn", "kind": "association", "parent": "0002"}
 
-    made, _ = register(small, **request, on=DAY)
+    created, _ = register(small, **request, on=DAY)
 
-    assert made.valid_from == DAY
+    assert created.valid_from == DAY
     assert register(small, **request, on=DAY)[1] is False
     with pytest.raises(Conflict):
         register(small, **request, on=DAY + timedelta(days=1))
 
 
-def test_a_code_that_is_taken_is_refused(small: Database) -> None:
+def test_registering_existing_code_conflicts(small: Database) -> None:
     with pytest.raises(Conflict):
         register(small, code="0002", name="Other", kind="branch", parent="norr")
 
@@ -256,7 +254,7 @@ def test_a_code_that_is_taken_is_refused(small: Database) -> None:
         ("association", "0003", "parent"),
     ],
 )
-def test_a_new_unit_needs_an_open_parent_of_the_right_kind(
+def test_new_unit_needs_open_parent_of_right_kind(
     small: Database, kind: str, parent: str, field: str | None
 ) -> None:
     change(small, "0003", open=False)
@@ -270,7 +268,7 @@ def test_a_new_unit_needs_an_open_parent_of_the_right_kind(
     assert set(refused.value.errors) == {field}
 
 
-def test_a_unit_of_tomorrow_is_refused(small: Database) -> None:
+def test_future_dated_registration_or_change_is_rejected(small: Database) -> None:
     tomorrow = clock.today() + timedelta(days=1)
 
     with pytest.raises(Invalid) as registering:
@@ -281,7 +279,7 @@ def test_a_unit_of_tomorrow_is_refused(small: Database) -> None:
     assert set(registering.value.errors) == set(changing.value.errors) == {"on"}
 
 
-def test_a_rename_and_a_move_are_one_event_with_their_day(small: Database) -> None:
+def test_combined_rename_and_move_publish_one_event(small: Database) -> None:
     changed, new = change(small, "0003", name="Sydby", parent="norr")
 
     assert new
@@ -302,7 +300,7 @@ def test_a_rename_and_a_move_are_one_event_with_their_day(small: Database) -> No
     ]
 
 
-def test_a_move_may_be_dated_before_what_has_happened_since(small: Database, vault: Vault) -> None:
+def test_move_can_be_backdated_before_members_joined(small: Database, vault: Vault) -> None:
     join(small, vault, "0003")
     with small.transaction() as session:
         clear_published(session)
@@ -313,9 +311,7 @@ def test_a_move_may_be_dated_before_what_has_happened_since(small: Database, vau
     assert [data["valid_from"] for _, data in published(small)] == ["2020-02-29"]
 
 
-def test_members_belong_to_a_club_and_to_no_side_organisation(
-    small: Database, vault: Vault
-) -> None:
+def test_members_can_join_club_but_not_side_organisation(small: Database, vault: Vault) -> None:
     for code in set(SIDE_ORGANISATIONS) - {"ssu"}:
         register(small, code=code, name=code, kind="side_organisation", parent="SE", on=DAY)
         register(small, code=f"0003-{code}", name=code, kind="club", parent="0003", on=DAY)
@@ -328,7 +324,7 @@ def test_members_belong_to_a_club_and_to_no_side_organisation(
         change(small, "0003-s-kvinnor", open=False)
 
 
-def test_the_same_change_again_changes_nothing(small: Database) -> None:
+def test_repeating_unit_change_is_idempotent(small: Database) -> None:
     change(small, "0003", open=False)
     version = tree_version(small)
 
@@ -351,9 +347,7 @@ def test_the_same_change_again_changes_nothing(small: Database) -> None:
         ("SE", "norr"),
     ],
 )
-def test_a_move_that_would_break_the_tree_is_refused(
-    small: Database, code: str, parent: str
-) -> None:
+def test_move_to_invalid_parent_is_rejected(small: Database, code: str, parent: str) -> None:
     change(small, "0003", open=False)
 
     with pytest.raises(Invalid) as refused:
@@ -363,7 +357,7 @@ def test_a_move_that_would_break_the_tree_is_refused(
     assert found(small, code).version == 1
 
 
-def test_a_move_before_a_rename_is_told_with_its_day_and_the_name_as_it_is(
+def test_move_backdated_before_rename_keeps_current_name(
     small: Database,
 ) -> None:
     change(small, "0003", name="Sydby")
@@ -375,7 +369,7 @@ def test_a_move_before_a_rename_is_told_with_its_day_and_the_name_as_it_is(
     assert len(published(small)) == 2
 
 
-def test_a_move_before_a_later_one_holds_until_that_which_is_told_again(small: Database) -> None:
+def test_backdated_move_lasts_until_next_move_and_republishes_it(small: Database) -> None:
     register(small, code="mitt", name="Mitt", kind="district", parent="SE", on=DAY)
     change(small, "0003", parent="norr")
     with small.transaction() as session:
@@ -386,11 +380,11 @@ def test_a_move_before_a_later_one_holds_until_that_which_is_told_again(small: D
     _, again = change(small, "0003", on=earlier, parent="mitt")
 
     assert (moved.parent, moved.version, again) == ("norr", 4, False)
-    told = [(data["parent"], data["valid_from"]) for _, data in published(small)]
-    assert told == [("mitt", earlier.isoformat()), ("norr", DAY.isoformat())]
+    versions = [(data["parent"], data["valid_from"]) for _, data in published(small)]
+    assert versions == [("mitt", earlier.isoformat()), ("norr", DAY.isoformat())]
 
 
-def test_a_move_that_was_earlier_than_known_is_told_to_have_been(small: Database) -> None:
+def test_existing_move_can_be_backdated(small: Database) -> None:
     change(small, "0003", parent="norr")
 
     moved, new = change(small, "0003", on=DAY - timedelta(days=30), parent="norr")
@@ -398,7 +392,7 @@ def test_a_move_that_was_earlier_than_known_is_told_to_have_been(small: Database
     assert (new, moved.parent, moved.valid_from) == (True, "norr", DAY - timedelta(days=30))
 
 
-def test_a_rename_before_the_last_change_is_told_from_that_on(small: Database) -> None:
+def test_backdated_rename_takes_effect_from_latest_change(small: Database) -> None:
     change(small, "0003", parent="norr")
 
     renamed, _ = change(small, "0003", on=DAY - timedelta(days=30), name="Sydby")
@@ -406,7 +400,7 @@ def test_a_rename_before_the_last_change_is_told_from_that_on(small: Database) -
     assert (renamed.name, renamed.parent, renamed.valid_from) == ("Sydby", "norr", DAY)
 
 
-def test_nothing_changes_before_the_unit_began(small: Database) -> None:
+def test_change_dated_before_unit_existed_is_rejected(small: Database) -> None:
     register(small, code="0004", name="Ny", kind="branch", parent="syd", on=DAY)
 
     with pytest.raises(Invalid) as refused:
@@ -415,7 +409,7 @@ def test_nothing_changes_before_the_unit_began(small: Database) -> None:
     assert set(refused.value.errors) == {"on"}
 
 
-def test_a_unit_with_members_or_open_units_is_not_closed(small: Database, vault: Vault) -> None:
+def test_unit_with_members_or_open_children_cannot_be_closed(small: Database, vault: Vault) -> None:
     for _ in range(3):
         join(small, vault, "0003")
 
@@ -425,7 +419,7 @@ def test_a_unit_with_members_or_open_units_is_not_closed(small: Database, vault:
         change(small, "0001", open=False)
 
 
-def test_a_unit_is_closed_once_it_is_empty(small: Database, vault: Vault) -> None:
+def test_empty_unit_can_be_closed(small: Database, vault: Vault) -> None:
     member = join(small, vault, "0003")
     with small.transaction() as session:
         end_membership(session, member.id, LeaveRequest(left_on=DAY, reason="unpaid"))
@@ -435,14 +429,14 @@ def test_a_unit_is_closed_once_it_is_empty(small: Database, vault: Vault) -> Non
     assert change(small, "0001", open=False)[1]
 
 
-def test_the_party_is_never_closed(empty: Database) -> None:
+def test_party_cannot_be_closed(empty: Database) -> None:
     load(empty, [unit("SE", "party", None)])
 
     with pytest.raises(Conflict):
         change(empty, "SE", open=False)
 
 
-def test_a_closed_unit_changes_no_more(small: Database) -> None:
+def test_closed_unit_cannot_be_changed(small: Database) -> None:
     change(small, "0003", open=False)
 
     with pytest.raises(Conflict):
@@ -450,12 +444,12 @@ def test_a_closed_unit_changes_no_more(small: Database) -> None:
 
 
 @pytest.mark.parametrize("code", ["nowhere", "", "\x00", "\ud800", "a b", "x" * 1000])
-def test_a_unit_that_is_not_there_is_not_found(small: Database, code: str) -> None:
+def test_changing_unknown_unit_raises_not_found(small: Database, code: str) -> None:
     with pytest.raises(NotFound):
         change(small, code, name="N")
 
 
-def test_the_tree_in_memory_is_that_of_the_transaction(small: Database) -> None:
+def test_cached_tree_follows_transaction_and_rollback(small: Database) -> None:
     exact = VersionCache(load_tree)
     with small.read_only() as session:
         assert exact.get(session).get("0001-x") is None
@@ -471,9 +465,7 @@ def test_the_tree_in_memory_is_that_of_the_transaction(small: Database) -> None:
         assert exact.get(session).within("0001-x", "norr")
 
 
-def test_who_carries_something_in_a_unit_does_so_until_it_is_closed(
-    database: Database, vault: Vault
-) -> None:
+def test_closing_unit_ends_its_assignments(database: Database, vault: Vault) -> None:
     with database.transaction() as session:
         request = new_unit("nytt", "district", "SE", on=date(2020, 1, 1))
         register_unit(session, lock_tree(session), request)
@@ -494,13 +486,13 @@ def test_who_carries_something_in_a_unit_does_so_until_it_is_closed(
         assert get_row(session, Assignment, kept.id).ended_on is None
 
 
-def test_other_requests_run_during_a_large_edition(small: Database) -> None:
+def test_loading_large_edition_yields_to_other_requests(small: Database) -> None:
     new = [unit(f"f-{n}", "association", "0001") for n in range(201)]
     renamed = [replace(each, name="Nyare") for each in new]
     with count_switches() as switches:
         assert load(small, [*small_edition(), *new]).registered == 201
         assert switches.call_count == 2
         assert load(small, [*small_edition(), *renamed]).changed == 201
-        # The stored units are read in three parts too.
+        # The second load also reads the stored units in three chunks, which adds two switches.
         assert switches.call_count == 2 + 2 + 2
     assert {found(small, each.code).name for each in new} == {"Nyare"}

@@ -1,4 +1,4 @@
-"""Lists to work from are limited by interests, competences, and what is not known yet."""
+"""Tests filtering member and prospect lists by interest and competence."""
 
 from typing import Any
 
@@ -29,11 +29,11 @@ LISTS = (
 
 @pytest.fixture(params=["sqlite", "postgresql"])
 def either(request: pytest.FixtureRequest) -> Database:
-    """Each database stores JSON in its own way."""
+    """Run on both SQLite and PostgreSQL, because they store JSON differently."""
     return request.getfixturevalue("database" if request.param == "sqlite" else "postgresql")
 
 
-def test_members_are_listed_by_interest_by_competence_and_by_what_is_missing(
+def test_member_lists_filter_by_interest_competence_and_mapped(
     either: Database, vault: Vault
 ) -> None:
     recent = {"unit": "1281", "joined_on": clock.today(), "paid_until": clock.today()}
@@ -79,5 +79,5 @@ def test_prospects_are_listed_by_interest_and_source(database: Database, vault: 
     assert listed(interest="vård", source="digital") == []
 
 
-def test_an_old_word_finds_what_has_the_new_one() -> None:
+def test_interest_filter_maps_old_word_to_its_replacement() -> None:
     assert load(ProspectsQuery, {"unit": "1280", "interest": "jobb"}).interest == "arbete"

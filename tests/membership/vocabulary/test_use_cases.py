@@ -1,4 +1,4 @@
-"""The party's words for interests and competences: added once, and asked for in every join."""
+"""Tests adding vocabulary words and validating requests against the vocabulary."""
 
 from pathlib import Path
 from typing import Any
@@ -29,36 +29,35 @@ from tests.membership.sample_members import joining
 
 
 def add(database: Database, word: str, kind: str = "interest", label: str | None = None) -> Any:
-    """Add a word."""
     with database.transaction() as session:
         request = WordRequest(kind=kind, word=word, label=label)
         return add_word(session, request)
 
 
 def check(database: Database, **request: list[str]) -> None:
-    """Ask whether all words of a request are there."""
+    """Validate the words of a member update against the vocabulary."""
     with database.read_only() as session:
         check_words(session, load(MemberPatch, {"name": "Åsa Öberg", **request}))
 
 
 def listed(database: Database, kind: str | None = None) -> list[VocabularyWord]:
-    """All words."""
+    """Return all vocabulary words, optionally of one kind."""
     with database.read_only() as session:
         query = VocabularyQuery(kind=kind, limit=500, cursor=None)
         return list(list_words(session, query).items)
 
 
-def test_the_vocabulary_begins_with_words_of_both_kinds(database: Database) -> None:
-    found = {(str(each.kind), each.word): each.label for each in listed(database)}
+def test_initial_vocabulary_has_interests_and_competences(database: Database) -> None:
+    labels = {(str(each.kind), each.word): each.label for each in listed(database)}
 
-    assert found["interest", "skola"] == "Skola"
-    assert found["interest", "hbtq"] == "HBTQ"
-    assert found["competence", "sociala_medier"] == "Sociala medier"
-    assert all(is_word(word) for _, word in found)
-    assert list(found) == sorted(found)
+    assert labels["interest", "skola"] == "Skola"
+    assert labels["interest", "hbtq"] == "HBTQ"
+    assert labels["competence", "sociala_medier"] == "Sociala medier"
+    assert all(is_word(word) for _, word in labels)
+    assert list(labels) == sorted(labels)
 
 
-def test_a_word_that_is_added_may_be_used_of_its_kind_alone(database: Database) -> None:
+def test_added_word_is_valid_only_for_its_kind(database: Database) -> None:
     with pytest.raises(Invalid):
         check(database, interests=["cykling"])
     added, new = add(database, "cykling")
@@ -73,7 +72,7 @@ def test_a_word_that_is_added_may_be_used_of_its_kind_alone(database: Database) 
     assert "cykling" not in {each.word for each in listed(database, "competence")}
 
 
-def test_a_word_again_is_the_word_that_is_there(database: Database) -> None:
+def test_adding_word_is_idempotent_but_different_label_conflicts(database: Database) -> None:
     add(database, "cykling", label="På cykel")
 
     again, new = add(database, "cykling", label="På cykel")
@@ -88,7 +87,7 @@ def test_a_word_again_is_the_word_that_is_there(database: Database) -> None:
 @pytest.mark.parametrize(
     "word", ["å", "eu-frågor", "mänskliga rättigheter", "c_64", "سكن", "आवास", "住房", "x" * 50]
 )
-def test_a_word_may_be_of_any_script(word: str) -> None:
+def test_word_can_use_any_script(word: str) -> None:
     loaded = load(WordRequest, {"kind": "interest", "word": word})
 
     assert loaded == WordRequest(kind="interest", word=word, label=None)
@@ -101,16 +100,14 @@ def test_a_word_may_be_of_any_script(word: str) -> None:
         *("o\u0308", "x" * 51, "🙂", "\u200b"),
     ],
 )
-def test_a_word_that_is_none_is_refused(word: str) -> None:
+def test_malformed_word_is_rejected(word: str) -> None:
     with pytest.raises(Invalid) as refused:
         load(WordRequest, {"kind": "interest", "word": word})
 
     assert set(refused.value.errors) == {"word"}
 
 
-def test_what_is_in_no_vocabulary_spoils_its_own_join_alone(
-    database: Database, vault: Vault
-) -> None:
+def test_unknown_word_rejects_only_its_own_batch_item(database: Database, vault: Vault) -> None:
     rows = [
         joining(interests=["skola"], competences=["ekonomi"]),
         joining(interests=["skola", "finns inte"]),
@@ -130,7 +127,7 @@ def test_what_is_in_no_vocabulary_spoils_its_own_join_alone(
     assert "finns inte" not in str([problem.errors for problem in problems])
 
 
-def test_every_topic_of_conversations_is_an_interest(database: Database, tmp_path: Path) -> None:
+def test_every_conversation_topic_is_valid_interest(database: Database, tmp_path: Path) -> None:
     campaign = new_database(f"sqlite:///{tmp_path}/campaign.db", "campaign")
     with campaign.transaction() as session:
         add_topics(session, ["simhall"])
@@ -147,34 +144,32 @@ def test_every_topic_of_conversations_is_an_interest(database: Database, tmp_pat
     assert interests == topics - set(ALIASES)
 
 
-def test_an_old_word_is_stored_as_the_one_that_replaced_it() -> None:
+def test_old_word_is_replaced_by_current_word() -> None:
     changes = load(MemberPatch, {"interests": ["jobb", "mänskliga rättigheter"]})
 
     assert changes.interests == ["arbete", "mänskliga_rättigheter"]
 
 
-def test_a_batch_asks_for_all_its_words_at_once_and_not_again(
-    database: Database, vault: Vault
-) -> None:
-    asked: list[str] = []
-    event.listen(database.engine, "before_cursor_execute", lambda *args: asked.append(args[2]))
+def test_vocabulary_is_queried_once_and_then_cached(database: Database, vault: Vault) -> None:
+    statements: list[str] = []
+    event.listen(database.engine, "before_cursor_execute", lambda *args: statements.append(args[2]))
     rows = [joining(interests=["skola"], competences=["ekonomi"]) for _ in range(1000)]
 
     for some in (rows[:900], rows[900:]):
         with database.transaction() as session:
             join_all(session, lock_tree(session), some, vault)
 
-    assert len([each for each in asked if "FROM vocabulary_word" in each]) == 1
+    assert len([each for each in statements if "FROM vocabulary_word" in each]) == 1
 
 
-def test_nobody_is_asked_for_words_that_are_not_given(database: Database) -> None:
-    asked: list[str] = []
-    event.listen(database.engine, "before_cursor_execute", lambda *args: asked.append(args[2]))
+def test_request_without_words_does_not_query_vocabulary(database: Database) -> None:
+    statements: list[str] = []
+    event.listen(database.engine, "before_cursor_execute", lambda *args: statements.append(args[2]))
 
     check(database, interests=[])
     check(database)
 
-    assert not [each for each in asked if "vocabulary_word" in each]
+    assert not [each for each in statements if "vocabulary_word" in each]
 
 
 def test_each_database_has_its_own_vocabulary(database: Database, tmp_path: Path) -> None:

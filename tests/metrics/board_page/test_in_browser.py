@@ -1,6 +1,6 @@
-"""The goal board as its readers use it: a real browser, real clicks, real events arriving.
+"""Browser tests of the goal board, with real clicks and live events.
 
-Leaves pictures of the page in build/page/, for eyes to judge what no test can.
+Screenshots are saved in build/page/ for manual review.
 """
 
 import os
@@ -23,32 +23,32 @@ SIZES = {"smallest": (320, 600), "phone": (390, 844), "desktop": (1440, 900), "w
 WCAG = ["wcag2a", "wcag2aa", "wcag21a", "wcag21aa", "wcag22aa", "best-practice"]
 ARENAS = ("door", "workplace", "phone", "online")
 QUIET = "2523"
-"""A branch, Gällivare, that no other test reports from."""
+"""The code of Gällivare, a branch that no other test reports conversations from."""
 
-# A busy machine is slow; how quick the page is, the bench tells.
+# Allow for a busy machine. The benchmark measures page speed separately.
 expect.set_options(timeout=30_000)
 
 
 @pytest.fixture(scope="module")
 def browser() -> Iterator[Browser]:
-    """One browser for all; each test has a session of its own."""
+    """A browser shared by all tests in the module. Each test gets its own session."""
     if installed() is None and "CI" not in os.environ:
         pytest.skip("needs Chromium or Chrome")
-    with launched() as found:
-        yield found
+    with launched() as result:
+        yield result
 
 
 @pytest.fixture
 def page(browser: Browser) -> Iterator[Page]:
-    """A page in a session of its own, whose scripts must not fail."""
+    """A page in a fresh browser session. Any JavaScript error fails the test."""
     context = browser.new_context(locale="sv-SE", reduced_motion="reduce")
     page = context.new_page()
     page.set_default_timeout(30_000)
-    wrong: list[str] = []
-    page.on("pageerror", lambda error: wrong.append(str(error)))
+    errors: list[str] = []
+    page.on("pageerror", lambda error: errors.append(str(error)))
     yield page
     context.close()
-    assert wrong == []
+    assert errors == []
 
 
 def visit(page: Page, system: System, query: str = "") -> None:
@@ -61,9 +61,7 @@ def heading(page: Page) -> str:
     return page.locator("h1#unit").inner_text()
 
 
-def test_numbers_follow_the_events_and_the_reader_keeps_their_place(
-    page: Page, embedded: System
-) -> None:
+def test_live_update_keeps_focus_and_scroll_position(page: Page, embedded: System) -> None:
     page.set_viewport_size({"width": 390, "height": 600})
     visit(page, embedded, f"?unit={QUIET}&goal=conversations")
     goal = page.locator(".goal[data-key=conversations]")
@@ -89,7 +87,7 @@ def test_units_behind_say_how_many_there_are(page: Page, embedded: System) -> No
     expect(page.locator("#units-behind li")).to_have_count(5)
 
 
-def test_down_to_a_branch_by_table_and_map_and_up_again(page: Page, embedded: System) -> None:
+def test_table_map_and_breadcrumbs_navigate_between_units(page: Page, embedded: System) -> None:
     page.set_viewport_size({"width": 1440, "height": 900})
     visit(page, embedded)
     unit = page.locator("h1#unit")
@@ -110,7 +108,7 @@ def test_down_to_a_branch_by_table_and_map_and_up_again(page: Page, embedded: Sy
     ("own", "unit", "coloured"),
     [("skane", "skane", 33), ("skane", "1280", 33), ("1280", "1280", 1)],
 )
-def test_the_map_of_leavers_has_the_readers_own_branches(
+def test_members_left_map_colours_only_callers_branches(
     page: Page, embedded: System, own: str, unit: str, coloured: int
 ) -> None:
     token = embedded.token(LEADER, own)
@@ -119,7 +117,7 @@ def test_the_map_of_leavers_has_the_readers_own_branches(
     expect(page.locator("#map path[data-state]")).to_have_count(coloured)
 
 
-def test_link_to_a_forbidden_goal_shows_the_first_goal(page: Page, embedded: System) -> None:
+def test_link_to_forbidden_goal_shows_first_goal(page: Page, embedded: System) -> None:
     token = embedded.token("metrics:read", "1280")
     page.goto(f"{embedded.url('metrics')}/?goal=members_left#token={token}")
     expect(page.locator("#map path[data-state]").first).to_be_visible()
@@ -129,7 +127,7 @@ def test_link_to_a_forbidden_goal_shows_the_first_goal(page: Page, embedded: Sys
 
 
 @pytest.mark.long
-def test_the_keyboard_reaches_every_branch_and_goal(page: Page, embedded: System) -> None:
+def test_keyboard_can_select_branch_and_goal(page: Page, embedded: System) -> None:
     visit(page, embedded)
     for _ in ("to the content", "the whole board", "search"):
         page.keyboard.press("Tab")
@@ -144,7 +142,7 @@ def test_the_keyboard_reaches_every_branch_and_goal(page: Page, embedded: System
     expect(page.locator("#goal-name")).to_have_text("Medlemmar")
 
 
-def test_a_token_opens_the_board_and_is_forgotten(page: Page, embedded: System) -> None:
+def test_token_signs_in_and_sign_out_clears_it(page: Page, embedded: System) -> None:
     page.goto(embedded.url("metrics"))
     field = page.get_by_label("Din nyckel")
     field.fill("wrong")
@@ -162,7 +160,7 @@ def test_a_token_opens_the_board_and_is_forgotten(page: Page, embedded: System) 
     assert "token" not in page.url
 
 
-def test_a_link_replaces_a_session_only_if_the_reader_agrees(page: Page, embedded: System) -> None:
+def test_token_link_replaces_session_only_after_confirmation(page: Page, embedded: System) -> None:
     visit(page, embedded)
     stored = "sessionStorage.getItem('token')"
     before, other = page.evaluate(stored), embedded.token("metrics:read", "skane")
@@ -182,7 +180,7 @@ def test_a_link_replaces_a_session_only_if_the_reader_agrees(page: Page, embedde
     assert page.evaluate(stored) == other
 
 
-def test_the_panels_waves_tell_how_sure_they_are(page: Page, embedded: System) -> None:
+def test_panel_wave_shows_share_and_answer_count(page: Page, embedded: System) -> None:
     key = ask_the_panel(embedded, 12)
     visit(page, embedded, "?goal=voice_matters")
     wave = page.locator(f"#waves li[data-key='{key}']")
@@ -192,7 +190,7 @@ def test_the_panels_waves_tell_how_sure_they_are(page: Page, embedded: System) -
 
 
 @pytest.mark.long
-def test_the_last_numbers_stay_while_the_server_is_away(page: Page, embedded: System) -> None:
+def test_board_stays_visible_while_server_is_unreachable(page: Page, embedded: System) -> None:
     visit(page, embedded)
     page.route("**/goals?*", lambda route: route.abort())
     expect(page.get_by_role("alert")).to_have_text(re.compile("Servern svarar inte"))
@@ -202,7 +200,7 @@ def test_the_last_numbers_stay_while_the_server_is_away(page: Page, embedded: Sy
 
 
 @pytest.mark.long
-def test_it_speaks_english_too(page: Page, embedded: System) -> None:
+def test_switch_to_english_survives_reload(page: Page, embedded: System) -> None:
     visit(page, embedded)
     page.get_by_role("button", name="English").click()
     expect(page.locator("#goals-title")).to_have_text("The goals")
@@ -213,7 +211,7 @@ def test_it_speaks_english_too(page: Page, embedded: System) -> None:
 
 @pytest.mark.parametrize("scheme", ["light", "dark"])
 @pytest.mark.long
-def test_it_hinders_nobody_and_fits_every_screen(
+def test_board_is_accessible_and_fits_all_screen_sizes(
     browser: Browser, embedded: System, scheme: str
 ) -> None:
     PICTURES.mkdir(parents=True, exist_ok=True)
@@ -234,7 +232,7 @@ def test_it_hinders_nobody_and_fits_every_screen(
 
 
 def ask_the_panel(system: System, members: int) -> str:
-    """A closed wave, by its id, in which everybody who answers agrees."""
+    """Create and close a panel wave with only positive grades, and return its id."""
     wave_id = answered_wave(system, "2523", members, participated=False)
     assert system.call("POST", "membership", f"/panel/waves/{wave_id}/close", {}).ok
     system.settle()
@@ -242,7 +240,7 @@ def ask_the_panel(system: System, members: int) -> str:
 
 
 def talk_everywhere(system: System) -> None:
-    """A few conversations in each branch, in some more: something to see on the pictures."""
+    """Log a few conversations in every branch, so that the screenshots show data."""
     year = system.call("GET", "metrics", "/goals").json()["year"]
     branches = system.call(
         "GET", "metrics", "/goals/conversations/breakdown?unit=SE&level=branch"
@@ -262,6 +260,6 @@ def talk_everywhere(system: System) -> None:
 
 
 def check(page: Page) -> None:
-    """Nothing that axe knows to be against WCAG 2.2 AA."""
-    found = Axe().run(page, options={"runOnly": {"type": "tag", "values": WCAG}})
-    assert found.violations_count == 0, found.generate_report()
+    """Assert that axe finds no WCAG 2.2 AA violations on the page."""
+    result = Axe().run(page, options={"runOnly": {"type": "tag", "values": WCAG}})
+    assert result.violations_count == 0, result.generate_report()

@@ -1,4 +1,4 @@
-"""The board and the documentation say what every number counts."""
+"""Tests that the board and the documentation define every goal and figure."""
 
 import json
 
@@ -26,10 +26,10 @@ def meanings(language: str) -> dict[str, str]:
 
 
 @pytest.mark.parametrize("language", ["sv", "en"])
-def test_every_number_has_a_meaning(language: str) -> None:
+def test_every_goal_and_figure_has_definition(language: str) -> None:
     assert set(meanings(language)) == {*GOALS, *SUMMED_MEASURES, *REPORTED}
 
 
-def test_the_documentation_has_the_same_sentences() -> None:
+def test_documentation_contains_board_definitions() -> None:
     page = " ".join((PROJECT / "docs/goals.md").read_text(encoding="utf-8").split())
     assert [text for text in meanings("en").values() if text not in page] == []

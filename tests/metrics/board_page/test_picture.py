@@ -1,4 +1,4 @@
-"""The README's picture of the goal board can be drawn, and is at most one release old."""
+"""Tests that the README's goal board screenshot can be generated and is up to date."""
 
 import re
 from importlib import metadata
@@ -12,18 +12,18 @@ from tests.metrics.picture import NOTE, PICTURE, draw
 from tests.process import PROJECT
 
 LARGEST = 120_000
-"""Bytes: the README is read on phones too."""
+"""The maximum screenshot size in bytes, kept small for readers on phones."""
 
 
 def version_of(picture: Path) -> str:
-    """The version of Samtal that a picture shows."""
-    found = re.search(NOTE + rb"([0-9.]+)", picture.read_bytes())
-    assert found is not None
-    return found[1].decode()
+    """Return the Samtal version recorded in the screenshot file."""
+    match = re.search(NOTE + rb"([0-9.]+)", picture.read_bytes())
+    assert match is not None
+    return match[1].decode()
 
 
 @pytest.mark.long
-def test_a_running_board_is_drawn_with_its_version(embedded: System, tmp_path: Path) -> None:
+def test_board_screenshot_records_current_version(embedded: System, tmp_path: Path) -> None:
     picture = tmp_path / "board.png"
     address = f"{embedded.url('metrics')}/#token={embedded.token('metrics:read')}"
     with launched() as browser:
@@ -34,7 +34,7 @@ def test_a_running_board_is_drawn_with_its_version(embedded: System, tmp_path: P
     assert version_of(picture) == metadata.version("samtal")
 
 
-def test_the_picture_in_the_readme_is_small_and_at_most_one_release_old() -> None:
+def test_readme_screenshot_is_small_and_recent() -> None:
     changes = (PROJECT / "CHANGELOG.md").read_text(encoding="utf-8")
     releases = re.findall(r"^## ([0-9.]+)", changes, re.MULTILINE)
     assert version_of(PICTURE) in releases[:2], "make picture"

@@ -1,4 +1,4 @@
-"""The goal board's page as it is sent: small, whole, and closed to anything from outside."""
+"""Tests that the goal board's static files are complete, small and self-contained."""
 
 import json
 import re
@@ -17,18 +17,18 @@ LANGUAGES = ("sv", "en")
 
 @pytest.fixture
 def metrics(embedded: System) -> System:
-    """Any service of metrics will do."""
+    """The shared embedded system, since these tests need no particular data."""
     return embedded
 
 
 def text(name: str) -> str:
-    """A file of the page."""
+    """Return the content of one of the page's static files."""
     body = FILES[name].body
     assert isinstance(body, bytes)
     return body.decode()
 
 
-def test_the_page_needs_no_token_and_lets_nothing_in_from_outside(metrics: System) -> None:
+def test_page_is_public_with_strict_content_security_policy(metrics: System) -> None:
     page = requests.get(metrics.url("metrics") + "/", timeout=90)
     assert page.status_code == 200
     assert page.headers["Content-Type"] == "text/html; charset=utf-8"
@@ -37,14 +37,14 @@ def test_the_page_needs_no_token_and_lets_nothing_in_from_outside(metrics: Syste
     assert "unsafe" not in policy
 
 
-def test_every_file_that_the_page_names_is_there(metrics: System) -> None:
+def test_all_referenced_files_are_served(metrics: System) -> None:
     named = re.findall(r'(?:href|src)="(web/[^"]+)"', text("index.html"))
     named += [f"web/{name}" for name in re.findall(r'from "\./([^"]+)"', text("board.js"))]
     kinds = {}
     for name in named:
-        answer = requests.get(f"{metrics.url('metrics')}/{name}", timeout=90)
-        assert answer.status_code == 200, name
-        kinds[name.rsplit(".", 1)[1]] = answer.headers["Content-Type"].split(";")[0]
+        response = requests.get(f"{metrics.url('metrics')}/{name}", timeout=90)
+        assert response.status_code == 200, name
+        kinds[name.rsplit(".", 1)[1]] = response.headers["Content-Type"].split(";")[0]
     assert kinds == {
         "css": "text/css",
         "js": "text/javascript",
@@ -54,14 +54,14 @@ def test_every_file_that_the_page_names_is_there(metrics: System) -> None:
 
 
 @pytest.mark.parametrize("language", LANGUAGES)
-def test_every_goal_and_every_figure_has_a_name(language: str) -> None:
+def test_every_goal_and_figure_has_translated_name(language: str) -> None:
     texts = json.loads(text(f"locales/{language}.json"))
     figures = {*SUMMED_MEASURES, *YEARLY_TOTALS, *SEGMENTS, "days_to_first_task"}
     assert set(GOALS) == set(texts["goals"])
     assert figures <= set(texts["parts"])
 
 
-def test_a_file_that_the_caller_has_is_not_sent_again(metrics: System) -> None:
+def test_matching_etag_returns_304(metrics: System) -> None:
     url = metrics.url("metrics") + "/web/board.js"
     tag = requests.get(url, timeout=90).headers["ETag"]
     again = requests.get(url, headers={"If-None-Match": tag}, timeout=90)
@@ -69,26 +69,26 @@ def test_a_file_that_the_caller_has_is_not_sent_again(metrics: System) -> None:
 
 
 @pytest.mark.parametrize("name", ["board.jsx", "..%2fpage.py", "%00", "__init__.py", "locales"])
-def test_no_other_file_is_sent(metrics: System, name: str) -> None:
-    answer = requests.get(f"{metrics.url('metrics')}/web/{name}", timeout=90)
-    assert answer.status_code == 404
-    assert answer.headers["Content-Type"] == "application/problem+json"
+def test_unknown_file_returns_404(metrics: System, name: str) -> None:
+    response = requests.get(f"{metrics.url('metrics')}/web/{name}", timeout=90)
+    assert response.status_code == 404
+    assert response.headers["Content-Type"] == "application/problem+json"
 
 
-def test_all_of_it_is_under_500_kb_and_fetches_nothing_from_elsewhere() -> None:
+def test_page_is_under_500_kb_without_external_urls() -> None:
     assert sum(len(text(name).encode()) for name in FILES) < 500_000
     for name in FILES:
-        found = re.findall(r"(?:https?:)?//[a-z0-9-]+\.[a-z.]+", text(name))
-        assert [url for url in found if not url.startswith("http://www.w")] == [], name
+        urls = re.findall(r"(?:https?:)?//[a-z0-9-]+\.[a-z.]+", text(name))
+        assert [url for url in urls if not url.startswith("http://www.w")] == [], name
 
 
-def test_the_languages_have_the_same_texts() -> None:
+def test_locales_have_same_keys() -> None:
     swedish, english = (json.loads(text(f"locales/{name}.json")) for name in LANGUAGES)
     assert swedish.keys() == english.keys()
     assert [list(swedish[part]) for part in swedish] == [list(english[part]) for part in english]
 
 
-def test_every_text_that_the_page_names_is_there() -> None:
+def test_all_referenced_translation_keys_exist() -> None:
     page = json.loads(text("locales/en.json"))["page"]
     sources = "".join(text(name) for name in FILES if name.endswith((".js", ".html")))
     named = re.findall(r'(?:\btext\(|data-text=)"(\w+)"', sources)

@@ -11,7 +11,7 @@ from tests.metrics.sample_events import (
 )
 
 
-def test_what_is_left_is_listed(metrics: Metrics) -> None:
+def test_open_commitments_include_expired_yearly_commitment(metrics: Metrics) -> None:
     tell(metrics, fulfilled("1001", YEARLY, DAYS[0]), fulfilled("1001", ONCE, DAYS[0]))
     with metrics.database.read_only() as session:
         same_year = open_commitments(session, "1001", "branch", DAYS[0])

@@ -1,6 +1,6 @@
-"""Moves dated before what is known come out as if all had come in the order of their days.
+"""Tests that backdated unit moves give the same counters as moves in date order.
 
-Membership's own changes of units, through its events, over the handlers of metrics.
+Units are changed through the membership service, whose events go to the metrics handlers.
 """
 
 import random
@@ -31,7 +31,7 @@ YEARS = (2023, 2024, 2025)
 
 
 class Story:
-    """What happens to units, in membership, in metrics and in a plain model."""
+    """Applies unit changes to membership, to metrics and to a simple reference model."""
 
     def __init__(self, folder: Path) -> None:
         self.membership = _database(folder, "membership")
@@ -45,14 +45,17 @@ class Story:
         self._publish()
 
     def change(self, code: str, on: date, **request: Any) -> None:
-        """Change a unit, and let metrics hear of it."""
+        """Change a unit in membership and deliver the events to metrics."""
         full = UnitPatch(**{"on": on, "name": None, "parent": None, "open": None, **request})
         with self.membership.transaction() as session:
             change_unit(session, lock_tree(session), code, full)
         self._publish()
 
     def move(self, code: str, on: date, parent: str) -> None:
-        """Move a unit, in the model as well: until its next move, if there is one."""
+        """Move a unit and record the move in the reference model.
+
+        The new parent applies until the unit's next move, if any.
+        """
         self.change(code, on, parent=parent)
         if self.parent(code, on) != parent:
             known = self.parents[code]
@@ -62,34 +65,38 @@ class Story:
             known[on] = parent
 
     def happen(self, code: str, day: date) -> None:
-        """A member joins the unit, and a conversation is held in it."""
+        """Record one new member and one conversation in the unit."""
         self.facts += [(code, "members", day), (code, "conversations.door", day)]
-        told = {"unit": code, "joined_on": day.isoformat(), "source": "digital"}
-        self.metrics.feeds["membership"].publish("member_joined", told)
+        joined = {"unit": code, "joined_on": day.isoformat(), "source": "digital"}
+        self.metrics.feeds["membership"].publish("member_joined", joined)
         report = {"unit": code, "arena": "door", "held_on": day.isoformat(), "count": 1}
         self.metrics.feeds["campaign"].publish("conversation_logged", report)
         self.metrics.deliver()
 
     def parent(self, code: str, day: date) -> str | None:
-        """Where the model has the unit on a day."""
+        """Return the unit's parent on `day` according to the reference model."""
         known = self.parents[code]
         return known[max(since for since in known if since <= day)]
 
     def expected(self) -> dict[tuple[str, str, int], int]:
-        """The model's counters: flows where they happened, stocks where the unit is at the end."""
-        found: dict[tuple[str, str, int], int] = {}
+        """Return the counters that the reference model expects.
+
+        Flows count under the unit's ancestors on the event day. Stocks count under its ancestors at
+        year end.
+        """
+        totals: dict[tuple[str, str, int], int] = {}
         for code, measure, day in self.facts:
             for year in YEARS:
                 stock = measure == "members"
                 if year == day.year or (stock and year > day.year):
                     at: str | None = code
                     while at is not None:
-                        found[at, measure, year] = found.get((at, measure, year), 0) + 1
+                        totals[at, measure, year] = totals.get((at, measure, year), 0) + 1
                         at = self.parent(at, date(year, 12, 31) if stock else day)
-        return found
+        return totals
 
     def counted(self) -> dict[tuple[str, str, int], int]:
-        """The same of metrics."""
+        """Return the non-zero counters stored by metrics, by unit, measure and year."""
         with self.metrics.database.read_only() as session:
             return {
                 (unit, measure, year): value
@@ -119,14 +126,14 @@ def _database(folder: Path, service: str) -> Database:
 
 @pytest.fixture
 def story(tmp_path: Path) -> Any:
-    """The small edition with a third district."""
+    """A Story with the small test organisation and a third district."""
     made = Story(tmp_path)
     yield made
     made.close()
 
 
 @pytest.mark.parametrize("seed", range(6))
-def test_any_moves_in_any_order_count_as_in_the_order_of_their_days(
+def test_counters_match_model_after_random_backdated_moves(
     story: Story, tmp_path: Path, seed: int
 ) -> None:
     chance = random.Random(seed)
@@ -151,7 +158,7 @@ def test_any_moves_in_any_order_count_as_in_the_order_of_their_days(
     shuffled.database.close()
 
 
-def test_a_move_before_a_rename_takes_the_members_along_from_its_day(story: Story) -> None:
+def test_move_backdated_before_rename_applies_from_move_date(story: Story) -> None:
     story.happen("0003", date(2023, 5, 1))
     story.happen("0003", date(2024, 5, 1))
     story.change("0003", date(2025, 3, 1), name="Nytt namn")
@@ -166,7 +173,7 @@ def test_a_move_before_a_rename_takes_the_members_along_from_its_day(story: Stor
     assert counted["norr", "conversations.door", 2024] == 1
 
 
-def test_a_unit_is_not_closed_before_its_last_move_but_before_a_rename(story: Story) -> None:
+def test_closing_date_may_precede_rename_but_not_latest_move(story: Story) -> None:
     story.change("0003", date(2024, 1, 1), parent="norr")
     story.change("0003", date(2025, 3, 1), name="Nytt namn")
 

@@ -1,4 +1,4 @@
-"""The counters equal a plain recount of the facts, whatever order everything arrives in."""
+"""Tests that the counters match a simple recount, regardless of event order."""
 
 from collections import defaultdict
 from datetime import date, timedelta
@@ -55,7 +55,10 @@ def place(session: Session, events: list[Event]) -> None:
 
 @st.composite
 def histories(draw: st.DrawFn) -> tuple[list[Any], list[Any]]:
-    """Places and facts in a random order; a unit's parent always comes before it in UNITS."""
+    """Generate increments, and a shuffled list of them mixed with unit events.
+
+    A unit's parent always precedes it in UNITS, which prevents cycles.
+    """
     places = [unit_event("SE", 1, None, DAYS[0])]
     for index, code in enumerate(UNITS[1:], start=1):
         moves = draw(st.lists(st.sampled_from(DAYS), max_size=3))
@@ -78,7 +81,7 @@ def histories(draw: st.DrawFn) -> tuple[list[Any], list[Any]]:
 
 
 def model_path(history: list[Event], unit: str, day: date) -> list[str]:
-    """The ancestors of `unit` on `day`, straight from the rule: the latest move that applies."""
+    """Return the unit and its ancestors on `day`, using each one's latest applicable move."""
     path: list[str] = []
     at: str | None = unit
     while at is not None:
@@ -97,18 +100,18 @@ def model_path(history: list[Event], unit: str, day: date) -> list[str]:
 
 
 def recount(facts: list[Increment], history: list[Event]) -> dict[tuple[str, str, int], int]:
-    found: dict[tuple[str, str, int], int] = defaultdict(int)
+    totals: dict[tuple[str, str, int], int] = defaultdict(int)
     for unit, measure, day, amount in facts:
         if measure == "members":
             for year in YEARS:
                 end = date(year, 12, 31)
                 if day <= end:
                     for ancestor in model_path(history, unit, end):
-                        found[ancestor, measure, year] += amount
+                        totals[ancestor, measure, year] += amount
         else:
             for ancestor in model_path(history, unit, day):
-                found[ancestor, measure, day.year] += amount
-    return {key: value for key, value in found.items() if value}
+                totals[ancestor, measure, day.year] += amount
+    return {key: value for key, value in totals.items() if value}
 
 
 def counted(session: Session) -> dict[tuple[str, str, int], int]:
@@ -123,7 +126,7 @@ def counted(session: Session) -> dict[tuple[str, str, int], int]:
 
 @tried(60)
 @given(histories(), st.integers(1, 7))
-def test_counters_equal_a_recount_of_the_facts_in_any_order_and_batch(
+def test_counters_match_recount_for_any_order_and_batch_size(
     history: tuple[list[Any], list[Any]], batch: int
 ) -> None:
     facts, arrivals = history
@@ -142,12 +145,12 @@ def test_counters_equal_a_recount_of_the_facts_in_any_order_and_batch(
                 if events:
                     place(session, events)
         with database.read_only() as session:
-            found = counted(session)
+            totals = counted(session)
         database.close()
-    assert found == recount(facts, [x for x in arrivals if isinstance(x, Event)])
+    assert totals == recount(facts, [x for x in arrivals if isinstance(x, Event)])
 
 
-def test_facts_of_an_unknown_unit_appear_at_all_levels_when_the_unit_does(
+def test_counts_of_unknown_unit_reach_ancestors_after_registration(
     database: Database,
 ) -> None:
     known = VersionCache(load_history)
@@ -158,13 +161,13 @@ def test_facts_of_an_unknown_unit_appear_at_all_levels_when_the_unit_does(
         place(session, [unit_event("1001", 1, "north", DAYS[0])])
     with database.transaction() as session:
         place(session, [unit_event("north", 1, "SE", DAYS[0]), unit_event("SE", 1, None, DAYS[0])])
-        found = values_in_year(session, UNITS, 2026)
-    assert {unit: dict(m) for unit, m in found.items() if m} == {
+        totals = values_in_year(session, UNITS, 2026)
+    assert {unit: dict(m) for unit, m in totals.items() if m} == {
         unit: {"conversations.door": 7} for unit in ("1001", "north", "SE")
     }
 
 
-def test_a_moved_branch_leaves_its_flows_and_takes_its_members(database: Database) -> None:
+def test_branch_move_transfers_members_but_not_past_conversations(database: Database) -> None:
     known = VersionCache(load_history)
     with database.transaction() as session:
         place(
@@ -185,9 +188,9 @@ def test_a_moved_branch_leaves_its_flows_and_takes_its_members(database: Databas
         add_increments(session, known.get(session, lock=True), facts)
     with database.transaction() as session:
         place(session, [unit_event("1001", 2, "south", date(2026, 3, 1))])
-        found = values_in_year(session, UNITS, 2026)
-    assert found["north"]["members"] == 0
-    assert found["south"]["members"] == 10
-    assert found["north"]["conversations.door"] == 4
-    assert found["south"]["conversations.door"] == 3
-    assert (found["SE"]["members"], found["SE"]["conversations.door"]) == (10, 7)
+        totals = values_in_year(session, UNITS, 2026)
+    assert totals["north"]["members"] == 0
+    assert totals["south"]["members"] == 10
+    assert totals["north"]["conversations.door"] == 4
+    assert totals["south"]["conversations.door"] == 3
+    assert (totals["SE"]["members"], totals["SE"]["conversations.door"]) == (10, 7)

@@ -1,4 +1,4 @@
-"""Years of events, in many partitions, are read, counted, gone on with and rebuilt."""
+"""Tests counting and rebuilding with several years of events in a partitioned feed."""
 
 from collections.abc import Iterator
 from contextlib import ExitStack
@@ -34,12 +34,12 @@ COUNTERS = (DayCounter, YearCounter)
 
 @pytest.fixture
 def stack() -> Iterator[ExitStack]:
-    with ExitStack() as found:
-        yield found
+    with ExitStack() as exit_stack:
+        yield exit_stack
 
 
 def empty(server: PostgresServer, service: str, stack: ExitStack) -> tuple[str, Database]:
-    """A migrated database of a service, and its name on the server."""
+    """Create an empty, migrated database for a service and return (name, database)."""
     name = f"{service}_{uuid4().hex[:12]}"
     server.create_databases([name])
     url = server.url(name).replace("postgresql://", "postgresql+psycopg2://")
@@ -49,7 +49,7 @@ def empty(server: PostgresServer, service: str, stack: ExitStack) -> tuple[str, 
 
 
 def listening(metrics: Metrics, campaign: Database) -> FeedReader:
-    """Metrics that know the units, and read the feed of campaign out of its database."""
+    """Register the units and return a feed reader that reads the campaign database."""
     for code in ("SE", "north", "south", *YEARS.units):
         above = None if code == "SE" else YEARS.units.get(code, "SE")
         metrics.feeds["membership"].publish("unit_registered", unit(code, above))
@@ -68,7 +68,7 @@ def report(campaign: Database, count: int) -> None:
 
 
 @pytest.mark.long
-def test_years_of_events_are_counted_gone_on_with_and_rebuilt(
+def test_partitioned_feed_supports_counting_new_events_and_rebuild(
     databases: PostgresServer, stack: ExitStack, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setattr(partitions, "PARTITION_POSITIONS", COUNT // 16)

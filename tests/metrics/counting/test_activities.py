@@ -1,4 +1,4 @@
-"""Activities and the conference on the board: the last that is known of each, in any order."""
+"""Tests the counting of activities and conference attendance, in any event order."""
 
 from collections.abc import Iterator
 from datetime import date
@@ -35,14 +35,14 @@ Told = tuple[str, dict[str, Any]]
 
 @pytest.fixture
 def metrics(tmp_path: Path) -> Iterator[Metrics]:
-    """Metrics that knows a few units."""
+    """A metrics service with a few units registered."""
     metrics = made(tmp_path)
     yield metrics
     metrics.database.close()
 
 
 def made(folder: Path) -> Metrics:
-    """Metrics on a database of its own."""
+    """Create a metrics service with its own database and the test units."""
     database = new_database(f"sqlite:///{folder}/metrics.db", "metrics")
     metrics = Metrics(database)
     for code, (kind, parent) in UNITS.items():
@@ -52,7 +52,7 @@ def made(folder: Path) -> Metrics:
 
 
 def register(metrics: Metrics, code: str, kind: str, parent: str | None) -> None:
-    """A unit, as membership tells of it."""
+    """Publish a `unit_registered` event."""
     unit = {"code": code, "name": code, "kind": kind, "parent": parent, "population": None}
     place = {"open": True, "version": 1, "valid_from": "1900-01-01"}
     metrics.feeds["membership"].publish("unit_registered", {**unit, **place})
@@ -61,24 +61,22 @@ def register(metrics: Metrics, code: str, kind: str, parent: str | None) -> None
 def activity(
     activity_id: UUID, version: int, unit: str = "1280", kind: str = KINDS[0], **changes: Any
 ) -> dict[str, Any]:
-    """What is told of an activity."""
-    told = {"activity_id": str(activity_id), "unit": unit, "kind": kind, "held_on": "2026-05-01"}
-    return {**told, "members": 4, "guests": 2, "version": version, **changes}
+    """Return the data of an activity event."""
+    data = {"activity_id": str(activity_id), "unit": unit, "kind": kind, "held_on": "2026-05-01"}
+    return {**data, "members": 4, "guests": 2, "version": version, **changes}
 
 
 def board(metrics: Metrics, unit: str, year: int = 2026) -> Board:
-    """The board of a unit."""
     with metrics.database.read_only() as session:
         return GoalReader(session, units.load_tree(session), Period(year, TODAY)).board(unit)
 
 
 def goal(metrics: Metrics, unit: str, key: str = "local_activities") -> GoalResponse:
-    """One goal of a unit."""
     return next(each for each in board(metrics, unit).goals if each.key == key)
 
 
 def hold(metrics: Metrics, *told: dict[str, Any]) -> None:
-    """Activities that were held."""
+    """Publish and deliver an `activity_held` event for each activity."""
     for each in told:
         metrics.feeds["campaign"].publish("activity_held", each)
     metrics.deliver()
@@ -107,7 +105,7 @@ states = st.builds(
 
 
 def recount(told: list[Told], unit: str, year: int) -> tuple[int, int]:
-    """Activities and participants by the last version of each, without any counter."""
+    """Return the expected activity and participant counts, from the latest versions."""
     last: dict[str, Told] = {}
     for each in told:
         known = last.get(each[1]["activity_id"])
@@ -128,52 +126,52 @@ def recount(told: list[Told], unit: str, year: int) -> tuple[int, int]:
 
 @tried(40)
 @given(st.lists(states, max_size=8, unique_by=lambda s: (s[1]["activity_id"], s[1]["version"])))
-def test_any_order_and_any_number_of_times_count_what_is_last_known(told: list[Told]) -> None:
+def test_latest_activity_version_counts_despite_reordering_and_duplicates(told: list[Told]) -> None:
     with TemporaryDirectory() as folder:
         metrics = made(Path(folder))
         for name, data in told:
             metrics.feeds["campaign"].publish(name, data)
         metrics.deliver(limit=3)
         metrics.deliver()
-        # A unit that turns up after what happened in it.
+        # This unit is registered after its activities were counted.
         register(metrics, "late", "branch", "1281")
         metrics.deliver()
         metrics.handle(metrics.feeds["campaign"].entries)
         for unit in UNITS:
             for year in (2025, 2026):
-                found = board(metrics, unit, year)
-                values = {each.key: each.value for each in found.goals}
-                counts = (values["local_activities"], found.counters["participants"])
+                result = board(metrics, unit, year)
+                values = {each.key: each.value for each in result.goals}
+                counts = (values["local_activities"], result.counters["participants"])
                 assert counts == recount(told, unit, year)
         metrics.database.close()
 
 
-def test_the_year_before_is_to_be_passed_at_every_level(metrics: Metrics) -> None:
+def test_activity_goal_is_met_by_exceeding_previous_year(metrics: Metrics) -> None:
     hold(metrics, activity(uuid4(), 1, held_on="2025-03-01"), activity(uuid4(), 1))
-    found = goal(metrics, "skane")
-    assert (found.target, found.value, found.status) == (1, 1, "on_pace")
+    result = goal(metrics, "skane")
+    assert (result.target, result.value, result.status) == (1, 1, "on_pace")
 
     hold(metrics, activity(uuid4(), 1, "club"), activity(uuid4(), 1, kind="decision_meeting"))
-    found = goal(metrics, "skane")
-    assert (found.value, found.status, found.split) == (2, "met", {"theme_meeting": 2})
+    result = goal(metrics, "skane")
+    assert (result.value, result.status, result.split) == (2, "met", {"theme_meeting": 2})
     shown = {"participants": 8, "guests": 4, "decision_meetings": 1}
     assert board(metrics, "skane").counters.items() >= shown.items()
 
 
-def test_empty_year_before_gives_no_target(metrics: Metrics) -> None:
+def test_previous_year_without_activities_gives_no_target(metrics: Metrics) -> None:
     hold(metrics, activity(uuid4(), 1))
     result = goal(metrics, "skane")
     assert (result.value, result.target, result.status) == (1, None, "no_target")
 
 
-def test_every_district_and_branch_is_to_be_at_the_conference(metrics: Metrics) -> None:
+def test_conference_target_counts_every_district_and_branch(metrics: Metrics) -> None:
     for unit in ("skane", "1280"):
-        told = {"activity_id": str(IDS[0]), "unit": unit, "held_on": "2026-03-01"}
-        metrics.feeds["campaign"].publish("conference_attended", told)
+        data = {"activity_id": str(IDS[0]), "unit": unit, "held_on": "2026-03-01"}
+        metrics.feeds["campaign"].publish("conference_attended", data)
     metrics.deliver()
 
     goals = {unit: goal(metrics, unit, "conference_attendance") for unit in UNITS}
-    assert {unit: (found.value, found.target) for unit, found in goals.items()} == {
+    assert {unit: (result.value, result.target) for unit, result in goals.items()} == {
         "SE": (2, 3),
         "skane": (2, 3),
         "1280": (1, 1),

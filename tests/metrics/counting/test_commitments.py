@@ -1,4 +1,4 @@
-"""What units have fulfilled of what they undertake: for good, or in each year anew."""
+"""Tests the counting of fulfilled commitments, both one-off and yearly."""
 
 from collections import Counter
 from datetime import date, timedelta
@@ -40,21 +40,21 @@ KEYS = (YEARLY, ONCE, OF_TWO, "planning.conference", "digital.train", "tomorrow.
 
 
 def fulfilled(unit: str, key: str, day: date) -> Told:
-    """A commitment, as membership tells of it."""
+    """Return a `commitment_fulfilled` event."""
     return "commitment_fulfilled", {"unit": unit, "key": key, "fulfilled_on": str(day)}
 
 
 def reopened(unit: str, key: str, day: date) -> Told:
-    """What fulfilled a commitment was undone, or ended."""
+    """Return a `commitment_reopened` event."""
     return "commitment_reopened", {"unit": unit, "key": key, "reopened_on": str(day)}
 
 
 def values(metrics: Metrics, unit: str, *years: int) -> list[float | None]:
-    """What a unit and all below it have fulfilled at the end of each year."""
+    """Return the number of fulfilled commitments in the unit's subtree at each year's end."""
     return [board(metrics, unit, year, date(year, 12, 31))[GOAL].value for year in years]
 
 
-def test_what_is_done_once_stays_done_and_what_is_yearly_does_not(metrics: Metrics) -> None:
+def test_yearly_commitment_expires_but_one_off_commitment_persists(metrics: Metrics) -> None:
     tell(metrics, fulfilled("1001", ONCE, date(2025, 3, 1)))
     tell(metrics, fulfilled("1001", YEARLY, date(2025, 4, 1)))
     tell(metrics, fulfilled("1001", YEARLY, date(2027, 2, 1)))
@@ -62,7 +62,7 @@ def test_what_is_done_once_stays_done_and_what_is_yearly_does_not(metrics: Metri
         assert values(metrics, unit, 2024, 2025, 2026, 2027) == [0, 2, 1, 2]
 
 
-def test_what_is_reopened_counts_until_that_day(metrics: Metrics) -> None:
+def test_reopened_commitment_stops_counting_on_reopening_day(metrics: Metrics) -> None:
     tell(metrics, reopened("1001", ONCE, date(2026, 5, 1)))
     assert values(metrics, "SE", 2025, 2026) == [0, 0]
     tell(metrics, fulfilled("1001", ONCE, date(2025, 3, 1)))
@@ -70,7 +70,7 @@ def test_what_is_reopened_counts_until_that_day(metrics: Metrics) -> None:
     assert values(metrics, "SE", 2024, 2025, 2026, 2027) == [0, 1, 0, 1]
 
 
-def test_what_was_undone_never_counted(metrics: Metrics) -> None:
+def test_commitment_reopened_on_same_day_never_counts(metrics: Metrics) -> None:
     day, later = date(2025, 3, 1), date(2025, 6, 1)
     tell(metrics, fulfilled("1001", YEARLY, day), reopened("1001", YEARLY, day))
     assert values(metrics, "SE", 2025) == [0]
@@ -80,10 +80,10 @@ def test_what_was_undone_never_counted(metrics: Metrics) -> None:
     assert board(metrics, "SE", 2025, later - timedelta(days=1))[GOAL].value == 0
 
 
-def test_all_that_hold_for_the_open_units_of_the_subtree_are_the_target(metrics: Metrics) -> None:
+def test_target_sums_commitments_of_all_units_in_subtree(metrics: Metrics) -> None:
     held = Counter(level for each in CATALOGUE.values() for level in each.levels)
-    found = {unit: board(metrics, unit)[GOAL].target for unit in UNITS}
-    assert found == {
+    result = {unit: board(metrics, unit)[GOAL].target for unit in UNITS}
+    assert result == {
         "SE": held["party"] + 2 * held["district"] + 3 * held["branch"],
         "north": held["district"] + 3 * held["branch"],
         "south": held["district"],
@@ -94,30 +94,30 @@ def test_all_that_hold_for_the_open_units_of_the_subtree_are_the_target(metrics:
     }
 
 
-def test_a_unit_that_has_fulfilled_all_has_met_the_goal(metrics: Metrics) -> None:
+def test_goal_is_met_when_all_commitments_are_fulfilled(metrics: Metrics) -> None:
     keys = [key for key, each in CATALOGUE.items() if "branch" in each.levels]
     tell(metrics, *(fulfilled("1002", key, DAYS[9]) for key in keys[1:]))
     assert board(metrics, "1002")[GOAL].status == "behind"
     tell(metrics, fulfilled("1002", keys[0], DAYS[9]))
-    found = board(metrics, "1002")[GOAL]
-    assert (found.status, found.value) == ("met", len(keys))
+    result = board(metrics, "1002")[GOAL]
+    assert (result.status, result.value) == ("met", len(keys))
 
 
-def test_what_is_fulfilled_is_split_by_level(metrics: Metrics) -> None:
+def test_fulfilled_commitments_are_split_by_level(metrics: Metrics) -> None:
     tell(metrics, *(fulfilled(unit, OF_TWO, DAYS[9]) for unit in ("SE", "north")))
     tell(metrics, *(fulfilled(unit, ONCE, DAYS[9]) for unit in ("1001", "1001-a")))
     assert board(metrics, "SE")[GOAL].split == {"party": 1, "district": 1, "branch": 2}
     assert board(metrics, "1001")[GOAL].split == {"branch": 2}
 
 
-def test_what_does_not_hold_for_a_unit_or_is_not_known_counts_nowhere(metrics: Metrics) -> None:
+def test_inapplicable_and_unknown_commitments_are_ignored(metrics: Metrics) -> None:
     tell(metrics, fulfilled("1001", "planning.conference", DAYS[9]))
     tell(metrics, fulfilled("1001-c", ONCE, DAYS[9]))
     tell(metrics, fulfilled("1001", "tomorrow.something", DAYS[9]))
     assert values(metrics, "SE", 2026) == [0]
 
 
-def test_a_closed_unit_has_nothing_fulfilled_from_that_day_on(metrics: Metrics) -> None:
+def test_commitments_stop_counting_when_unit_closes(metrics: Metrics) -> None:
     tell(metrics, fulfilled("1002", ONCE, date(2025, 3, 1)))
     tell(metrics, registered("1002", 2, open=False, valid_from="2026-02-01"))
     assert values(metrics, "SE", 2025, 2026) == [1, 0]
@@ -125,7 +125,7 @@ def test_a_closed_unit_has_nothing_fulfilled_from_that_day_on(metrics: Metrics) 
 
 @st.composite
 def histories(draw: st.DrawFn) -> tuple[list[Told], list[Told], list[int]]:
-    """What happened; the same in another order; and what of it is heard twice."""
+    """Generate events, a shuffled copy of them, and the indexes of events to redeliver."""
     happened = draw(organisations())
     for _ in range(draw(st.integers(1, 8))):
         place = draw(st.sampled_from(sorted(UNITS))), draw(st.sampled_from(KEYS))
@@ -139,7 +139,7 @@ def histories(draw: st.DrawFn) -> tuple[list[Told], list[Told], list[int]]:
 
 
 def recount(happened: list[Told], day: date) -> dict[tuple[str, str], int]:
-    """By unit and measure what is fulfilled on a day, straight from the rule."""
+    """Return the expected number of fulfilled commitments on `day`, by unit and measure."""
     times: Counter[tuple[str, str, str]] = Counter()
     for _, data in happened:
         level = LEVEL_OF_KIND.get(UNITS[data["unit"]][0]) if "key" in data else None
@@ -149,13 +149,15 @@ def recount(happened: list[Told], day: date) -> dict[tuple[str, str], int]:
         is_counted = on <= str(day) and (not kind.yearly or on[:4] == str(day.year))
         if level in kind.levels and is_counted:
             times[data["unit"], data["key"], level] += 1 if "fulfilled_on" in data else -1
-    done = [each for each, count in times.items() if count > 0]
-    return summed(happened, Counter((unit, f"commitments.{level}") for unit, _, level in done), day)
+    fulfilled_keys = [each for each, count in times.items() if count > 0]
+    return summed(
+        happened, Counter((unit, f"commitments.{level}") for unit, _, level in fulfilled_keys), day
+    )
 
 
 @tried(30)
 @given(histories(), st.integers(1, 7), st.sampled_from(DAYS))
-def test_what_is_fulfilled_equals_a_recount_in_any_order_with_any_duplicates(
+def test_commitment_counts_match_recount_despite_reordering_and_duplicates(
     history: tuple[list[Told], list[Told], list[int]], batch: int, day: date
 ) -> None:
     happened, order, again = history
@@ -166,7 +168,7 @@ def test_what_is_fulfilled_equals_a_recount_in_any_order_with_any_duplicates(
         metrics.database.close()
 
 
-def test_a_rebuild_gives_the_same_commitments(metrics: Metrics) -> None:
+def test_rebuild_reproduces_commitment_counts(metrics: Metrics) -> None:
     tell(metrics, fulfilled("1001", YEARLY, DAYS[0]), fulfilled("1001", YEARLY, DAYS[9]))
     tell(metrics, fulfilled("north", OF_TWO, DAYS[2]))
     before = rows(metrics.database)
@@ -178,7 +180,7 @@ def test_a_rebuild_gives_the_same_commitments(metrics: Metrics) -> None:
     assert values(metrics, "SE", 2025, 2026) == [2, 2]
 
 
-def test_what_is_no_commitment_is_set_aside_and_the_next_is_counted(metrics: Metrics) -> None:
+def test_invalid_commitment_events_do_not_block_valid_ones(metrics: Metrics) -> None:
     name, data = fulfilled("1001", ONCE, DAYS[0])
     bad = ({**data, "unit": "a b"}, {**data, "fulfilled_on": None}, {**data, "key": "x" * 65})
     for each in bad:
@@ -187,7 +189,7 @@ def test_what_is_no_commitment_is_set_aside_and_the_next_is_counted(metrics: Met
     assert values(metrics, "SE", 2026) == [1]
 
 
-def test_the_last_day_of_all_keeps_no_unit_from_being_known(tmp_path: Path) -> None:
+def test_commitment_on_max_date_does_not_block_unit_registration(tmp_path: Path) -> None:
     metrics = made(tmp_path)
     tell(metrics, fulfilled("1001", YEARLY, date.max))
     tell(metrics, *(registered(code) for code in UNITS))
@@ -196,7 +198,7 @@ def test_the_last_day_of_all_keeps_no_unit_from_being_known(tmp_path: Path) -> N
     metrics.database.close()
 
 
-def test_what_is_told_twice_at_once_counts_once(databases: PostgresServer) -> None:
+def test_concurrent_fulfilments_of_one_commitment_count_once(databases: PostgresServer) -> None:
     with on_postgresql(databases) as metrics:
         days = date(2026, 3, 1), date(2026, 3, 2)
         first, second = (handling(metrics, fulfilled("1001", YEARLY, day)) for day in days)
@@ -204,12 +206,12 @@ def test_what_is_told_twice_at_once_counts_once(databases: PostgresServer) -> No
         assert values(metrics, "SE", 2026, 2027) == [1, 0]
 
 
-def test_a_fulfilled_commitment_is_on_the_board(system: System) -> None:
+def test_fulfilled_commitment_appears_on_board(system: System) -> None:
     unit, today = "1273", clock.today() - timedelta(days=1)
     before = one(system, GOAL, unit, today.year)
     path = f"/units/{unit}/commitments/{ONCE}"
-    answer = system.call("POST", "membership", path, {"fulfilled_on": str(today)})
-    assert answer.ok, answer.text
+    response = system.call("POST", "membership", path, {"fulfilled_on": str(today)})
+    assert response.ok, response.text
     system.settle()
     after = one(system, GOAL, unit, today.year)
     assert (after["value"], after["target"]) == (before["value"] + 1, before["target"])

@@ -1,4 +1,4 @@
-"""What the board shows without a target: at every level, in any order, whatever moved meanwhile."""
+"""Tests the board figures that have no target, with unit moves and any event order."""
 
 from collections import defaultdict
 from datetime import date
@@ -37,43 +37,43 @@ from tests.metrics.sample_events import (
 
 IDS = [str(UUID(int=number)) for number in range(1, 4)]
 PUBLISHED = date(2026, 1, 1)
-"""The day of every event in these feeds."""
+"""The publication date of every event in the test feeds."""
 
 MEASURES = ("prospects", "mentorships", "courses.", "policy_inputs")
 
 Row = tuple[str, str, date, int]
-"""A unit, a measure, a day and an amount."""
+"""An expected increment: unit, measure, day and amount."""
 
 
 def numbers(metrics: Metrics, unit: str, year: int = 2026, day: date = TODAY) -> dict[str, Any]:
-    """The board's counters, with their splits under `splits`."""
+    """Return the board's counters, with their splits under the key `splits`."""
     with metrics.database.read_only() as session:
         period = Period(year, day, past=day < TODAY)
-        found = GoalReader(session, units.load_tree(session), period).board(unit)
-    return {**found.counters, "splits": found.counter_splits}
+        result = GoalReader(session, units.load_tree(session), period).board(unit)
+    return {**result.counters, "splits": result.counter_splits}
 
 
 def asked(key: str, unit: str, day: date) -> Told:
-    """Somebody asked a prospect."""
+    """Return a `prospect_asked` event."""
     return "prospect_asked", {"prospect_id": key, "unit": unit, "asked_on": str(day)}
 
 
 def first_task(unit: str, day: date, days: int, *, first: bool = True) -> Told:
-    """A member carries a task so many days after joining."""
-    who = {"assignment_id": str(UUID(int=days)), "member_id": IDS[0], "unit": unit}
+    """Return an `assignment_started` event for a member who joined `days` days earlier."""
+    assignment = {"assignment_id": str(UUID(int=days)), "member_id": IDS[0], "unit": unit}
     task = {"role": "activity_leader", "started_on": str(day)}
-    return "assignment_started", {**who, **task, "first": first, "days_since_joined": days}
+    return "assignment_started", {**assignment, **task, "first": first, "days_since_joined": days}
 
 
 def segment(unit: str, on: str, name: str, count: int) -> Told:
-    """Membership counted a segment."""
+    """Return a `segment_counted` event."""
     return "segment_counted", {"unit": unit, "on": on, "segment": name, "count": count}
 
 
 def year(unit: str, version: int, volunteers: int, workplaces: int) -> Told:
-    """Campaign counted a year."""
-    found = {"volunteers": volunteers, "workplaces": workplaces, "version": version}
-    return "year_counted", {"unit": unit, "year": 2026, **found}
+    """Return a `year_counted` event for 2026."""
+    result = {"volunteers": volunteers, "workplaces": workplaces, "version": version}
+    return "year_counted", {"unit": unit, "year": 2026, **result}
 
 
 def test_withdrawn_prospect_leaves_the_figures(metrics: Metrics) -> None:
@@ -89,7 +89,7 @@ def test_withdrawn_prospect_leaves_the_figures(metrics: Metrics) -> None:
     assert (figures["prospects"], figures["prospects_asked"]) == (1, 0)
 
 
-def test_the_way_from_prospect_to_member_is_shown_by_step(metrics: Metrics) -> None:
+def test_board_counts_registered_asked_and_joined_prospects(metrics: Metrics) -> None:
     curious = {"unit": "1001", "source": "conversation", "registered_on": "2026-02-01"}
     joined = {"unit": "1001", "joined_on": "2026-04-01", "source": "recruiter"}
     tell(
@@ -104,21 +104,21 @@ def test_the_way_from_prospect_to_member_is_shown_by_step(metrics: Metrics) -> N
         ("member_joined", joined),
     )
     names = ("prospects", "prospects_asked", "prospects_joined")
-    found = {unit: numbers(metrics, unit) for unit in ("SE", "north", "1001", "1002")}
-    assert {unit: [each[name] for name in names] for unit, each in found.items()} == {
+    result = {unit: numbers(metrics, unit) for unit in ("SE", "north", "1001", "1002")}
+    assert {unit: [each[name] for name in names] for unit, each in result.items()} == {
         "SE": [3, 2, 1],
         "north": [3, 2, 1],
         "1001": [2, 1, 1],
         "1002": [1, 1, 0],
     }
-    assert found["SE"]["splits"]["prospects"] == {"conversation": 2, "digital": 1}
+    assert result["SE"]["splits"]["prospects"] == {"conversation": 2, "digital": 1}
     past = numbers(metrics, "SE", day=date(2026, 2, 15))
     assert [past[name] for name in names] == [3, 1, 0]
 
 
-def test_the_days_to_a_first_task_are_the_exact_median(metrics: Metrics) -> None:
+def test_days_to_first_task_is_exact_median(metrics: Metrics) -> None:
     assert numbers(metrics, "SE")["days_to_first_task"] is None
-    # The last one has been a member for 20 years.
+    # The last member joined 20 years ago and is excluded from the median.
     days = enumerate((3, 90, 300, 7300), start=1)
     told = [first_task("1001", date(2026, 2, day), number) for day, number in days]
     tell(metrics, *told, first_task("1002", date(2026, 3, 1), 10))
@@ -131,7 +131,7 @@ def test_the_days_to_a_first_task_are_the_exact_median(metrics: Metrics) -> None
     assert numbers(metrics, "SE", 2025)["days_to_first_task"] is None
 
 
-def test_a_unit_that_moves_takes_its_first_tasks_out_of_the_median(metrics: Metrics) -> None:
+def test_moving_branch_updates_median_of_its_old_district(metrics: Metrics) -> None:
     day = date(2026, 3, 1)
     tell(
         metrics, *(first_task(unit, day, n) for unit, n in (("1001", 5), ("1002", 3), ("1002", 9)))
@@ -142,7 +142,7 @@ def test_a_unit_that_moves_takes_its_first_tasks_out_of_the_median(metrics: Metr
     assert numbers(metrics, "north")["days_to_first_task"] == 6
 
 
-def test_who_is_young_or_in_a_union_is_told_of_districts_until_it_is_hidden(
+def test_segment_missing_from_latest_report_is_suppressed(
     metrics: Metrics,
 ) -> None:
     tell(
@@ -153,22 +153,22 @@ def test_who_is_young_or_in_a_union_is_told_of_districts_until_it_is_hidden(
         segment("SE", "2026-05-02", "young_recruited", 19),
     )
     assert numbers(metrics, "SE")["young_recruited"] == 19
-    # Too few to be told by now: what was told before would give them away.
+    # The latest report suppresses this small count, and showing the earlier value would reveal it.
     assert numbers(metrics, "north")["young_recruited"] is None
     assert numbers(metrics, "north", day=date(2026, 5, 1))["young_recruited"] == 7
     assert "young_recruited" not in numbers(metrics, "1001")
 
 
-def test_volunteers_and_workplaces_are_those_last_told(metrics: Metrics) -> None:
+def test_volunteers_and_workplaces_come_from_latest_report(metrics: Metrics) -> None:
     tell(metrics, year("north", 2, 12, 3), year("north", 1, 10, 2), year("1001", 1, 4, 1))
-    found = numbers(metrics, "north")
-    assert (found["volunteers"], found["workplaces_reached"]) == (12, 3)
+    result = numbers(metrics, "north")
+    assert (result["volunteers"], result["workplaces_reached"]) == (12, 3)
     assert numbers(metrics, "SE")["volunteers"] is None
     assert "volunteers" not in numbers(metrics, "1001-c")
 
 
 def _facts(draw: st.DrawFn) -> tuple[Told, list[Row]]:
-    """Something that happened, and what it adds."""
+    """Draw a random event and the increments that it should cause."""
     unit, day = draw(st.sampled_from(sorted(UNITS))), draw(st.sampled_from(DAYS))
     kind = draw(
         st.sampled_from(
@@ -203,10 +203,10 @@ def _facts(draw: st.DrawFn) -> tuple[Told, list[Row]]:
 
 @st.composite
 def histories(draw: st.DrawFn) -> tuple[list[Told], list[Row], list[Told], list[int]]:
-    """The organisation; what was added; all that is told, in some order; what is heard twice."""
+    """Generate unit events, expected increments, shuffled events and indexes to redeliver."""
     organisation = draw(organisations(closing=False))
-    found = [_facts(draw) for _ in range(draw(st.integers(0, 10)))]
-    added = [row for _, some in found for row in some]
+    result = [_facts(draw) for _ in range(draw(st.integers(0, 10)))]
+    added = [row for _, some in result for row in some]
     asks = draw(
         st.lists(
             st.builds(
@@ -220,27 +220,31 @@ def histories(draw: st.DrawFn) -> tuple[list[Told], list[Row], list[Told], list[
         ask = data["asked_on"], data["unit"]
         first[data["prospect_id"]] = min(ask, first.get(data["prospect_id"], ask))
     added += [(unit, "prospects_asked", date.fromisoformat(on), 1) for on, unit in first.values()]
-    order = draw(st.permutations([*organisation, *(told for told, _ in found), *asks]))
+    order = draw(st.permutations([*organisation, *(told for told, _ in result), *asks]))
     again = draw(st.lists(st.integers(0, len(order) - 1), max_size=4))
     return organisation, added, order, again
 
 
 def recount(organisation: list[Told], added: list[Row], day: date) -> dict[tuple[str, str], int]:
-    """By unit and measure: flows of the year of `day` where they were, stocks where they are."""
-    found: dict[tuple[str, str], int] = defaultdict(int)
+    """Return the expected totals by unit and measure.
+
+    Flows in the year of `day` count under the unit's ancestors on the event day. Stocks count under
+    its ancestors on `day`.
+    """
+    result: dict[tuple[str, str], int] = defaultdict(int)
     for unit, measure, on, amount in added:
         stock = measure == "mentorships"
         if on <= day if stock else on.year == day.year:
             for key, value in summed(
                 organisation, {(unit, measure): amount}, day if stock else on
             ).items():
-                found[key] += value
-    return {key: amount for key, amount in found.items() if amount}
+                result[key] += value
+    return {key: amount for key, amount in result.items() if amount}
 
 
 @tried(60)
 @given(histories(), st.integers(1, 7), st.sampled_from(DAYS))
-def test_the_numbers_equal_a_recount_in_any_order_with_any_duplicates_and_moves(
+def test_figures_match_recount_despite_reordering_duplicates_and_moves(
     history: tuple[list[Told], list[Row], list[Told], list[int]], batch: int, day: date
 ) -> None:
     organisation, added, order, again = history
@@ -253,7 +257,7 @@ def test_the_numbers_equal_a_recount_in_any_order_with_any_duplicates_and_moves(
 
 @tried(30)
 @given(st.data())
-def test_the_median_equals_that_of_all_first_tasks_below_a_unit(data: st.DataObject) -> None:
+def test_median_covers_all_first_tasks_in_subtree(data: st.DataObject) -> None:
     organisation = data.draw(organisations(closing=False))
     task = st.tuples(st.sampled_from(sorted(UNITS)), st.sampled_from(DAYS), st.integers(0, 9))
     tasks = data.draw(st.lists(task, max_size=8))
@@ -268,12 +272,12 @@ def test_the_median_equals_that_of_all_first_tasks_below_a_unit(data: st.DataObj
                     for at, on, days in tasks
                     if on.year == 2026 and (unit, "x") in summed(organisation, {(at, "x"): 1}, on)
                 ]
-                found = days_to_first_task(session, unit, Period(2026, TODAY))
-                assert found == (median(days) if days else None)
+                result = days_to_first_task(session, unit, Period(2026, TODAY))
+                assert result == (median(days) if days else None)
         metrics.database.close()
 
 
-def test_a_rebuild_gives_the_same_numbers(metrics: Metrics) -> None:
+def test_rebuild_reproduces_figures(metrics: Metrics) -> None:
     tell(
         metrics,
         asked(IDS[0], "1001", DAYS[5]),
@@ -291,7 +295,7 @@ def test_a_rebuild_gives_the_same_numbers(metrics: Metrics) -> None:
     assert rows(metrics.database) == before
 
 
-def test_a_prospect_of_whom_two_asks_are_heard_at_once_counts_once(postgresql: Metrics) -> None:
+def test_prospect_counts_once_for_concurrent_ask_events(postgresql: Metrics) -> None:
     first, second = (
         handling(postgresql, asked(IDS[0], "1001", day)) for day in (DAYS[14], DAYS[13])
     )
@@ -299,7 +303,7 @@ def test_a_prospect_of_whom_two_asks_are_heard_at_once_counts_once(postgresql: M
     assert numbers(postgresql, "SE")["prospects_asked"] == 1
 
 
-def test_what_is_done_through_the_services_is_on_the_board(system: System) -> None:
+def test_prospect_and_task_api_calls_update_board_figures(system: System) -> None:
     unit, today = "1285", str(clock.today())
     consent = {"consent_at": f"{today}T00:00:00Z", "source": "conversation"}
     curious = {"unit": unit, **consent, "name": "Nyfiken Nilsson", "email": "n@example.se"}
@@ -317,12 +321,12 @@ def test_what_is_done_through_the_services_is_on_the_board(system: System) -> No
     assert begun.status_code == 201, begun.text
     system.settle()
 
-    found = system.call("GET", "metrics", f"/goals?unit={unit}").json()
+    result = system.call("GET", "metrics", f"/goals?unit={unit}").json()
     expected = {
         "prospects": 1,
         "prospects_asked": 1,
         "prospects_joined": 1,
         "days_to_first_task": 0,
     }
-    assert {name: found["counters"][name] for name in expected} == expected
-    assert found["counter_splits"]["prospects"] == {"conversation": 1}
+    assert {name: result["counters"][name] for name in expected} == expected
+    assert result["counter_splits"]["prospects"] == {"conversation": 1}

@@ -1,4 +1,4 @@
-"""Leader education: of those who hold an elected post, the share that it was offered to."""
+"""Tests the share of elected post holders who have been offered leader education."""
 
 from collections import Counter
 from datetime import date, timedelta
@@ -43,37 +43,37 @@ OBLIGATIONS = {ANNA: UUID(int=201), BO: UUID(int=202), CLAES: UUID(int=203)}
 
 
 def started(key: UUID, member: UUID, unit: str, day: date) -> Told:
-    """An elected post that is taken up."""
-    known = {"assignment_id": str(key), "member_id": str(member), "unit": unit}
-    return "assignment_started", {**known, "role": "elected_post", "started_on": str(day)}
+    """Return an `assignment_started` event for an elected post."""
+    base = {"assignment_id": str(key), "member_id": str(member), "unit": unit}
+    return "assignment_started", {**base, "role": "elected_post", "started_on": str(day)}
 
 
 def ended(key: UUID, member: UUID, unit: str, day: date) -> Told:
-    """An elected post that is left."""
-    known = {"assignment_id": str(key), "member_id": str(member), "unit": unit}
-    return "assignment_ended", {**known, "role": "elected_post", "ended_on": str(day)}
+    """Return an `assignment_ended` event for an elected post."""
+    base = {"assignment_id": str(key), "member_id": str(member), "unit": unit}
+    return "assignment_ended", {**base, "role": "elected_post", "ended_on": str(day)}
 
 
 def owed(member: UUID, version: int, offered_on: date | None, name: str = "opened") -> Told:
-    """What is owed to a leader, as training tells of it."""
-    known = {"obligation_id": str(OBLIGATIONS[member]), "member_id": str(member), "unit": "1001"}
+    """Return an `obligation_<name>` event for the member's leader education."""
+    base = {"obligation_id": str(OBLIGATIONS[member]), "member_id": str(member), "unit": "1001"}
     day = None if offered_on is None else str(offered_on)
-    told = {**known, "kind": "leader_education", "offered_on": day, "version": version}
-    return f"obligation_{name}", told
+    data = {**base, "kind": "leader_education", "offered_on": day, "version": version}
+    return f"obligation_{name}", data
 
 
 def merged(member: UUID, into: UUID) -> Told:
-    """Somebody turns out to be somebody else."""
+    """Return a `member_merged` event."""
     both = {"member_id": str(member), "into_id": str(into), "transfers": []}
     return "member_merged", {**both, "unit": "1001", "joined_on": "2025-01-01", "source": "union"}
 
 
 def split(metrics: Metrics, unit: str) -> dict[str, int]:
-    """How many hold a post now, and how many of them had an offer."""
+    """Return the number of post holders (`due`) and how many had an offer (`on_time`)."""
     return board(metrics, unit)[GOAL].split
 
 
-def test_the_share_is_of_those_who_hold_a_post_now(metrics: Metrics) -> None:
+def test_share_counts_only_current_post_holders(metrics: Metrics) -> None:
     assert board(metrics, "SE")[GOAL].value is None
     assert board(metrics, "SE")[GOAL].status == "no_target"
 
@@ -87,13 +87,13 @@ def test_the_share_is_of_those_who_hold_a_post_now(metrics: Metrics) -> None:
     assert [board(metrics, unit)[GOAL].value for unit in ("SE", "1001", "1002")] == [0.5, 1, 0]
 
     tell(metrics, ended(POSTS[1], BO, "1002", DAYS[7]), owed(BO, 2, None, "cancelled"))
-    found = board(metrics, "SE")[GOAL]
-    assert (found.value, found.status) == (1, "met")
+    result = board(metrics, "SE")[GOAL]
+    assert (result.value, result.status) == (1, "met")
     tell(metrics, ended(POSTS[0], ANNA, "1001", DAYS[8]))
     assert board(metrics, "SE")[GOAL].value is None
 
 
-def test_a_person_with_several_posts_counts_once_where_one_is_held_longest(
+def test_member_counts_once_in_unit_of_longest_held_post(
     metrics: Metrics,
 ) -> None:
     tell(metrics, started(POSTS[0], ANNA, "1001", DAYS[0]))
@@ -103,7 +103,7 @@ def test_a_person_with_several_posts_counts_once_where_one_is_held_longest(
     assert [split(metrics, unit) for unit in ("SE", "1001", "1002")] == [{"due": 1}, {}, {"due": 1}]
 
 
-def test_an_offer_that_is_withdrawn_counts_no_more(metrics: Metrics) -> None:
+def test_withdrawn_offer_is_not_counted(metrics: Metrics) -> None:
     tell(metrics, started(POSTS[0], ANNA, "1001", DAYS[0]))
     tell(metrics, owed(ANNA, 3, None, "reopened"), owed(ANNA, 2, DAYS[2], "met"))
     assert split(metrics, "SE") == {"due": 1}
@@ -111,7 +111,7 @@ def test_an_offer_that_is_withdrawn_counts_no_more(metrics: Metrics) -> None:
     assert split(metrics, "SE") == {"due": 1, "on_time": 1}
 
 
-def test_other_obligations_and_other_roles_are_no_leaders(metrics: Metrics) -> None:
+def test_other_obligation_kinds_and_roles_are_ignored(metrics: Metrics) -> None:
     name, data = owed(ANNA, 1, DAYS[2], "met")
     tell(metrics, (name, {**data, "kind": "academy"}))
     name, data = started(POSTS[0], ANNA, "1001", DAYS[0])
@@ -119,7 +119,7 @@ def test_other_obligations_and_other_roles_are_no_leaders(metrics: Metrics) -> N
     assert split(metrics, "SE") == {}
 
 
-def test_who_turns_out_to_be_another_counts_with_that_one(metrics: Metrics) -> None:
+def test_merged_post_holders_count_as_one_member(metrics: Metrics) -> None:
     tell(metrics, started(POSTS[0], ANNA, "1001", DAYS[0]), owed(ANNA, 2, DAYS[2], "met"))
     tell(metrics, started(POSTS[1], BO, "1002", DAYS[1]))
     assert split(metrics, "SE") == {"due": 2, "on_time": 1}
@@ -130,15 +130,15 @@ def test_who_turns_out_to_be_another_counts_with_that_one(metrics: Metrics) -> N
     assert split(metrics, "SE") == {"due": 1, "on_time": 1}
 
 
-def test_the_share_over_time_is_as_of_each_day(metrics: Metrics) -> None:
+def test_series_shows_share_at_end_of_each_month(metrics: Metrics) -> None:
     tell(metrics, started(POSTS[0], ANNA, "1001", date(2025, 12, 1)))
     tell(metrics, started(POSTS[1], BO, "1001", date(2026, 2, 10)))
     tell(metrics, owed(ANNA, 2, date(2026, 1, 20), "met"))
     with metrics.database.read_only() as session:
         tree = units.load_tree(session)
         span = date(2025, 11, 1), date(2026, 7, 31), "month"
-        found = goal_series(session, tree, GOALS[GOAL], "SE", span, TODAY).points
-    assert [(point.due, point.on_time, point.value) for point in found] == [
+        result = goal_series(session, tree, GOALS[GOAL], "SE", span, TODAY).points
+    assert [(point.due, point.on_time, point.value) for point in result] == [
         (0, 0, None),
         (1, 0, 0),
         (1, 1, 1),
@@ -149,7 +149,7 @@ def test_the_share_over_time_is_as_of_each_day(metrics: Metrics) -> None:
 
 @st.composite
 def histories(draw: st.DrawFn) -> tuple[list[Told], list[Told], list[int]]:
-    """What happened; the same in another order; and what of it is heard twice."""
+    """Generate events, a shuffled copy of them, and the indexes of events to redeliver."""
     happened = draw(organisations(closing=False))
     members = sorted(OBLIGATIONS)
     for key in POSTS:
@@ -170,7 +170,7 @@ def histories(draw: st.DrawFn) -> tuple[list[Told], list[Told], list[int]]:
 
 
 def recount(happened: list[Told], day: date) -> dict[tuple[str, str], int]:
-    """By unit how many hold a post on a day, and had an offer by then, straight from the rule."""
+    """Return the expected numbers of post holders and offers on `day`, by unit."""
     into = {data["member_id"]: data["into_id"] for name, data in happened if "into_id" in data}
     ends = {d["assignment_id"]: d["ended_on"] for name, d in happened if "ended_on" in d}
     offers = {}
@@ -201,7 +201,7 @@ def version(told: Told) -> int:
 
 @tried(30)
 @given(histories(), st.integers(1, 7), st.sampled_from(DAYS))
-def test_the_shares_equal_a_recount_in_any_order_with_any_duplicates(
+def test_shares_match_recount_despite_reordering_and_duplicates(
     history: tuple[list[Told], list[Told], list[int]], batch: int, day: date
 ) -> None:
     happened, order, again = history
@@ -212,7 +212,7 @@ def test_the_shares_equal_a_recount_in_any_order_with_any_duplicates(
         metrics.database.close()
 
 
-def test_a_rebuild_gives_the_same_shares(metrics: Metrics) -> None:
+def test_rebuild_reproduces_leader_education_shares(metrics: Metrics) -> None:
     tell(metrics, ended(POSTS[0], BO, "1001", DAYS[9]), started(POSTS[0], ANNA, "1001", DAYS[0]))
     tell(metrics, started(POSTS[1], ANNA, "north", DAYS[1]), merged(ANNA, BO))
     tell(metrics, owed(BO, 1, None), owed(BO, 2, DAYS[5], "met"))
@@ -225,14 +225,14 @@ def test_a_rebuild_gives_the_same_shares(metrics: Metrics) -> None:
     assert split(metrics, "SE") == split(metrics, "north") == {"due": 1, "on_time": 1}
 
 
-def test_members_who_are_one_another_stop_nothing(metrics: Metrics) -> None:
+def test_merge_cycle_counts_as_one_member(metrics: Metrics) -> None:
     tell(metrics, merged(ANNA, BO), merged(BO, ANNA), merged(CLAES, CLAES))
     for key, member in zip(POSTS, (ANNA, BO, CLAES), strict=False):
         tell(metrics, started(key, member, "1001", DAYS[0]))
     assert split(metrics, "SE") == {"due": 2}
 
 
-def test_two_posts_of_a_person_that_are_heard_of_at_once_count_as_one(
+def test_concurrent_post_events_count_member_once(
     databases: PostgresServer,
 ) -> None:
     with on_postgresql(databases) as metrics:
@@ -247,21 +247,21 @@ def test_two_posts_of_a_person_that_are_heard_of_at_once_count_as_one(
         assert split(metrics, "SE") == {"due": 1, "on_time": 1}
 
 
-def test_a_leader_is_on_the_board_and_an_offer_too(system: System) -> None:
+def test_elected_post_and_offer_update_board(system: System) -> None:
     unit, year = "1275", clock.today().year
     day = str(clock.today() - timedelta(days=1))
     person = people.somebody() | {"unit": unit, "joined_on": "2025-01-01", "source": "digital"}
     member = system.call("POST", "membership", "/members", person).json()["id"]
     post = {"role": "elected_post", "title": "Ordförande", "sphere": "party"}
     request = {"member_id": member, "unit": unit, "started_on": day, **post}
-    answer = system.call("POST", "membership", "/assignments", request)
-    assert answer.status_code == 201, answer.text
+    response = system.call("POST", "membership", "/assignments", request)
+    assert response.status_code == 201, response.text
     system.settle()
     assert one(system, GOAL, unit, year)["value"] == 0
 
     offer = {"member_id": member, "kind": "leader_education", "offered_on": day}
-    answer = system.call("POST", "training", "/offers", offer)
-    assert answer.status_code == 201, answer.text
+    response = system.call("POST", "training", "/offers", offer)
+    assert response.status_code == 201, response.text
     system.settle()
-    found = one(system, GOAL, unit, year)
-    assert (found["value"], found["target"], found["status"]) == (1, 1, "met")
+    result = one(system, GOAL, unit, year)
+    assert (result["value"], result["target"], result["status"]) == (1, 1, "met")

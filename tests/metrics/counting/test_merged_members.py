@@ -1,4 +1,4 @@
-"""A member who was a mistake leaves no trace in the counters, in whatever order it is heard of."""
+"""Tests that a merged duplicate member leaves no trace in the counters, in any order."""
 
 import random
 from collections.abc import Iterator
@@ -33,16 +33,16 @@ Fact = tuple[str, dict[str, Any]]
 
 @st.composite
 def lives(draw: st.DrawFn) -> tuple[list[Fact], list[Fact]]:
-    """What happened to somebody, and the events that take all of it back, as membership says it."""
+    """Generate one member's joins, transfers and leaves, and the merges that reverse them."""
     day, previous = date(2024, 11, 1), None
     happened: list[Fact] = []
     undone: list[Fact] = []
     for _ in range(draw(st.integers(1, 3))):
         day += timedelta(days=draw(st.integers(0, 120)))
         unit = at = draw(st.sampled_from(BRANCHES))
-        told = {"unit": unit, "joined_on": str(day), "source": draw(st.sampled_from(SOURCES))}
-        told |= {} if previous is None else {"previous_left_on": str(previous)}
-        happened.append(("member_joined", told))
+        joined = {"unit": unit, "joined_on": str(day), "source": draw(st.sampled_from(SOURCES))}
+        joined |= {} if previous is None else {"previous_left_on": str(previous)}
+        happened.append(("member_joined", joined))
         moves = []
         for _ in range(draw(st.integers(0, 2))):
             day += timedelta(days=draw(st.integers(0, 120)))
@@ -50,7 +50,7 @@ def lives(draw: st.DrawFn) -> tuple[list[Fact], list[Fact]]:
             moves.append({"from_unit": at, "to_unit": to, "on": str(day)})
             at = to
         happened += [("member_transferred", move) for move in moves]
-        undo = {**told, "transfers": moves}
+        undo = {**joined, "transfers": moves}
         undone.append(("member_merged", undo))
         if not draw(st.booleans()):
             break
@@ -83,14 +83,14 @@ def unit(code: str, parent: str | None, version: int, on: str) -> dict[str, Any]
 
 
 class Counted:
-    """Metrics on a database of its own."""
+    """Create a metrics service with its own database and the test units."""
 
     def __init__(self, folder: str, name: str) -> None:
         self.database = new_database(f"sqlite:///{folder}/{name}.db", "metrics")
         self.metrics = Metrics(self.database)
 
     def hear(self, facts: list[Fact], again: list[int] = []) -> "Counted":  # noqa: B006
-        """Publish and handle these, those at some places once more."""
+        """Publish and handle the events, then redeliver those at the indexes in `again`."""
         feed = self.metrics.feeds["membership"]
         for name, data in facts:
             both = {"member_id": str(uuid4()), "into_id": str(uuid4())}
@@ -99,13 +99,13 @@ class Counted:
         return self
 
     def counters(self) -> dict[str, Any]:
-        """All counters but zeros."""
+        """Return all non-zero counter rows."""
         return rows(self.database, *COUNTERS)
 
 
 @tried(30)
 @given(st.lists(lives(), min_size=1, max_size=4), st.data())
-def test_who_is_merged_was_never_counted_whatever_the_order(
+def test_merge_reverses_member_counts_in_any_event_order(
     people: list[tuple[list[Fact], list[Fact]]], data: st.DataObject
 ) -> None:
     merged = data.draw(st.integers(0, len(people)))
@@ -115,14 +115,14 @@ def test_who_is_merged_was_never_counted_whatever_the_order(
     order = data.draw(st.permutations([*units(), *everything]))
     again = data.draw(st.lists(st.integers(0, len(order) - 1), max_size=5))
     with TemporaryDirectory() as folder:
-        heard = Counted(folder, "heard").hear(order, again)
+        actual = Counted(folder, "heard").hear(order, again)
         model = Counted(folder, "model").hear([*units(), *real])
-        assert heard.counters() == model.counters()
-        heard.database.close()
+        assert actual.counters() == model.counters()
+        actual.database.close()
         model.database.close()
 
 
-def test_a_rebuild_takes_back_what_was_merged(tmp_path: Path) -> None:
+def test_rebuild_excludes_merged_members(tmp_path: Path) -> None:
     joined = {"unit": "1001", "joined_on": "2025-01-15", "source": "union"}
     moved = {"from_unit": "1001", "to_unit": "2001", "on": "2025-03-01"}
     left = {"left_on": "2026-02-01", "reason": "unpaid"}
@@ -135,36 +135,36 @@ def test_a_rebuild_takes_back_what_was_merged(tmp_path: Path) -> None:
         ("member_merged", merged),
     ]
     random.Random(7).shuffle(facts)
-    heard = Counted(str(tmp_path), "heard").hear([*units(), *facts])
+    actual = Counted(str(tmp_path), "heard").hear([*units(), *facts])
     model = Counted(str(tmp_path), "model").hear([*units(), ("member_joined", joined)])
-    assert heard.counters() == model.counters()
+    assert actual.counters() == model.counters()
 
-    rebuilds = Rebuilds(heard.database, heard.metrics.plan, lambda work: work())
+    rebuilds = Rebuilds(actual.database, actual.metrics.plan, lambda work: work())
     rebuilds.begin(uuid4())
 
     assert (rebuilds.status().state, rebuilds.status().error) == ("done", None)
-    assert heard.counters() == model.counters()
+    assert actual.counters() == model.counters()
 
 
 @pytest.mark.parametrize(("same_year", "recruited"), [("2025-03-01", 0), ("2024-12-31", 1)])
-def test_a_rejoin_that_was_not_counted_as_recruited_is_not_taken_back_as_one(
+def test_merging_rejoined_member_reverses_only_what_was_counted(
     tmp_path: Path, same_year: str, recruited: int
 ) -> None:
     again = {"unit": "1001", "joined_on": "2025-05-01", "source": "digital"}
     again["previous_left_on"] = same_year
-    heard = Counted(str(tmp_path), "heard").hear([*units(), ("member_joined", again)])
-    seen = heard.counters()["day_counter"]
+    actual = Counted(str(tmp_path), "heard").hear([*units(), ("member_joined", again)])
+    seen = actual.counters()["day_counter"]
     assert len([row for row in seen if row[0] == "SE" and row[1] == "recruited.digital"]) == (
         recruited
     )
 
-    heard.hear([("member_merged", {**again, "transfers": []})])
+    actual.hear([("member_merged", {**again, "transfers": []})])
 
-    assert heard.counters() == {"day_counter": [], "year_counter": []}
+    assert actual.counters() == {"day_counter": [], "year_counter": []}
 
 
 def seen(system: System, unit: str) -> list[Any]:
-    """What the boards of 2025 and of now show of a branch."""
+    """Return the branch's member totals for 2025 and 2026, and its 2025 joins and leaves."""
     system.settle()
     shown = [one(system, "members_total", unit, year)["value"] for year in (2025, 2026)]
     for key in ("members_recruited", "members_left"):
@@ -173,13 +173,13 @@ def seen(system: System, unit: str) -> list[Any]:
     return shown
 
 
-def test_a_merge_is_seen_on_the_boards_and_in_the_obligations(system: System) -> None:
+def test_merge_corrects_boards_and_cancels_obligations_of_duplicate(system: System) -> None:
     before = [seen(system, unit) for unit in ("1762", "1763")]
     ids = []
     for source in ("union", "digital"):
         person = people.somebody() | {"unit": "1762", "joined_on": "2025-02-03"}
-        answer = system.call("POST", "membership", "/members", person | {"source": source})
-        ids.append(answer.json()["id"])
+        response = system.call("POST", "membership", "/members", person | {"source": source})
+        ids.append(response.json()["id"])
     mistake, into = (f"/members/{member_id}" for member_id in ids)
     for path, body in (
         (f"{mistake}/transfer", {"unit": "1763", "on": "2025-03-03"}),

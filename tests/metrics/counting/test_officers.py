@@ -1,4 +1,4 @@
-"""Units with an officer: each counts as one while anybody holds the office, in any order."""
+"""Tests that a unit counts once while it has at least one officer, in any event order."""
 
 from datetime import date, timedelta
 from pathlib import Path
@@ -41,18 +41,18 @@ IDS = [UUID(int=number) for number in range(1, 5)]
 
 
 def started(key: UUID, unit: str, role: str, day: date) -> Told:
-    """An assignment that starts."""
-    known = {"assignment_id": str(key), "member_id": str(key), "unit": unit, "role": role}
-    return "assignment_started", {**known, "started_on": str(day)}
+    """Return an `assignment_started` event."""
+    base = {"assignment_id": str(key), "member_id": str(key), "unit": unit, "role": role}
+    return "assignment_started", {**base, "started_on": str(day)}
 
 
 def ended(key: UUID, unit: str, role: str, day: date) -> Told:
-    """An assignment that ends."""
-    known = {"assignment_id": str(key), "member_id": str(key), "unit": unit, "role": role}
-    return "assignment_ended", {**known, "ended_on": str(day)}
+    """Return an `assignment_ended` event."""
+    base = {"assignment_id": str(key), "member_id": str(key), "unit": unit, "role": role}
+    return "assignment_ended", {**base, "ended_on": str(day)}
 
 
-def test_a_unit_counts_once_however_many_hold_the_office(metrics: Metrics) -> None:
+def test_unit_with_several_officers_counts_once(metrics: Metrics) -> None:
     role = "welcome_officer"
     one_, other = IDS[:2]
     tell(metrics, started(one_, "1001", role, DAYS[0]), started(other, "1001", role, DAYS[2]))
@@ -62,20 +62,20 @@ def test_a_unit_counts_once_however_many_hold_the_office(metrics: Metrics) -> No
     assert board(metrics, "SE")["welcome_officers"].value == 1
 
     tell(metrics, ended(other, "1001", role, DAYS[4]))
-    found = {unit: board(metrics, unit)["welcome_officers"].value for unit in ("1001", "SE")}
-    assert found == {"1001": 0, "SE": 0}
+    result = {unit: board(metrics, unit)["welcome_officers"].value for unit in ("1001", "SE")}
+    assert result == {"1001": 0, "SE": 0}
 
 
-def test_a_handover_on_one_day_leaves_no_gap() -> None:
+def test_same_day_handover_leaves_no_gap() -> None:
     first, middle, last = DAYS[:3]
     assert list(interval_steps([(first, middle), (middle, last)])) == [(first, 1), (last, -1)]
     assert list(interval_steps([(first, first), (last, middle), (last, None)])) == [(last, 1)]
 
 
-def test_the_levels_that_are_to_have_an_officer_are_their_target(metrics: Metrics) -> None:
+def test_target_is_number_of_units_requiring_an_officer(metrics: Metrics) -> None:
     keys = [key for key, _ in ROLES.values()]
-    found = {unit: [board(metrics, unit)[key].target for key in keys] for unit in UNITS}
-    assert found == {
+    result = {unit: [board(metrics, unit)[key].target for key in keys] for unit in UNITS}
+    assert result == {
         "SE": [4, 2, 2],
         "north": [3, 2, 2],
         "south": [1, None, None],
@@ -86,12 +86,12 @@ def test_the_levels_that_are_to_have_an_officer_are_their_target(metrics: Metric
     }
 
 
-def test_an_officer_counts_only_where_one_is_to_be(metrics: Metrics) -> None:
+def test_officer_counts_only_in_unit_kinds_requiring_one(metrics: Metrics) -> None:
     for number, (unit, role) in enumerate([(unit, role) for unit in UNITS for role in ROLES], 10):
         tell(metrics, started(UUID(int=number), unit, role, DAYS[0]))
     shown = board(metrics, "SE")
-    found = {key: (shown[key].value, shown[key].status) for key, _ in ROLES.values()}
-    assert found == {
+    result = {key: (shown[key].value, shown[key].status) for key, _ in ROLES.values()}
+    assert result == {
         "welcome_officers": (4, "met"),
         "programme_officers": (2, "met"),
         "union_leaders": (2, "met"),
@@ -99,7 +99,7 @@ def test_an_officer_counts_only_where_one_is_to_be(metrics: Metrics) -> None:
     assert board(metrics, "1001-c")["welcome_officers"].value == 0
 
 
-def test_an_end_that_comes_before_its_start_ends_it(metrics: Metrics) -> None:
+def test_end_event_arriving_before_start_still_ends_assignment(metrics: Metrics) -> None:
     key, place = IDS[0], ("1001", "union_leader")
     tell(metrics, ended(key, *place, DAYS[10]))
     assert board(metrics, "SE")["union_leaders"].value == 0
@@ -110,34 +110,34 @@ def test_an_end_that_comes_before_its_start_ends_it(metrics: Metrics) -> None:
     assert past.value == 1
 
 
-def test_a_start_to_come_counts_when_its_day_has(metrics: Metrics) -> None:
+def test_future_assignment_counts_from_its_start_date(metrics: Metrics) -> None:
     tell(metrics, started(IDS[0], "1001", "union_leader", TODAY + timedelta(days=1)))
     assert board(metrics, "SE")["union_leaders"].value == 0
     tomorrow = TODAY + timedelta(days=1)
     assert board(metrics, "SE", today=tomorrow)["union_leaders"].value == 1
 
 
-def test_other_roles_move_no_office(metrics: Metrics) -> None:
+def test_other_roles_do_not_count_as_officers(metrics: Metrics) -> None:
     tell(metrics, started(IDS[0], "1001", "mentor", DAYS[0]))
     tell(metrics, started(IDS[1], "1001", "a_role_of_tomorrow", DAYS[0]))
     assert {board(metrics, "SE")[key].value for key, _ in ROLES.values()} == {0}
 
 
-def test_an_officer_of_a_unit_that_is_not_known_counts_when_it_is(tmp_path: Path) -> None:
+def test_officer_of_unknown_unit_counts_after_unit_registration(tmp_path: Path) -> None:
     metrics = made(tmp_path)
     tell(metrics, registered("SE"), started(IDS[0], "1001", "programme_officer", DAYS[0]))
     assert board(metrics, "SE")["programme_officers"].value == 0
 
     tell(metrics, registered("1001"), registered("north"))
 
-    found = [board(metrics, unit)["programme_officers"].value for unit in ("SE", "north")]
-    assert found == [1, 1]
+    result = [board(metrics, unit)["programme_officers"].value for unit in ("SE", "north")]
+    assert result == [1, 1]
     metrics.database.close()
 
 
 @st.composite
 def histories(draw: st.DrawFn) -> tuple[list[Told], list[Told], list[int]]:
-    """What happened; the same in another order; and what of it is heard twice."""
+    """Generate events, a shuffled copy of them, and the indexes of events to redeliver."""
     happened = draw(organisations())
     for key in IDS:
         place = draw(st.sampled_from(sorted(UNITS))), draw(st.sampled_from(sorted(ROLES)))
@@ -150,12 +150,12 @@ def histories(draw: st.DrawFn) -> tuple[list[Told], list[Told], list[int]]:
 
 
 def recount(happened: list[Told], day: date) -> dict[tuple[str, str], int]:
-    """By unit and goal how many units below it have an officer on a day, straight from the rule."""
-    told = [data for _, data in happened]
-    ends = {data["assignment_id"]: data["ended_on"] for data in told if "ended_on" in data}
+    """Return the expected number of units with an officer on `day`, by subtree and goal."""
+    payloads = [data for _, data in happened]
+    ends = {data["assignment_id"]: data["ended_on"] for data in payloads if "ended_on" in data}
     having = {
         (data["unit"], ROLES[data["role"]][0])
-        for data in told
+        for data in payloads
         if "started_on" in data
         and UNITS[data["unit"]][0] in ROLES[data["role"]][1]
         and data["started_on"] <= str(day) < ends.get(data["assignment_id"], "9999")
@@ -165,7 +165,7 @@ def recount(happened: list[Told], day: date) -> dict[tuple[str, str], int]:
 
 @tried(30)
 @given(histories(), st.integers(1, 7), st.sampled_from(DAYS))
-def test_the_offices_equal_a_recount_in_any_order_with_any_duplicates(
+def test_officer_counts_match_recount_despite_reordering_and_duplicates(
     history: tuple[list[Told], list[Told], list[int]], batch: int, day: date
 ) -> None:
     happened, order, again = history
@@ -177,7 +177,7 @@ def test_the_offices_equal_a_recount_in_any_order_with_any_duplicates(
         metrics.database.close()
 
 
-def test_a_rebuild_gives_the_same_officers(metrics: Metrics) -> None:
+def test_rebuild_reproduces_officer_counts(metrics: Metrics) -> None:
     key, other = IDS[:2]
     tell(metrics, ended(key, "1001", "union_leader", DAYS[5]))
     tell(metrics, started(key, "1001", "union_leader", DAYS[1]))
@@ -191,7 +191,7 @@ def test_a_rebuild_gives_the_same_officers(metrics: Metrics) -> None:
     assert board(metrics, "SE")["welcome_officers"].value == 1
 
 
-def test_what_is_no_assignment_is_kept_and_the_next_is_counted(metrics: Metrics) -> None:
+def test_invalid_assignment_events_do_not_block_valid_ones(metrics: Metrics) -> None:
     name, data = started(IDS[0], "1001", "union_leader", DAYS[0])
     bad = ({**data, "unit": None}, {**data, "started_on": "1.1.2026"}, {**data, "role": 5})
     for each in bad:
@@ -200,7 +200,7 @@ def test_what_is_no_assignment_is_kept_and_the_next_is_counted(metrics: Metrics)
     assert board(metrics, "SE")["union_leaders"].value == 1
 
 
-def test_two_officers_of_a_unit_that_are_heard_of_at_once_count_as_one(
+def test_concurrent_officer_events_count_unit_once(
     postgresql: Metrics,
 ) -> None:
     first, second = (
@@ -210,7 +210,7 @@ def test_two_officers_of_a_unit_that_are_heard_of_at_once_count_as_one(
     assert board(postgresql, "SE")["union_leaders"].value == 1
 
 
-def test_an_officer_and_the_unit_that_are_heard_of_at_once_count_once(
+def test_officer_counts_once_when_unit_is_registered_concurrently(
     postgresql: Metrics,
 ) -> None:
     unit = {**registered("1002")[1], "code": "1009"}
@@ -221,19 +221,19 @@ def test_an_officer_and_the_unit_that_are_heard_of_at_once_count_once(
     assert board(postgresql, "SE")["union_leaders"].value == 1
 
 
-def test_an_officer_is_on_the_board_while_the_office_is_held(system: System) -> None:
+def test_officer_counts_on_board_until_assignment_ends(system: System) -> None:
     unit, role = "1272", "programme_officer"
     person = people.somebody() | {"unit": unit, "joined_on": "2025-01-01", "source": "digital"}
     member = system.call("POST", "membership", "/members", person).json()["id"]
     request = {"member_id": member, "unit": unit, "role": role, "started_on": "2025-02-01"}
-    answer = system.call("POST", "membership", "/assignments", request)
-    assert answer.status_code == 201, answer.text
+    response = system.call("POST", "membership", "/assignments", request)
+    assert response.status_code == 201, response.text
     system.settle()
-    found = one(system, "programme_officers", unit, TODAY.year)
-    assert (found["value"], found["target"], found["status"]) == (1, 1, "met")
+    result = one(system, "programme_officers", unit, TODAY.year)
+    assert (result["value"], result["target"], result["status"]) == (1, 1, "met")
 
-    path = f"/assignments/{answer.json()['id']}/end"
+    path = f"/assignments/{response.json()['id']}/end"
     assert system.call("POST", "membership", path, {"ended_on": "2025-05-01"}).ok
     system.settle()
-    found = one(system, "programme_officers", unit, TODAY.year)
-    assert (found["value"], found["status"]) == (0, "behind")
+    result = one(system, "programme_officers", unit, TODAY.year)
+    assert (result["value"], result["status"]) == (0, "behind")

@@ -1,4 +1,7 @@
-"""Who leaves and comes back is one member again, and one recruited unless it was the same year."""
+"""Tests the counting of members who leave and rejoin.
+
+A rejoin counts as a recruitment unless the member left in the same year.
+"""
 
 from typing import Any
 
@@ -27,13 +30,13 @@ Fact = tuple[str, dict[str, Any]]
 
 
 def registered(code: str, parent: str | None) -> Fact:
-    """A unit."""
+    """Return a `unit_registered` event."""
     about = {"code": code, "name": code, "kind": "branch", "parent": parent, "population": None}
     return "unit_registered", {**about, "open": True, "version": 1, "valid_from": "2020-01-01"}
 
 
 def counted(database: Database, facts: list[Fact], *years: int) -> list[dict[str, dict[str, int]]]:
-    """What is counted in each of the years, by unit, once the facts are handled."""
+    """Handle the events and return each year's non-zero counters by unit."""
     metrics = Metrics(database)
     for code, parent in zip(UNITS, PARENTS, strict=True):
         metrics.feeds["membership"].publish(*registered(code, parent))
@@ -41,14 +44,14 @@ def counted(database: Database, facts: list[Fact], *years: int) -> list[dict[str
         metrics.feeds["membership"].publish(*fact)
     metrics.deliver()
     with database.read_only() as session:
-        found = [values_in_year(session, UNITS, year) for year in years]
+        values = [values_in_year(session, UNITS, year) for year in years]
     return [
         {unit: {name: n for name, n in of.items() if n} for unit, of in year.items()}
-        for year in found
+        for year in values
     ]
 
 
-def test_who_comes_back_in_the_year_of_the_leave_is_a_member_but_not_recruited(
+def test_same_year_rejoin_counts_as_member_but_not_recruit(
     database: Database,
 ) -> None:
     (year,) = counted(database, [JOINED, LEFT, SOON_BACK], 2024)
@@ -61,7 +64,7 @@ def test_who_comes_back_in_the_year_of_the_leave_is_a_member_but_not_recruited(
     }
 
 
-def test_who_comes_back_in_a_later_year_is_recruited_anew(database: Database) -> None:
+def test_rejoin_in_later_year_counts_as_recruit(database: Database) -> None:
     before, after = counted(database, [JOINED, LEFT, LATE_BACK], 2024, 2025)
 
     assert before["SE"] == before["1001"] == {"left.unpaid": 1}
@@ -69,7 +72,7 @@ def test_who_comes_back_in_a_later_year_is_recruited_anew(database: Database) ->
     assert after["1001"] == {}
 
 
-def test_who_leaves_again_is_counted_as_often_as_it_happened(database: Database) -> None:
+def test_second_leave_is_also_counted(database: Database) -> None:
     (year,) = counted(database, [JOINED, LEFT, SOON_BACK, LEFT_AGAIN], 2025)
 
     assert year["SE"] == year["1002"] == {"left.own_request": 1}
@@ -77,7 +80,7 @@ def test_who_leaves_again_is_counted_as_often_as_it_happened(database: Database)
 
 @tried(24)
 @given(st.permutations([JOINED, LEFT, LATE_BACK, LEFT_AGAIN]))
-def test_any_order_counts_the_same(
+def test_rejoin_counts_do_not_depend_on_event_order(
     tmp_path_factory: pytest.TempPathFactory, facts: list[Fact]
 ) -> None:
     database = new_database(f"sqlite:///{tmp_path_factory.mktemp('any')}/metrics.db", "metrics")

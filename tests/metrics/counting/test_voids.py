@@ -1,4 +1,4 @@
-"""What was voided counts no more, in whatever order the events arrive."""
+"""Tests that voided events no longer count, regardless of event order."""
 
 from itertools import permutations
 
@@ -14,12 +14,12 @@ PLACE = ("1001", "welcome_officer")
 
 
 def revised(told: Told, revision: int, name: str | None = None) -> Told:
-    """The event of a later revision, by default with the same name."""
+    """Return a copy of the event with the given revision and, optionally, a new name."""
     return name or told[0], {**told[1], "revision": revision}
 
 
 @pytest.mark.parametrize("order", range(0, 120, 17))
-def test_an_end_that_was_a_mistake_is_void(metrics: Metrics, order: int) -> None:
+def test_corrected_end_date_replaces_voided_one(metrics: Metrics, order: int) -> None:
     start, end = started(POSTS[0], *PLACE, DAYS[0]), ended(POSTS[0], *PLACE, DAYS[1])
     facts = [
         start,
@@ -34,7 +34,7 @@ def test_an_end_that_was_a_mistake_is_void(metrics: Metrics, order: int) -> None
     assert [bool(each) for each in days] == [True, False]
 
 
-def test_a_void_assignment_is_no_first_task(metrics: Metrics) -> None:
+def test_voided_assignment_does_not_count_as_first_task(metrics: Metrics) -> None:
     start = started(POSTS[0], *PLACE, DAYS[0])
     start[1].update(first=True, days_since_joined=5)
     tell(metrics, revised(start, 1, "assignment_voided"), start)
@@ -43,7 +43,7 @@ def test_a_void_assignment_is_no_first_task(metrics: Metrics) -> None:
 
 
 @pytest.mark.parametrize("order", range(6))
-def test_after_a_void_merge_each_has_their_own_posts(metrics: Metrics, order: int) -> None:
+def test_voiding_merge_restores_each_members_posts(metrics: Metrics, order: int) -> None:
     tell(metrics, elected(POSTS[0], ANNA, "1001", DAYS[0]))
     merge = merged(ANNA, BO)
     void = {"member_id": str(ANNA), "into_id": str(BO), "revision": 1}
@@ -53,7 +53,7 @@ def test_after_a_void_merge_each_has_their_own_posts(metrics: Metrics, order: in
     assert [split(metrics, unit) for unit in ("SE", "1001")] == [{"due": 2}, {"due": 1}]
 
 
-def test_a_mentorship_that_goes_on_counts(metrics: Metrics) -> None:
+def test_mentorship_counts_again_after_its_end_is_voided(metrics: Metrics) -> None:
     start = {"unit": "1001", "started_on": str(DAYS[0])}
     end = {"unit": "1001", "ended_on": str(DAYS[1])}
     tell(metrics, ("mentorship_voided", {**start, **end}), ("mentorship_started", start))

@@ -1,4 +1,4 @@
-"""The board as of a past day: what a plain recount of the facts up to that day gives."""
+"""Tests that the board as of a past day matches a recount of the events up to then."""
 
 from collections.abc import Iterator
 from datetime import date, timedelta
@@ -41,13 +41,13 @@ SPLIT = "conversations.door"
 
 
 def fill(session: Session, facts: list[Increment], places: list[Event]) -> None:
-    """Count these in a database that knows nothing yet."""
+    """Store the unit events and increments in an empty database."""
     place(session, places)
     add_increments(session, load_history(session), facts)
 
 
 def recount(facts: list[Increment], history: list[Event], unit: str, day: date) -> tuple[int, int]:
-    """Conversations of the year up to the day, and members on it, straight from the facts."""
+    """Return the expected year-to-date conversations and the member count on `day`."""
     held = members = 0
     for at, measure, on, amount in facts:
         if measure == SPLIT and date(day.year, 1, 1) <= on <= day:
@@ -59,7 +59,7 @@ def recount(facts: list[Increment], history: list[Event], unit: str, day: date) 
 
 @tried(40)
 @given(histories(), st.dates(DAYS[0], DAYS[-1] + timedelta(days=3)))
-def test_the_board_as_of_any_day_equals_a_recount_of_the_facts_up_to_it(
+def test_board_as_of_any_day_matches_recount(
     history: tuple[list[Any], list[Any]], day: date
 ) -> None:
     facts, arrivals = history
@@ -72,9 +72,9 @@ def test_the_board_as_of_any_day_equals_a_recount_of_the_facts_up_to_it(
             period = Period(day.year, day, past=True)
             reader = GoalReader(session, units.load_tree(session), period)
             for unit in UNITS:
-                found = {goal.key: goal.value for goal in reader.board(unit).goals}
+                result = {goal.key: goal.value for goal in reader.board(unit).goals}
                 held, members = recount(facts, places, unit, day)
-                assert (found["conversations"], found["members_total"]) == (held, members)
+                assert (result["conversations"], result["members_total"]) == (held, members)
                 below = reader.breakdown(CONVERSATIONS, unit)
                 for child in below.children:
                     assert child.value == recount(facts, places, child.unit, day)[0]
@@ -83,7 +83,7 @@ def test_the_board_as_of_any_day_equals_a_recount_of_the_facts_up_to_it(
 
 @pytest.fixture
 def session(database: Database) -> Iterator[Session]:
-    """A branch of a district that conversed in February, May and October of 2025."""
+    """A session with one branch that has conversations in February, May and October 2025."""
     with database.transaction() as session:
         days = ((date(2025, 2, 1), 100), (date(2025, 5, 1), 20), (date(2025, 10, 1), 300))
         facts = [Increment("1001", SPLIT, day, amount) for day, amount in days]
@@ -92,12 +92,12 @@ def session(database: Database) -> Iterator[Session]:
         yield session
 
 
-def test_status_and_pace_are_those_of_the_day(session: Session) -> None:
+def test_status_and_pace_follow_as_of_date(session: Session) -> None:
     tree = units.load_tree(session)
 
     def seen(day: date) -> tuple[Any, ...]:
         board = GoalReader(session, tree, Period(2025, day, past=True)).board("1001")
-        goal = next(found for found in board.goals if found.key == "conversations")
+        goal = next(result for result in board.goals if result.key == "conversations")
         assert goal.split.get("door", 0) == goal.value
         return board.as_of, goal.value, goal.expected, goal.status
 
@@ -107,39 +107,39 @@ def test_status_and_pace_are_those_of_the_day(session: Session) -> None:
     assert seen(date(2025, 12, 31)) == (date(2025, 12, 31), 420, 365, "met")
 
 
-def test_the_forecast_as_of_a_day_knows_nothing_of_the_days_after_it(session: Session) -> None:
+def test_forecast_ignores_days_after_as_of_date(session: Session) -> None:
     day = date(2025, 4, 10)
-    found = forecast_goal(session, CONVERSATIONS, "1001", Period(2025, day, past=True))
-    assert (found.by, found.value) == ("line", 365)
+    result = forecast_goal(session, CONVERSATIONS, "1001", Period(2025, day, past=True))
+    assert (result.by, result.value) == ("line", 365)
 
 
-def test_the_days_are_found_by_their_index(session: Session) -> None:
-    asked = "unit IN ('a', 'b') AND measure IN ('c', 'd') AND day > '2025-01-01'"
-    plan = session.execute(text(f"EXPLAIN QUERY PLAN SELECT * FROM day_counter WHERE {asked}"))
+def test_day_counter_query_uses_index(session: Session) -> None:
+    condition = "unit IN ('a', 'b') AND measure IN ('c', 'd') AND day > '2025-01-01'"
+    plan = session.execute(text(f"EXPLAIN QUERY PLAN SELECT * FROM day_counter WHERE {condition}"))
     assert "unit=? AND measure=? AND day>?" in str(plan.all())
 
 
 @pytest.fixture(scope="module")
 def metrics(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Running]:
-    """The service in a process of its own with membership, which tells it of the units."""
+    """The metrics service in a separate process, with membership to supply the units."""
     running = fork_server.start(["membership", "metrics"], tmp_path_factory.mktemp("metrics"))
     yield running
     running.close()
 
 
 @pytest.mark.parametrize("path", ["/goals", "/goals/members_total", "/goals/conversations"])
-def test_the_year_is_that_of_the_day(metrics: Running, path: str) -> None:
-    found = metrics.call("GET", "metrics", f"{path}?as_of=2021-03-04").json()
-    assert (found["year"], found["as_of"]) == (2021, "2021-03-04")
+def test_year_defaults_to_year_of_as_of_date(metrics: Running, path: str) -> None:
+    result = metrics.call("GET", "metrics", f"{path}?as_of=2021-03-04").json()
+    assert (result["year"], result["as_of"]) == (2021, "2021-03-04")
 
 
-def test_a_breakdown_is_to_be_had_as_of_a_day(metrics: Running) -> None:
+def test_breakdown_accepts_as_of_date(metrics: Running) -> None:
     path = "/goals/members_total/breakdown?as_of=2021-03-04"
-    found = metrics.call("GET", "metrics", path).json()
-    assert (found["year"], len(found["children"])) == (2021, 26)
+    result = metrics.call("GET", "metrics", path).json()
+    assert (result["year"], len(result["children"])) == (2021, 26)
 
 
-def test_the_board_as_of_today_is_to_be_had(metrics: Running) -> None:
+def test_board_accepts_as_of_today(metrics: Running) -> None:
     path = f"/goals?as_of={clock.today().isoformat()}"
     assert metrics.call("GET", "metrics", path).status_code == 200
 
@@ -160,7 +160,7 @@ def test_the_board_as_of_today_is_to_be_had(metrics: Running) -> None:
         "as_of=2025-12-31&year=2024",
     ],
 )
-def test_a_day_that_cannot_be_is_refused_by_name(metrics: Running, path: str, asked: str) -> None:
-    answer = metrics.call("GET", "metrics", f"{path}?{asked}")
-    assert answer.status_code == 422
-    assert list(answer.json()["errors"]) == ["as_of"]
+def test_invalid_as_of_date_returns_422(metrics: Running, path: str, asked: str) -> None:
+    response = metrics.call("GET", "metrics", f"{path}?{asked}")
+    assert response.status_code == 422
+    assert list(response.json()["errors"]) == ["as_of"]

@@ -1,4 +1,4 @@
-"""The board as its readers ask for it, and the targets that they set."""
+"""Tests reading the goal board and setting targets through the HTTP API."""
 
 from collections import Counter
 from typing import Any
@@ -12,14 +12,14 @@ from tests.process import eventually
 
 
 def one(system: System, key: str, unit: str, year: int) -> dict[str, Any]:
-    found: dict[str, Any] = system.call(
+    result: dict[str, Any] = system.call(
         "GET", "metrics", f"/goals/{key}?unit={unit}&year={year}"
     ).json()
-    return found
+    return result
 
 
 @IN_BOTH_MODES
-def test_a_conversation_is_on_the_board_at_all_four_levels(system: System) -> None:
+def test_conversation_counts_at_all_four_unit_levels(system: System) -> None:
     association = {"code": "2480-teg", "name": "Teg", "kind": "association", "parent": "2480"}
     assert system.call("POST", "membership", "/units", association).status_code in (200, 201)
     system.settle()
@@ -35,31 +35,31 @@ def test_a_conversation_is_on_the_board_at_all_four_levels(system: System) -> No
             "held_on": "2019-04-01",
             "count": count,
         }
-        answer = system.call("POST", "campaign", "/conversations", report)
-        assert answer.status_code == 201, answer.text
+        response = system.call("POST", "campaign", "/conversations", report)
+        assert response.status_code == 201, response.text
     system.settle()
     for unit in units:
-        found = one(system, "conversations", unit, 2019)
-        assert found["value"] == before[unit] + 10
-        assert found["unit"] == unit
+        result = one(system, "conversations", unit, 2019)
+        assert result["value"] == before[unit] + 10
+        assert result["unit"] == unit
     split = one(system, "conversations", "2480-teg", 2019)["split"]
     assert Counter(split) - split_before == {"door": 5, "phone": 3, "online": 2, "in_person": 5}
 
 
-def test_a_voided_report_is_taken_back_in_the_year_in_which_it_was_held(system: System) -> None:
+def test_voided_report_is_subtracted_from_its_original_year(system: System) -> None:
     before = one(system, "conversations", "0180", 2017)["value"]
     report = {"id": str(uuid4()), "unit": "0180", "arena": "door", "held_on": "2017-05-01"}
     system.call("POST", "campaign", "/conversations", {**report, "count": 9})
     path = f"/conversations/{report['id']}/void"
     for _ in range(2):
-        answer = system.call("POST", "campaign", path, {"reason": "mistake"})
-        assert answer.status_code == 200
+        response = system.call("POST", "campaign", path, {"reason": "mistake"})
+        assert response.status_code == 200
     assert system.call("POST", "campaign", path, {"reason": "duplicate"}).status_code == 409
     system.settle()
     assert one(system, "conversations", "0180", 2017)["value"] == before
 
 
-def test_joins_leaves_and_transfers_move_the_members_of_their_units(system: System) -> None:
+def test_joins_leaves_and_transfers_update_member_counts(system: System) -> None:
     units = ("1480", "1481")
     system.settle()
     before = [one(system, "members_total", unit, 2026)["value"] for unit in units]
@@ -67,8 +67,8 @@ def test_joins_leaves_and_transfers_move_the_members_of_their_units(system: Syst
     ids = [str(uuid4()) for _ in range(3)]
     for member in ids:
         body = {"id": member, "unit": "1480", "joined_on": "2026-02-03", "source": "union"}
-        answer = system.call("POST", "membership", "/members", {**body, "name": "Ali Öz"})
-        assert answer.status_code == 201, answer.text
+        response = system.call("POST", "membership", "/members", {**body, "name": "Ali Öz"})
+        assert response.status_code == 201, response.text
     for member in ids[:2]:
         body = {"unit": "1481", "on": "2026-03-03"}
         assert system.call("POST", "membership", f"/members/{member}/transfer", body).ok
@@ -80,59 +80,59 @@ def test_joins_leaves_and_transfers_move_the_members_of_their_units(system: Syst
     assert one(system, "members_left", "1481", 2026)["value"] == left_before + 1
 
 
-def test_an_offer_in_time_shows_in_the_share_of_its_due_year(system: System) -> None:
+def test_on_time_offer_counts_in_its_due_year(system: System) -> None:
     unit = "2584"
     member = str(uuid4())
     body = {"id": member, "unit": unit, "joined_on": "2021-08-31", "source": "digital"}
     assert system.call("POST", "membership", "/members", {**body, "name": "Bo"}).status_code == 201
     system.settle()
     offer = {"member_id": member, "kind": "member_education", "offered_on": "2022-02-28"}
-    answer = system.call("POST", "training", "/offers", offer)
-    assert answer.status_code == 201, answer.text
+    response = system.call("POST", "training", "/offers", offer)
+    assert response.status_code == 201, response.text
     system.settle()
     assert one(system, "member_education_offered", unit, 2022)["value"] == 1.0
     assert one(system, "digital_introduction_offered", unit, 2021)["value"] == 0.0
 
 
-def test_a_breakdown_lists_the_next_level_and_what_is_in_none_of_it(system: System) -> None:
+def test_breakdown_children_and_remainder_add_up_to_total(system: System) -> None:
     report = {"id": str(uuid4()), "unit": "SE", "arena": "online", "held_on": "2016-01-01"}
     system.call("POST", "campaign", "/conversations", {**report, "count": 4})
     system.settle()
     path = "/goals/conversations/breakdown?unit=SE&year=2016"
-    found = system.call("GET", "metrics", path).json()
-    assert len(found["children"]) == 26
+    result = system.call("GET", "metrics", path).json()
+    assert len(result["children"]) == 26
     total = one(system, "conversations", "SE", 2016)["value"]
-    assert sum(c["value"] for c in found["children"]) + found["remainder"]["value"] == total
-    assert found["remainder"]["value"] >= 4
-    told = {"unit", "parent", "name", "value", "target", "local_target", "status"}
-    assert set(found["children"][0]) == told
+    assert sum(c["value"] for c in result["children"]) + result["remainder"]["value"] == total
+    assert result["remainder"]["value"] >= 4
+    expected_fields = {"unit", "parent", "name", "value", "target", "local_target", "status"}
+    assert set(result["children"][0]) == expected_fields
 
 
-def test_a_target_can_be_set_and_a_local_one_beside_it(system: System) -> None:
+def test_unit_can_have_both_assigned_and_local_target(system: System) -> None:
     path = "/targets/conversations/2029/1280"
     for body in ({"target": 120}, {"target": 150, "local": True}):
-        answer = system.call("PUT", "metrics", path, body)
-        assert answer.status_code == 200, answer.text
-    found = one(system, "conversations", "1280", 2029)
-    assert (found["target"], found["local_target"]) == (120, 150)
+        response = system.call("PUT", "metrics", path, body)
+        assert response.status_code == 200, response.text
+    result = one(system, "conversations", "1280", 2029)
+    assert (result["target"], result["local_target"]) == (120, 150)
     listed = system.call("GET", "metrics", "/targets?unit=1280&year=2029").json()["items"]
     (item,) = [item for item in listed if item["key"] == "conversations"]
     assert (item["target"], item["local_target"]) == (120, 150)
 
 
-def test_a_baseline_makes_the_ceiling_a_target(system: System) -> None:
+def test_members_left_target_is_derived_from_baseline(system: System) -> None:
     assert one(system, "members_left", "0114", 2024)["status"] == "no_baseline"
     body = {"value": 50, "source": "the branch's own count", "unit": "0114"}
     assert system.call("PUT", "metrics", "/baselines/members_left", body).status_code == 200
-    found = one(system, "members_left", "0114", 2024)
-    assert (found["baseline"], found["target"], found["status"]) == (50, 40, "met")
+    result = one(system, "members_left", "0114", 2024)
+    assert (result["baseline"], result["target"], result["status"]) == (50, 40, "met")
 
 
-def test_the_programmes_own_numbers_stand_for_the_party(system: System) -> None:
+def test_party_defaults_to_programme_targets_and_baselines(system: System) -> None:
     targets = {
         goal["key"]: (goal["target"], goal["baseline"])
         for goal in system.call("GET", "metrics", "/goals?year=2027").json()["goals"]
-        # The target of these is what was before, and what all units undertake.
+        # Skip the targets that depend on the previous year or on the commitment catalogue.
         if goal["key"] not in ("local_activities", "commitments_fulfilled")
         and GOALS[goal["key"]].kind is not Kind.PANEL
     }
@@ -166,27 +166,27 @@ def test_the_programmes_own_numbers_stand_for_the_party(system: System) -> None:
         ("/baselines/members_left", {"value": "many", "source": "x"}, "value"),
     ],
 )
-def test_a_target_or_baseline_that_cannot_be_is_refused_by_its_field(
+def test_invalid_target_or_baseline_returns_422_naming_field(
     system: System, path: str, body: dict[str, Any], field: str
 ) -> None:
-    answer = system.call("PUT", "metrics", path, body)
-    assert answer.status_code == 422
-    assert field in answer.json()["errors"]
+    response = system.call("PUT", "metrics", path, body)
+    assert response.status_code == 422
+    assert field in response.json()["errors"]
 
 
 def test_unknown_units_goals_and_years_are_refused(system: System) -> None:
     for path in ("/goals/nothing", "/goals/nothing/breakdown"):
         assert system.call("GET", "metrics", path).status_code == 404
     for field, query in (("year", "1899"), ("year", "3000"), ("unit", "a%20b"), ("unit", "no")):
-        answer = system.call("GET", "metrics", f"/goals?{field}={query}")
-        assert answer.status_code == 422
-        assert field in answer.json()["errors"]
-    answer = system.call("PUT", "metrics", "/targets/conversations/2027/nowhere", {"target": 1})
-    assert answer.status_code == 422
-    assert "unit" in answer.json()["errors"]
+        response = system.call("GET", "metrics", f"/goals?{field}={query}")
+        assert response.status_code == 422
+        assert field in response.json()["errors"]
+    response = system.call("PUT", "metrics", "/targets/conversations/2027/nowhere", {"target": 1})
+    assert response.status_code == 422
+    assert "unit" in response.json()["errors"]
 
 
-def test_goals_may_be_read_from_any_unit_but_own_goals_set_only_below_ones_own(
+def test_unit_token_can_read_but_not_set_others_targets(
     system: System,
 ) -> None:
     token = system.token("metrics:read metrics:targets", "0114")
@@ -198,13 +198,13 @@ def test_goals_may_be_read_from_any_unit_but_own_goals_set_only_below_ones_own(
     assert system.call("PUT", "metrics", path, own, token).status_code == 200
 
 
-def test_a_board_that_has_counted_all_that_was_told_says_that_it_is_current(
+def test_board_reports_current_when_all_events_are_handled(
     system: System,
 ) -> None:
     for path in ("/goals", "/goals/conversations"):
 
         def is_current(path: str = path) -> bool:
-            found = system.call("GET", "metrics", path).json()
-            return bool(found["current"] and found["behind_seconds"] == 0)
+            result = system.call("GET", "metrics", path).json()
+            return bool(result["current"] and result["behind_seconds"] == 0)
 
         eventually(is_current, "the board is current")

@@ -1,4 +1,4 @@
-"""A board is given again for a moment, but never without what was said to be on it."""
+"""Tests the expiry, background refresh and invalidation of the goal board cache."""
 
 from typing import Any
 
@@ -13,7 +13,7 @@ RENEWED = CachePolicy(0.0, 60.0)
 
 
 class Making:
-    """Makes boards that tell how many there were before them."""
+    """A board cache whose loader returns the number of times it has been called."""
 
     def __init__(self, database: Database) -> None:
         self.made, self.error = 0, False
@@ -39,21 +39,21 @@ def commit(database: Database, **noted: Any) -> None:
         session.info.update(noted)
 
 
-def test_within_a_moment_a_board_is_made_once(making: Making) -> None:
+def test_fresh_board_is_served_from_cache(making: Making) -> None:
     assert [making.get(which) for which in ("SE", "SE", "skane")] == [1, 1, 2]
 
 
-def test_after_the_moment_one_waits_for_a_new_one(making: Making) -> None:
+def test_expired_board_is_reloaded_synchronously(making: Making) -> None:
     assert [making.get(policy=CachePolicy(0.0, 0.0)) for _ in range(2)] == [1, 2]
 
 
-def test_meanwhile_the_last_one_is_given_and_a_new_one_made(making: Making) -> None:
+def test_stale_board_is_served_during_background_refresh(making: Making) -> None:
     making.get(policy=RENEWED)
     assert making.get(policy=RENEWED) == 1
     eventually(lambda: making.get(policy=RENEWED) > 1, "the new one is given")
 
 
-def test_what_follows_events_is_made_anew_once_some_are_handled(
+def test_handled_event_triggers_refresh_with_follows_events(
     database: Database, making: Making
 ) -> None:
     following = LONG._replace(follows_events=True)
@@ -64,19 +64,19 @@ def test_what_follows_events_is_made_anew_once_some_are_handled(
     eventually(lambda: making.get(policy=following) == 2, "the new one is given")
 
 
-def test_what_is_committed_is_on_the_next_board(database: Database, making: Making) -> None:
+def test_commit_invalidates_cached_board(database: Database, making: Making) -> None:
     def make_beside_a_change() -> int:
         commit(database)
         return making.make()
 
     making.get()
     commit(database)
-    # Committed while it is made: it may not be in it, so this one is not given again.
+    # A commit during the load may be missing from the result, so that result must not be reused.
     assert making.boards.get("SE", make_beside_a_change, LONG) == 2
     assert making.get() == 3
 
 
-def test_what_is_counted_is_on_the_next_board_once_somebody_was_told(
+def test_handler_commit_keeps_cached_board_until_invalidated(
     database: Database, making: Making
 ) -> None:
     making.get()
@@ -86,7 +86,7 @@ def test_what_is_counted_is_on_the_next_board_once_somebody_was_told(
     assert making.get() == 2
 
 
-def test_who_asks_after_one_that_could_not_be_made_is_told_why(making: Making) -> None:
+def test_failed_refresh_raises_error_on_later_request(making: Making) -> None:
     making.get(policy=RENEWED)
     making.error = True
     making.get(policy=RENEWED)
@@ -101,7 +101,7 @@ def test_who_asks_after_one_that_could_not_be_made_is_told_why(making: Making) -
     eventually(fails, "the error is told")
 
 
-def test_an_older_board_does_not_take_the_place_of_a_newer_one(making: Making) -> None:
+def test_slow_read_does_not_overwrite_newer_board(making: Making) -> None:
     def make_slowly() -> int:
         assert making.get() == 1
         return 0

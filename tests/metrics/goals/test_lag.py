@@ -1,4 +1,4 @@
-"""How current the counters are is known at any time, whoever else is away."""
+"""Tests the reported counter lag, including when an event source is unreachable."""
 
 from datetime import timedelta
 
@@ -16,7 +16,7 @@ LONG_AGO = "2026-01-01T00:00:00Z"
 
 @pytest.fixture
 def watch(metrics: Metrics) -> LagWatch:
-    """A look at metrics that has read all feeds to their ends."""
+    """A LagWatch for a metrics service that has read all feeds to the end."""
     pump = FeedReader(metrics.subscription, metrics.feeds)
     for source in metrics.feeds:
         pump.run(source, lambda: True)
@@ -24,33 +24,33 @@ def watch(metrics: Metrics) -> LagWatch:
 
 
 def away(_: int) -> Page:
-    """The source does not answer."""
+    """Simulate an unreachable event source."""
     raise ConnectionError
 
 
 def rename(metrics: Metrics, version: int) -> None:
-    """A unit has another name."""
+    """Publish an event that renames a branch."""
     metrics.feeds["membership"].publish(*registered("1001", version, name="Annan"))
 
 
-def test_who_has_handled_everything_is_current(watch: LagWatch) -> None:
+def test_lag_is_zero_when_all_events_are_handled(watch: LagWatch) -> None:
     assert watch.lag == LagSummary(current=False, behind_seconds=None)
     assert watch.look() == watch.lag == LagSummary(current=True, behind_seconds=0)
 
 
-def test_an_event_that_waits_too_long_makes_it_stale_until_it_is_handled(
+def test_old_unhandled_event_marks_counters_stale_until_handled(
     metrics: Metrics, watch: LagWatch
 ) -> None:
     watch.look()
     rename(metrics, 2)
-    found = watch.look()
-    assert found.behind_seconds is not None
-    assert (found.current, found.behind_seconds > STALE_AFTER_SECONDS) == (False, True)
+    lag = watch.look()
+    assert lag.behind_seconds is not None
+    assert (lag.current, lag.behind_seconds > STALE_AFTER_SECONDS) == (False, True)
     metrics.handle(metrics.feeds["membership"].entries[-1:])
     assert watch.look().current
 
 
-def test_an_event_that_was_just_published_makes_nothing_stale(
+def test_recent_unhandled_event_does_not_mark_counters_stale(
     metrics: Metrics, watch: LagWatch
 ) -> None:
     rename(metrics, 2)
@@ -61,7 +61,7 @@ def test_an_event_that_was_just_published_makes_nothing_stale(
     assert watch.look().current
 
 
-def test_what_nobody_here_wants_is_waited_for_by_nobody(metrics: Metrics, watch: LagWatch) -> None:
+def test_unsubscribed_events_do_not_count_as_lag(metrics: Metrics, watch: LagWatch) -> None:
     for _ in range(1200):
         metrics.feeds["campaign"].publish("area_expiring", {})
     assert watch.look().current
@@ -69,13 +69,11 @@ def test_what_nobody_here_wants_is_waited_for_by_nobody(metrics: Metrics, watch:
     assert not watch.look().current
 
 
-def test_who_has_yet_to_read_the_feeds_is_not_current(metrics: Metrics) -> None:
+def test_counters_are_not_current_before_feeds_are_read(metrics: Metrics) -> None:
     assert not LagWatch(metrics.subscription, metrics.feeds).look().current
 
 
-def test_a_source_that_is_away_counts_as_when_it_last_answered(
-    metrics: Metrics, watch: LagWatch
-) -> None:
+def test_unreachable_source_keeps_its_last_known_lag(metrics: Metrics, watch: LagWatch) -> None:
     metrics.feeds["campaign"].before_read = away
     assert watch.look() == LagSummary(current=False, behind_seconds=None)
     metrics.feeds["campaign"].before_read = lambda _: None
@@ -84,7 +82,7 @@ def test_a_source_that_is_away_counts_as_when_it_last_answered(
     assert watch.look().current
 
 
-def test_after_a_restore_what_was_handled_before_it_is_not_waited_for(
+def test_events_handled_before_restore_do_not_count_as_lag(
     metrics: Metrics, watch: LagWatch
 ) -> None:
     feed = metrics.feeds["membership"]
@@ -94,9 +92,7 @@ def test_after_a_restore_what_was_handled_before_it_is_not_waited_for(
     assert not watch.look().current
 
 
-def test_an_event_that_cannot_be_handled_holds_nothing_up(
-    metrics: Metrics, watch: LagWatch
-) -> None:
+def test_dead_lettered_event_does_not_count_as_lag(metrics: Metrics, watch: LagWatch) -> None:
     metrics.feeds["membership"].publish("unit_changed", {"code": 7})
     assert not watch.look().current
     metrics.handle(metrics.feeds["membership"].entries[-1:])

@@ -1,4 +1,4 @@
-"""The members who left a small unit, next to all its members, would tell why somebody left."""
+"""Tests access to `members_left`, which could reveal why a specific member left."""
 
 import csv
 import json
@@ -34,7 +34,7 @@ def goals(system: System, unit: str, scopes: str, of: str) -> set[str]:
         ("metrics:read", "SE", {"SE", "skane", "1280", "1281"}),
     ],
 )
-def test_only_who_may_read_members_reads_how_many_left(
+def test_members_left_needs_membership_scope_or_party_wide_token(
     system: System, scopes: str, of: str, read: set[str]
 ) -> None:
     units = ("SE", "skane", "1280", "1281")
@@ -50,7 +50,7 @@ def test_only_who_may_read_members_reads_how_many_left(
     assert exported & set(units) == read - {"SE"}
 
 
-def test_units_are_not_compared_for_who_may_not_read_them(system: System) -> None:
+def test_members_left_comparison_needs_party_wide_token(system: System) -> None:
     for path in UNITS_BELOW:
         refused = get(system, path.format("SE"), OFFICER, "skane")
         assert refused.status_code == 403
@@ -65,13 +65,13 @@ def test_units_are_not_compared_for_who_may_not_read_them(system: System) -> Non
         assert "membership:read" not in refused.json()["detail"]
 
 
-def test_grafana_offers_only_the_goals_that_districts_have() -> None:
+def test_grafana_offers_only_goals_exported_for_districts() -> None:
     dashboard = json.loads((PROJECT / "infra/deploy/grafana/dashboards/goals.json").read_bytes())
     queries = {each["name"]: each["query"] for each in dashboard["templating"]["list"]}
     assert 'unit!="SE"' in queries["goal"]
 
 
-def test_prometheus_has_the_number_of_the_party_alone(system: System) -> None:
+def test_prometheus_exports_members_left_only_for_party(system: System) -> None:
     gauges = system.call("GET", "metrics", "/prometheus").text.splitlines()
     values = [line for line in gauges if line.startswith("samtal_goal_value")]
     assert {'unit="SE"' in line for line in values if "members_left" in line} == {True}

@@ -1,4 +1,4 @@
-"""Status and pace, on the edges where a counter changes its word."""
+"""Tests goal status and pace at the boundaries between statuses."""
 
 from datetime import date
 
@@ -28,7 +28,9 @@ MIDDLE = date(2025, 7, 2)
         (5_013, MIDDLE, "behind"),
     ],
 )
-def test_recruits_meet_their_target_by_equality(value: int, today: date, status: str) -> None:
+def test_recruitment_goal_is_met_when_value_equals_target(
+    value: int, today: date, status: str
+) -> None:
     assert pace_of_goal(RECRUITED, value, 10_000, 2025, today).status == status
 
 
@@ -41,7 +43,7 @@ def test_recruits_meet_their_target_by_equality(value: int, today: date, status:
         (100_001, NEXT_YEAR, "met"),
     ],
 )
-def test_members_must_be_more_than_their_target(value: int, today: date, status: str) -> None:
+def test_members_total_must_exceed_target(value: int, today: date, status: str) -> None:
     assert pace_of_goal(TOTAL, value, 100_000, 2025, today).status == status
 
 
@@ -56,40 +58,40 @@ def test_members_must_be_more_than_their_target(value: int, today: date, status:
         (801, NEXT_YEAR, "missed"),
     ],
 )
-def test_a_ceiling_is_met_only_at_the_end_of_the_year(value: int, today: date, status: str) -> None:
+def test_ceiling_is_met_only_after_year_ends(value: int, today: date, status: str) -> None:
     assert pace_of_goal(LEFT, value, 800, 2025, today).status == status
 
 
-def test_without_a_baseline_or_a_target_no_status_is_guessed() -> None:
+def test_missing_target_gives_no_baseline_or_no_target_status() -> None:
     assert pace_of_goal(LEFT, 5, None, 2025, MIDDLE).status == "no_baseline"
     assert pace_of_goal(GOALS["conversations"], 5, None, 2026, MIDDLE).status == "no_target"
 
 
-def test_a_share_is_behind_below_its_target_and_missed_after_the_year() -> None:
+def test_share_below_target_is_behind_then_missed_after_year() -> None:
     assert pace_of_goal(OFFERED, 0.99, 1.0, 2025, MIDDLE).status == "behind"
     assert pace_of_goal(OFFERED, 1.0, 1.0, 2025, MIDDLE).status == "met"
     assert pace_of_goal(OFFERED, 0.99, 1.0, 2025, NEXT_YEAR).status == "missed"
 
 
-def test_where_there_is_nothing_to_share_nothing_is_met_or_missed() -> None:
+def test_share_without_value_has_no_target_status() -> None:
     for today in (MIDDLE, NEXT_YEAR):
-        found = pace_of_goal(OFFERED, None, 1.0, 2025, today)
-        assert (found.status, found.gap) == ("no_target", None)
+        pace = pace_of_goal(OFFERED, None, 1.0, 2025, today)
+        assert (pace.status, pace.gap) == ("no_target", None)
 
 
-def test_a_goal_counts_the_measures_that_it_names_and_no_others() -> None:
+def test_goal_value_sums_only_its_own_measures() -> None:
     measures = {"members": 5, "members_young": 3, "left.unpaid": 2, "left.unpaid_twice": 1}
     assert TOTAL.value(measures) == 5
     assert LEFT.value(measures) == 2
     assert RECRUITED.value({"recruited.union": 1, "recruited.digital": 2, "recruit": 9}) == 3
 
 
-def test_pace_says_what_was_expected_what_is_missing_and_what_it_takes() -> None:
-    found = pace_of_goal(RECRUITED, 4_000, 10_000, 2025, MIDDLE)
-    assert found.expected == 5_013.7
-    assert found.gap == 1_013.7
-    assert found.rate_needed == round(6_000 / 182, 2)
-    assert found.forecast == round(4_000 / 183 * 365, 1)
+def test_pace_reports_expected_value_gap_needed_rate_and_forecast() -> None:
+    pace = pace_of_goal(RECRUITED, 4_000, 10_000, 2025, MIDDLE)
+    assert pace.expected == 5_013.7
+    assert pace.gap == 1_013.7
+    assert pace.rate_needed == round(6_000 / 182, 2)
+    assert pace.forecast == round(4_000 / 183 * 365, 1)
 
 
 @pytest.mark.parametrize(
@@ -101,11 +103,11 @@ def test_pace_says_what_was_expected_what_is_missing_and_what_it_takes() -> None
         (2025, date(2027, 1, 1), (365, 365)),
     ],
 )
-def test_today_is_an_elapsed_day(year: int, today: date, days: tuple[int, int]) -> None:
+def test_elapsed_days_includes_today(year: int, today: date, days: tuple[int, int]) -> None:
     assert elapsed_days(year, today) == days
 
 
-def test_the_programme_sets_no_conversations_in_an_election_year() -> None:
+def test_election_year_has_no_conversation_target() -> None:
     conversations = GOALS["conversations"]
     assert [year for year in range(2017, 2031) if is_election_year(year)] == [
         2018,
@@ -117,23 +119,23 @@ def test_the_programme_sets_no_conversations_in_an_election_year() -> None:
     assert party_target(conversations, 2026) is None
 
 
-def test_targets_below_the_party_are_none_until_set_but_shares_hold_everywhere() -> None:
-    aims = EffectiveTargets(Tree(()), 2025, [], [], {}, {})
-    assert aims.target(RECRUITED, "SE") == 10_000
-    assert aims.target(RECRUITED, "skane") is None
-    assert aims.target(OFFERED, "1280") == 1.0
-    assert aims.baseline(RECRUITED, "SE") == 9_237
-    assert aims.baseline(TOTAL, "SE") == 95_000
-    assert aims.target(LEFT, "SE") is None
+def test_default_targets_apply_only_to_party_except_for_shares() -> None:
+    targets = EffectiveTargets(Tree(()), 2025, [], [], {}, {})
+    assert targets.target(RECRUITED, "SE") == 10_000
+    assert targets.target(RECRUITED, "skane") is None
+    assert targets.target(OFFERED, "1280") == 1.0
+    assert targets.baseline(RECRUITED, "SE") == 9_237
+    assert targets.baseline(TOTAL, "SE") == 95_000
+    assert targets.target(LEFT, "SE") is None
 
 
-def test_a_ceiling_is_a_fifth_below_its_baseline() -> None:
+def test_leaving_ceiling_is_20_percent_below_baseline() -> None:
     assert leaving_ceiling(1_000) == 800
     assert leaving_ceiling(1_001) == 800
 
 
 @pytest.mark.parametrize("key", GOALS)
-def test_zero_target_is_no_target(key: str) -> None:
+def test_zero_target_gives_no_target_status(key: str) -> None:
     for value, today in ((0, MIDDLE), (1, MIDDLE), (0, NEXT_YEAR), (1, NEXT_YEAR)):
         pace = pace_of_goal(GOALS[key], value, 0, 2025, today)
         assert (pace.status, pace.expected, pace.gap) == ("no_target", None, None)

@@ -1,10 +1,10 @@
-"""The board tells how many left each unit, but why only where there are enough members."""
+"""Tests that reasons for leaving are shown only for large units."""
 
 from tests.metrics.feeds import Metrics
 from tests.metrics.sample_events import board, tell
 
 
-def test_the_reasons_for_leaving_are_shown_for_the_party_and_districts(metrics: Metrics) -> None:
+def test_leave_reasons_are_shown_only_for_party_and_districts(metrics: Metrics) -> None:
     left = {"unit": "1001", "left_on": "2026-02-01"}
     tell(metrics, *(("member_left", {**left, "reason": each}) for each in ("unpaid", "exclusion")))
 

@@ -12,7 +12,7 @@ from services.metrics.targets.use_cases import set_target
 
 @pytest.mark.parametrize("key", ["members_recruited", "members_left", "members_total"])
 def test_zero_target_is_shown_as_none(database: Database, key: str) -> None:
-    """Zero also overrides the programme's target."""
+    """A target of zero also overrides the programme's default target."""
     tree = Tree([Node("SE", "Partiet", "party", None, None, True, date(1900, 1, 1))])
     with database.transaction() as session:
         for local in (False, True):

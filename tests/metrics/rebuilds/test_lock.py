@@ -1,4 +1,4 @@
-"""The lock of a rebuild is free as soon as it is released."""
+"""Tests the release of the rebuild lock."""
 
 from sqlalchemy import func, select
 
@@ -6,8 +6,9 @@ from infra.events.rebuild import lock
 from tests.metrics.feeds import Metrics
 
 
-def test_a_released_lock_can_be_taken_at_once(postgresql: Metrics) -> None:
-    # An open connection asks sooner than the server ends the one that was closed.
+def test_released_lock_can_be_acquired_immediately(postgresql: Metrics) -> None:
+    # Use an already open connection, which can request the lock before the server has finished
+    # closing the old one.
     with postgresql.database.engine.connect() as other:
         for _ in range(30):
             release = lock.acquire(postgresql.database)
@@ -17,7 +18,7 @@ def test_a_released_lock_can_be_taken_at_once(postgresql: Metrics) -> None:
             other.rollback()
 
 
-def test_a_lock_whose_connection_is_lost_is_released_without_an_error(postgresql: Metrics) -> None:
+def test_releasing_lock_after_lost_connection_does_not_raise(postgresql: Metrics) -> None:
     release = lock.acquire(postgresql.database)
     assert release is not None
     with postgresql.database.engine.connect() as other:

@@ -1,4 +1,4 @@
-"""A rebuild from the feeds gives the very same counters, whatever goes on meanwhile."""
+"""Tests that a rebuild from the feeds reproduces the counters, even with live traffic."""
 
 import random
 import threading
@@ -29,7 +29,7 @@ ARENAS = ("door", "phone", "online")
 
 @pytest.fixture(params=["sqlite", "postgresql"])
 def metrics(request: pytest.FixtureRequest, tmp_path: Path) -> Iterator[Metrics]:
-    """Metrics on an empty database, once of each kind."""
+    """A metrics service on an empty database, parametrised over SQLite and PostgreSQL."""
     if request.param == "sqlite":
         url = f"sqlite:///{tmp_path}/metrics.db"
     else:
@@ -44,12 +44,15 @@ def metrics(request: pytest.FixtureRequest, tmp_path: Path) -> Iterator[Metrics]
 FEEDS_ALONE = pytest.mark.parametrize(
     "metrics", [pytest.param("sqlite", marks=pytest.mark.long), "postgresql"], indirect=True
 )
-"""Marks what depends on the order of events, not on how a database locks and swaps its tables."""
+"""Marks tests that do not depend on the database engine.
+
+Their SQLite variant runs only with the long tests.
+"""
 
 
 @pytest.fixture(autouse=True)
 def small_pages(monkeypatch: pytest.MonkeyPatch) -> None:
-    """Feeds are read in many pages."""
+    """Make rebuilds read the feeds in small pages, without pauses."""
     monkeypatch.setattr("infra.events.rebuild.job.BATCH_SIZE", 50)
     monkeypatch.setattr("infra.events.rebuild.job.BATCH_PAUSE_SECONDS", 0.0)
 
@@ -77,29 +80,29 @@ def unit(code: str, parent: str | None, version: int = 1, on: str = "2020-01-01"
 
 
 def publish_facts(metrics: Metrics, count: int, seed: int) -> None:
-    """Facts of all kinds, and a move, that the counters are made of."""
-    chance = random.Random(seed)
+    """Publish `count` rounds of random events of all kinds, followed by one unit move."""
+    rng = random.Random(seed)
     members, campaign = metrics.feeds["membership"], metrics.feeds["campaign"]
     for _ in range(count):
-        place, when = chance.choice(UNITS), day(chance)
+        place, when = rng.choice(UNITS), day(rng)
         members.publish("member_joined", {"unit": place, "joined_on": when, "source": "digital"})
-        report = {"unit": place, "arena": chance.choice(ARENAS), "held_on": when, "count": 3}
+        report = {"unit": place, "arena": rng.choice(ARENAS), "held_on": when, "count": 3}
         campaign.publish("conversation_logged", report)
-        if chance.random() < 0.2:
+        if rng.random() < 0.2:
             campaign.publish("conversation_voided", report)
             left = {"unit": place, "left_on": when, "reason": "unpaid"}
             members.publish("member_left", left)
-            moved = {"from_unit": place, "to_unit": chance.choice(UNITS), "on": when}
+            moved = {"from_unit": place, "to_unit": rng.choice(UNITS), "on": when}
             members.publish("member_transferred", moved)
-            publish_tasks(metrics, chance)
-        publish_obligation(metrics, chance)
+            publish_tasks(metrics, rng)
+        publish_obligation(metrics, rng)
     members.publish(
-        "unit_changed", unit("1001", chance.choice(("north", "south")), seed, "2026-01-05")
+        "unit_changed", unit("1001", rng.choice(("north", "south")), seed, "2026-01-05")
     )
 
 
 def publish_tasks(metrics: Metrics, chance: random.Random) -> None:
-    """An officer, a leader who has had an offer, and a commitment that is fulfilled."""
+    """Publish events for an officer, an elected post, an offer and a commitment."""
     feed, member = metrics.feeds["membership"], str(UUID(int=chance.randrange(20)))
     for role in ("union_leader", "elected_post"):
         task = {"assignment_id": str(uuid4()), "member_id": member, "role": role}
@@ -109,15 +112,15 @@ def publish_tasks(metrics: Metrics, chance: random.Random) -> None:
             feed.publish("assignment_ended", {**task, "ended_on": day(chance)})
     done = {"unit": chance.choice(UNITS), "key": "campaign.run", "fulfilled_on": day(chance)}
     feed.publish("commitment_fulfilled", done)
-    known = {"obligation_id": str(uuid4()), "member_id": member, "unit": "1001", "version": 2}
-    offered = {**known, "kind": "leader_education", "offered_on": day(chance)}
+    base = {"obligation_id": str(uuid4()), "member_id": member, "unit": "1001", "version": 2}
+    offered = {**base, "kind": "leader_education", "offered_on": day(chance)}
     metrics.feeds["training"].publish("obligation_met", offered)
 
 
 def publish_obligation(metrics: Metrics, chance: random.Random) -> None:
-    known = {"obligation_id": str(uuid4()), "member_id": str(uuid4()), "kind": "academy"}
-    known["unit"] = chance.choice(UNITS)
-    opened = {**known, "due_on": day(chance), "version": 1}
+    base = {"obligation_id": str(uuid4()), "member_id": str(uuid4()), "kind": "academy"}
+    base["unit"] = chance.choice(UNITS)
+    opened = {**base, "due_on": day(chance), "version": 1}
     metrics.feeds["training"].publish("obligation_opened", opened)
     if chance.random() < 0.5:
         met = {**opened, "on_time": chance.random() < 0.5, "version": 2}
@@ -133,13 +136,13 @@ def count_live(metrics: Metrics, facts: int) -> Metrics:
 
 @pytest.fixture
 def counted(metrics: Metrics) -> Metrics:
-    """Some years of facts, all of them counted live."""
+    """A metrics service that has handled 200 rounds of random events."""
     return count_live(metrics, 200)
 
 
 @pytest.fixture
 def briefly_counted(metrics: Metrics) -> Metrics:
-    """Two pages of campaign's feed, for tests of how a rebuild begins and fails."""
+    """A metrics service with only a few events, for tests of rebuild start and failure."""
     return count_live(metrics, 50)
 
 
@@ -148,15 +151,15 @@ def at_once(work: Callable[[], None]) -> None:
 
 
 def rebuilds(metrics: Metrics) -> Rebuilds:
-    """Rebuilds that are done when `begin` returns."""
+    """Return a rebuild runner that completes synchronously inside `begin`."""
     return Rebuilds(metrics.database, metrics.plan, at_once)
 
 
 def rebuild(metrics: Metrics) -> dict[str, Any]:
-    """Rebuild; how it ended."""
-    found = rebuilds(metrics)
-    found.begin(uuid4())
-    return found.status()
+    """Run a rebuild and return its final status."""
+    result = rebuilds(metrics)
+    result.begin(uuid4())
+    return result.status()
 
 
 def assert_done(status: dict[str, Any]) -> None:
@@ -164,14 +167,14 @@ def assert_done(status: dict[str, Any]) -> None:
 
 
 def truth(metrics: Metrics, tmp_path: Path) -> dict[str, Any]:
-    """What a new database holds when it hears of everything that was published."""
+    """Return the rows of a fresh database that has handled all published events."""
     database = new_database(f"sqlite:///{tmp_path}/truth.db", "metrics")
     other = Metrics(database)
     other.feeds = metrics.feeds
     other.deliver()
-    found = rows(database)
+    result = rows(database)
     database.close()
-    return found
+    return result
 
 
 def damage(metrics: Metrics) -> None:
@@ -187,7 +190,7 @@ def damage(metrics: Metrics) -> None:
             session.execute(text(statement))
 
 
-def test_a_rebuild_leaves_every_row_as_it_was(counted: Metrics) -> None:
+def test_rebuild_reproduces_every_row(counted: Metrics) -> None:
     before = rows(counted.database)
     assert len(before["day_counter"]) > 1000
     status = rebuild(counted)
@@ -201,7 +204,7 @@ def test_a_rebuild_leaves_every_row_as_it_was(counted: Metrics) -> None:
 
 
 @FEEDS_ALONE
-def test_a_rebuild_repairs_whatever_was_damaged(counted: Metrics) -> None:
+def test_rebuild_repairs_corrupted_rows(counted: Metrics) -> None:
     before = rows(counted.database)
     damage(counted)
     assert rows(counted.database) != before
@@ -210,13 +213,11 @@ def test_a_rebuild_repairs_whatever_was_damaged(counted: Metrics) -> None:
 
 
 @FEEDS_ALONE
-def test_after_a_repair_of_placements_facts_count_along_the_right_units(
-    counted: Metrics, tmp_path: Path
-) -> None:
+def test_events_after_rebuild_use_repaired_unit_history(counted: Metrics, tmp_path: Path) -> None:
     damage(counted)
     started_again = Metrics(counted.database)
     started_again.feeds, started_again.delivered = counted.feeds, counted.delivered
-    # It learns the damaged placements, and has to notice that they are repaired.
+    # The restarted service caches the corrupted unit history, and must reload it after the rebuild.
     publish_facts(started_again, 20, seed=3)
     started_again.deliver()
     assert_done(rebuild(started_again))
@@ -226,7 +227,7 @@ def test_after_a_repair_of_placements_facts_count_along_the_right_units(
 
 
 @FEEDS_ALONE
-def test_what_a_rebuild_counted_before_it_was_delivered_counts_once(
+def test_event_delivered_after_rebuild_is_not_counted_twice(
     metrics: Metrics, tmp_path: Path
 ) -> None:
     publish_units(metrics)
@@ -241,7 +242,7 @@ def test_what_a_rebuild_counted_before_it_was_delivered_counts_once(
 
 @FEEDS_ALONE
 @pytest.mark.long
-def test_what_is_counted_live_while_a_rebuild_reads_is_neither_lost_nor_doubled(
+def test_live_events_during_rebuild_are_counted_exactly_once(
     counted: Metrics, tmp_path: Path
 ) -> None:
     rounds = iter(range(3, 15))
@@ -250,7 +251,7 @@ def test_what_is_counted_live_while_a_rebuild_reads_is_neither_lost_nor_doubled(
         seed = next(rounds, None)
         if seed is not None:
             publish_facts(counted, 15, seed)
-            # Some of it is delivered at once, some waits for the next time.
+            # Deliver only some of the events now, and leave the rest for the next round.
             counted.deliver(limit=20)
 
     for feed in counted.feeds.values():
@@ -263,7 +264,7 @@ def test_what_is_counted_live_while_a_rebuild_reads_is_neither_lost_nor_doubled(
 
 
 @FEEDS_ALONE
-def test_what_is_counted_live_after_the_last_look_at_the_feeds_is_read_before_the_swap(
+def test_rebuild_includes_events_handled_just_before_table_swap(
     counted: Metrics, tmp_path: Path
 ) -> None:
     seeds = iter(range(3, 100))
@@ -273,13 +274,13 @@ def test_what_is_counted_live_after_the_last_look_at_the_feeds_is_read_before_th
             publish_facts(counted, 5, next(seeds))
             counted.deliver()
 
-    # The last of the feeds that are looked at, so this is in none of those that were.
+    # The training feed is checked last, so these events arrive after the other feeds were checked.
     counted.feeds["training"].before_read = go_on
     assert_done(rebuild(counted))
     assert rows(counted.database) == truth(counted, tmp_path)
 
 
-def test_a_live_batch_waits_for_a_swap_that_has_begun(
+def test_live_batch_waits_for_table_swap(
     counted: Metrics, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     counting = threading.Thread(target=counted.deliver)
@@ -299,7 +300,9 @@ def test_a_live_batch_waits_for_a_swap_that_has_begun(
 
 
 @pytest.mark.long
-def test_live_batches_that_come_at_the_swap_wait_for_it(counted: Metrics, tmp_path: Path) -> None:
+def test_repeated_rebuilds_under_live_traffic_keep_counters_correct(
+    counted: Metrics, tmp_path: Path
+) -> None:
     done = threading.Event()
 
     def keep_counting() -> None:
@@ -319,7 +322,7 @@ def test_live_batches_that_come_at_the_swap_wait_for_it(counted: Metrics, tmp_pa
 
 
 @FEEDS_ALONE
-def test_events_handled_in_another_order_and_twice_give_the_same_after_a_rebuild(
+def test_rebuild_matches_counts_from_shuffled_and_duplicated_events(
     metrics: Metrics, tmp_path: Path
 ) -> None:
     publish_units(metrics)
@@ -332,7 +335,7 @@ def test_events_handled_in_another_order_and_twice_give_the_same_after_a_rebuild
     assert rows(metrics.database) == before == truth(metrics, tmp_path)
 
 
-def test_a_second_rebuild_is_refused_while_one_runs_also_by_another_replica(
+def test_concurrent_rebuild_is_refused_on_any_replica(
     briefly_counted: Metrics,
 ) -> None:
     replica = Database(
@@ -342,10 +345,10 @@ def test_a_second_rebuild_is_refused_while_one_runs_also_by_another_replica(
     seen: list[str] = []
 
     def ask(_: int) -> None:
-        for found in (rebuilds(briefly_counted), other):
+        for result in (rebuilds(briefly_counted), other):
             with pytest.raises(Conflict):
-                found.begin(uuid4())
-            seen.append(found.status().state)
+                result.begin(uuid4())
+            seen.append(result.status().state)
 
     briefly_counted.feeds["campaign"].before_read = ask
     assert_done(rebuild(briefly_counted))
@@ -356,18 +359,18 @@ def test_a_second_rebuild_is_refused_while_one_runs_also_by_another_replica(
 
 
 @FEEDS_ALONE
-def test_a_rebuild_asked_for_again_by_its_id_is_the_one_that_was(briefly_counted: Metrics) -> None:
-    found, key = rebuilds(briefly_counted), uuid4()
-    assert found.begin(key)[1]
-    again, new = found.begin(key)
+def test_rebuild_request_with_same_id_is_idempotent(briefly_counted: Metrics) -> None:
+    result, key = rebuilds(briefly_counted), uuid4()
+    assert result.begin(key)[1]
+    again, new = result.begin(key)
     assert (again.id, again.state, new) == (key, "done", False)
 
 
-def test_before_the_first_rebuild_the_state_is_idle(metrics: Metrics) -> None:
+def test_state_is_idle_before_first_rebuild(metrics: Metrics) -> None:
     assert rebuilds(metrics).status().state == "idle"
 
 
-def test_a_rebuild_whose_process_died_is_failed_and_does_not_block_the_next(
+def test_crashed_rebuild_is_marked_failed_and_allows_next(
     briefly_counted: Metrics,
 ) -> None:
     before = rows(briefly_counted.database)
@@ -383,17 +386,17 @@ def test_a_rebuild_whose_process_died_is_failed_and_does_not_block_the_next(
 
 
 def left_behind(database: Database) -> list[str]:
-    """The copies that are still there."""
+    """Return the names of leftover shadow databases or schemas."""
     if database.is_sqlite:
         path = Path(database.engine.url.database or "")
-        return [found.name for found in path.parent.glob("*rebuild_*")]
+        return [result.name for result in path.parent.glob("*rebuild_*")]
     with database.engine.connect() as connection:
         schemas = inspect(connection).get_schema_names()
     return [name for name in schemas if name.startswith("rebuild_")]
 
 
 def failed(counted: Metrics, why: str, *, spoil: Callable[[], object]) -> None:
-    """A rebuild fails and says why, and nothing has changed."""
+    """Call `spoil`, then assert that a rebuild fails with `why` and changes nothing."""
     spoil()
     before = rows(counted.database)
     status = rebuild(counted)
@@ -404,7 +407,7 @@ def failed(counted: Metrics, why: str, *, spoil: Callable[[], object]) -> None:
 
 
 @FEEDS_ALONE
-def test_an_event_that_was_counted_and_cannot_be_again_fails_the_rebuild(
+def test_rebuild_fails_if_previously_counted_event_now_raises(
     briefly_counted: Metrics,
 ) -> None:
     kind = "campaign.conversation_voided.v1"
@@ -416,7 +419,7 @@ def test_an_event_that_was_counted_and_cannot_be_again_fails_the_rebuild(
 
 
 @FEEDS_ALONE
-def test_an_event_that_never_could_be_counted_does_not_stop_a_rebuild(metrics: Metrics) -> None:
+def test_rebuild_skips_event_that_also_failed_live(metrics: Metrics) -> None:
     kind = "campaign.conversation_voided.v1"
     good = metrics.failing_once(kind, RuntimeError("broken"))
     publish_units(metrics)
@@ -431,7 +434,7 @@ def test_an_event_that_never_could_be_counted_does_not_stop_a_rebuild(metrics: M
 
 
 @FEEDS_ALONE
-def test_a_feed_that_ends_before_what_was_counted_fails_the_rebuild(
+def test_rebuild_fails_if_feed_lacks_counted_events(
     briefly_counted: Metrics,
 ) -> None:
     failed(
@@ -440,7 +443,7 @@ def test_a_feed_that_ends_before_what_was_counted_fails_the_rebuild(
 
 
 @FEEDS_ALONE
-def test_a_feed_that_begins_a_new_epoch_meanwhile_fails_the_rebuild(
+def test_rebuild_fails_if_feed_epoch_changes_midway(
     briefly_counted: Metrics,
 ) -> None:
     feed = briefly_counted.feeds["campaign"]
@@ -456,7 +459,7 @@ def test_a_feed_that_begins_a_new_epoch_meanwhile_fails_the_rebuild(
 
 
 @FEEDS_ALONE
-def test_a_source_that_cannot_be_asked_fails_the_rebuild(
+def test_rebuild_fails_if_source_is_unreachable(
     briefly_counted: Metrics, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setattr("infra.events.rebuild.job.BACKOFF_SECONDS", (0.0,))
@@ -470,7 +473,7 @@ def test_a_source_that_cannot_be_asked_fails_the_rebuild(
     failed(briefly_counted, "nobody answers", spoil=spoil)
 
 
-def test_a_rebuild_that_is_stopped_has_no_effect(briefly_counted: Metrics) -> None:
+def test_stopped_rebuild_changes_nothing(briefly_counted: Metrics) -> None:
     rebuilder = rebuilds(briefly_counted)
 
     def stop(_: int) -> None:
@@ -485,7 +488,7 @@ def test_a_rebuild_that_is_stopped_has_no_effect(briefly_counted: Metrics) -> No
 
 
 @FEEDS_ALONE
-def test_marks_of_what_is_in_no_feed_any_more_are_kept(briefly_counted: Metrics) -> None:
+def test_rebuild_keeps_handled_marks_of_lost_epoch(briefly_counted: Metrics) -> None:
     lost = [
         entry.body.replace(b'"first"', b'"lost"')
         for entry in briefly_counted.feeds["campaign"].entries

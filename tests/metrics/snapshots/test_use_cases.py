@@ -1,4 +1,4 @@
-"""Snapshots for the congress: what the board said on a day, and nobody changes it."""
+"""Tests that snapshots freeze the goal board on a given day and cannot be changed."""
 
 import json
 from datetime import date
@@ -28,14 +28,14 @@ from tests.switches import count_switches
 
 
 def taken(system: System, name: str, status: int = 201, **changes: Any) -> dict[str, Any]:
-    """A snapshot of 2023, as it is answered."""
-    answer = system.call("POST", "metrics", "/snapshots", {"name": name, "year": 2023, **changes})
-    assert answer.status_code == status, answer.text
-    found: dict[str, Any] = answer.json()
-    return found
+    """Request a snapshot of 2023, check the status code and return the response body."""
+    response = system.call("POST", "metrics", "/snapshots", {"name": name, "year": 2023, **changes})
+    assert response.status_code == status, response.text
+    snapshot: dict[str, Any] = response.json()
+    return snapshot
 
 
-def test_a_snapshot_stays_as_the_board_was(system: System) -> None:
+def test_snapshot_is_unaffected_by_later_events(system: System) -> None:
     name = f"kongress-{uuid4().hex}"
     first = taken(system, name)
     assert first["content"]["as_of"] == "2023-12-31"
@@ -55,19 +55,19 @@ def test_a_snapshot_stays_as_the_board_was(system: System) -> None:
     assert system.call("GET", "metrics", f"/snapshots/{name}").json() == first
 
 
-def test_whoever_has_a_copy_can_check_it(system: System) -> None:
-    found = taken(system, f"kongress-{uuid4().hex}", unit="skane")
+def test_checksum_is_sha256_of_canonical_content(system: System) -> None:
+    snapshot = taken(system, f"kongress-{uuid4().hex}", unit="skane")
     plain = json.dumps(
-        found["content"], sort_keys=True, separators=(",", ":"), ensure_ascii=False
+        snapshot["content"], sort_keys=True, separators=(",", ":"), ensure_ascii=False
     ).encode()
-    assert found["checksum"] == sha256(plain).hexdigest()
+    assert snapshot["checksum"] == sha256(plain).hexdigest()
 
 
 @pytest.mark.parametrize(
     ("scopes", "unit", "readable"),
     [("", "skane", set()), ("membership:read", "1280", {"1280"})],
 )
-def test_a_snapshot_has_only_the_leavers_that_the_caller_may_read(
+def test_snapshot_omits_members_left_for_unauthorised_units(
     system: System, scopes: str, unit: str, readable: set[str]
 ) -> None:
     name = f"kongress-{uuid4().hex}"
@@ -83,7 +83,7 @@ def test_a_snapshot_has_only_the_leavers_that_the_caller_may_read(
     assert snapshot["checksum"] == sha256(plain.encode()).hexdigest()
 
 
-def test_a_snapshot_stores_the_leavers_that_its_creator_may_not_read(system: System) -> None:
+def test_snapshot_stores_members_left_even_if_hidden_from_creator(system: System) -> None:
     body = {"name": f"kongress-{uuid4().hex}", "year": 2023, "unit": "1280"}
     token = system.token("metrics:targets", "1280")
     first, replay = (system.call("POST", "metrics", "/snapshots", body, token) for _ in range(2))
@@ -122,16 +122,16 @@ def test_snapshot_name_is_unique_within_its_unit(system: System) -> None:
         ("as_of", "2099-01-01"),
     ],
 )
-def test_what_cannot_be_frozen_is_refused_by_its_field(
+def test_invalid_snapshot_request_returns_422_naming_field(
     system: System, field: str, value: object
 ) -> None:
     body = {"name": f"kongress-{uuid4().hex}", "year": 2023, field: value}
-    answer = system.call("POST", "metrics", "/snapshots", body)
-    assert answer.status_code == 422
-    assert set(answer.json()["errors"]) == {field}
+    response = system.call("POST", "metrics", "/snapshots", body)
+    assert response.status_code == 422
+    assert set(response.json()["errors"]) == {field}
 
 
-def test_whoever_may_not_set_targets_freezes_nothing(system: System) -> None:
+def test_taking_snapshot_needs_targets_scope_for_unit(system: System) -> None:
     body = {"name": f"kongress-{uuid4().hex}", "year": 2023, "unit": "1280"}
     for scope, unit in (("metrics:read", "SE"), ("metrics:targets", "0114")):
         token = system.token(scope, unit)
@@ -154,7 +154,7 @@ def _kept(database: Database) -> None:
     assert stored == {"unit": "SE", "year": 2023, "as_of": "2023-12-31", "units": []}
 
 
-def test_the_same_goals_have_the_same_checksum_in_every_release(database: Database) -> None:
+def test_snapshot_checksum_is_stable_across_releases(database: Database) -> None:
     day = date(2023, 5, 1)
     counts = {"conversations.door": 3, "member_education.due": 4, "member_education.on_time": 3}
     tree = Tree([Node("1280", "Malmö", "branch", None, None, True, date(1900, 1, 1))])
@@ -169,7 +169,7 @@ def test_the_same_goals_have_the_same_checksum_in_every_release(database: Databa
     assert snapshot.checksum == "83ba0e9a0e6edd9d2d01b04ee48eacfdf3648e51cafc15cbc3d46febfa59d947"
 
 
-def test_the_database_itself_refuses_a_change(metrics: Metrics, postgresql: Metrics) -> None:
+def test_database_rejects_changes_to_snapshots(metrics: Metrics, postgresql: Metrics) -> None:
     _kept(metrics.database)
     _kept(postgresql.database)
     with (
@@ -179,7 +179,7 @@ def test_the_database_itself_refuses_a_change(metrics: Metrics, postgresql: Metr
         session.execute(text("TRUNCATE snapshot"))
 
 
-def test_other_requests_run_during_a_snapshot_of_many_units(database: Database) -> None:
+def test_large_snapshot_yields_to_other_requests(database: Database) -> None:
     since = date(1900, 1, 1)
     districts = [Node(f"d-{n}", "Norr", "district", "SE", None, True, since) for n in range(40)]
     tree = Tree([Node("SE", "Partiet", "party", None, None, True, since), *districts])

@@ -1,4 +1,4 @@
-"""A change of status is told once, whatever changed it and however many look."""
+"""Tests that each goal status change is published once, even with several replicas."""
 
 from collections.abc import Iterator
 from datetime import date
@@ -41,23 +41,23 @@ TREE = Tree([Node("1280", "Malmö", "branch", None, None, True, date(1900, 1, 1)
 
 @pytest.fixture(scope="module")
 def postgresql(databases: PostgresServer) -> Iterator[Database]:
-    """A migrated database on a real server."""
-    made = new_database(copied(databases, "metrics_statuses", "metrics"), "metrics")
-    yield made
-    made.close()
+    """A migrated PostgreSQL database."""
+    database = new_database(copied(databases, "metrics_statuses", "metrics"), "metrics")
+    yield database
+    database.close()
 
 
 @pytest.fixture(params=["sqlite", "postgresql"])
 def store(request: pytest.FixtureRequest) -> Database:
-    """An empty, migrated database of metrics, of either kind."""
+    """An empty metrics database, parametrised over SQLite and PostgreSQL."""
     if request.param == "sqlite":
         return cast("Database", request.getfixturevalue("database"))
-    made: Database = request.getfixturevalue("postgresql")
-    return emptied(made)
+    database: Database = request.getfixturevalue("postgresql")
+    return emptied(database)
 
 
 def emptied(store: Database) -> Database:
-    """The database with nothing counted, aimed at or told."""
+    """Delete all counters, targets, statuses and outbox rows, and return the database."""
     with store.transaction() as session:
         for model in (GoalStatus, OutboxRow, DayCounter, YearCounter, Target):
             session.execute(delete(model))
@@ -65,46 +65,46 @@ def emptied(store: Database) -> Database:
 
 
 def aim(store: Database, value: int, year: int = 2025) -> None:
-    """Set a branch's target."""
+    """Set the branch's recruitment target."""
     with store.transaction() as session:
         set_target(session, RECRUITED, year, "1280", value, local=False, by="a")
 
 
 def recruit(store: Database, amount: int, day: date) -> None:
-    """So many join."""
+    """Count `amount` recruited members on `day`."""
     with store.transaction() as session:
         joined = Increment("1280", "recruited.union", day, amount)
         add_increments(session, load_history(session), [joined])
 
 
 def seen(store: Database, today: date) -> list[StatusChange]:
-    """What a replica finds."""
+    """Return the status changes that a replica would detect, without publishing them."""
     with store.read_only() as session:
         return find_changes(session, TREE, ["1280"], today)
 
 
 def look(store: Database, today: date) -> int:
-    """What a replica does each minute; answers how many changes it told."""
+    """Detect and publish status changes like the periodic job, and return their number."""
     changes = seen(store, today)
     with store.transaction() as session:
         return publish_changes(session, changes)
 
 
 def told(store: Database) -> list[dict[str, Any]]:
-    """The data of what was published, in order."""
+    """Return the data of the published events, in order."""
     with store.read_only() as session:
         bodies = session.scalars(select(OutboxRow.body).order_by(OutboxRow.id)).all()
     return [orjson.loads(body)["data"] for body in bodies]
 
 
-def test_what_is_seen_first_is_stored_and_not_told(store: Database) -> None:
+def test_first_status_publishes_no_event(store: Database) -> None:
     aim(store, 100)
     assert look(store, JUNE) == 0
     assert told(store) == []
     assert seen(store, JUNE) == []
 
 
-def test_a_change_is_told_once_with_what_it_was(store: Database) -> None:
+def test_status_change_is_published_once_with_previous_status(store: Database) -> None:
     aim(store, 100)
     look(store, JUNE)
     recruit(store, 100, JUNE)
@@ -123,46 +123,46 @@ def test_a_change_is_told_once_with_what_it_was(store: Database) -> None:
     ]
 
 
-def test_the_calendar_alone_changes_a_status(store: Database) -> None:
+def test_passing_time_alone_changes_status(store: Database) -> None:
     aim(store, 365)
     recruit(store, 200, date(2025, 1, 2))
     look(store, date(2025, 7, 19))
     look(store, date(2025, 7, 20))
     look(store, date(2026, 1, 1))
     recruited = [fact for fact in told(store) if fact["goal"] == "members_recruited"]
-    found = [(fact["previous"], fact["status"]) for fact in recruited]
-    assert found == [("on_pace", "behind"), ("behind", "missed")]
+    changes = [(fact["previous"], fact["status"]) for fact in recruited]
+    assert changes == [("on_pace", "behind"), ("behind", "missed")]
 
 
-def test_two_replicas_that_see_the_same_change_tell_it_once(store: Database) -> None:
+def test_change_detected_by_two_replicas_is_published_once(store: Database) -> None:
     aim(store, 100)
     look(store, JUNE)
     recruit(store, 100, JUNE)
     first, second = seen(store, JUNE), seen(store, JUNE)
     numbers = []
-    for found in (first, second):
+    for changes in (first, second):
         with store.transaction() as session:
-            numbers.append(publish_changes(session, found))
+            numbers.append(publish_changes(session, changes))
     assert numbers == [1, 0]
     assert len(told(store)) == 1
 
 
-def test_a_replica_waits_for_another_that_tells_the_same(postgresql: Database) -> None:
+def test_concurrent_replicas_publish_change_once(postgresql: Database) -> None:
     emptied(postgresql)
     aim(postgresql, 100)
     look(postgresql, JUNE)
     recruit(postgresql, 100, JUNE)
-    found = seen(postgresql, JUNE)
+    changes = seen(postgresql, JUNE)
     later = during(
         postgresql,
-        lambda session: publish_changes(session, found),
-        lambda session: publish_changes(session, found),
+        lambda session: publish_changes(session, changes),
+        lambda session: publish_changes(session, changes),
     )
     assert later.result() == 0
     assert len(told(postgresql)) == 1
 
 
-def test_there_and_back_again_is_two_changes(store: Database) -> None:
+def test_reverted_status_publishes_second_event(store: Database) -> None:
     aim(store, 100)
     look(store, JUNE)
     recruit(store, 100, JUNE)
@@ -173,7 +173,7 @@ def test_there_and_back_again_is_two_changes(store: Database) -> None:
     assert [fact["version"] for fact in told(store)] == [2, 3]
 
 
-def test_only_open_units_down_to_the_branch_are_watched() -> None:
+def test_only_party_and_open_districts_and_branches_are_watched() -> None:
     day = date(2000, 1, 1)
     tree = Tree(
         [
@@ -187,12 +187,12 @@ def test_only_open_units_down_to_the_branch_are_watched() -> None:
     assert watched_units(tree) == ["1280", "SE", "skane"]
 
 
-def test_a_rebuild_leaves_what_was_told_as_it_is() -> None:
+def test_goal_status_table_is_not_rebuilt() -> None:
     assert GoalStatus not in REBUILT_TABLES
 
 
-def test_nothing_is_told_on_the_way_to_the_board_as_it_is(database: Database) -> None:
-    """A new installation reads the feeds: what its counters pass meanwhile is no goal's status."""
+def test_statuses_are_not_recorded_while_counters_lag(database: Database) -> None:
+    """While a new installation catches up on the feeds, its counters give false statuses."""
     tell(Metrics(database), registered("1001"))
     service = cast("Any", MetricsService())
     service.database, service.units = database, Units()

@@ -1,4 +1,4 @@
-"""Targets are given from above: broken down exactly, changed by hand, never more than there is."""
+"""Tests dividing a target among child units, and assigning targets manually."""
 
 from collections.abc import Iterator
 from datetime import date
@@ -56,22 +56,22 @@ TREE = Tree(
 
 @pytest.fixture(scope="module")
 def postgresql(databases: PostgresServer) -> Iterator[Database]:
-    """A migrated database on a real server."""
-    made = new_database(copied(databases, "metrics_allotments", "metrics"), "metrics")
-    yield made
-    made.close()
+    """A migrated PostgreSQL database."""
+    database = new_database(copied(databases, "metrics_allotments", "metrics"), "metrics")
+    yield database
+    database.close()
 
 
 @pytest.fixture(params=["sqlite", "postgresql"])
 def store(request: pytest.FixtureRequest) -> Database:
-    """A migrated database of either kind, with nothing aimed at."""
+    """A SQLite or PostgreSQL metrics database without any targets."""
     if request.param == "sqlite":
         return cast("Database", request.getfixturevalue("database"))
-    made: Database = request.getfixturevalue("postgresql")
-    with made.transaction() as session:
+    database: Database = request.getfixturevalue("postgresql")
+    with database.transaction() as session:
         for model in (TargetChange, Target, Baseline, DayCounter, YearCounter):
             session.execute(delete(model))
-    return made
+    return database
 
 
 def reader(session: Session) -> GoalReader:
@@ -90,14 +90,14 @@ def break_down(
 ) -> dict[str, float]:
     request = BreakDownRequest(by=key, preview=preview)
     with store.transaction() as session:
-        found = break_target_down(reader(session), goal, unit, request, by="bo")
-    return {child.unit: child.target for child in found.children}
+        result = break_target_down(reader(session), goal, unit, request, by="bo")
+    return {child.unit: child.target for child in result.children}
 
 
 def remainder(store: Database, unit: str) -> float | None:
     with store.read_only() as session:
-        found = {target.key: target for target in list_targets(reader(session), unit)}
-    return found["members_recruited"].remainder
+        result = {target.key: target for target in list_targets(reader(session), unit)}
+    return result["members_recruited"].remainder
 
 
 def join(store: Database, unit: str, members: int) -> None:
@@ -109,11 +109,11 @@ def join(store: Database, unit: str, members: int) -> None:
 def history(store: Database, unit: str) -> list[tuple[str, str, float | None, float | None, str]]:
     query = Paging(limit=100, cursor=None)
     with store.read_only() as session:
-        found = list_changes(session, "members_recruited", YEAR, unit, query).items
-    return [(c.what, c.how, c.previous, c.value, c.changed_by) for c in found]
+        result = list_changes(session, "members_recruited", YEAR, unit, query).items
+    return [(c.what, c.how, c.previous, c.value, c.changed_by) for c in result]
 
 
-def test_a_target_is_broken_down_by_population_members_or_evenly(store: Database) -> None:
+def test_target_is_divided_by_population_members_or_evenly(store: Database) -> None:
     assert break_down(store, "SE", "population") == {"north": 6000, "south": 3000, "west": 1000}
     assert break_down(store, "SE", "even") == {"north": 3334, "south": 3333, "west": 3333}
     join(store, "south", 3)
@@ -122,7 +122,7 @@ def test_a_target_is_broken_down_by_population_members_or_evenly(store: Database
     assert remainder(store, "SE") == 0
 
 
-def test_a_new_break_down_replaces_what_the_units_had_and_a_preview_nothing(
+def test_breakdown_replaces_child_targets_but_preview_does_not(
     store: Database,
 ) -> None:
     give(store, "closed", 5)
@@ -134,7 +134,7 @@ def test_a_new_break_down_replaces_what_the_units_had_and_a_preview_nothing(
     assert history(store, "closed")[0] == ("target", "broken_down", 5, None, "bo")
 
 
-def test_what_is_left_of_a_target_is_shown_and_less_than_nothing_when_it_is_lowered(
+def test_remainder_is_negative_after_parent_target_is_lowered(
     store: Database,
 ) -> None:
     assert remainder(store, "SE") == 10_000
@@ -143,7 +143,7 @@ def test_what_is_left_of_a_target_is_shown_and_less_than_nothing_when_it_is_lowe
     assert remainder(store, "SE") == -1_000
 
 
-def test_a_break_down_that_changes_nothing_is_no_new_fact(database: Database) -> None:
+def test_unchanged_breakdown_publishes_no_event(database: Database) -> None:
     for _ in range(2):
         break_down(database, "SE", "even")
     with database.read_only() as session:
@@ -151,7 +151,7 @@ def test_a_break_down_that_changes_nothing_is_no_new_fact(database: Database) ->
     assert names.count("target_broken_down") == 1
 
 
-def test_no_unit_is_given_more_than_is_left_unless_it_is_forced(store: Database) -> None:
+def test_target_above_parent_remainder_needs_force(store: Database) -> None:
     break_down(store, "SE", "population")
     give(store, "north", 5_000)
     with pytest.raises(Conflict) as refused:
@@ -163,7 +163,7 @@ def test_no_unit_is_given_more_than_is_left_unless_it_is_forced(store: Database)
     assert remainder(store, "SE") == -500
 
 
-def test_a_target_is_lowered_though_too_much_is_given_away(store: Database) -> None:
+def test_target_can_be_lowered_when_parent_is_overallocated(store: Database) -> None:
     break_down(store, "SE", "population")
     give(store, "SE", 100)
     give(store, "north", 5_999)
@@ -171,7 +171,7 @@ def test_a_target_is_lowered_though_too_much_is_given_away(store: Database) -> N
         give(store, "north", 6_000)
 
 
-def test_of_two_at_once_that_give_the_same_rest_one_is_refused(postgresql: Database) -> None:
+def test_concurrent_targets_cannot_overallocate_parent(postgresql: Database) -> None:
     with postgresql.transaction() as session:
         session.execute(delete(Target))
 
@@ -198,17 +198,20 @@ def test_of_two_at_once_that_give_the_same_rest_one_is_refused(postgresql: Datab
         ("local_activities", "SE", "even", Conflict),
     ],
 )
-def test_what_cannot_be_broken_down_is_refused(
+def test_impossible_breakdown_is_refused(
     database: Database, goal: str, unit: str, key: str, error: type[Exception]
 ) -> None:
-    """Without members, target, population or units below; in an election year; without parts."""
+    """The cases cover missing members, target, population or child units.
+
+    They also cover conversations in an election year, and goals that cannot be divided.
+    """
     for code in ("1001", "1001-a"):
         give(database, code, 10)
     with pytest.raises(error):
         break_down(database, unit, key, goal=GOALS[goal])
 
 
-def test_every_change_is_kept_with_who_made_it_and_what_it_was(store: Database) -> None:
+def test_history_records_author_and_values_of_each_change(store: Database) -> None:
     give(store, "north", 100)
     give(store, "north", 100, by="nobody")
     give(store, "north", 120, by="bo")
@@ -227,8 +230,8 @@ def test_every_change_is_kept_with_who_made_it_and_what_it_was(store: Database) 
     ]
 
 
-def test_what_is_withdrawn_leaves_the_programmes_own(store: Database) -> None:
+def test_withdrawing_target_restores_programme_default(store: Database) -> None:
     give(store, "SE", 12_000)
     with store.transaction() as session:
-        found = withdraw_target(reader(session), RECRUITED, "SE", local=False, by="a")
-    assert found.target == 10_000
+        result = withdraw_target(reader(session), RECRUITED, "SE", local=False, by="a")
+    assert result.target == 10_000

@@ -1,4 +1,4 @@
-"""Targets as the party board, a district and a branch set them, over HTTP."""
+"""Tests setting targets over HTTP as the party board, a district and a branch."""
 
 from collections.abc import Iterator
 from typing import Any
@@ -14,7 +14,7 @@ RECRUITED = "/targets/members_recruited/2027"
 
 @pytest.fixture(scope="module")
 def metrics(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Running]:
-    """The service in a process of its own with membership, which tells it of the units."""
+    """The metrics service in a separate process, with membership to supply the units."""
     running = fork_server.start(["membership", "metrics"], tmp_path_factory.mktemp("targets"))
     yield running
     running.close()
@@ -25,27 +25,27 @@ def put(metrics: Running, unit: str, body: dict[str, Any], whose: str = "SE") ->
     return metrics.call("PUT", "metrics", path, body, token).status_code
 
 
-def test_what_a_unit_is_given_is_set_from_above_it_and_its_own_goal_by_itself(
+def test_unit_sets_local_target_but_only_parent_assigns_target(
     metrics: Running,
 ) -> None:
-    given, own = {"target": 40}, {"target": 60, "local": True}
+    assigned, own = {"target": 40}, {"target": 60, "local": True}
     for unit, above in (("1280", "skane"), ("skane", "SE")):
-        assert put(metrics, unit, given, whose=unit) == 403
+        assert put(metrics, unit, assigned, whose=unit) == 403
         assert put(metrics, unit, own, whose=unit) == 200
-        assert put(metrics, unit, given, whose=above) == 200
-    assert put(metrics, "SE", given, whose="skane") == 403
+        assert put(metrics, unit, assigned, whose=above) == 200
+    assert put(metrics, "SE", assigned, whose="skane") == 403
 
 
-def test_a_baseline_is_set_from_above_as_the_target_that_follows_from_it(metrics: Running) -> None:
+def test_only_parent_unit_can_set_baseline(metrics: Running) -> None:
     body = {"unit": "1280", "value": 100, "source": "Årsmötet"}
-    answers = [
+    responses = [
         metrics.call("PUT", "metrics", "/baselines/members_left", body, metrics.token(SCOPES, of))
         for of in ("1280", "skane")
     ]
-    assert [answer.status_code for answer in answers] == [403, 200]
+    assert [response.status_code for response in responses] == [403, 200]
 
 
-def test_the_party_board_breaks_a_target_down_and_everyone_sees_what_is_left(
+def test_party_breakdown_divides_target_and_tracks_remainder(
     metrics: Running,
 ) -> None:
     path = f"{RECRUITED}/SE/break-down"
@@ -55,14 +55,16 @@ def test_the_party_board_breaks_a_target_down_and_everyone_sees_what_is_left(
         )
         assert refused.status_code == 403
     metrics.call("DELETE", "metrics", f"{RECRUITED}/SE")
-    found = metrics.call("POST", "metrics", path, {"by": "population"}).json()
-    assert (found["target"], len(found["children"])) == (10_000, 26)
-    assert sum(child["target"] for child in found["children"]) == 10_000
+    result = metrics.call("POST", "metrics", path, {"by": "population"}).json()
+    assert (result["target"], len(result["children"])) == (10_000, 26)
+    assert sum(child["target"] for child in result["children"]) == 10_000
 
-    given = {child["unit"]: child["target"] for child in found["children"]}
-    refused = metrics.call("PUT", "metrics", f"{RECRUITED}/skane", {"target": given["skane"] + 1})
-    assert (refused.status_code, refused.json()["left"]) == (409, given["skane"])
-    assert put(metrics, "skane", {"target": given["skane"] + 1, "force": True}) == 200
+    assigned = {child["unit"]: child["target"] for child in result["children"]}
+    refused = metrics.call(
+        "PUT", "metrics", f"{RECRUITED}/skane", {"target": assigned["skane"] + 1}
+    )
+    assert (refused.status_code, refused.json()["left"]) == (409, assigned["skane"])
+    assert put(metrics, "skane", {"target": assigned["skane"] + 1, "force": True}) == 200
 
     shown = metrics.call("GET", "metrics", "/goals/members_recruited/breakdown?year=2027").json()
     assert shown["remainder"]["target"] == -1
@@ -72,7 +74,7 @@ def test_the_party_board_breaks_a_target_down_and_everyone_sees_what_is_left(
     assert (recruited["target_from"], recruited["baseline_source"]) == ("programme", "programme")
 
 
-def test_the_history_tells_who_and_when_to_those_who_may_act_there(metrics: Running) -> None:
+def test_target_history_is_visible_only_to_unit_and_ancestors(metrics: Running) -> None:
     path = "/targets/conversations/2029/1281"
     for target in (10, 20):
         body = {"target": target}
@@ -104,25 +106,25 @@ def test_the_history_tells_who_and_when_to_those_who_may_act_there(metrics: Runn
         ("/targets/happiness/2027/SE/break-down", {"by": "even"}, 404, None),
     ],
 )
-def test_a_break_down_that_cannot_be_is_refused_with_a_reason(
+def test_invalid_breakdown_request_is_refused_with_reason(
     metrics: Running, path: str, body: dict[str, Any], status: int, field: str | None
 ) -> None:
-    answer = metrics.call("POST", "metrics", path, body)
-    assert answer.status_code == status
-    assert answer.json()["detail"]
-    assert field is None or list(answer.json()["errors"]) == [field]
+    response = metrics.call("POST", "metrics", path, body)
+    assert response.status_code == status
+    assert response.json()["detail"]
+    assert field is None or list(response.json()["errors"]) == [field]
 
 
-def test_a_unit_is_given_no_target_of_a_goal_that_it_does_not_have(metrics: Running) -> None:
+def test_panel_target_is_refused_for_branch(metrics: Running) -> None:
     for unit, status in (("1280", 422), ("skane", 200)):
         path = f"/targets/voice_matters/2027/{unit}"
-        answer = metrics.call("PUT", "metrics", path, {"target": 0.6})
-        assert answer.status_code == status
+        response = metrics.call("PUT", "metrics", path, {"target": 0.6})
+        assert response.status_code == status
     listed = metrics.call("GET", "metrics", "/targets?unit=skane&year=2027").json()["items"]
     assert {each["key"]: each["target"] for each in listed}["voice_matters"] == 0.6
 
 
-def test_a_unit_that_was_closed_before_the_year_has_nothing_to_reach_in_it(
+def test_target_is_refused_for_years_after_unit_closed(
     metrics: Running,
 ) -> None:
     unit = {"code": "1280-teg", "name": "Teg", "kind": "association", "parent": "1280"}
@@ -132,19 +134,19 @@ def test_a_unit_that_was_closed_before_the_year_has_nothing_to_reach_in_it(
 
     def refused(year: int) -> bool:
         path = f"/targets/conversations/{year}/1280-teg"
-        answer = metrics.call("PUT", "metrics", path, {"target": 1})
-        return answer.status_code == 422 and "closed" in answer.text
+        response = metrics.call("PUT", "metrics", path, {"target": 1})
+        return response.status_code == 422 and "closed" in response.text
 
     eventually(lambda: refused(2025), "metrics has heard of the closing")
     assert not refused(2024)
 
 
-def test_a_goal_is_broken_down_to_all_branches_at_once(metrics: Running) -> None:
+def test_breakdown_level_lists_all_branches_in_subtree(metrics: Running) -> None:
     path = "/goals/members_recruited/breakdown?year=2027&level={}"
-    found = {
+    result = {
         level: metrics.call("GET", "metrics", path.format(level)).json()["children"]
         for level in ("district", "branch")
     }
-    assert {level: len(units) for level, units in found.items()} == {"district": 26, "branch": 290}
+    assert {level: len(units) for level, units in result.items()} == {"district": 26, "branch": 290}
     below = metrics.call("GET", "metrics", path.format("branch") + "&unit=skane").json()
     assert len(below["children"]) == 33

@@ -1,4 +1,4 @@
-"""The panel goals: shares by wave, what few answered hidden, and how sure a change is."""
+"""Tests panel goals: shares per wave, small-cell suppression and significance."""
 
 from collections import defaultdict
 from collections.abc import Iterable
@@ -33,52 +33,52 @@ FIRST, SECOND, THIRD = WAVES
 OTHERS = ("voice_matters", "influence_local", "influence_regional", "influence_national")
 
 Given = tuple[UUID, str, int]
-"""A wave, a unit and a grade, given to every question; with 1 nobody took part."""
+"""A wave, a unit and the grade for all questions. Grade 1 means did not participate."""
 
 
 def answered(metrics: Metrics, wave: UUID, unit: str, grade: int) -> Entry:
-    """An answer in membership's feed."""
+    """Publish one `panel_answered` event and return its feed entry."""
     feed = metrics.feeds["membership"]
     feed.time = f"{WAVES[wave]}T00:00:00Z"
     took_part = grade > 1
-    said = {"participated": took_part, **({"rewarding": grade} if took_part else {})}
+    participation = {"participated": took_part, **({"rewarding": grade} if took_part else {})}
     about = {"wave_id": str(wave), "unit": unit}
-    feed.publish("panel_answered", {**about, **said, **dict.fromkeys(OTHERS, grade)})
+    feed.publish("panel_answered", {**about, **participation, **dict.fromkeys(OTHERS, grade)})
     return feed.entries[-1]
 
 
 def answer(metrics: Metrics, wave: UUID, **grades: Iterable[int]) -> None:
-    """Membership closes a wave: by unit the grades that were given."""
-    told = [(unit, grade) for unit, given_ in grades.items() for grade in given_]
-    metrics.handle([answered(metrics, wave, unit, grade) for unit, grade in told])
+    """Publish and handle a wave's answers. Each keyword maps a unit to its grades."""
+    answer_data = [(unit, grade) for unit, given_ in grades.items() for grade in given_]
+    metrics.handle([answered(metrics, wave, unit, grade) for unit, grade in answer_data])
 
 
 def by_wave(metrics: Metrics, unit: str, key: str = "voice_matters") -> list[WaveResponse]:
-    """The waves of a unit."""
+    """Return the unit's results per wave for a panel goal."""
     with metrics.database.read_only() as session:
         return panel_waves(session, units.load_tree(session), GOALS[key], unit).waves
 
 
-def test_the_last_wave_is_the_value_and_the_first_is_to_be_passed(metrics: Metrics) -> None:
+def test_latest_wave_is_value_and_first_wave_is_target(metrics: Metrics) -> None:
     answer(metrics, FIRST, north=[4] * 10 + [3] * 10, south=[5] * 5 + [2] * 15)
     shown = board(metrics, "SE", today=date(2025, 9, 1), year=2025)["voice_matters"]
     assert (shown.value, shown.target, shown.status) == (0.375, None, "no_baseline")
 
     answer(metrics, SECOND, north=[4] * 15 + [3] * 5, south=[5] * 5 + [2] * 15)
 
-    found = {unit: board(metrics, unit)["voice_matters"] for unit in ("SE", "north", "south")}
-    assert {unit: (goal.value, goal.target) for unit, goal in found.items()} == {
+    result = {unit: board(metrics, unit)["voice_matters"] for unit in ("SE", "north", "south")}
+    assert {unit: (goal.value, goal.target) for unit, goal in result.items()} == {
         "SE": (0.5, 0.375),
         "north": (0.75, 0.5),
         "south": (0.25, 0.25),
     }
-    assert [goal.status for goal in found.values()] == ["met", "met", "behind"]
-    assert found["SE"].split == {"answers": 40, "good": 20}
+    assert [goal.status for goal in result.values()] == ["met", "met", "behind"]
+    assert result["SE"].split == {"answers": 40, "good": 20}
     past = board(metrics, "SE", 2025, date(2025, 9, 1))["voice_matters"]
     assert past.value == 0.375
 
 
-def test_taking_part_is_held_to_december_2018_and_rewarding_asked_of_those_who_did(
+def test_participation_has_fixed_baseline_and_rewarding_counts_only_participants(
     metrics: Metrics,
 ) -> None:
     answer(metrics, FIRST, north=[1] * 20 + [2] * 10 + [5] * 10)
@@ -88,12 +88,12 @@ def test_taking_part_is_held_to_december_2018_and_rewarding_asked_of_those_who_d
     assert (rewarding.value, rewarding.split["answers"]) == (0.5, 20)
 
 
-def test_before_the_first_wave_there_is_nothing_to_pass(metrics: Metrics) -> None:
+def test_panel_goal_has_no_baseline_before_first_wave(metrics: Metrics) -> None:
     shown = board(metrics, "north")["voice_matters"]
     assert (shown.value, shown.target, shown.status) == (None, None, "no_baseline")
 
 
-def test_below_the_districts_nobody_has_a_panel_goal(metrics: Metrics) -> None:
+def test_branches_have_no_panel_goals(metrics: Metrics) -> None:
     assert "voice_matters" in board(metrics, "north")
     assert "voice_matters" not in board(metrics, "1001")
     for unit, key in (("1001", "voice_matters"), ("SE", "conversations"), ("0", "voice_matters")):
@@ -102,10 +102,10 @@ def test_below_the_districts_nobody_has_a_panel_goal(metrics: Metrics) -> None:
         assert set(refused.value.errors) == {"key" if unit == "SE" else "unit"}
 
 
-def test_few_answers_are_hidden_and_the_next_smallest_that_would_give_them_away(
+def test_smallest_district_is_suppressed_to_protect_small_remainder(
     metrics: Metrics,
 ) -> None:
-    # Of a district with few answers, membership tells as the party's.
+    # Membership reports the answers from a district with few respondents under the party.
     answer(metrics, FIRST, north=[4] * 12, south=[4] * 30, SE=[1] * 4)
     hidden, shown = by_wave(metrics, "north"), by_wave(metrics, "south")
     assert [(wave.hidden, wave.answers, wave.share) for wave in hidden + shown] == [
@@ -116,7 +116,7 @@ def test_few_answers_are_hidden_and_the_next_smallest_that_would_give_them_away(
     assert by_wave(metrics, "SE")[0].answers == 46
 
 
-def test_a_wave_that_few_answered_is_hidden_from_all(metrics: Metrics) -> None:
+def test_wave_with_under_ten_answers_is_suppressed(metrics: Metrics) -> None:
     answer(metrics, FIRST, SE=[4] * 9)
     assert by_wave(metrics, "SE")[0].hidden
     answer(metrics, FIRST, SE=[4])
@@ -124,25 +124,25 @@ def test_a_wave_that_few_answered_is_hidden_from_all(metrics: Metrics) -> None:
     assert board(metrics, "SE")["voice_matters"].value == 1.0
 
 
-def test_a_change_is_told_from_noise(metrics: Metrics) -> None:
+def test_change_between_waves_is_flagged_if_significant(metrics: Metrics) -> None:
     answer(metrics, FIRST, SE=[4] * 48 + [1] * 32)
     answer(metrics, SECOND, SE=[4] * 56 + [1] * 14)
     answer(metrics, THIRD, SE=[4] * 50 + [1] * 20)
-    found = by_wave(metrics, "SE")
-    assert [(wave.change, wave.more_than_noise) for wave in found] == [
+    result = by_wave(metrics, "SE")
+    assert [(wave.change, wave.more_than_noise) for wave in result] == [
         (None, None),
         (0.2, True),
         (-0.085714, False),
     ]
-    assert [str(wave.closed_on) for wave in found] == [str(day) for day in WAVES.values()]
+    assert [str(wave.closed_on) for wave in result] == [str(day) for day in WAVES.values()]
 
 
-def test_the_intervals_are_those_of_the_literature() -> None:
+def test_confidence_intervals_match_published_values() -> None:
     # Newcombe, Statistics in Medicine 17 (1998), pages 861 and 877.
     known = {(81, 263): (0.2553, 0.3662), (15, 148): (0.0624, 0.1605), (0, 20): (0, 0.1611)}
     for (good, answers), (low, high) in known.items():
-        found = share_interval(good, answers)
-        assert (round(found.low, 4), round(found.high, 4)) == (low, high)
+        result = share_interval(good, answers)
+        assert (round(result.low, 4), round(result.high, 4)) == (low, high)
     assert is_more_than_noise(share_interval(48, 80), share_interval(56, 70))
     assert is_more_than_noise(share_interval(56, 70), share_interval(48, 80))
     assert not is_more_than_noise(share_interval(5, 10), share_interval(8, 10))
@@ -150,39 +150,39 @@ def test_the_intervals_are_those_of_the_literature() -> None:
 
 @st.composite
 def panels(draw: st.DrawFn) -> tuple[list[Given], list[int]]:
-    """Answers in any order, and which of them are heard twice."""
+    """Generate shuffled panel answers and the indexes of answers to redeliver."""
     cells = st.tuples(
         st.sampled_from(sorted(WAVES)),
         st.sampled_from(("SE", "north", "south", "east", "west")),
         st.lists(st.integers(1, 5), max_size=25),
     )
-    told = [
+    answer_data = [
         (w, unit, grade)
         for w, unit, grades in draw(st.lists(cells, max_size=7))
         for grade in grades
     ]
-    order = draw(st.permutations(told)) if told else []
+    order = draw(st.permutations(answer_data)) if answer_data else []
     again = draw(st.lists(st.integers(0, len(order) - 1), max_size=4)) if order else []
     return order, again
 
 
 @tried(40)
 @given(panels(), st.integers(1, 60))
-def test_what_is_shown_equals_a_recount_and_tells_of_no_few(
+def test_published_waves_match_recount_and_reveal_no_small_cells(
     panel: tuple[list[Given], list[int]], batch: int
 ) -> None:
-    told, again = panel
+    answer_data, again = panel
     with TemporaryDirectory() as folder:
         metrics = knowing(folder)
-        entries = [answered(metrics, *each) for each in told]
+        entries = [answered(metrics, *each) for each in answer_data]
         entries += [entries[at] for at in again]
         for start in range(0, len(entries), batch):
             metrics.handle(entries[start : start + batch])
         shown = {unit: by_wave(metrics, unit) for unit in ("SE", "north", "south")}
         metrics.database.close()
-    for unit, found in shown.items():
-        for wave in found:
-            of_it = [g for w, at, g in told if w == wave.wave_id and unit in ("SE", at)]
+    for unit, result in shown.items():
+        for wave in result:
+            of_it = [g for w, at, g in answer_data if w == wave.wave_id and unit in ("SE", at)]
             if not wave.hidden:
                 assert wave.answers == len(of_it) >= MIN_PANEL_ANSWERS
                 assert wave.share == round(sum(g >= 4 for g in of_it) / len(of_it), 6)
@@ -190,10 +190,10 @@ def test_what_is_shown_equals_a_recount_and_tells_of_no_few(
 
 
 def _check_differences(shown: dict[str, list[WaveResponse]]) -> None:
-    """The party less any of its districts is nobody, or no few."""
+    """Assert that subtracting districts from the party's total never reveals a small cell."""
     answers: dict[UUID, dict[str, int]] = defaultdict(dict)
-    for unit, found in shown.items():
-        for wave in found:
+    for unit, result in shown.items():
+        for wave in result:
             if wave.answers is not None:
                 answers[wave.wave_id][unit] = wave.answers
     for each in answers.values():
@@ -203,7 +203,7 @@ def _check_differences(shown: dict[str, list[WaveResponse]]) -> None:
                 assert whole - sum(districts) == 0 or whole - sum(districts) >= MIN_PANEL_ANSWERS
 
 
-def test_a_rebuild_gives_the_same_waves(metrics: Metrics) -> None:
+def test_rebuild_reproduces_panel_waves(metrics: Metrics) -> None:
     answer(metrics, FIRST, north=[4] * 12, south=[4] * 30, SE=[1] * 4)
     answer(metrics, SECOND, north=[2] * 12, south=[4] * 30)
     before = rows(metrics.database)
@@ -213,22 +213,23 @@ def test_a_rebuild_gives_the_same_waves(metrics: Metrics) -> None:
     assert rows(metrics.database) == before
 
 
-def test_two_batches_of_one_wave_at_once_hide_what_both_together_give_away(
+def test_suppression_accounts_for_concurrent_batches(
     postgresql: Metrics,
 ) -> None:
     answer(postgresql, FIRST, north=[4] * 9, south=[4] * 30)
-    told = {"participated": False, **dict.fromkeys(OTHERS, 4), "wave_id": str(FIRST)}
+    answer_data = {"participated": False, **dict.fromkeys(OTHERS, 4), "wave_id": str(FIRST)}
     first, second = (
-        handling(postgresql, ("panel_answered", {**told, "unit": unit})) for unit in ("north", "SE")
+        handling(postgresql, ("panel_answered", {**answer_data, "unit": unit}))
+        for unit in ("north", "SE")
     )
     during(postgresql.database, first, second).result()
     assert by_wave(postgresql, "SE")[0].answers == 41
     assert not by_wave(postgresql, "south")[0].hidden
-    # With the party's own one it is eleven that are hidden.
+    # North's ten answers are suppressed to protect the single answer reported under the party.
     assert by_wave(postgresql, "north")[0].hidden
 
 
-def test_what_members_answer_is_on_the_board_when_the_wave_closes(system: System) -> None:
+def test_panel_answers_appear_on_board_after_wave_closes(system: System) -> None:
     today = clock.today()
     wave_id = answered_wave(system, "1280", 12, participated=True, rewarding=5)
     assert system.call("POST", "membership", f"/panel/waves/{wave_id}/close", {}).ok
@@ -236,8 +237,8 @@ def test_what_members_answer_is_on_the_board_when_the_wave_closes(system: System
 
     goal = one(system, "voice_matters", "SE", TODAY.year)
     assert (goal["value"], goal["split"]["answers"]) == (1.0, 12)
-    found = system.call("GET", "metrics", "/goals/voice_matters/waves").json()["waves"]
-    assert (found[-1]["answers"], found[-1]["share"], found[-1]["closed_on"]) == (
+    result = system.call("GET", "metrics", "/goals/voice_matters/waves").json()["waves"]
+    assert (result[-1]["answers"], result[-1]["share"], result[-1]["closed_on"]) == (
         12,
         1.0,
         str(today),

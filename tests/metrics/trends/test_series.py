@@ -1,4 +1,4 @@
-"""Goals over time: what each day, week and month shows, on the edges of years."""
+"""Tests goal time series by day, week and month, including year boundaries."""
 
 from collections.abc import Iterator
 from datetime import date, timedelta
@@ -27,13 +27,13 @@ TREE = Tree(
 
 @pytest.fixture
 def session(database: Database) -> Iterator[Session]:
-    """A transaction on an empty database."""
-    with database.transaction() as made:
-        yield made
+    """A session in a transaction on an empty database."""
+    with database.transaction() as transaction:
+        yield transaction
 
 
 def count(session: Session, *facts: tuple[str, str, int], unit: str = "1280") -> None:
-    """Count (measure, day, amount)."""
+    """Add (measure, day, amount) increments to the unit's counters."""
     increments = [
         Increment(unit, measure, date.fromisoformat(day), amount) for measure, day, amount in facts
     ]
@@ -43,12 +43,12 @@ def count(session: Session, *facts: tuple[str, str, int], unit: str = "1280") ->
 def points(
     session: Session, key: str, first: str, last: str, step: str = "day", unit: str = "1280"
 ) -> list[PointResponse]:
-    """The points of one series."""
+    """Return the points of a goal's time series."""
     span = (date.fromisoformat(first), date.fromisoformat(last), step)
     return goal_series(session, TREE, GOALS[key], unit, span, TODAY).points
 
 
-def test_a_flow_has_each_days_sum_and_the_years_running_total(session: Session) -> None:
+def test_flow_series_has_daily_value_and_yearly_running_total(session: Session) -> None:
     count(
         session,
         ("conversations.door", "2025-12-01", 40),
@@ -57,8 +57,8 @@ def test_a_flow_has_each_days_sum_and_the_years_running_total(session: Session) 
         ("conversations.door", "2026-01-02", 7),
         ("recruited.digital", "2026-01-02", 99),
     )
-    found = points(session, "conversations", "2025-12-30", "2026-01-02")
-    assert [(p.label, p.value, p.total) for p in found] == [
+    series = points(session, "conversations", "2025-12-30", "2026-01-02")
+    assert [(p.label, p.value, p.total) for p in series] == [
         ("2025-12-30", 0, 40),
         ("2025-12-31", 5, 45),
         ("2026-01-01", 0, 0),
@@ -66,34 +66,34 @@ def test_a_flow_has_each_days_sum_and_the_years_running_total(session: Session) 
     ]
 
 
-def test_a_stock_carries_on_from_the_years_before_and_stops_today(session: Session) -> None:
+def test_stock_series_includes_earlier_years_and_stops_today(session: Session) -> None:
     count(
         session,
         ("members", "2019-05-05", 10),
         ("members", "2026-02-02", -1),
         ("members", "2026-02-05", 3),
     )
-    found = points(session, "members_total", "2026-02-01", "2026-02-06")
-    assert [p.value for p in found] == [10, 9, 9, None, None, None]
+    series = points(session, "members_total", "2026-02-01", "2026-02-06")
+    assert [p.value for p in series] == [10, 9, 9, None, None, None]
     week = points(session, "members_total", "2026-02-02", "2026-02-08", "week")
     assert [p.value for p in week] == [9]
 
 
-def test_a_share_tells_what_was_due_and_on_time(session: Session) -> None:
+def test_share_series_has_due_and_on_time_counts(session: Session) -> None:
     count(
         session,
         ("member_education.due", "2026-01-05", 3),
         ("member_education.on_time", "2026-01-05", 2),
     )
-    found = points(session, "member_education_offered", "2026-01-01", "2026-02-28", "month")
-    assert [(p.label, p.due, p.on_time, p.value) for p in found] == [
+    series = points(session, "member_education_offered", "2026-01-01", "2026-02-28", "month")
+    assert [(p.label, p.due, p.on_time, p.value) for p in series] == [
         ("2026-01", 3, 2, 0.666667),
         ("2026-02", 0, 0, None),
     ]
-    assert [p.expected for p in found] == [1, 1]
+    assert [p.expected for p in series] == [1, 1]
 
 
-def test_weeks_are_iso_weeks_clipped_to_the_days_asked_for() -> None:
+def test_week_steps_are_iso_weeks_clipped_to_range() -> None:
     steps = cut_into_steps(date(2026, 12, 30), date(2027, 1, 5), "week")
     assert [(s.label, s.first.isoformat(), s.last.isoformat()) for s in steps] == [
         ("2026-W53", "2026-12-30", "2027-01-03"),
@@ -101,7 +101,7 @@ def test_weeks_are_iso_weeks_clipped_to_the_days_asked_for() -> None:
     ]
 
 
-def test_months_know_leap_years() -> None:
+def test_month_steps_handle_leap_years() -> None:
     steps = cut_into_steps(date(2024, 2, 10), date(2024, 3, 1), "month")
     assert [(s.label, s.first.day, s.last.day) for s in steps] == [
         ("2024-02", 10, 29),
@@ -109,14 +109,14 @@ def test_months_know_leap_years() -> None:
     ]
 
 
-def test_the_target_to_date_stands_beside_also_for_days_to_come(session: Session) -> None:
+def test_series_includes_expected_value_for_future_steps(session: Session) -> None:
     set_target(session, GOALS["members_recruited"], 2026, "1280", 365, local=False, by="a")
-    found = points(session, "members_recruited", "2025-12-31", "2026-12-31", "month")
-    assert [p.expected for p in found[:3]] == [None, 31, 59]
-    assert (found[-1].expected, found[-1].value) == (365, None)
+    series = points(session, "members_recruited", "2025-12-31", "2026-12-31", "month")
+    assert [p.expected for p in series[:3]] == [None, 31, 59]
+    assert (series[-1].expected, series[-1].value) == (365, None)
 
 
-def test_ten_years_of_days_are_answered_and_a_day_too_many_is_refused(session: Session) -> None:
+def test_series_is_limited_to_max_points(session: Session) -> None:
     first = date(2015, 1, 1)
     last = first + timedelta(days=MAX_POINTS - 1)
     assert len(points(session, "conversations", str(first), str(last))) == MAX_POINTS
@@ -125,23 +125,23 @@ def test_ten_years_of_days_are_answered_and_a_day_too_many_is_refused(session: S
     assert str(MAX_POINTS) in str(refused.value.errors)
 
 
-def test_a_span_that_ends_before_it_begins_is_refused() -> None:
+def test_range_ending_before_its_start_is_refused() -> None:
     with pytest.raises(Invalid) as refused:
         cut_into_steps(date(2026, 1, 2), date(2026, 1, 1), "day")
     assert list(refused.value.errors or {}) == ["from"]
 
 
-def test_the_last_day_that_there_is_ends_a_series() -> None:
+def test_series_can_end_on_last_supported_day() -> None:
     assert [s.label for s in cut_into_steps(date(2100, 12, 31), date(2100, 12, 31), "month")] == [
         "2100-12"
     ]
 
 
-def test_a_series_as_csv_has_a_line_a_point(session: Session) -> None:
+def test_series_csv_has_one_line_per_point(session: Session) -> None:
     count(session, ("conversations.door", "2026-01-02", 7))
     span = (date(2026, 1, 1), date(2026, 1, 2), "day")
-    found = goal_series(session, TREE, GOALS["conversations"], "1280", span, TODAY)
-    assert series_as_csv(found).decode().split("\r\n") == [
+    series = goal_series(session, TREE, GOALS["conversations"], "1280", span, TODAY)
+    assert series_as_csv(series).decode().split("\r\n") == [
         "label,from,to,value,total,due,on_time,expected",
         "2026-01-01,2026-01-01,2026-01-01,0,0,,,",
         "2026-01-02,2026-01-02,2026-01-02,7,7,,,",

@@ -1,4 +1,4 @@
-"""samtal dead-letters broker: messages that RabbitMQ itself dead-lettered."""
+"""Tests `samtal dead-letters broker`, which manages RabbitMQ's dead-letter queues."""
 
 from collections.abc import Iterator
 from pathlib import Path
@@ -22,20 +22,20 @@ POISON = b'{"note": "\x1b[2J took hold"}'
 
 
 class Site:
-    """A virtual host with one subscription, whose service does not run."""
+    """A virtual host with one subscription queue and no running service."""
 
     def __init__(self, home: Path, env: dict[str, str], channel: BlockingChannel) -> None:
         self.home, self.env, self.channel = home, env, channel
 
     def dead(self, *arguments: str, ok: bool = True) -> str:
-        done = fork_server.samtal(["dead-letters", *arguments], self.home, self.env, ok=ok)
-        return done.stdout if ok else done.stderr
+        result = fork_server.samtal(["dead-letters", *arguments], self.home, self.env, ok=ok)
+        return result.stdout if ok else result.stderr
 
     def waiting(self, queue: str) -> int:
         return int(self.channel.queue_declare(queue, passive=True).method.message_count)
 
     def dead_letter(self, *bodies: bytes) -> None:
-        """As RabbitMQ does with a message that is delivered too often."""
+        """Publish and reject the messages, so that RabbitMQ dead-letters them."""
         before = self.waiting(DEAD)
         for body in bodies:
             properties = pika.BasicProperties(message_id="m1", headers={"kept": 1})
@@ -63,7 +63,7 @@ def site(broker: RabbitServer, databases: PostgresServer, tmp_path: Path) -> Ite
         connection.close()
 
 
-def test_a_message_is_shown_and_stays(site: Site) -> None:
+def test_show_prints_messages_and_leaves_them_queued(site: Site) -> None:
     assert "training.subscription.dead is empty" in site.dead("broker", "show", "training")
     site.dead_letter(POISON, b"second")
     for _ in range(2):
@@ -78,7 +78,7 @@ def test_a_message_is_shown_and_stays(site: Site) -> None:
     assert "These are the oldest 1 of 2." in oldest
 
 
-def test_a_message_is_moved_back_unchanged(site: Site) -> None:
+def test_retry_moves_message_back_unchanged(site: Site) -> None:
     site.dead_letter(POISON, b"second")
     assert f"2 messages moved back to {QUEUE}" in site.dead("broker", "retry", "training")
     assert (site.waiting(DEAD), site.waiting(QUEUE)) == (0, 2)
@@ -90,27 +90,31 @@ def test_a_message_is_moved_back_unchanged(site: Site) -> None:
     assert "0 messages moved back" in site.dead("broker", "retry", "training")
 
 
-def test_a_message_without_a_queue_to_return_to_stays(site: Site) -> None:
+def test_retry_keeps_message_if_target_queue_is_missing(site: Site) -> None:
     site.dead_letter(POISON)
     site.channel.queue_delete(QUEUE)
     assert "does not accept the message" in site.dead("broker", "retry", "training", ok=False)
     eventually(lambda: site.waiting(DEAD) == 1, "it is back")
 
 
-def test_a_message_can_be_discarded(site: Site) -> None:
+def test_discard_deletes_message(site: Site) -> None:
     site.dead_letter(POISON)
     assert "1 message discarded" in site.dead("broker", "discard", "training", "--yes")
     assert (site.waiting(DEAD), site.waiting(QUEUE)) == (0, 0)
 
 
-def test_the_list_counts_them(site: Site) -> None:
+def test_list_counts_messages_dead_lettered_by_broker(site: Site) -> None:
     site.dead_letter(POISON)
-    done = fork_server.samtal(
+    result = fork_server.samtal(
         ["dead-letters", "list", "--subscription", "training"], site.home, site.env, ok=False
     )
-    assert "training: RabbitMQ dead-lettered 1. Show them with: samtal dead-letters" in done.stdout
+    assert (
+        "training: RabbitMQ dead-lettered 1. Show them with: samtal dead-letters" in result.stdout
+    )
 
 
 def test_embedded_mode_has_no_broker_queue(tmp_path: Path) -> None:
-    done = fork_server.samtal(["dead-letters", "broker", "show", "metrics"], tmp_path, {}, ok=False)
-    assert "Embedded mode has no broker" in done.stderr
+    result = fork_server.samtal(
+        ["dead-letters", "broker", "show", "metrics"], tmp_path, {}, ok=False
+    )
+    assert "Embedded mode has no broker" in result.stderr

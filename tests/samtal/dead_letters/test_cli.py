@@ -1,4 +1,4 @@
-"""samtal dead-letters, as operators use it."""
+"""End-to-end tests of the `samtal dead-letters` command."""
 
 import json
 import os
@@ -24,7 +24,7 @@ WRONG = {"unit": "2584", "held_on": "2026-03-03", "count": "many", "note": "\x1b
 
 @pytest.fixture(scope="module")
 def service(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Running]:
-    """All services, embedded."""
+    """All services, running in embedded mode."""
     running = fork_server.start(SERVICES, tmp_path_factory.mktemp("dead"))
     yield running
     running.close()
@@ -32,7 +32,7 @@ def service(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Running]:
 
 @pytest.fixture
 def running(service: Running) -> Iterator[Running]:
-    """The services without a letter before and after."""
+    """The running services. Dead letters are discarded after each test."""
     yield service
     service.call("POST", "metrics", "/dead-letters/discard", {"all": True})
 
@@ -43,12 +43,12 @@ def samtal(running: Running, *arguments: str, ok: bool = True) -> subprocess.Com
 
 
 def letters(running: Running) -> list[dict[str, Any]]:
-    found: list[dict[str, Any]] = running.call("GET", "metrics", "/dead-letters").json()["items"]
-    return found
+    items: list[dict[str, Any]] = running.call("GET", "metrics", "/dead-letters").json()["items"]
+    return items
 
 
 def poisoned(running: Running, number: int = 1) -> list[str]:
-    """The ids of so many letters."""
+    """Publish `number` invalid events and return the ids of their dead letters."""
     home = Path(running.env["SAMTAL_HOME"])
     for _ in range(number):
         poison.into_outbox(home, poison.event(**WRONG))
@@ -57,7 +57,10 @@ def poisoned(running: Running, number: int = 1) -> list[str]:
 
 
 def on_a_terminal(running: Running, answer: str, *arguments: str) -> tuple[int, str]:
-    """Exit status and output of `samtal dead-letters …`, to whose question `answer` is typed."""
+    """Run `samtal dead-letters` on a terminal and type `answer` at the prompt.
+
+    Returns the exit status and the output.
+    """
     ours, theirs = pty.openpty()
     try:
         started = subprocess.Popen(
@@ -77,11 +80,11 @@ def on_a_terminal(running: Running, answer: str, *arguments: str) -> tuple[int, 
     return started.returncode, output
 
 
-def test_where_all_is_well_the_list_says_so(running: Running) -> None:
+def test_list_reports_no_dead_letters(running: Running) -> None:
     assert samtal(running, "list").stdout == "There are no dead letters.\n"
 
 
-def test_the_list_is_a_table_by_subscription_type_and_what_is_set_aside(running: Running) -> None:
+def test_list_filters_by_subscription_type_and_exhausted_retries(running: Running) -> None:
     (letter_id,) = poisoned(running)
     shown = samtal(running, "list").stdout
     assert letter_id in shown
@@ -92,7 +95,7 @@ def test_the_list_is_a_table_by_subscription_type_and_what_is_set_aside(running:
         assert "no dead letters" in samtal(running, "list", *other).stdout
 
 
-def test_a_letter_is_shown_without_taking_hold_of_the_terminal(running: Running) -> None:
+def test_show_prints_dead_letter_without_control_characters(running: Running) -> None:
     (letter_id,) = poisoned(running)
     shown = samtal(running, "show", letter_id).stdout
     assert "metrics" in shown
@@ -104,21 +107,21 @@ def test_a_letter_is_shown_without_taking_hold_of_the_terminal(running: Running)
     assert body["data"] == WRONG
 
 
-def test_what_would_control_a_terminal_is_spelt_out() -> None:
+def test_sanitize_escapes_control_characters() -> None:
     assert sanitize("å\x1b[2J\r\x9b\u202e\n\tend") == "å\\x1b[2J\\x0d\\x9b\\x202e\n\tend"
 
 
-def test_a_letter_that_is_not_there_is_an_error(running: Running) -> None:
-    nobody = str(uuid4())
-    assert "There is no dead letter" in samtal(running, "show", nobody, ok=False).stderr
+def test_unknown_dead_letter_id_is_an_error(running: Running) -> None:
+    unknown_id = str(uuid4())
+    assert "There is no dead letter" in samtal(running, "show", unknown_id, ok=False).stderr
     for verb in ("retry", "discard"):
-        done = samtal(running, verb, nobody, ok=False)
-        assert f"0 dead letters {'retried' if verb == 'retry' else 'discarded'}" in done.stdout
-        assert "1 dead letter not found" in done.stderr
+        result = samtal(running, verb, unknown_id, ok=False)
+        assert f"0 dead letters {'retried' if verb == 'retry' else 'discarded'}" in result.stdout
+        assert "1 dead letter not found" in result.stderr
 
 
 @pytest.mark.parametrize("verb", ["retry", "discard"])
-def test_without_a_clear_selection_nothing_happens(running: Running, verb: str) -> None:
+def test_missing_or_conflicting_selection_changes_nothing(running: Running, verb: str) -> None:
     (letter_id,) = poisoned(running)
     before = letters(running)
     assert "Select dead letters" in samtal(running, verb, ok=False).stderr
@@ -135,9 +138,7 @@ def test_without_a_clear_selection_nothing_happens(running: Running, verb: str) 
         pytest.param(["--subscription", "metrics"], marks=pytest.mark.long),
     ],
 )
-def test_letters_are_tried_again_as_often_as_one_likes(
-    running: Running, selection: list[str]
-) -> None:
+def test_dead_letters_can_be_retried_repeatedly(running: Running, selection: list[str]) -> None:
     poisoned(running, 2)
     for attempts in (2, 3):
         assert "2 dead letters retried" in samtal(running, "retry", *selection).stdout
@@ -146,14 +147,14 @@ def test_letters_are_tried_again_as_often_as_one_likes(
     assert "0 dead letters retried" in samtal(running, "retry", *other).stdout
 
 
-def test_the_letters_with_these_ids_are_discarded(running: Running) -> None:
+def test_discard_removes_only_given_ids(running: Running) -> None:
     first, second, third = poisoned(running, 3)
     assert "2 dead letters discarded" in samtal(running, "discard", first, third).stdout
     assert [letter["id"] for letter in letters(running)] == [second]
 
 
 @pytest.mark.long
-def test_on_a_terminal_a_discard_asks_first(running: Running) -> None:
+def test_discard_asks_for_confirmation_on_terminal(running: Running) -> None:
     poisoned(running, 2)
     status, output = on_a_terminal(running, "n", "discard", "--all")
     assert status == 1
@@ -167,19 +168,19 @@ def test_on_a_terminal_a_discard_asks_first(running: Running) -> None:
     assert "?" not in output
 
 
-def test_the_doctor_reports_dead_letters_that_are_not_retried(running: Running) -> None:
+def test_doctor_reports_dead_letters_with_exhausted_retries(running: Running) -> None:
     poisoned(running)
-    done = fork_server.samtal(["doctor"], Path(running.env["SAMTAL_HOME"]), running.env, ok=False)
-    assert "1, of which 1 are not retried automatically" in done.stdout
-    assert "samtal dead-letters list --subscription metrics" in done.stdout
+    result = fork_server.samtal(["doctor"], Path(running.env["SAMTAL_HOME"]), running.env, ok=False)
+    assert "1, of which 1 are not retried automatically" in result.stdout
+    assert "samtal dead-letters list --subscription metrics" in result.stdout
 
 
-def test_a_service_that_does_not_answer_is_named_and_the_others_are_listed(
+def test_list_names_unreachable_service_and_shows_others(
     running: Running,
 ) -> None:
     (letter_id,) = poisoned(running)
     away = {"SAMTAL_CAMPAIGN_ADDRESS": f"127.0.0.1:{free_ports(1)[0]}"}
     home = Path(running.env["SAMTAL_HOME"])
-    done = fork_server.samtal(["dead-letters", "list"], home, {**running.env, **away}, ok=False)
-    assert letter_id in done.stdout
-    assert "campaign does not answer" in done.stderr
+    result = fork_server.samtal(["dead-letters", "list"], home, {**running.env, **away}, ok=False)
+    assert letter_id in result.stdout
+    assert "campaign does not answer" in result.stderr

@@ -1,4 +1,4 @@
-"""A small organisation and a plan to play in it."""
+"""A small organisation and a demo plan for tests."""
 
 from datetime import date
 from typing import Any
@@ -8,8 +8,8 @@ from samtal.demo.plan import Plan
 
 
 def unit(code: str, kind: str, parent: str | None, population: int | None) -> dict[str, Any]:
-    found = {"code": code, "name": code, "kind": kind, "parent": parent, "population": population}
-    return {**found, "open": True}
+    fields = {"code": code, "name": code, "kind": kind, "parent": parent, "population": population}
+    return {**fields, "open": True}
 
 
 UNITS = [
@@ -30,5 +30,5 @@ def plan(
     seed: int = 1,
     imported: date | None = None,
 ) -> Plan:
-    """The demo of 2025 and 2026."""
+    """Return a demo plan that starts in 2025."""
     return Plan(scale, seed, 2025, today, imported or today, branches(UNITS))

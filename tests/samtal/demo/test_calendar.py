@@ -1,4 +1,4 @@
-"""The demo's calendar: months, elections, and totals that are spread exactly."""
+"""Tests the demo calendar: month arithmetic, election dates and daily distribution."""
 
 from datetime import date, timedelta
 
@@ -19,11 +19,11 @@ from services.metrics.goals.programme import is_election_year
         (date(2026, 5, 15), 6, date(2026, 11, 15)),
     ],
 )
-def test_the_end_of_a_month_is_clamped(day: date, months: int, wanted: date) -> None:
+def test_add_months_clamps_to_end_of_month(day: date, months: int, wanted: date) -> None:
     assert clock.add_months(day, months) == wanted
 
 
-def test_general_elections_are_every_fourth_year_on_the_second_sunday_of_september() -> None:
+def test_elections_are_second_sunday_of_september_every_fourth_year() -> None:
     years = [year for year in range(2017, 2032) if is_election_year(year)]
     assert years == [2018, 2022, 2026, 2030]
     assert calendar.election_day(2018) == date(2018, 9, 9)
@@ -32,14 +32,14 @@ def test_general_elections_are_every_fourth_year_on_the_second_sunday_of_septemb
 
 
 @pytest.mark.parametrize("total", [0, 1, 7, 364, 365, 1_600_000])
-def test_a_total_is_spread_over_the_days_without_loss(total: int) -> None:
+def test_spread_daily_amounts_add_up_to_total(total: int) -> None:
     parts = calendar.spread(total, 2026, calendar.conversation_weight)
     assert list(parts) == calendar.days_of(2026)
     assert sum(parts.values()) == total
     assert min(parts.values()) >= 0
 
 
-def test_most_conversations_of_an_election_year_come_before_the_election() -> None:
+def test_most_election_year_conversations_fall_just_before_election() -> None:
     parts = calendar.spread(100_000, 2026, calendar.conversation_weight)
     election = calendar.election_day(2026)
     last_weeks = [election - timedelta(days=n) for n in range(57)]

@@ -1,4 +1,4 @@
-"""`samtal demo` as its users run it: the board shows what was played, and goes on serving."""
+"""End-to-end tests of the `samtal demo` command."""
 
 import shutil
 import signal
@@ -34,7 +34,7 @@ PARTY_AS_PLAYED = "The board shows every number that was played, for the whole p
 
 
 def free_addresses() -> dict[str, str]:
-    """The variables for a free port of each service."""
+    """Return environment variables that give each service a free port."""
     ports = zip(SERVICES, free_ports(len(SERVICES)), strict=True)
     return {f"SAMTAL_{name.upper()}_ADDRESS": f"127.0.0.1:{port}" for name, port in ports}
 
@@ -45,7 +45,7 @@ def addresses() -> dict[str, str]:
 
 
 def serve_and_stop(home: Path, number: signal.Signals) -> str:
-    """Run the demo until it serves, and stop it with the signal; returns its output."""
+    """Run the demo until it is serving, stop it with the signal and return its output."""
     output, addresses = home / "output", free_addresses()
     with output.open("wb") as file:
         demo = subprocess.Popen(
@@ -70,7 +70,7 @@ def serve_and_stop(home: Path, number: signal.Signals) -> str:
 
 @pytest.fixture(scope="module")
 def first_run(tmp_path_factory: pytest.TempPathFactory) -> Path:
-    """The folder of a first `make run` that ended with Ctrl-C. Tests use copies of it."""
+    """The home folder of a first demo run that ended with Ctrl-C. Tests use copies of it."""
     home = tmp_path_factory.mktemp("first_run")
     assert PARTY_AS_PLAYED in serve_and_stop(home, signal.SIGINT)
     return home
@@ -78,7 +78,7 @@ def first_run(tmp_path_factory: pytest.TempPathFactory) -> Path:
 
 @pytest.fixture(scope="module")
 def played(first_run: Path, tmp_path_factory: pytest.TempPathFactory) -> Iterator[Running]:
-    """Services at which the demo was played."""
+    """Running services that already contain the demo data."""
     home = shutil.copytree(first_run, tmp_path_factory.mktemp("played"), dirs_exist_ok=True)
     running = fork_server.start(SERVICES, home)
     yield running
@@ -90,55 +90,55 @@ def home_of(running: Running) -> Path:
 
 
 @pytest.mark.long
-def test_the_demo_starts_the_services_and_stops_them(
+def test_demo_with_exit_starts_and_stops_services(
     tmp_path: Path, addresses: Mapping[str, str]
 ) -> None:
     for _ in range(2):
-        done = fork_server.samtal([*SMALL, "--exit"], tmp_path, addresses)
-        assert AS_PLAYED in done.stdout
-        assert "at 0.2 % scale" in done.stdout
+        result = fork_server.samtal([*SMALL, "--exit"], tmp_path, addresses)
+        assert AS_PLAYED in result.stdout
+        assert "at 0.2 % scale" in result.stdout
         with pytest.raises(requests.ConnectionError):
             requests.get(f"http://{addresses['SAMTAL_METRICS_ADDRESS']}/health/live", timeout=5)
 
 
 @pytest.mark.long
-def test_a_second_run_serves_until_it_is_terminated(first_run: Path, tmp_path: Path) -> None:
+def test_second_run_serves_until_sigterm(first_run: Path, tmp_path: Path) -> None:
     shutil.copytree(first_run, tmp_path, dirs_exist_ok=True)
     assert "Members recruited" in serve_and_stop(tmp_path, signal.SIGTERM)
 
 
 def facts(played: Running) -> Counter[str]:
-    """How often each thing was published that only the demo makes happen, and no clock."""
-    found: Counter[str] = Counter()
+    """Count the published events of the types that only the demo causes, not timers."""
+    result: Counter[str] = Counter()
     for service in ("membership", "campaign", "training"):
         page = played.call("GET", service, "/events?limit=5000").json()
         assert page["head"] < 5000
-        found.update(item["type"].split(".")[1] for item in page["items"])
-    return Counter({name: found[name] for name in PLAYED})
+        result.update(item["type"].split(".")[1] for item in page["items"])
+    return Counter({name: result[name] for name in PLAYED})
 
 
-def test_played_again_it_adds_nothing(played: Running) -> None:
+def test_second_run_publishes_no_new_events(played: Running) -> None:
     before = facts(played)
     assert all(before.values())
     assert AS_PLAYED in fork_server.samtal([*SMALL, "--exit"], home_of(played), played.env).stdout
     assert facts(played) == before
 
 
-def test_with_nothing_new_it_shows_the_board_without_comparing(played: Running) -> None:
+def test_run_without_new_data_shows_board_without_comparing(played: Running) -> None:
     output = fork_server.samtal(SMALL, home_of(played), played.env).stdout
     assert "Members recruited" in output
     assert "Samtal was running already" in output
     assert "every number" not in output
 
 
-def test_the_targets_are_broken_down_once(played: Running) -> None:
+def test_second_run_does_not_break_down_targets_again(played: Running) -> None:
     year = clock.today().year
 
     def given(unit: str) -> dict[str, float]:
         path = f"/goals/members_recruited/breakdown?unit={unit}&year={year}"
-        found = played.call("GET", "metrics", path).json()
-        assert found["remainder"]["target"] == 0
-        return {child["unit"]: child["target"] or 0 for child in found["children"]}
+        result = played.call("GET", "metrics", path).json()
+        assert result["remainder"]["target"] == 0
+        return {child["unit"]: child["target"] or 0 for child in result["children"]}
 
     assert sum(given("SE").values()) == 20
     assert sum(given("skane").values()) == given("SE")["skane"] > 1
@@ -153,39 +153,39 @@ def given_to(played: Running, unit: str, year: int) -> float:
     return float(played.call("GET", "metrics", path).json()["target"])
 
 
-def test_another_seed_is_refused(played: Running) -> None:
+def test_different_seed_is_refused(played: Running) -> None:
     arguments = [*SMALL, "--seed", "2", "--exit"]
-    done = fork_server.samtal(arguments, home_of(played), played.env, ok=False)
-    assert "seed 1 already" in done.stderr
+    result = fork_server.samtal(arguments, home_of(played), played.env, ok=False)
+    assert "seed 1 already" in result.stderr
 
 
 @pytest.mark.long
-def test_a_number_that_was_not_played_is_shown(played: Running) -> None:
+def test_demo_reports_numbers_that_differ_from_its_data(played: Running) -> None:
     year = clock.today().year - 1
     body = {"unit": "1280", "arena": "door", "held_on": f"{year}-01-15", "count": 3}
     logged = played.call("POST", "campaign", "/conversations", body).json()
-    done = fork_server.samtal([*SMALL, "--exit"], home_of(played), played.env, ok=False)
-    assert done.returncode == 1
+    result = fork_server.samtal([*SMALL, "--exit"], home_of(played), played.env, ok=False)
+    assert result.returncode == 1
     for unit in ("SE", "skane"):
-        assert f"{unit} {year} conversations, door:" in done.stderr
-    assert f"1280 {year} conversations:" in done.stderr
+        assert f"{unit} {year} conversations, door:" in result.stderr
+    assert f"1280 {year} conversations:" in result.stderr
     played.call("POST", "campaign", f"/conversations/{logged['id']}/void", {})
     fork_server.samtal([*SMALL, "--exit"], home_of(played), played.env)
 
 
 @pytest.mark.long
-def test_without_exit_a_wrong_number_of_the_party_is_shown(tmp_path: Path) -> None:
+def test_demo_without_exit_reports_party_level_differences(tmp_path: Path) -> None:
     running = fork_server.start(SERVICES, tmp_path)
     year = clock.today().year - 1
     body = {"unit": "1280", "arena": "door", "held_on": f"{year}-01-15", "count": 3}
-    # As after a first run that was interrupted.
+    # Simulate an interrupted first run.
     state.load(tmp_path, 0.002, None, clock.today(), empty=True)
     try:
         eventually(lambda: running.call("POST", "campaign", "/conversations", body).ok, "logged")
-        done = fork_server.samtal(SMALL, tmp_path, running.env, ok=False)
+        result = fork_server.samtal(SMALL, tmp_path, running.env, ok=False)
     finally:
         running.close()
-    assert f"SE {year} conversations, door:" in done.stderr
+    assert f"SE {year} conversations, door:" in result.stderr
 
 
 def test_demo_refuses_installation_with_real_member(tmp_path: Path) -> None:
@@ -193,13 +193,13 @@ def test_demo_refuses_installation_with_real_member(tmp_path: Path) -> None:
     body = {"unit": "1280", "joined_on": "2024-05-06", "source": "digital", "name": "Ada Provsson"}
     try:
         assert running.call("POST", "membership", "/members", body).status_code == 201
-        done = fork_server.samtal(SMALL, tmp_path, running.env, ok=False)
+        result = fork_server.samtal(SMALL, tmp_path, running.env, ok=False)
         assert len(running.call("GET", "membership", "/members").json()["items"]) == 1
         assert running.call("GET", "access", "/trials").json()["items"] == []
     finally:
         running.close()
-    assert "has real members" in done.stderr
-    assert f"SAMTAL_HOME={tmp_path}-demo make run" in done.stderr
+    assert "has real members" in result.stderr
+    assert f"SAMTAL_HOME={tmp_path}-demo make run" in result.stderr
 
 
 def test_demo_refuses_installation_with_declined_prospect(tmp_path: Path) -> None:
@@ -211,8 +211,8 @@ def test_demo_refuses_installation_with_declined_prospect(tmp_path: Path) -> Non
         path = f"/prospects/{prospect.json()['id']}/decline"
         declined = running.call("POST", "membership", path, {"declined_on": str(clock.today())})
         assert declined.ok, declined.text
-        done = fork_server.samtal(SMALL, tmp_path, running.env, ok=False)
-    assert "has real prospects" in done.stderr
+        result = fork_server.samtal(SMALL, tmp_path, running.env, ok=False)
+    assert "has real prospects" in result.stderr
 
 
 def test_demo_refuses_postgresql(tmp_path: Path) -> None:
@@ -220,34 +220,34 @@ def test_demo_refuses_postgresql(tmp_path: Path) -> None:
         "SAMTAL_AMQP_URI": "amqp://127.0.0.1:1/",
         "SAMTAL_DATABASE_URL": "postgresql://127.0.0.1:1/{service}",
     }
-    done = fork_server.samtal(SMALL, tmp_path, real, ok=False)
-    assert "does not play into PostgreSQL" in done.stderr
+    result = fork_server.samtal(SMALL, tmp_path, real, ok=False)
+    assert "does not play into PostgreSQL" in result.stderr
 
 
 @pytest.mark.parametrize("kind", ["members", "conversations", "completions", "units", "wheel"])
 def test_import_into_demo_is_refused(played: Running, tmp_path: Path, kind: str) -> None:
     file = tmp_path / "members.csv"
     file.write_text("Medlemsnr;Namn;Kommunkod;Medlem sedan\n7001;Ada Provsson;1280;2024-05-06\n")
-    done = fork_server.samtal(["import", kind, str(file)], home_of(played), played.env, ok=False)
-    assert "has the demo" in done.stderr
-    assert f"export SAMTAL_HOME={home_of(played)}-real" in done.stderr
+    result = fork_server.samtal(["import", kind, str(file)], home_of(played), played.env, ok=False)
+    assert "has the demo" in result.stderr
+    assert f"export SAMTAL_HOME={home_of(played)}-real" in result.stderr
 
 
 def test_import_from_another_folder_into_running_demo_is_refused(
     played: Running, tmp_path: Path
 ) -> None:
-    done = fork_server.samtal(
+    result = fork_server.samtal(
         ["import", "wheel"], tmp_path, {**played.env, "SAMTAL_HOME": str(tmp_path)}, ok=False
     )
-    assert "has the demo" in done.stderr
-    assert f"export SAMTAL_HOME={tmp_path}\n" in done.stderr
+    assert "has the demo" in result.stderr
+    assert f"export SAMTAL_HOME={tmp_path}\n" in result.stderr
 
 
 @pytest.mark.parametrize(
     "header",
     ["Forwarded", "X-Forwarded-For", "X-Forwarded-Host", "X-Forwarded-Proto", "X-Real-IP", "Via"],
 )
-def test_forwarded_request_cannot_try_a_role(played: Running, header: str) -> None:
+def test_proxied_request_cannot_start_trial_session(played: Running, header: str) -> None:
     url, body = f"{played.url('access')}/trials/begin", {"role": "leader", "unit": "SE"}
     assert played.http.post(url, json=body, timeout=TIMEOUT_SECONDS).ok
     forwarded = played.http.post(
@@ -256,16 +256,18 @@ def test_forwarded_request_cannot_try_a_role(played: Running, header: str) -> No
     assert forwarded.status_code == 404
 
 
-def test_another_installations_services_are_not_mixed_in(
+def test_demo_refuses_port_used_by_another_installation(
     tmp_path: Path, addresses: Mapping[str, str], played: Running
 ) -> None:
-    taken = {"SAMTAL_METRICS_ADDRESS": f"127.0.0.1:{played.ports['metrics']}"}
-    done = fork_server.samtal([*SMALL, "--exit"], tmp_path, {**addresses, **taken}, ok=False)
-    assert f"can't listen on {taken['SAMTAL_METRICS_ADDRESS']} (metrics)" in done.stderr
+    used_address = {"SAMTAL_METRICS_ADDRESS": f"127.0.0.1:{played.ports['metrics']}"}
+    result = fork_server.samtal(
+        [*SMALL, "--exit"], tmp_path, {**addresses, **used_address}, ok=False
+    )
+    assert f"can't listen on {used_address['SAMTAL_METRICS_ADDRESS']} (metrics)" in result.stderr
 
 
 @pytest.mark.parametrize("status", [200, 401, 403, 404])
-def test_another_web_server_on_the_port_is_named(tmp_path: Path, status: int) -> None:
+def test_demo_reports_other_web_server_on_its_port(tmp_path: Path, status: int) -> None:
     class Page(BaseHTTPRequestHandler):
         def do_GET(self) -> None:
             self.send_response(status)
@@ -275,24 +277,26 @@ def test_another_web_server_on_the_port_is_named(tmp_path: Path, status: int) ->
     with HTTPServer(("127.0.0.1", 0), Page) as server:
         Thread(target=server.serve_forever, daemon=True).start()
         address = f"127.0.0.1:{server.server_port}"
-        done = fork_server.samtal(SMALL, tmp_path, {"SAMTAL_MEMBERSHIP_ADDRESS": address}, ok=False)
+        result = fork_server.samtal(
+            SMALL, tmp_path, {"SAMTAL_MEMBERSHIP_ADDRESS": address}, ok=False
+        )
         server.shutdown()
-    assert done.stderr.startswith(f"Error: Another program answers at {address}. Stop it")
+    assert result.stderr.startswith(f"Error: Another program answers at {address}. Stop it")
 
 
-def test_a_log_that_cannot_be_written_is_named(
-    tmp_path: Path, addresses: Mapping[str, str]
-) -> None:
-    # Root may write to every file, but not to a folder.
+def test_demo_reports_unwritable_log_file(tmp_path: Path, addresses: Mapping[str, str]) -> None:
+    # Use a directory, because file permissions would not stop root from writing.
     log = tmp_path / "samtal.log"
     log.mkdir()
-    done = fork_server.samtal(SMALL, tmp_path, addresses, ok=False)
-    assert done.stderr.startswith(f"Error: Can't write to {log}: Is a directory. Remove it")
+    result = fork_server.samtal(SMALL, tmp_path, addresses, ok=False)
+    assert result.stderr.startswith(f"Error: Can't write to {log}: Is a directory. Remove it")
 
 
 @pytest.mark.long
-def test_services_that_cannot_start_say_why(tmp_path: Path, addresses: Mapping[str, str]) -> None:
+def test_demo_reports_why_services_failed_to_start(
+    tmp_path: Path, addresses: Mapping[str, str]
+) -> None:
     (tmp_path / "membership.db").write_bytes(b"no database" * 1000)
-    done = fork_server.samtal([*SMALL, "--exit"], tmp_path, addresses, ok=False)
-    assert "The services did not start" in done.stderr
-    assert "file is not a database" in done.stderr
+    result = fork_server.samtal([*SMALL, "--exit"], tmp_path, addresses, ok=False)
+    assert "The services did not start" in result.stderr
+    assert "file is not a database" in result.stderr

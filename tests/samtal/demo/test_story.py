@@ -1,4 +1,4 @@
-"""The demo's facts: reproducible, only growing with the day, and adding up."""
+"""Tests that the demo data is reproducible, consistent and only grows over time."""
 
 from collections import Counter
 from dataclasses import replace
@@ -21,12 +21,12 @@ def story() -> Story:
 
 
 def facts(story: Story) -> list[Fact]:
-    """Everything that is not sent in batches."""
+    """Return all demo events that are not sent in batches."""
     return [*story.registrations, *story.activities, *story.mentorships, *story.endings]
 
 
 def played(story: Story, until: date) -> Counter[str]:
-    """Everything that happened until a day, as text."""
+    """Return all requests and bodies up to `until`, as strings for comparison."""
     items = [
         *((member.joined_on, member.body()) for member in story.members),
         *((report.held_on, report.body) for report in story.reports),
@@ -37,28 +37,28 @@ def played(story: Story, until: date) -> Counter[str]:
     return requests + Counter(str(body) for day, body in items if day <= until)
 
 
-def test_the_same_plan_gives_the_same_facts(story: Story) -> None:
+def test_same_plan_generates_same_data(story: Story) -> None:
     assert played(Story(plan()), AUTUMN) == played(story, AUTUMN)
 
 
-def test_another_seed_gives_other_members() -> None:
+def test_different_seed_generates_different_member_ids() -> None:
     ids = [{member.id for member in Story(plan(seed=seed)).members} for seed in (1, 2)]
     assert ids[0].isdisjoint(ids[1])
 
 
-def test_a_later_day_only_adds_facts() -> None:
-    """A later run leaves out what happened until the earlier one: that must be played by then."""
+def test_later_day_only_adds_facts() -> None:
+    """A later run skips days that were already played, so it must not add data to them."""
     earlier = played(Story(plan(today=SUMMER, imported=SUMMER)), SUMMER)
     story = Story(plan(today=AUTUMN, imported=SUMMER))
     assert played(story, SUMMER) <= earlier < played(story, AUTUMN)
 
 
-def test_a_new_year_adds_to_the_years_that_were_played(story: Story) -> None:
+def test_new_year_only_adds_facts(story: Story) -> None:
     later = Story(plan(today=date(2027, 2, 1), imported=AUTUMN))
     assert played(later, AUTUMN) <= played(story, AUTUMN) < played(later, date(2027, 2, 1))
 
 
-def test_nothing_happens_in_the_future_or_in_the_wrong_order(story: Story) -> None:
+def test_dates_are_in_order_and_never_in_future(story: Story) -> None:
     for member in story.members:
         days = [member.joined_on, member.moved_on, member.left_on]
         known = [day for day in days if day is not None]
@@ -71,7 +71,7 @@ def test_nothing_happens_in_the_future_or_in_the_wrong_order(story: Story) -> No
             assert owed.member.left_on is None or owed.offered_on < owed.member.left_on
 
 
-def test_the_figures_are_the_programmes_at_scale(story: Story) -> None:
+def test_totals_match_scaled_programme_figures(story: Story) -> None:
     assert sum(member.imported for member in story.members) == 950
     by_year = Counter(m.joined_on.year for m in story.members if not m.imported)
     assert by_year[2025] == 92
@@ -80,7 +80,7 @@ def test_the_figures_are_the_programmes_at_scale(story: Story) -> None:
     assert all(1 <= report.count <= 150 for report in story.reports)
 
 
-def test_members_are_spread_by_population(story: Story) -> None:
+def test_members_are_distributed_by_population(story: Story) -> None:
     by_branch = Counter(m.branch.code for m in story.members if m.imported)
     assert by_branch == {"1280": 475, "1281": 95, "2584": 380}
 
@@ -91,16 +91,16 @@ def test_facts_happen_in_open_branches_only(story: Story) -> None:
 
 
 @pytest.mark.parametrize("year", [2025, 2026])
-def test_levels_add_up(story: Story, year: int) -> None:
-    # The party and the districts have some of these themselves.
+def test_expected_totals_add_up_across_unit_levels(story: Story, year: int) -> None:
+    # Skip the goals to which the party and the districts also contribute directly.
     own = {"local_activities", "conference_attendance", "commitments_fulfilled", "welcome_officers"}
 
     def goals(*units: str) -> Counter[str]:
-        found: Counter[str] = Counter()
+        result: Counter[str] = Counter()
         for unit in units:
             values = {name: story.expected.value(name, unit, year) for name in GOALS}
-            found.update({k: int(v) for k, v in values.items() if v and k not in own | {*SHARES}})
-        return found
+            result.update({k: int(v) for k, v in values.items() if v and k not in own | {*SHARES}})
+        return result
 
     assert goals("SE") == goals("skane", "norrbotten") == goals("1280", "1281", "2584")
     board = story.expected.board("SE", year)
@@ -110,7 +110,7 @@ def test_levels_add_up(story: Story, year: int) -> None:
     assert sum(arenas) == goals("SE")["conversations"]
 
 
-def test_members_in_all_are_the_joins_less_the_leaves(story: Story) -> None:
+def test_members_total_is_joins_minus_leaves(story: Story) -> None:
     def members(day: date) -> int:
         joined = sum(m.joined_on <= day for m in story.members)
         return joined - sum(m.left_on is not None and m.left_on <= day for m in story.members)
@@ -119,7 +119,7 @@ def test_members_in_all_are_the_joins_less_the_leaves(story: Story) -> None:
     assert story.expected.value("members_total", "SE", 2026) == members(AUTUMN)
 
 
-def test_only_two_reasons_count_as_left(story: Story) -> None:
+def test_only_own_request_and_unpaid_count_as_left(story: Story) -> None:
     left = Counter(m.reason for m in story.members if m.left_on and m.left_on.year == 2025)
     counted = left["own_request"] + left["unpaid"]
     assert story.expected.value("members_left", "SE", 2025) == counted < left.total()
@@ -137,22 +137,22 @@ def test_joins_imports_and_posts_open_different_obligations(story: Story) -> Non
     }
 
 
-def test_what_the_import_opens_is_due_six_months_after_it(story: Story) -> None:
+def test_education_is_due_six_months_after_member_import(story: Story) -> None:
     imported = [o for o in story.obligations if o.member.imported and o.kind == EDUCATION]
     assert {owed.due_on for owed in imported} == {date(2027, 5, 23)}
 
 
-def test_a_share_is_what_was_on_time_of_what_was_due_and_not_cancelled(story: Story) -> None:
+def test_on_time_share_excludes_cancelled_obligations(story: Story) -> None:
     kind = [o for o in story.obligations if o.kind == INTRODUCTION]
     due = [o for o in kind if o.due_on is not None and o.due_on.year == 2025 and not o.cancelled]
     on_time = [o for o in due if o.on_time]
-    found = story.expected.value("digital_introduction_offered", "SE", 2025)
-    assert found is not None
-    assert found == round(len(on_time) / len(due), 6)
-    assert 0.7 < found < 1.0
+    result = story.expected.value("digital_introduction_offered", "SE", 2025)
+    assert result is not None
+    assert result == round(len(on_time) / len(due), 6)
+    assert 0.7 < result < 1.0
 
 
-def test_a_year_without_an_election_has_a_target_for_conversations() -> None:
+def test_only_non_election_years_have_conversation_target() -> None:
     assert plan().targets(2025) == {
         "members_recruited": 100,
         "members_total": 1_000,
@@ -161,8 +161,8 @@ def test_a_year_without_an_election_has_a_target_for_conversations() -> None:
     assert "conversations" not in plan().targets(2026)
 
 
-def test_a_first_task_comes_soon_after_joining(story: Story) -> None:
-    """The board shows the median: old members must not count as new volunteers."""
+def test_assignments_start_soon_after_joining(story: Story) -> None:
+    """The board shows the median time to a first task, which old members must not skew."""
     assert story.assignments
     for each in story.assignments:
         assert timedelta(14) <= each.started_on - each.member.joined_on <= timedelta(120)
@@ -170,7 +170,7 @@ def test_a_first_task_comes_soon_after_joining(story: Story) -> None:
     assert set(members.values()) == {1}
 
 
-def test_who_joined_as_a_prospect_was_asked_before(story: Story) -> None:
+def test_prospects_are_registered_and_asked_before_joining(story: Story) -> None:
     joined = {p.id: p for p in story.prospects if p.joined_on is not None}
     members = {m.prospect_id: m for m in story.members if m.prospect_id is not None}
     assert joined.keys() == members.keys()
@@ -179,14 +179,14 @@ def test_who_joined_as_a_prospect_was_asked_before(story: Story) -> None:
         assert prospect.registered_on < prospect.asked_on < members[prospect.id].joined_on
 
 
-def test_the_second_wave_of_the_panel_is_the_later_one(story: Story) -> None:
+def test_second_panel_wave_has_higher_id_and_share(story: Story) -> None:
     first, second = story.waves
     assert first.id < second.id
     assert first.share("voice_matters") == pytest.approx(0.41, abs=0.02)
     assert second.share("voice_matters") == pytest.approx(0.52, abs=0.02)
 
 
-def test_recently_joined_import_is_expected_to_be_owed_introduction() -> None:
+def test_only_recently_joined_imported_members_are_owed_introduction() -> None:
     first_run = date(2026, 2, 1)
     story = Story(replace(plan(today=first_run, imported=first_run), first_year=2026))
 

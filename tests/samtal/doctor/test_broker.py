@@ -1,4 +1,4 @@
-"""The doctor finds what the broker holds otherwise than it should."""
+"""Tests that `samtal doctor` detects broker problems."""
 
 from collections.abc import Iterator
 from pathlib import Path
@@ -28,7 +28,7 @@ TOKEN_DAYS = {"campaign": 300, "metrics": 20}
 
 
 class Site:
-    """A virtual host of a broker, and of the services metrics and campaign alone."""
+    """A broker virtual host on which only the metrics and campaign services run."""
 
     def __init__(self, home: Path, broker: RabbitServer, api: str, env: dict[str, str]) -> None:
         self.home, self.broker, self.api, self.env = home, broker, api, env
@@ -48,21 +48,21 @@ class Site:
         self.running[name] = fork_server.start([name], self.home, env, ports=self.ports)
 
     def user(self, name: str) -> str:
-        """A new user of the broker, who may do nothing yet; the address with the name."""
+        """Create a broker user without permissions and return its AMQP URI."""
         manage(self.broker, "PUT", f"users/{name}", {"password": "secret", "tags": ""})
         return self.uri.replace("guest:guest", f"{name}:secret")
 
     def says(self, *things: str, ok: bool, uri: str = "", api: bool = True) -> str:
-        """What the doctor says of some things, once it is as well with them as is claimed."""
+        """Run the doctor until the named checks pass or fail as expected. Returns their lines."""
         heads = [f"{'ok    ' if ok else 'not ok'}  {what:<{NAME_WIDTH}}  " for what in things]
         return eventually(lambda: self._lines(heads, uri or self.uri, api), f"it says {heads}", 90)
 
     def _lines(self, heads: list[str], uri: str, api: bool) -> str:
         env = {**self.addresses, **self.env, "SAMTAL_AMQP_URI": uri}
         env |= {"SAMTAL_BROKER_API": self.api} if api else {}
-        said = fork_server.samtal(["doctor"], self.home, env, ok=False).stdout.splitlines()
-        found = [line for line in said if line.startswith(tuple(heads))]
-        return "\n".join(found) if len(found) == len(heads) else ""
+        output = fork_server.samtal(["doctor"], self.home, env, ok=False).stdout.splitlines()
+        result = [line for line in output if line.startswith(tuple(heads))]
+        return "\n".join(result) if len(result) == len(heads) else ""
 
 
 @pytest.fixture(scope="module")
@@ -72,13 +72,13 @@ def site(
     home = tmp_path_factory.mktemp("doctor")
     with virtual_host(broker, VHOST) as uri:
         env = {"SAMTAL_AMQP_URI": uri, **copied_for_all(databases, "doctor")}
-        found = Site(home, broker, broker.api, env)
+        result = Site(home, broker, broker.api, env)
         try:
-            found.start("campaign")
-            found.start("metrics")
-            yield found
+            result.start("campaign")
+            result.start("metrics")
+            yield result
         finally:
-            for running in found.running.values():
+            for running in result.running.values():
                 running.close()
 
 
@@ -89,32 +89,30 @@ def channel(site: Site) -> Iterator[BlockingChannel]:
     connection.close()
 
 
-def test_where_the_broker_is_as_it_should_be_the_doctor_says_so(site: Site) -> None:
+def test_healthy_broker_is_reported_ok(site: Site) -> None:
     things = ("metrics exchange", "metrics queue", "metrics bindings", "metrics dead-letter queue")
-    said = site.says(*things, ok=True)
-    assert "0 waiting, 1 consumers" in said
-    assert " bindings" in said
-    assert f"{'metrics dead-letter queue':<{NAME_WIDTH}}  empty" in said
+    output = site.says(*things, ok=True)
+    assert "0 waiting, 1 consumers" in output
+    assert " bindings" in output
+    assert f"{'metrics dead-letter queue':<{NAME_WIDTH}}  empty" in output
 
 
-def test_what_is_not_there_is_named_with_what_makes_it(site: Site) -> None:
+def test_missing_exchange_and_queue_are_reported_with_fix(site: Site) -> None:
     with virtual_host(site.broker, "empty") as uri:
-        said = site.says("training exchange", "training queue", ok=False, uri=uri)
-    assert said.count("does not exist. Create it with: samtal run training") == 2
+        output = site.says("training exchange", "training queue", ok=False, uri=uri)
+    assert output.count("does not exist. Create it with: samtal run training") == 2
 
 
-def test_without_the_management_api_it_says_that_bindings_are_not_looked_at(site: Site) -> None:
+def test_bindings_check_is_skipped_without_management_api(site: Site) -> None:
     assert "SAMTAL_BROKER_API" in site.says("bindings", ok=True, api=False)
 
 
-def test_a_service_token_is_renewed_a_month_before_it_expires(site: Site) -> None:
+def test_token_expiring_within_a_month_is_reported(site: Site) -> None:
     assert "reads events until" in site.says("campaign token", ok=True)
     assert "Renew it with scripts/secrets" in site.says("metrics token", ok=False)
 
 
-def test_a_missing_binding_and_a_foreign_one_are_found(
-    site: Site, channel: BlockingChannel
-) -> None:
+def test_missing_and_unexpected_bindings_are_reported(site: Site, channel: BlockingChannel) -> None:
     binding = (QUEUE, "campaign.events")
     channel.queue_unbind(*binding, "conversation_voided")
     missing = site.says("metrics bindings", ok=False)
@@ -127,7 +125,7 @@ def test_a_missing_binding_and_a_foreign_one_are_found(
 
 
 @pytest.mark.long
-def test_a_broker_whose_disk_is_nearly_full_is_found(site: Site) -> None:
+def test_low_broker_disk_space_is_reported(site: Site) -> None:
     site.says("broker disk", ok=True)
     site.broker.ctl("set_disk_free_limit", "100000GB")
     try:
@@ -138,17 +136,17 @@ def test_a_broker_whose_disk_is_nearly_full_is_found(site: Site) -> None:
         site.broker.ctl("set_disk_free_limit", "50MB")
 
 
-def test_nodes_that_are_not_one_cluster_are_found(site: Site) -> None:
+def test_node_outside_cluster_is_reported(site: Site) -> None:
     text = site.says("broker nodes", ok=False, uri=f"{site.uri};{site.uri}")
     assert "outside the cluster of" in text
     assert "rabbitmqctl join_cluster" in text
 
 
-def test_what_the_broker_gave_up_is_found(site: Site, channel: BlockingChannel) -> None:
+def test_message_in_dead_letter_queue_is_reported(site: Site, channel: BlockingChannel) -> None:
     channel.basic_publish("", DEAD, b"poison")
-    said = site.says("metrics dead-letter queue", ok=False)
-    assert f"1 in {DEAD}" in said
-    assert "samtal dead-letters broker show metrics" in said
+    output = site.says("metrics dead-letter queue", ok=False)
+    assert f"1 in {DEAD}" in output
+    assert "samtal dead-letters broker show metrics" in output
     channel.queue_purge(DEAD)
     site.says("metrics dead-letter queue", ok=True)
 
@@ -162,25 +160,23 @@ def test_what_the_broker_gave_up_is_found(site: Site, channel: BlockingChannel) 
         ("amqp://guest:guest@127.0.0.1:1/", "The port is closed. Check that RabbitMQ is running"),
     ],
 )
-def test_why_the_broker_cannot_be_reached_is_said_with_the_way_out(
-    site: Site, uri: str, said: str
-) -> None:
+def test_broker_connection_error_is_reported_with_advice(site: Site, uri: str, said: str) -> None:
     address = urlsplit(site.uri).netloc.partition("@")[2]
     assert said in site.says("broker", ok=False, uri=uri.format(address=address))
 
 
-def test_a_user_without_the_vhosts_permission_is_told_the_way_out(site: Site) -> None:
+def test_missing_vhost_permission_is_reported_with_advice(site: Site) -> None:
     uri = site.user("stranger")
-    said = site.says("broker", ok=False, uri=uri)
-    assert "no access to the vhost: rabbitmqctl set_permissions" in said
+    output = site.says("broker", ok=False, uri=uri)
+    assert "no access to the vhost: rabbitmqctl set_permissions" in output
 
 
 @pytest.mark.long
-def test_dead_letters_that_grow_are_found(site: Site, channel: BlockingChannel) -> None:
+def test_recent_dead_letters_are_reported(site: Site, channel: BlockingChannel) -> None:
     channel.basic_publish("", QUEUE, b"no event at all")
-    said = site.says("metrics dead letters", ok=False)
-    assert "1, of which 1 are not retried automatically" in said
-    assert "1 are from the last hour. List them with: samtal dead-letters list" in said
+    output = site.says("metrics dead letters", ok=False)
+    assert "1, of which 1 are not retried automatically" in output
+    assert "1 are from the last hour. List them with: samtal dead-letters list" in output
     env = {**site.addresses, **site.env}
     fork_server.samtal(
         ["dead-letters", "discard", "--subscription", "metrics", "--yes"], site.home, env
@@ -189,7 +185,7 @@ def test_dead_letters_that_grow_are_found(site: Site, channel: BlockingChannel) 
 
 
 @pytest.mark.long
-def test_a_subscriber_that_does_not_read_is_found(site: Site, channel: BlockingChannel) -> None:
+def test_half_full_subscriber_queue_is_reported(site: Site, channel: BlockingChannel) -> None:
     env = {**site.env, "SAMTAL_BROKER_API": site.api}
     add = [
         "subscriber",
@@ -211,31 +207,31 @@ def test_a_subscriber_that_does_not_read_is_found(site: Site, channel: BlockingC
     site.broker.ctl("delete_user", "sleeper")
 
 
-def test_a_user_that_may_not_compare_says_so(site: Site) -> None:
+def test_exchange_check_is_skipped_without_permission(site: Site) -> None:
     uri = site.user("onlooker")
     nothing = dict.fromkeys(("configure", "write", "read"), "^$")
     manage(site.broker, "PUT", f"permissions/{VHOST}/onlooker", nothing)
-    said = site.says("campaign exchange", ok=True, uri=uri)
-    assert "this user has no permission" in said
+    output = site.says("campaign exchange", ok=True, uri=uri)
+    assert "this user has no permission" in output
 
 
-def test_events_that_no_queue_takes_are_told_of(site: Site, databases: PostgresServer) -> None:
+def test_unroutable_events_are_reported(site: Site, databases: PostgresServer) -> None:
     url = databases.url("doctor_campaign").replace("postgresql://", "postgresql+psycopg2://")
     database = Database(url, "campaign")
     with database.transaction() as session:
         outbox.append(session, ThingHappened(1))
     database.close()
-    said = site.says("campaign unroutable", ok=True)
-    assert "1 thing_happened" in said
+    output = site.says("campaign unroutable", ok=True)
+    assert "1 thing_happened" in output
 
 
-def test_a_queue_that_nobody_takes_from_is_found(site: Site) -> None:
+def test_queue_without_consumer_is_reported(site: Site) -> None:
     site.running["metrics"].stop()
-    said = site.says("metrics queue", ok=False)
-    assert f"{QUEUE} has 0 messages and no consumer. Start it with: samtal run metrics" in said
+    output = site.says("metrics queue", ok=False)
+    assert f"{QUEUE} has 0 messages and no consumer. Start it with: samtal run metrics" in output
 
 
-def test_a_queue_and_an_exchange_that_are_declared_otherwise_are_found(
+def test_conflicting_queue_and_exchange_declarations_are_reported(
     site: Site, channel: BlockingChannel
 ) -> None:
     site.running["metrics"].stop()
@@ -243,7 +239,7 @@ def test_a_queue_and_an_exchange_that_are_declared_otherwise_are_found(
     channel.queue_declare(QUEUE, durable=True)
     channel.exchange_delete("metrics.events")
     channel.exchange_declare("metrics.events", "fanout", durable=True)
-    said = site.says("metrics queue", "metrics exchange", ok=False)
-    assert f"another queue {QUEUE} than ours" in said
-    assert "delete it" in said
-    assert "another exchange metrics.events than ours" in said
+    output = site.says("metrics queue", "metrics exchange", ok=False)
+    assert f"another queue {QUEUE} than ours" in output
+    assert "delete it" in output
+    assert "another exchange metrics.events than ours" in output

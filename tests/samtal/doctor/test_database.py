@@ -1,4 +1,4 @@
-"""The doctor finds what is wrong with databases, clocks and disks, and says what helps."""
+"""Tests that `samtal doctor` detects database, clock and disk problems."""
 
 from collections.abc import Iterator
 from pathlib import Path
@@ -20,19 +20,19 @@ NOBODY = "amqp://nobody:nothing@127.0.0.1:1/"
 
 
 class Site(NamedTuple):
-    """Migrated databases that no service uses."""
+    """Migrated databases without any running service."""
 
     home: Path
     server: PostgresServer
 
     def says(self, what: str, url: str = "", **env: str) -> str:
-        """What the doctor says of one thing, with its mark."""
+        """Run the doctor and return its output line for the check named `what`."""
         url = url or self.server.url("aches_{service}")
-        given = {"SAMTAL_AMQP_URI": NOBODY, "SAMTAL_DATABASE_URL": url, **env}
-        # The loader reads this when a program begins, which a forked process does not.
+        variables = {"SAMTAL_AMQP_URI": NOBODY, "SAMTAL_DATABASE_URL": url, **env}
+        # LD_PRELOAD is only read at program start, so it needs a new process instead of a fork.
         samtal = process.samtal if "LD_PRELOAD" in env else fork_server.samtal
-        said = samtal(["doctor"], self.home, given, ok=False).stdout.splitlines()
-        return next(line for line in said if f"  {what:<{NAME_WIDTH}}  " in line)
+        output = samtal(["doctor"], self.home, variables, ok=False).stdout.splitlines()
+        return next(line for line in output if f"  {what:<{NAME_WIDTH}}  " in line)
 
 
 @pytest.fixture(scope="module")
@@ -46,7 +46,7 @@ def site(tmp_path_factory: pytest.TempPathFactory, databases: PostgresServer) ->
     return Site(tmp_path_factory.mktemp("aches"), databases)
 
 
-def test_a_database_that_is_well_is_ok(site: Site) -> None:
+def test_healthy_database_is_reported_ok(site: Site) -> None:
     for what in ("database", "database access", "publishing", "database disk", "database clock"):
         assert site.says(f"metrics {what}").startswith("ok ")
 
@@ -65,16 +65,14 @@ def test_a_database_that_is_well_is_ok(site: Site) -> None:
         ("postgresql://onlooker@127.0.0.1:{port}/aches_{service}", "Make it the owner"),
     ],
 )
-def test_why_a_database_cannot_be_used_is_said_with_the_way_out(
-    site: Site, url: str, said: str
-) -> None:
+def test_database_connection_error_is_reported_with_advice(site: Site, url: str, said: str) -> None:
     line = site.says("metrics database", url.replace("{port}", str(site.server.port)))
     assert line.startswith("not ok")
     assert said in line
     assert "wrong@" not in line
 
 
-def test_a_user_that_may_read_and_not_write_is_found(site: Site) -> None:
+def test_read_only_database_user_is_reported(site: Site) -> None:
     grant = "GRANT SELECT ON ALL TABLES IN SCHEMA public TO onlooker"
     site.server.execute(grant, database="aches_training")
     url = f"postgresql://onlooker@127.0.0.1:{site.server.port}/aches_{{service}}"
@@ -83,7 +81,7 @@ def test_a_user_that_may_read_and_not_write_is_found(site: Site) -> None:
     )
 
 
-def test_an_old_schema_and_a_newer_one_are_told_apart(site: Site) -> None:
+def test_outdated_and_newer_schemas_get_different_advice(site: Site) -> None:
     def says() -> str:
         return site.says("campaign database")
 
@@ -97,7 +95,7 @@ def test_an_old_schema_and_a_newer_one_are_told_apart(site: Site) -> None:
     assert says().startswith("ok ")
 
 
-def test_a_service_that_has_not_published_for_a_while_is_found(site: Site) -> None:
+def test_stalled_outbox_is_reported(site: Site) -> None:
     event = "gen_random_uuid(), 'thing_happened', now() - interval '5 minutes', '{}'"
     insert = f"INSERT INTO outbox (event_id, name, time, body) VALUES ({event})"
     site.server.execute(insert, database="aches_campaign")
@@ -109,7 +107,7 @@ def test_a_service_that_has_not_published_for_a_while_is_found(site: Site) -> No
 
 
 @pytest.mark.long
-def test_a_clock_that_is_off_is_found(site: Site) -> None:
+def test_database_clock_skew_is_reported(site: Site) -> None:
     ours = Clock(site.home)
     with ours.moved(2):
         line = site.says("metrics database clock", **ours.env)
@@ -119,25 +117,24 @@ def test_a_clock_that_is_off_is_found(site: Site) -> None:
 
 @pytest.fixture
 def late(tmp_path: Path) -> Iterator[Running]:
-    """Services that live an hour ago."""
+    """Running services whose clock is one hour behind."""
     ours = Clock(tmp_path)
     with ours.moved(-1):
-        running = process.start(SERVICES, tmp_path / "home", ours.env)  # A fork keeps its clock.
+        # Start a new process, because a fork would keep the real clock.
+        running = process.start(SERVICES, tmp_path / "home", ours.env)
         yield running
         running.close()
 
 
 @pytest.mark.long
-def test_a_service_whose_clock_is_off_is_found(late: Running) -> None:
+def test_service_clock_skew_is_reported(late: Running) -> None:
     env = {name: value for name, value in late.env.items() if name.startswith("SAMTAL_")}
-    said = fork_server.samtal(["doctor"], Path(env["SAMTAL_HOME"]), env, ok=False).stdout
-    assert "campaign live" in said
-    assert "its clock is 3600 s behind" in said.replace("3599", "3600").replace("3601", "3600")
+    output = fork_server.samtal(["doctor"], Path(env["SAMTAL_HOME"]), env, ok=False).stdout
+    assert "campaign live" in output
+    assert "its clock is 3600 s behind" in output.replace("3599", "3600").replace("3601", "3600")
 
 
-def test_a_disk_that_is_nearly_full_is_found(
-    monkeypatch: pytest.MonkeyPatch, tmp_path: Path
-) -> None:
+def test_low_disk_space_is_reported(monkeypatch: pytest.MonkeyPatch, tmp_path: Path) -> None:
     assert "GB free" in machine.check_disk(tmp_path)
     usage = type("Usage", (), {"total": 100 * machine.GB, "free": 2 * machine.GB})
     monkeypatch.setattr(machine.shutil, "disk_usage", lambda _: usage)

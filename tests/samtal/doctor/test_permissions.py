@@ -1,4 +1,4 @@
-"""The doctor finds a service's user of the broker that may do more or less than it should."""
+"""Tests that `samtal doctor` detects service users with wrong broker permissions."""
 
 from collections.abc import Iterator
 from pathlib import Path
@@ -27,7 +27,7 @@ HELP = (
 def management(
     monkeypatch: pytest.MonkeyPatch, tmp_path: Path, broker: RabbitServer
 ) -> Iterator[ManagementApi]:
-    """Of a virtual host that one common user may enter, and nobody else."""
+    """The management API of a virtual host that only the `guest` user can access."""
     env = {
         "SAMTAL_HOME": str(tmp_path),
         "SAMTAL_TOKEN_KEY": TOKEN_KEY,
@@ -38,31 +38,31 @@ def management(
     }
     for name, value in env.items():
         monkeypatch.setenv(name, value)
-    found = ManagementApi(config.load())
-    allow(found, User("guest", ".*", ".*", ".*"))
-    yield found
-    found.delete("vhosts", VHOST)
+    result = ManagementApi(config.load())
+    allow(result, User("guest", ".*", ".*", ".*"))
+    yield result
+    result.delete("vhosts", VHOST)
 
 
 def allow(management: ManagementApi, *everyone: User) -> None:
-    """Load what `samtal broker-definitions` prints of them, as the doctor advises."""
+    """Import the users' broker definitions, as the doctor's advice describes."""
     passwords = {user.name: f"of {user.name}" for user in everyone if user.name != "guest"}
     management.load(users.definitions(VHOST, everyone, passwords))
 
 
 def said(*, ok: bool) -> dict[str, str]:
-    """What the doctor says of permissions that are well, or are not."""
-    found = [each for each in doctor.findings(config.load()) if "permissions" in each.name]
-    return {each.name: each.text for each in found if each.ok == ok}
+    """Return the texts of the passing or failing permission findings, by name."""
+    result = [each for each in doctor.findings(config.load()) if "permissions" in each.name]
+    return {each.name: each.text for each in result if each.ok == ok}
 
 
-def test_nothing_is_said_where_all_use_one_user(management: ManagementApi) -> None:
+def test_permissions_are_not_checked_with_one_shared_user(management: ManagementApi) -> None:
     assert said(ok=True) == said(ok=False) == {}
     allow(management, *own_users())
     assert said(ok=True) == RIGHT
 
 
-def test_a_user_that_may_do_more_or_less_is_found(management: ManagementApi) -> None:
+def test_extra_or_missing_permissions_are_reported(management: ManagementApi) -> None:
     allow(management, *own_users())
     allow(management, User("campaign", ".*", ".*", ".*"))
     management.delete("permissions", VHOST, "training")
@@ -76,7 +76,7 @@ def test_a_user_that_may_do_more_or_less_is_found(management: ManagementApi) -> 
     assert said(ok=True) == RIGHT
 
 
-def test_a_limit_that_loading_would_leave_is_cleared_first(
+def test_advice_clears_unexpected_topic_permissions_before_import(
     management: ManagementApi, broker: RabbitServer
 ) -> None:
     allow(management, *own_users())

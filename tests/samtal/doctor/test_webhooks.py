@@ -1,4 +1,4 @@
-"""The doctor finds webhooks that have stopped, and creates no database for them."""
+"""Tests that `samtal doctor` reports stopped webhooks without creating a database."""
 
 from dataclasses import replace
 from pathlib import Path
@@ -24,7 +24,7 @@ CIPHER = Cipher([Fernet.generate_key().decode()])
 def settings(
     request: pytest.FixtureRequest, monkeypatch: pytest.MonkeyPatch, tmp_path: Path
 ) -> Config:
-    """Of an installation without webhooks."""
+    """The settings of an installation without webhooks."""
     env = {"SAMTAL_HOME": str(tmp_path), "SAMTAL_TOKEN_KEY": TOKEN_KEY, "SAMTAL_DATA_KEY": DATA_KEY}
     if request.param == "real":
         server: PostgresServer = request.getfixturevalue("databases")
@@ -35,7 +35,7 @@ def settings(
     return config.load()
 
 
-def test_a_webhook_that_has_stopped_is_found(
+def test_stopped_webhook_is_reported(
     settings: Config, request: pytest.FixtureRequest, tmp_path: Path
 ) -> None:
     assert list(webhooks.findings(settings)) == []
@@ -57,7 +57,7 @@ def test_a_webhook_that_has_stopped_is_found(
 
 
 @pytest.mark.parametrize("settings", ["embedded"], indirect=True)
-def test_an_unreachable_database_is_no_problem_without_webhooks(
+def test_unreachable_webhook_database_is_reported_ok(
     settings: Config,
 ) -> None:
     away = replace(settings, amqp_uri="x", database_url="postgresql://a@127.0.0.1:1/{service}")

@@ -1,4 +1,4 @@
-"""Writes small spreadsheets, as office programs do, with nothing but what readers need."""
+"""Writes minimal .xlsx and .ods files for tests."""
 
 from collections.abc import Sequence
 from datetime import date
@@ -7,13 +7,14 @@ from xml.sax.saxutils import escape
 from zipfile import ZipFile
 
 Cell = str | int | date
-"""In .xlsx, a text that begins with = is a formula that no program has calculated."""
+"""A cell value. In .xlsx, text starting with = becomes a formula without a result."""
 
 SAVED = Path(__file__).parent / "files"
-"""Lists of invented members, as LibreOffice saved them.
+"""Sample files with fictional members, saved by LibreOffice.
 
-`members` has a cover sheet, a hidden sheet and the list, with days counted from 1904. `two_lists`
-is the same without hiding the sheet. `opened_csv` was a UTF-8 file, opened as Windows-1252.
+`members` has a cover sheet, a hidden sheet and the member list, and uses the 1904 date system.
+`two_lists` is the same with no sheet hidden. `opened_csv` is a UTF-8 CSV file that was opened as
+Windows-1252.
 """
 
 CONTENT_TYPES = """<Types xmlns="http://schemas.openxmlformats.org/package/2006/content-types">
@@ -42,7 +43,7 @@ OPEN_DOCUMENT = """<office:document-content office:version="1.3"
 
 
 def write(file: Path, rows: Sequence[Sequence[Cell]]) -> None:
-    """The rows as the first sheet of an .xlsx or .ods file."""
+    """Write the rows as the only sheet of an .xlsx or .ods file."""
     with ZipFile(file, "w") as archive:
         for name, text in (_excel if file.suffix == ".xlsx" else _open_document)(rows).items():
             archive.writestr(name, text)

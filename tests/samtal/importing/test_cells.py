@@ -1,4 +1,4 @@
-"""What a spreadsheet did to a value is undone, or the value is refused. It is never guessed."""
+"""Tests that values mangled by a spreadsheet are restored or refused, never guessed."""
 
 import pytest
 

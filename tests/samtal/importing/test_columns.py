@@ -1,4 +1,4 @@
-"""Columns of other registers become fields, by their names or by an answer that is remembered."""
+"""Tests mapping file columns to fields, by header name or by the user's saved choices."""
 
 from pathlib import Path
 
@@ -34,7 +34,7 @@ def choose(table: Table, folder: Path, file: Path | None = None) -> Columns:
 
 
 def answer(table: Table, folder: Path, typed: str) -> Result:
-    """Choose the columns on a terminal."""
+    """Run the interactive column mapping with `typed` as the user's input."""
 
     @click.command()
     def command() -> None:
@@ -43,7 +43,7 @@ def answer(table: Table, folder: Path, typed: str) -> Result:
     return CliRunner().invoke(command, input=typed)
 
 
-def test_the_columns_of_a_swedish_register_are_known(tmp_path: Path) -> None:
+def test_swedish_column_headers_are_recognised(tmp_path: Path) -> None:
     members = table(tmp_path, REGISTER)
     columns = choose(members, tmp_path)
     (row,) = members.rows()
@@ -58,7 +58,7 @@ def test_the_columns_of_a_swedish_register_are_known(tmp_path: Path) -> None:
     }
 
 
-def test_unknown_columns_are_asked_for_once(tmp_path: Path) -> None:
+def test_unknown_columns_are_prompted_for_and_remembered(tmp_path: Path) -> None:
     members = table(tmp_path, "Namn;Nr;Anteckning", "Svea Provsson;0701740630;Ny")
     with pytest.raises(click.ClickException, match="not known: Nr, Anteckning"):
         choose(members, tmp_path)
@@ -82,7 +82,7 @@ def test_unknown_columns_are_asked_for_once(tmp_path: Path) -> None:
         ("Namn;Förnamn", '"Namn" = "name"\n"Förnamn" = "first_name"', "Two columns"),
     ],
 )
-def test_a_wrong_file_of_columns_says_why(
+def test_invalid_columns_file_is_refused_with_reason(
     tmp_path: Path, header: str, lines: str, sentence: str
 ) -> None:
     file = tmp_path / "columns.toml"
@@ -91,7 +91,7 @@ def test_a_wrong_file_of_columns_says_why(
         choose(table(tmp_path, header, "a;b"), tmp_path, file)
 
 
-def test_columns_file_adds_to_the_known_columns(tmp_path: Path) -> None:
+def test_columns_file_extends_recognised_headers(tmp_path: Path) -> None:
     file = tmp_path / "columns.toml"
     file.write_text('"Nr" = "phone"\n"Mobil" = ""', encoding="utf-8-sig")
     columns = choose(table(tmp_path, "Namn;Mobil;Nr", "a;b;c"), tmp_path, file)
@@ -101,7 +101,7 @@ def test_columns_file_adds_to_the_known_columns(tmp_path: Path) -> None:
     ]
 
 
-def test_lines_in_the_error_work_as_columns_file(tmp_path: Path) -> None:
+def test_mapping_in_error_message_works_as_columns_file(tmp_path: Path) -> None:
     members = table(tmp_path, "Medlem;Förnamn;Efternamn;Telefon;Mobil;Lag", "a;b;c;d;e;f")
     with pytest.raises(click.ClickException, match="not known: Medlem, Mobil, Lag") as raised:
         choose(members, tmp_path)
@@ -111,7 +111,7 @@ def test_lines_in_the_error_work_as_columns_file(tmp_path: Path) -> None:
     assert fields_of_row(row, choose(members, tmp_path, file)) == {"name": "b c", "phone": "d"}
 
 
-def test_name_parts_are_unknown_without_a_name_field(tmp_path: Path) -> None:
+def test_name_parts_are_unknown_without_name_field(tmp_path: Path) -> None:
     participants = table(tmp_path, "Medlemsnr;Förnamn", "7;Svea")
     with pytest.raises(click.ClickException, match="not known: Förnamn"):
         choose_columns(participants, ["member_number"], None, tmp_path / "none", is_terminal=False)

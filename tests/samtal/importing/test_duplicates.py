@@ -1,4 +1,4 @@
-"""A file names each person and each report once."""
+"""Tests the detection of duplicate people and reports within one file."""
 
 import pytest
 
@@ -25,7 +25,7 @@ BO = {"name": "Bo Ek", "phone": "0701740605"}
         ({"member_id": "a", "session_id": "s"}, {"member_id": "A", "session_id": "s"}, "member_id"),
     ],
 )
-def test_second_row_with_one_identity_is_refused(first: dict, second: dict, field: str) -> None:
+def test_second_row_with_same_identity_is_refused(first: dict, second: dict, field: str) -> None:
     duplicates = Duplicates()
     for _ in range(2):
         duplicates.check(2, first)
@@ -34,7 +34,7 @@ def test_second_row_with_one_identity_is_refused(first: dict, second: dict, fiel
         assert raised.value.errors[field][0].startswith("Row 2 has the same")
 
 
-def test_family_members_may_share_a_phone() -> None:
+def test_family_members_may_share_phone_number() -> None:
     duplicates = Duplicates()
     duplicates.check(2, {**BO, "personal_number": "196101029806"})
     duplicates.check(3, {**BO, "personal_number": "198501019809"})

@@ -1,4 +1,4 @@
-"""Importing the register: a kill in the midst, repeats, and the years that rows are of."""
+"""End-to-end tests of `samtal import`, including interrupted and repeated imports."""
 
 import csv
 from collections.abc import Iterator
@@ -18,7 +18,7 @@ ROWS = 4000
 
 @pytest.fixture(scope="module")
 def running(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Running]:
-    """All services, embedded."""
+    """All services, running in embedded mode."""
     running = fork_server.start(SERVICES, tmp_path_factory.mktemp("imports"))
     yield running
     running.close()
@@ -30,7 +30,7 @@ def personal_number(number: int) -> str:
 
 
 def register(folder: Path, unit: str, rows: int, first: int = 0) -> Path:
-    """A file as Excel writes it, of members without ids who joined in 2023 and 2024."""
+    """Write an Excel-style CSV file of members without ids who joined in 2023 and 2024."""
     path = folder / "members.csv"
     lines = ["unit;joined_on;source;name;personal_number"]
     lines += [
@@ -52,10 +52,10 @@ def members(running: Running, unit: str) -> int:
 
 
 def run_import(running: Running, *arguments: object, ok: bool = True) -> list[str]:
-    """The lines that the command prints, and then those of its errors."""
+    """Run `samtal import` and return its stdout lines followed by its stderr lines."""
     home = Path(running.env["SAMTAL_HOME"])
-    done = fork_server.samtal(["import", *map(str, arguments)], home, running.env, ok=ok)
-    return (done.stdout + done.stderr).splitlines()
+    result = fork_server.samtal(["import", *map(str, arguments)], home, running.env, ok=ok)
+    return (result.stdout + result.stderr).splitlines()
 
 
 def import_members(running: Running, path: Path) -> str:
@@ -64,7 +64,7 @@ def import_members(running: Running, path: Path) -> str:
 
 
 @pytest.mark.long
-def test_an_import_that_was_killed_is_gone_on_with_and_counted_once(
+def test_killed_import_resumes_without_counting_members_twice(
     running: Running, tmp_path: Path
 ) -> None:
     path = register(tmp_path, "0180", ROWS)
@@ -72,22 +72,20 @@ def test_an_import_that_was_killed_is_gone_on_with_and_counted_once(
     eventually(lambda: members(running, "0180") > 0, "some are imported")
     importing.kill()
     importing.wait()
-    kept = members(running, "0180")
-    assert kept < ROWS, "it was killed in the midst of it"
-    done = import_members(running, path)
-    assert "0 rejected" in done
-    assert f"{ROWS} created" not in done
+    imported_count = members(running, "0180")
+    assert imported_count < ROWS, "it was killed in the midst of it"
+    result = import_members(running, path)
+    assert "0 rejected" in result
+    assert f"{ROWS} created" not in result
     eventually(lambda: members(running, "0180") == ROWS, "each is counted once")
     assert f"0 created, {ROWS} exists, 0 rejected" in import_members(running, path)
     years = {year: goal(running, "members_recruited", "0180", year) for year in (2023, 2024, 2026)}
     assert years == {2023: ROWS // 2, 2024: ROWS // 2, 2026: 0}
 
 
-def test_who_is_known_by_number_has_an_id_that_does_not_tell_it(
-    running: Running, tmp_path: Path
-) -> None:
+def test_creating_member_by_personal_number_is_idempotent(running: Running, tmp_path: Path) -> None:
     path = register(tmp_path, "0181", 1, first=ROWS)
-    answers = []
+    responses = []
     for _ in range(2):
         body = {
             "unit": "0182",
@@ -96,9 +94,9 @@ def test_who_is_known_by_number_has_an_id_that_does_not_tell_it(
             "name": "Bo Ek",
             "personal_number": personal_number(ROWS + 1),
         }
-        answers.append(running.call("POST", "membership", "/members", body))
-    assert [answer.status_code for answer in answers] == [201, 200]
-    assert answers[0].json()["id"] == answers[1].json()["id"]
+        responses.append(running.call("POST", "membership", "/members", body))
+    assert [response.status_code for response in responses] == [201, 200]
+    assert responses[0].json()["id"] == responses[1].json()["id"]
     assert "1 created" in import_members(running, path)
 
 
@@ -116,7 +114,7 @@ def test_completions_are_imported_by_member_number(running: Running, tmp_path: P
     def imported() -> str:
         return fork_server.samtal(command, home, running.env, ok=False).stdout
 
-    # Training hears of the member a little later.
+    # Retry, because the training service receives the new member asynchronously.
     eventually(lambda: "1 created, 0 exists, 1 rejected" in imported(), "one is imported")
     assert "0 created, 1 exists, 1 rejected" in imported()
     assert rejects.read_text(encoding="utf-8-sig").splitlines()[1:] == [
@@ -124,7 +122,7 @@ def test_completions_are_imported_by_member_number(running: Running, tmp_path: P
     ]
 
 
-def test_summary_accounts_for_every_part_of_a_workbook(running: Running) -> None:
+def test_summary_reports_skipped_sheets_and_rejected_rows(running: Running) -> None:
     lines = run_import(running, "members", SAVED / "members.xlsx", ok=False)
     assert "Sheet “Gammal” is not imported: it is hidden. --sheet chooses it." in lines
     assert "members.xlsx: 1 created, 0 exists, 4 rejected" in lines
@@ -138,7 +136,7 @@ def test_summary_accounts_for_every_part_of_a_workbook(running: Running) -> None
     assert [member["joined_on"] for member in members] == ["2024-03-01"]
 
 
-def test_unit_option_gives_the_unit_of_the_whole_file(running: Running, tmp_path: Path) -> None:
+def test_unit_option_sets_unit_for_whole_file(running: Running, tmp_path: Path) -> None:
     path = tmp_path / "klubb.csv"
     path.write_text("Medlemsnr;Namn;Medlem sedan;Källa\nK-1;Bo Ek;2/1/2025;\n", encoding="utf-8")
     options = ("--date-order", "dmy", "--unit")
@@ -151,7 +149,7 @@ def test_unit_option_gives_the_unit_of_the_whole_file(running: Running, tmp_path
     assert (member["joined_on"], member["source"]) == ("2025-01-02", "import")
 
 
-def test_conversations_take_unit_names_and_reject_repeated_ids(
+def test_conversation_import_accepts_unit_names_and_rejects_duplicate_ids(
     running: Running, tmp_path: Path
 ) -> None:
     path, first, second = tmp_path / "samtal.csv", uuid4(), uuid4()
@@ -163,9 +161,7 @@ def test_conversations_take_unit_names_and_reject_repeated_ids(
     assert any(line.startswith("row 4: unit: Solna (0184) is not within") for line in lines)
 
 
-def test_second_row_of_a_member_never_overwrites_the_first(
-    running: Running, tmp_path: Path
-) -> None:
+def test_duplicate_member_row_does_not_overwrite_first(running: Running, tmp_path: Path) -> None:
     path = tmp_path / "twice.csv"
     rows = "T-1;Bo Ek;184;2025-01-02\nT-1;Al Ek;184;2025-01-02\n"
     path.write_text(f"Medlemsnr;Namn;Kommun;Medlem sedan\n{rows}")
@@ -186,7 +182,7 @@ def test_rejects_file_keeps_one_problem_column(running: Running, tmp_path: Path)
         assert file.stat().st_mode & 0o077 == 0
 
 
-def test_bad_member_number_rejects_only_its_completion(running: Running, tmp_path: Path) -> None:
+def test_invalid_member_number_rejects_only_its_row(running: Running, tmp_path: Path) -> None:
     member = {"unit": "0186", "joined_on": "2025-01-02", "source": "digital", "name": "Di Ek"}
     running.call("POST", "membership", "/members", {**member, "member_number": "C-1"})
     path = tmp_path / "deltagare.csv"
@@ -196,12 +192,12 @@ def test_bad_member_number_rejects_only_its_completion(running: Running, tmp_pat
     assert "row 3: member_number: Another member than `member_id` has this number." in lines
 
 
-def test_units_import_names_the_columns_that_it_ignores(running: Running) -> None:
+def test_units_import_lists_ignored_columns(running: Running) -> None:
     lines = run_import(running, "units", ORGANISATION)
     assert "Columns without a field are not imported: “county_code”, “county_name”." in lines
 
 
-def test_monthly_register_moves_the_goals_and_old_file_does_not(
+def test_update_applies_newer_file_but_rejects_outdated_rows(
     running: Running, tmp_path: Path
 ) -> None:
     def file(name: str, *rows: str) -> Path:

@@ -15,10 +15,10 @@ from services.membership.members.events import LEAVE_REASONS
         ("Utesluten", "exclusion"),
     ],
 )
-def test_reason_is_read_as_people_write_it(text: str, reason: str) -> None:
+def test_common_spellings_of_leave_reasons_are_recognised(text: str, reason: str) -> None:
     assert leave_reason(text) == reason
 
 
-def test_unknown_reason_is_rejected_with_the_choices() -> None:
+def test_unknown_reason_error_lists_valid_choices() -> None:
     with pytest.raises(Invalid, match=r"death \(avliden\)"):
         leave_reason("inte avliden")

@@ -1,4 +1,4 @@
-"""CSV rows become request bodies."""
+"""Tests the conversion of CSV rows to request bodies."""
 
 import pytest
 
@@ -35,7 +35,7 @@ def test_numbers_and_lists_are_converted(conversation: BodyFields) -> None:
     }
 
 
-def test_nested_fields_are_dotted(member: BodyFields) -> None:
+def test_dotted_column_names_become_nested_fields(member: BodyFields) -> None:
     cells = {"union.organisation": "Kommunal", "union.official": "ja", "affiliations": "ssu"}
     assert member.body(cells) == {
         "union": {"organisation": "Kommunal", "official": True},
@@ -43,11 +43,11 @@ def test_nested_fields_are_dotted(member: BodyFields) -> None:
     }
 
 
-def test_a_phone_number_stays_text(member: BodyFields) -> None:
+def test_phone_number_stays_text(member: BodyFields) -> None:
     assert member.body({"phone": "0701234567"}) == {"phone": "0701234567"}
 
 
-def test_what_is_no_number_is_refused_by_name(conversation: BodyFields) -> None:
+def test_non_numeric_count_is_refused_with_field_error(conversation: BodyFields) -> None:
     with pytest.raises(Invalid) as refusal:
         conversation.body({"count": "tolv"})
     assert refusal.value.errors == {"count": ["Not a whole number."]}

@@ -1,4 +1,4 @@
-"""A file of branches as an edition of the organisation."""
+"""Tests reading a file of branches as an edition of the unit tree."""
 
 from dataclasses import asdict
 from pathlib import Path
@@ -18,17 +18,17 @@ def edition(folder: Path, rows: str) -> list[dict[str, object]]:
     return organisation.units_of(organisation.read_table(path))
 
 
-def test_the_reference_file_is_the_edition_that_comes_with_samtal() -> None:
+def test_reference_file_matches_built_in_units() -> None:
     units = organisation.units_of(organisation.read_table(REFERENCE))
     assert units == [asdict(unit) for unit in reference_units()]
 
 
-def test_populations_are_summed_upwards(tmp_path: Path) -> None:
+def test_branch_populations_add_up_to_district_and_party(tmp_path: Path) -> None:
     units = edition(tmp_path, "0114,Väsby,10,a,A\n0115,Vallentuna,5,a,A\n1280,Malmö,7,b,B\n")
-    found = {unit["code"]: (unit["parent"], unit["population"]) for unit in units}
-    assert found["SE"] == (None, 22)
-    assert found["a"] == ("SE", 15)
-    assert found["0114"] == ("a", 10)
+    by_code = {unit["code"]: (unit["parent"], unit["population"]) for unit in units}
+    assert by_code["SE"] == (None, 22)
+    assert by_code["a"] == ("SE", 15)
+    assert by_code["0114"] == ("a", 10)
 
 
 @pytest.mark.parametrize(
@@ -41,11 +41,11 @@ def test_populations_are_summed_upwards(tmp_path: Path) -> None:
         ("0114,Väsby,10,a,A\n0115,X,1,a,B", "district_name: Row 3: the district has two names"),
     ],
 )
-def test_a_wrong_row_is_named(tmp_path: Path, row: str, sentence: str) -> None:
+def test_error_names_invalid_row(tmp_path: Path, row: str, sentence: str) -> None:
     with pytest.raises(click.ClickException, match=sentence):
         edition(tmp_path, row)
 
 
-def test_spreadsheet_numbers_give_the_same_edition(tmp_path: Path) -> None:
+def test_spreadsheet_formatted_numbers_give_same_units(tmp_path: Path) -> None:
     saved = edition(tmp_path, "114,Väsby,50\xa0323,a,A\n")
     assert saved == edition(tmp_path, "0114,Väsby,50323,a,A\n")

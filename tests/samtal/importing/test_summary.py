@@ -1,4 +1,4 @@
-"""The summary never leaves out a rejected row without saying so."""
+"""Tests that the import summary accounts for every rejected row."""
 
 from samtal.importing.summary import MAX_LISTED, Summary, name_rows
 
@@ -8,7 +8,7 @@ def test_rejected_rows_are_grouped_by_reason() -> None:
     assert summary.rejections() == ["rows 2-4, 7: Hidden.", "row 9: A total."]
 
 
-def test_long_lists_say_what_they_leave_out() -> None:
+def test_truncated_lists_mention_omitted_rows() -> None:
     summary = Summary(rejected={f"Reason {row}.": [row] for row in range(1, 31)})
     assert summary.rejections()[MAX_LISTED:] == ["rows 21-30: Rejected for other reasons."]
     assert name_rows(range(2, 102, 2)).startswith("50 rows (2, 4, ")

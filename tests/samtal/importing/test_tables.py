@@ -1,4 +1,4 @@
-"""Everything in a file is a row of its table, or is named in a note."""
+"""Tests that all file content is either read as a table row or reported in a note."""
 
 from datetime import date
 from pathlib import Path
@@ -41,7 +41,7 @@ def write(folder: Path, content: bytes, **layout) -> Table:
         "id;name\n1;\xa0Österåker\xa0\n".encode("cp1252"),
     ],
 )
-def test_every_dialect_gives_the_same_rows(tmp_path: Path, content: bytes) -> None:
+def test_all_csv_dialects_give_same_rows(tmp_path: Path, content: bytes) -> None:
     table = write(tmp_path, content)
     assert table.columns == ["id", "name"]
     assert [row.cells for row in table.rows()] == [{"id": "1", "name": "Österåker"}]
@@ -53,13 +53,13 @@ NAMES = ["Björn Sjögård", "Märta Sjögård", "Åsa Öberg"]
 @pytest.mark.parametrize(
     "encoding", ["utf-8", "utf-8-sig", "utf-16", "cp1252", "mac_roman", "cp850"]
 )
-def test_names_are_right_in_every_encoding_of_excel(tmp_path: Path, encoding: str) -> None:
+def test_swedish_names_are_decoded_in_every_excel_encoding(tmp_path: Path, encoding: str) -> None:
     text = "\r\n".join(["name;unit", *(f"{name};1280" for name in NAMES)])
     rows = write(tmp_path, text.encode(encoding)).rows()
     assert [row.cells["name"] for row in rows if row.cells] == NAMES
 
 
-def test_an_unclear_encoding_shows_the_words_in_each_reading(tmp_path: Path) -> None:
+def test_ambiguous_encoding_error_shows_sample_per_encoding(tmp_path: Path) -> None:
     with pytest.raises(click.ClickException) as raised:
         write(tmp_path, "name\nÇelik\nŠimić\n".encode("cp1252", "replace"))
     assert "--encoding cp1252: Çelik" in raised.value.message
@@ -67,7 +67,7 @@ def test_an_unclear_encoding_shows_the_words_in_each_reading(tmp_path: Path) -> 
 
 
 @pytest.mark.parametrize("suffix", ["xlsx", "ods"])
-def test_a_spreadsheet_is_read_as_it_looks(tmp_path: Path, suffix: str) -> None:
+def test_spreadsheet_dates_and_numbers_are_read_as_text(tmp_path: Path, suffix: str) -> None:
     file = tmp_path / f"members.{suffix}"
     spreadsheets.write(file, [["name", "joined_on", "personal_number"], ["Åsa", DAY, 198001011231]])
     (row,) = read(file).rows()
@@ -78,14 +78,14 @@ def test_a_spreadsheet_is_read_as_it_looks(tmp_path: Path, suffix: str) -> None:
     }
 
 
-def test_a_quoted_cell_may_hold_newlines_which_become_spaces(tmp_path: Path) -> None:
+def test_newlines_in_quoted_cell_become_spaces(tmp_path: Path) -> None:
     table = write(tmp_path, b'id;note\n1;"one\ntwo; ""three"""\n2;x\n')
     rows = list(table.rows())
     assert [row.number for row in rows] == [2, 3]
     assert rows[0].cells == {"id": "1", "note": 'one two; "three"'}
 
 
-def test_a_row_that_does_not_fit_the_header_is_kept_apart(tmp_path: Path) -> None:
+def test_row_with_wrong_cell_count_is_flagged(tmp_path: Path) -> None:
     table = write(tmp_path, b"id,unit,count\n1,1280,2\n2,1280\n3,1280,4,5\n4,1280,6,,\n")
     rows = list(table.rows())
     assert [bool(row.problem) for row in rows] == [False, True, True, False]
@@ -103,12 +103,12 @@ def test_a_row_that_does_not_fit_the_header_is_kept_apart(tmp_path: Path) -> Non
         (b"\x89PNG\r\n\x1a\n\0\0\0\rIHDR", "not a table"),
     ],
 )
-def test_an_unusable_file_is_one_sentence(tmp_path: Path, content: bytes, sentence: str) -> None:
+def test_unusable_file_gives_readable_error(tmp_path: Path, content: bytes, sentence: str) -> None:
     with pytest.raises(click.ClickException, match=sentence):
         write(tmp_path, content)
 
 
-def test_a_missing_column_is_named(tmp_path: Path) -> None:
+def test_error_names_missing_column(tmp_path: Path) -> None:
     with pytest.raises(click.ClickException, match="lacks the column unit"):
         write(tmp_path, b"id,name\n").require("id", "unit")
 
@@ -121,7 +121,7 @@ def test_a_missing_column_is_named(tmp_path: Path) -> None:
         ("Lista;\nKommun;Malmö\n", ["The header is row 3. Not imported above it: rows 1-2."]),
     ],
 )
-def test_rows_above_the_header_are_skipped_and_named(
+def test_rows_above_header_are_skipped_and_reported(
     tmp_path: Path, above: str, notes: list[str]
 ) -> None:
     table = write(tmp_path, f"{above}Namn;Kommun\nBo Ek;1280\n".encode())
@@ -130,7 +130,7 @@ def test_rows_above_the_header_are_skipped_and_named(
     assert table.notes == notes
 
 
-def test_header_row_option_names_an_unknown_header(tmp_path: Path) -> None:
+def test_header_row_option_overrides_detection(tmp_path: Path) -> None:
     content = b"Liste;2026\nVorname;Ort\nMedlem;Bern\n"
     assert write(tmp_path, content).columns == ["Liste", "2026"]
     assert write(tmp_path, content, header_row=2).columns == ["Vorname", "Ort"]
@@ -141,7 +141,7 @@ def test_duplicate_headers_stay_two_columns(tmp_path: Path) -> None:
     assert row.cells == {"Telefon": "1", "Telefon (2)": "2"}
 
 
-def test_values_without_a_header_are_named(tmp_path: Path) -> None:
+def test_column_without_header_is_reported(tmp_path: Path) -> None:
     file = tmp_path / "members.xlsx"
     spreadsheets.write(file, [["id", "name"], [1, "Bo"], [2, "Al", "avliden"]])
     assert "Column C is not imported: it has no header (row 3)." in read(file).notes
@@ -156,7 +156,9 @@ def test_values_without_a_header_are_named(tmp_path: Path) -> None:
         ("Bo;1;1280;x", "more cells than the header"),
     ],
 )
-def test_row_that_is_no_record_has_a_problem(tmp_path: Path, lines: str, problem: str) -> None:
+def test_totals_repeated_headers_and_malformed_rows_are_flagged(
+    tmp_path: Path, lines: str, problem: str
+) -> None:
     person, other = write(tmp_path, f"name;id;unit\nSumma;1;Lund\n{lines}\n".encode()).rows()
     assert not person.problem
     assert problem in other.problem
@@ -168,7 +170,7 @@ def test_unknown_encoding_is_refused(tmp_path: Path) -> None:
 
 
 @pytest.mark.parametrize("suffix", ["xlsx", "xls", "ods"])
-def test_visible_list_is_read_and_other_sheets_named(suffix: str) -> None:
+def test_visible_table_is_read_and_other_sheets_are_reported(suffix: str) -> None:
     table = read(SAVED / f"members.{suffix}")
     first = next(table.rows())
     assert (first.number, first.cells["Namn"]) == (5, "Aktuell Provsson")
@@ -182,7 +184,7 @@ def test_visible_list_is_read_and_other_sheets_named(suffix: str) -> None:
 
 
 @pytest.mark.parametrize("suffix", ["xlsx", "ods"])
-def test_hidden_merged_and_error_cells_are_accounted_for(suffix: str) -> None:
+def test_hidden_merged_and_error_cells_are_reported(suffix: str) -> None:
     table = read(SAVED / f"members.{suffix}")
     rows = {row.number: row for row in table.rows()}
     assert [number for number, row in rows.items() if row.problem == HIDDEN_ROW] == [7]
@@ -196,13 +198,13 @@ def test_hidden_merged_and_error_cells_are_accounted_for(suffix: str) -> None:
     ]
 
 
-def test_formula_without_a_result_is_an_error_cell(tmp_path: Path) -> None:
+def test_formula_without_result_is_read_as_error(tmp_path: Path) -> None:
     file = tmp_path / "members.xlsx"
     spreadsheets.write(file, [["id", "name"], [1, "=A2"]])
     assert [row.cells for row in read(file).rows()] == [{"id": "1", "name": "#N/A"}]
 
 
-def test_two_visible_lists_need_the_sheet_option() -> None:
+def test_two_visible_tables_need_sheet_option() -> None:
     with pytest.raises(click.ClickException, match=r"several sheets.*--sheet.*“Gammal”"):
         read(SAVED / "two_lists.xlsx")
     with pytest.raises(click.ClickException, match="has no sheet “Ny”"):
@@ -211,14 +213,14 @@ def test_two_visible_lists_need_the_sheet_option() -> None:
     assert row.cells["Namn"] == "Gammal Provsson"
 
 
-def test_format_is_detected_whatever_the_suffix(tmp_path: Path) -> None:
+def test_format_is_detected_regardless_of_file_extension(tmp_path: Path) -> None:
     assert "Namn" in write(tmp_path, (SAVED / "members.xlsx").read_bytes()).columns
     export = tmp_path / "export.xls"
     export.write_bytes(b"id\tname\n1\tBo\n")
     assert read(export).columns == ["id", "name"]
 
 
-def test_entity_bomb_in_a_workbook_is_refused(tmp_path: Path) -> None:
+def test_workbook_with_xml_entity_bomb_is_refused(tmp_path: Path) -> None:
     entities = "".join(f'<!ENTITY e{n + 1} "{f"&e{n};" * 10}">' for n in range(10))
     bomb = f'<!DOCTYPE worksheet [<!ENTITY e0 "ha">{entities}]><worksheet>&e10;</worksheet>'
     file = tmp_path / "bomb.xlsx"
@@ -230,7 +232,7 @@ def test_entity_bomb_in_a_workbook_is_refused(tmp_path: Path) -> None:
     assert "amplification" in str(raised.value.__cause__)
 
 
-def test_header_sorted_among_the_records_is_refused(tmp_path: Path) -> None:
+def test_data_rows_above_header_are_refused(tmp_path: Path) -> None:
     content = b"Namn;Personnummer;Kommun\n".join([b"Al Ek;6101029806;1280\n", b"Ulf Ek;;1280\n"])
     with pytest.raises(click.ClickException, match="record in row 1, above the header"):
         write(tmp_path, content)

@@ -1,4 +1,4 @@
-"""Units are found as people write them."""
+"""Tests looking up units by common spellings of their names."""
 
 from dataclasses import asdict
 
@@ -42,7 +42,7 @@ NAMES = UnitNames(UNITS, HOME_KINDS)
         ("Lunds S-förening", "1281-lund"),
     ],
 )
-def test_unit_is_found_as_people_write_it(text: str, code: str) -> None:
+def test_common_spellings_resolve_to_unit_code(text: str, code: str) -> None:
     assert NAMES.code_of(text) == code
 
 
@@ -55,7 +55,7 @@ def test_every_branch_is_found_by_its_name(form: str) -> None:
             assert NAMES.code_of(form.format(name)) == unit["code"], name
 
 
-def test_district_code_wins_only_where_districts_are_allowed() -> None:
+def test_district_code_matches_only_if_districts_are_allowed() -> None:
     anywhere = UnitNames(UNITS, KINDS)
     assert (anywhere.code_of("gotland"), anywhere.code_of("Gotland")) == ("gotland", "0980")
     assert anywhere.code_of("Skånes partidistrikt") == "skane"
@@ -76,5 +76,5 @@ def test_unknown_or_ambiguous_name_is_refused(text: str, sentence: str) -> None:
         NAMES.code_of(text)
 
 
-def test_unit_of_the_file_settles_an_ambiguous_name() -> None:
+def test_within_argument_resolves_ambiguous_name() -> None:
     assert NAMES.code_of("Centrum", within="1281") == "1281-centrum"

@@ -1,4 +1,4 @@
-"""A new installation gets a national wheel with templates that branches can use at once."""
+"""Tests `samtal import wheel`, which creates the national wheel and its templates."""
 
 from collections.abc import Iterator
 from pathlib import Path
@@ -19,13 +19,13 @@ def running(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Running]:
 
 
 def import_wheel(running: Running, *arguments: str, ok: bool = True) -> str:
-    """What the command prints."""
+    """Run `samtal import wheel` and return its output."""
     home = Path(running.env["SAMTAL_HOME"])
-    done = fork_server.samtal(["import", "wheel", *arguments], home, running.env, ok=ok)
-    return done.stdout + done.stderr
+    result = fork_server.samtal(["import", "wheel", *arguments], home, running.env, ok=ok)
+    return result.stdout + result.stderr
 
 
-def test_the_first_wheel_is_created_once_and_shown_to_branches(
+def test_starter_wheel_is_created_once_and_visible_to_branches(
     running: Running, tmp_path: Path
 ) -> None:
     refused = tmp_path / "wheel.toml"
@@ -43,7 +43,7 @@ def test_the_first_wheel_is_created_once_and_shown_to_branches(
     assert len({entry["template_id"] for entry in entries}) == 13
 
 
-def test_a_file_that_is_wrong_says_where(running: Running, tmp_path: Path) -> None:
+def test_error_names_template_and_missing_keys(running: Running, tmp_path: Path) -> None:
     file = tmp_path / "wheel.toml"
     file.write_text('[[templates]]\nkind = "social"\ntitle = "Fika"\n')
     assert "template 1 lacks material, months" in import_wheel(running, str(file), ok=False)
@@ -67,9 +67,7 @@ TEMPLATE = (
         ("templates = 5", "has no"),
     ],
 )
-def test_wheel_file_with_unusable_parts_is_refused(
-    tmp_path: Path, text: str, sentence: str
-) -> None:
+def test_invalid_wheel_file_is_refused(tmp_path: Path, text: str, sentence: str) -> None:
     file = tmp_path / "wheel.toml"
     file.write_text(text)
     with pytest.raises(click.ClickException, match=sentence):

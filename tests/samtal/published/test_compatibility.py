@@ -1,4 +1,4 @@
-"""What is published stays: a change that breaks a version is told, any other let be."""
+"""Tests that breaking changes to event schemas are reported and compatible ones pass."""
 
 import json
 from collections.abc import Callable
@@ -22,12 +22,12 @@ TYPE = "sample.thing_happened.v1"
 
 
 class SampleFact(Fact, source="sample"):
-    """Anything that happened in the made-up service."""
+    """The base class for the sample service's events."""
 
 
 @dataclass(frozen=True)
 class ThingHappened(SampleFact, subject="thing/{thing_id}"):
-    """Something happened."""
+    """A sample event."""
 
     thing_id: UUID
     unit: UnitCode
@@ -38,12 +38,12 @@ class ThingHappened(SampleFact, subject="thing/{thing_id}"):
 
 
 def field(name: str, **keywords: Any) -> Callable[[Schema], None]:
-    """A change of a field's keywords."""
+    """Return a schema change that updates a field's keywords."""
     return lambda found: found["properties"][name].update(keywords)
 
 
 def without(name: str) -> Callable[[Schema], None]:
-    """A field is gone."""
+    """Return a schema change that removes a field."""
 
     def change(found: Schema) -> None:
         del found["properties"][name]
@@ -53,7 +53,7 @@ def without(name: str) -> Callable[[Schema], None]:
 
 
 def renamed(old: str, new: str) -> Callable[[Schema], None]:
-    """A field has another name."""
+    """Return a schema change that renames a field."""
 
     def change(found: Schema) -> None:
         found["properties"][new] = found["properties"].pop(old)
@@ -63,7 +63,7 @@ def renamed(old: str, new: str) -> Callable[[Schema], None]:
 
 
 def added(*, always: bool) -> Callable[[Schema], None]:
-    """A field is new."""
+    """Return a schema change that adds a field, which is required if `always` is set."""
 
     def change(found: Schema) -> None:
         found["properties"]["new"] = {"type": "boolean"}
@@ -106,7 +106,7 @@ ALLOWED: dict[str, Callable[[Schema], Any]] = {
 
 
 def compared(change: Callable[[Schema], Any]) -> list[str]:
-    """What is said of the change."""
+    """Apply the change to the sample schema and return the breaking-change messages."""
     before = schema.of(ThingHappened)
     after = deepcopy(before)
     change(after)
@@ -114,21 +114,21 @@ def compared(change: Callable[[Schema], Any]) -> list[str]:
 
 
 @pytest.mark.parametrize("kind", BREAKING)
-def test_a_change_that_breaks_a_version_is_told(kind: str) -> None:
-    change, said = BREAKING[kind]
+def test_breaking_change_is_reported(kind: str) -> None:
+    change, expected_message = BREAKING[kind]
     found = compared(change)
-    assert len([sentence for sentence in found if said in sentence]) == 1
+    assert len([sentence for sentence in found if expected_message in sentence]) == 1
     for sentence in found:
         assert sentence.startswith(f"{TYPE}: ")
         assert "new version" in sentence or "ADDED" in sentence
 
 
 @pytest.mark.parametrize("kind", ALLOWED)
-def test_a_change_that_breaks_nothing_is_let_be(kind: str) -> None:
+def test_compatible_change_is_allowed(kind: str) -> None:
     assert compared(ALLOWED[kind]) == []
 
 
-def test_an_event_that_is_gone_is_told_and_a_new_one_let_be() -> None:
+def test_removing_event_is_breaking_but_adding_is_not() -> None:
     found = {TYPE: schema.of(ThingHappened)}
     assert breaking_changes(found, {}) == [
         f"{TYPE} is gone. Put it back: other systems subscribe to it."
@@ -136,10 +136,10 @@ def test_an_event_that_is_gone_is_told_and_a_new_one_let_be() -> None:
     assert breaking_changes({}, found) == []
 
 
-def test_an_added_field_is_always_published_and_never_counted_on() -> None:
+def test_field_added_later_is_optional_in_schema() -> None:
     @dataclass(frozen=True)
     class More(ThingHappened):
-        """With a field more."""
+        """The sample event with one extra field."""
 
         more: Annotated[bool, ADDED_LATER] = False
 
@@ -149,10 +149,10 @@ def test_an_added_field_is_always_published_and_never_counted_on() -> None:
     assert breaking_changes({TYPE: schema.of(ThingHappened)}, {TYPE: found}) == []
 
 
-def test_a_second_version_is_published_beside_the_first() -> None:
+def test_second_version_has_own_type_and_routing_key() -> None:
     @dataclass(frozen=True)
     class ThingHappenedV2(SampleFact, subject="thing/{thing_id}", version=2):
-        """Something happened."""
+        """A sample event."""
 
         thing_id: UUID
 
@@ -174,10 +174,10 @@ def test_a_second_version_is_published_beside_the_first() -> None:
         (list[UUID | None], "cannot be None"),
     ],
 )
-def test_a_field_that_says_too_little_is_refused(hint: Any, said: str) -> None:
+def test_unbounded_or_unsupported_field_type_is_refused(hint: Any, said: str) -> None:
     @dataclass(frozen=True)
     class Loose(SampleFact, subject="loose/{x}"):
-        """Says too little."""
+        """An event whose field gets an invalid type hint."""
 
         x: UUID
 

@@ -1,4 +1,4 @@
-"""The generated documents are current, and tell of every event and every subscription."""
+"""Tests that the generated documents are up to date and complete."""
 
 import shutil
 import subprocess
@@ -17,22 +17,22 @@ from tests.process import PROJECT
 OBLIGATION_EVENTS = "services/training/obligations/events.py"
 
 
-def test_asyncapi_tells_of_every_event_and_every_subscription() -> None:
+def test_asyncapi_lists_every_event_and_subscription() -> None:
     document = yaml.safe_load((PROJECT / "docs/asyncapi.yaml").read_text(encoding="utf-8"))
     types = {fact.type() for fact in facts()}
     assert set(document["channels"]) == set(document["components"]["messages"]) == types
-    told = {
+    documented = {
         (each["tags"][0]["name"], each["channel"]["$ref"].rsplit("/", 1)[1])
         for each in document["operations"].values()
         if each["action"] == "receive"
     }
-    assert told == {(each.service, each.event_type) for each in subscriptions()}
+    assert documented == {(each.service, each.event_type) for each in subscriptions()}
     for reference in references(document):
         assert resolved(document, reference) is not None
 
 
 def references(part: Any) -> list[str]:
-    """Every `$ref` in the document."""
+    """Return every `$ref` in the document."""
     if isinstance(part, list):
         return [each for item in part for each in references(item)]
     if isinstance(part, dict):
@@ -42,7 +42,7 @@ def references(part: Any) -> list[str]:
 
 
 def resolved(document: Any, reference: str) -> Any:
-    """What a reference points at."""
+    """Return the part of the document that a `$ref` points to."""
     for key in reference.removeprefix("#/").split("/"):
         document = document[key]
     return document
@@ -50,70 +50,70 @@ def resolved(document: Any, reference: str) -> Any:
 
 @pytest.fixture
 def tree(tmp_path: Path) -> Path:
-    """The project, with services and documents that may be changed."""
+    """A temporary copy of the services and documents that tests can modify."""
     for name in ("services", "docs", "infra/deploy"):
         shutil.copytree(PROJECT / name, tmp_path / name)
     return tmp_path
 
 
 def generate(root: Path, *options: str) -> tuple[int, str]:
-    """The status of the script, and what it says of the tree at `root`."""
+    """Run scripts/generate-documents on `root` and return its exit status and output."""
     command = [sys.executable, str(PROJECT / "scripts/generate-documents"), *options, str(root)]
     environment = {"PYTHONPATH": f"{root}:{PROJECT}", "PATH": "/usr/bin:/bin"}
-    done = subprocess.run(command, env=environment, capture_output=True, text=True, check=False)
-    assert done.stderr == ""
-    return done.returncode, done.stdout
+    result = subprocess.run(command, env=environment, capture_output=True, text=True, check=False)
+    assert result.stderr == ""
+    return result.returncode, result.stdout
 
 
 def changed(root: Path, file: str, old: str, new: str) -> None:
-    """The file says something else."""
+    """Replace the first occurrence of `old` in the file with `new`."""
     text = (root / file).read_text(encoding="utf-8")
     assert old in text
     (root / file).write_text(text.replace(old, new, 1), encoding="utf-8")
 
 
 @pytest.mark.long
-def test_the_generated_documents_are_current() -> None:
+def test_generated_documents_are_up_to_date() -> None:
     assert generate(PROJECT, "--check") == (0, "")
 
 
 @pytest.mark.long
-def test_a_change_that_breaks_fails_the_check_and_is_not_written(tree: Path) -> None:
+def test_breaking_change_fails_check_and_writes_nothing(tree: Path) -> None:
     changed(tree, OBLIGATION_EVENTS, "    on_time: bool | None = None\n", "")
     before = {path: path.read_bytes() for path in (tree / "docs").rglob("*") if path.is_file()}
     for options in (["--check"], []):
-        status, said = generate(tree, *options)
+        status, output = generate(tree, *options)
         assert status == 1
-        assert "training.obligation_opened.v1: on_time is gone. Put it back" in said
-        assert "new version" in said
+        assert "training.obligation_opened.v1: on_time is gone. Put it back" in output
+        assert "new version" in output
     after = {path: path.read_bytes() for path in (tree / "docs").rglob("*") if path.is_file()}
     assert after == before
 
 
 @pytest.mark.long
-def test_a_new_field_is_stale_until_the_documents_are_made_anew(tree: Path) -> None:
+def test_new_field_fails_check_until_documents_are_regenerated(tree: Path) -> None:
     changed(
         tree,
         OBLIGATION_EVENTS,
         "    on_time: bool | None = None\n",
         "    on_time: bool | None = None\n    remote: bool | None = None\n",
     )
-    status, said = generate(tree, "--check")
+    status, output = generate(tree, "--check")
     assert status == 1
-    assert "docs/events/training.obligation_met.v1.json is not current" in said
-    assert said.endswith("Run: scripts/generate-documents\n")
+    assert "docs/events/training.obligation_met.v1.json is not current" in output
+    assert output.endswith("Run: scripts/generate-documents\n")
     assert generate(tree)[0] == 0
     assert generate(tree, "--check") == (0, "")
     assert "remote" in documents.committed_schemas(tree)["training.obligation_met.v1"]["properties"]
 
 
 @pytest.mark.long
-def test_documents_changed_by_hand_are_found(tree: Path) -> None:
+def test_manually_edited_documents_fail_check(tree: Path) -> None:
     names = {"docs/events.md", "docs/asyncapi.yaml", str(documents.DEFINITIONS)}
     for name in names:
         changed(tree, name, "campaign", "campaigns")
-    status, said = generate(tree, "--check")
+    status, output = generate(tree, "--check")
     assert status == 1
-    *stale, last = said.splitlines()
+    *stale, last = output.splitlines()
     assert sorted(stale) == sorted(f"{name} is not current" for name in names)
     assert last == "Run: scripts/generate-documents"

@@ -1,4 +1,4 @@
-"""Another system that receives webhooks."""
+"""A fake external system that receives webhooks."""
 
 import json
 from collections.abc import Iterator
@@ -19,7 +19,7 @@ LOGGED = "campaign.conversation_logged.v1"
 
 
 def with_atlas(database_url: str, cipher: Cipher, url: str = "https://atlas.example/") -> Database:
-    """A database with the webhook atlas, which has received no event yet."""
+    """Create a database with one webhook, "atlas", at the start of the campaign feed."""
     database = Database(database_url, "webhooks")
     Base.metadata.create_all(database.engine, tables=[Webhook.__table__, FeedPosition.__table__])  # type: ignore[list-item]
     encrypted = cipher.encrypt({"secret": SECRET})
@@ -31,7 +31,7 @@ def with_atlas(database_url: str, cipher: Cipher, url: str = "https://atlas.exam
 
 
 class Site(ThreadingHTTPServer):
-    """Keeps the events that it receives, and answers with `status`."""
+    """A webhook receiver that records accepted events and responds with `status`."""
 
     def __init__(self) -> None:
         super().__init__(("127.0.0.1", 0), Handler)
@@ -59,7 +59,7 @@ class Handler(BaseHTTPRequestHandler):
         self.end_headers()
 
     def log_message(self, *_: object) -> None:
-        """Nothing on the terminal."""
+        """Suppress request logging."""
 
 
 @pytest.fixture

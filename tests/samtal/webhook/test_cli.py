@@ -1,4 +1,4 @@
-"""Webhooks as the operator and the other system see them."""
+"""End-to-end tests of the `samtal webhook` commands."""
 
 import signal
 from collections.abc import Iterator
@@ -13,7 +13,7 @@ from tests.process import eventually
 from tests.samtal.webhook.sample_site import Site, site
 
 __all__ = ["site"]
-"""A fixture."""
+"""Re-exported so that pytest finds the imported fixture."""
 
 REFUSED = {
     "ftp://hooks.example/": "must begin with https://",
@@ -24,13 +24,13 @@ REFUSED = {
 
 @pytest.fixture
 def env(embedded: System) -> dict[str, str]:
-    """The environment of the operator."""
+    """The operator's environment variables, with webhooks to localhost allowed."""
     return {**embedded.running["campaign"].env, "SAMTAL_WEBHOOK_NETWORKS": "127.0.0.0/8"}
 
 
 @pytest.fixture
 def delivering(env: dict[str, str], tmp_path: Path) -> Iterator[None]:
-    """`samtal webhook run`."""
+    """Run `samtal webhook run` in the background during the test."""
     whole = process.environment(Path(env["SAMTAL_HOME"]), {}, env)
     with (tmp_path / "log").open("wb") as log:
         running = fork_server.fork(["webhook", "run"], whole, log.fileno(), log.fileno())
@@ -39,14 +39,14 @@ def delivering(env: dict[str, str], tmp_path: Path) -> Iterator[None]:
     assert running.wait(90) == 0, (tmp_path / "log").read_text("utf-8")
 
 
-def test_what_happens_is_told_and_told_again_when_asked(
+def test_webhook_receives_event_and_again_after_replay(
     embedded: System, env: dict[str, str], delivering: None, site: Site
 ) -> None:
     home = Path(env["SAMTAL_HOME"])
 
     def webhook(*arguments: str, ok: bool = True) -> str:
-        done = fork_server.samtal(["webhook", *arguments], home, env, ok=ok)
-        return done.stdout + done.stderr
+        result = fork_server.samtal(["webhook", *arguments], home, env, ok=ok)
+        return result.stdout + result.stderr
 
     def told() -> list[str]:
         return [event["data"]["conversation_id"] for event in site.events]
@@ -58,7 +58,7 @@ def test_what_happens_is_told_and_told_again_when_asked(
     report = {"id": str(uuid4()), "unit": "1280", "arena": "door", "held_on": "2026-05-04"}
     assert embedded.call("POST", "campaign", "/conversations", report).status_code == 201
     eventually(lambda: told() == [report["id"]], "it is told", 90)
-    # Not from the first: what other tests have published is there too.
+    # Replay from the earlier head position, because the feed also has events from other tests.
     webhook("replay", "atlas", "--after", str(head))
     eventually(lambda: told().count(report["id"]) == 2, "it is told again", 90)
     assert "atlas" in webhook("list")

@@ -1,4 +1,4 @@
-"""Webhooks: signed, in order, tried again, set aside; and never into a private network."""
+"""Tests webhook delivery: signing, ordering, retries and blocking of private networks."""
 
 import socket
 import ssl
@@ -33,7 +33,7 @@ from tests.process import eventually
 from tests.samtal.webhook.sample_site import LOGGED, SECRET, Site, site, with_atlas
 
 __all__ = ["site"]
-"""A fixture."""
+"""Re-exported so that pytest finds the imported fixture."""
 
 HOST = "127.0.0.1"
 HERE = [ip_network("127.0.0.0/8")]
@@ -46,7 +46,7 @@ def event(position: int, kind: str = LOGGED) -> dict[str, Any]:
 
 
 class Feed(list[dict[str, Any]]):
-    """What campaign published."""
+    """An in-memory campaign event feed with three events per page."""
 
     def read(self, source: str, after: int, epoch: str) -> dict[str, Any]:
         assert (source, epoch) == ("campaign", "one")
@@ -63,7 +63,7 @@ def database(tmp_path: Path, site: Site) -> Iterator[Database]:
 CIPHER = Cipher([Fernet.generate_key().decode()])
 
 
-def test_the_signature_is_that_of_the_standards_own_example() -> None:
+def test_signature_matches_standard_webhooks_example() -> None:
     body = b'{"event_type":"ping","data":{"success":true}}'
     instant = datetime.fromtimestamp(1731705121, UTC)
     headers = sign("whsec_plJ3nmyCDGBKInavdOK15jsl", "msg_loFOjxBNrRLzqYUf", instant, body)
@@ -75,7 +75,7 @@ def place(database: Database) -> FeedPosition:
         return session.get_one(FeedPosition, FEED)
 
 
-def test_what_is_wanted_arrives_signed_in_order_and_once(site: Site, database: Database) -> None:
+def test_subscribed_events_are_delivered_once_in_order(site: Site, database: Database) -> None:
     feed = Feed([event(1), event(2, "campaign.area_assigned.v1"), event(3), event(4), event(5)])
     deliverer = Deliverer(database, CIPHER, feed.read, HERE)
     while deliverer.deliver(FEED):
@@ -86,7 +86,7 @@ def test_what_is_wanted_arrives_signed_in_order_and_once(site: Site, database: D
     assert place(database).position == 5
 
 
-def test_what_is_not_taken_is_tried_again_later_and_later_then_set_aside(
+def test_failed_delivery_is_retried_with_backoff_then_stopped(
     site: Site, database: Database
 ) -> None:
     deliverer, site.status = Deliverer(database, CIPHER, Feed([event(1)]).read, HERE), 500
@@ -97,15 +97,15 @@ def test_what_is_not_taken_is_tried_again_later_and_later_then_set_aside(
     assert None not in times
     assert times == sorted(times, key=str)
     deliverer.deliver(FEED)
-    aside = place(database)
-    assert (aside.position, aside.retry_at, aside.error) == (0, None, "answered 500")
-    assert aside.failures == len(RETRY_DELAYS_SECONDS) + 1
+    stopped = place(database)
+    assert (stopped.position, stopped.retry_at, stopped.error) == (0, None, "answered 500")
+    assert stopped.failures == len(RETRY_DELAYS_SECONDS) + 1
     site.status = 200
     assert deliverer.deliver(FEED), "it goes on when somebody says so"
     assert (place(database).failures, len(site.events)) == (0, 1)
 
 
-def test_a_response_of_one_letter_at_a_time_is_given_up(monkeypatch: pytest.MonkeyPatch) -> None:
+def test_slowly_dripping_response_times_out(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(sender, "RESPONSE_SECONDS", 0.5)
     is_over = Event()
 
@@ -123,13 +123,13 @@ def test_a_response_of_one_letter_at_a_time_is_given_up(monkeypatch: pytest.Monk
         is_over.set()
 
 
-def test_one_that_wants_nothing_more_is_set_aside_at_once(site: Site, database: Database) -> None:
+def test_410_response_stops_delivery_immediately(site: Site, database: Database) -> None:
     site.status = 410
     Deliverer(database, CIPHER, Feed([event(1)]).read, HERE).deliver(FEED)
     assert (place(database).failures, place(database).retry_at) == (1, None)
 
 
-def test_a_secret_that_no_key_opens_counts_as_a_failure(database: Database) -> None:
+def test_undecryptable_secret_counts_as_failure(database: Database) -> None:
     other = Cipher([Fernet.generate_key().decode()])
     assert not Deliverer(database, other, Feed([event(1)]).read, HERE).deliver(FEED)
     assert (place(database).failures, place(database).error) == (
@@ -139,7 +139,7 @@ def test_a_secret_that_no_key_opens_counts_as_a_failure(database: Database) -> N
     assert place(database).retry_at is not None
 
 
-def test_what_nobody_expected_in_sending_counts_as_a_failure_too(database: Database) -> None:
+def test_unexpected_send_error_counts_as_failure(database: Database) -> None:
     with database.transaction() as session:
         session.get_one(Webhook, "atlas").secret = CIPHER.encrypt({"secret": "whsec_a"})
     with capture_logs() as lines:
@@ -150,7 +150,7 @@ def test_what_nobody_expected_in_sending_counts_as_a_failure_too(database: Datab
 
 @contextmanager
 def run(deliverer: Deliverer) -> Iterator[None]:
-    """As `samtal webhook run` does."""
+    """Run the deliverer in a background thread for the duration of the block."""
     stop = Event()
     thread = Thread(target=deliverer.run, args=[stop])
     thread.start()
@@ -162,7 +162,7 @@ def run(deliverer: Deliverer) -> Iterator[None]:
 
 
 class Watched(Deliverer):
-    """Counts how often it looks for what is due."""
+    """A Deliverer that counts its polling rounds."""
 
     rounds = 0
 
@@ -171,7 +171,7 @@ class Watched(Deliverer):
         return super()._due()
 
 
-def test_a_feed_that_cannot_be_read_is_said_and_not_tried_again_at_once(
+def test_feed_read_error_is_logged_and_pauses_delivery(
     database: Database, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setattr(module, "POLL_SECONDS", 0.01)
@@ -191,7 +191,7 @@ def test_a_feed_that_cannot_be_read_is_said_and_not_tried_again_at_once(
     assert lines == [{"event": "webhook_paused", "log_level": "warning", **about}]
 
 
-def test_what_goes_on_failing_is_counted_in_the_log(
+def test_repeated_failures_are_summarised_in_log(
     site: Site, database: Database, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     for name, value in {
@@ -215,11 +215,11 @@ def test_what_goes_on_failing_is_counted_in_the_log(
     assert {line["event"] for line in lines} == {"webhook_failed"}
 
 
-def test_one_that_was_removed_a_moment_ago_is_told_of_nothing(database: Database) -> None:
+def test_deliver_returns_false_for_removed_webhook(database: Database) -> None:
     assert not Deliverer(database, CIPHER, Feed([event(1)]).read, HERE).deliver(Key("gone", "x"))
 
 
-def test_a_redirection_is_not_followed(site: Site) -> None:
+def test_redirect_is_not_followed(site: Site) -> None:
     site.status = 307
     with pytest.raises(SendFailed, match="answered 307"):
         send(site.url, SECRET, event(1), HERE)
@@ -249,15 +249,17 @@ def test_a_redirection_is_not_followed(site: Site) -> None:
         "ff02::1",
     ],
 )
-def test_no_private_address_is_called(address: str, monkeypatch: pytest.MonkeyPatch) -> None:
-    """Neither as it stands nor behind a name, also beside one that is everybody's."""
+def test_host_resolving_to_private_address_is_refused(
+    address: str, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    """The host is refused even though it also resolves to a public address."""
     answers = [(2, 1, 6, "", ("93.184.215.14", 443)), (2, 1, 6, "", (address, 443))]
     monkeypatch.setattr(socket, "getaddrinfo", lambda *_, **__: answers)
     with pytest.raises(UrlRefused, match="private network"):
         resolve(HOOKS, [])
 
 
-def test_without_tls_nothing_outside_the_named_networks_is_called(
+def test_plain_http_is_refused_outside_allowed_networks(
     monkeypatch: pytest.MonkeyPatch,
 ) -> None:
     answers = [(2, 1, 6, "", ("93.184.215.14", 80))]
@@ -268,38 +270,38 @@ def test_without_tls_nothing_outside_the_named_networks_is_called(
 
 
 @pytest.mark.parametrize("host", ["2130706433", "0x7f000001", "127.1", "localhost"])
-def test_other_spellings_of_this_machine_are_known(host: str) -> None:
+def test_alternative_spellings_of_localhost_are_refused(host: str) -> None:
     with pytest.raises(UrlRefused):
         resolve(urlsplit(f"https://{host}/"), [])
 
 
-def test_a_name_that_changes_its_address_is_called_where_it_was_looked_at(
+def test_dns_rebinding_cannot_redirect_delivery(
     site: Site, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    asked, find, here = [], socket.getaddrinfo, get_ident()
+    lookups, find, here = [], socket.getaddrinfo, get_ident()
 
     def rebinding(host: str, port: int, *more: Any, **named: Any) -> Any:
         if get_ident() != here:
-            # Others of this process ask for names of their own.
+            # Let DNS lookups from other threads through unchanged.
             return find(host, port, *more, **named)
-        asked.append(host)
+        lookups.append(host)
         if host == "hooks.example":
-            host = "127.0.0.1" if asked.count(host) == 1 else "127.0.0.2"
+            host = "127.0.0.1" if lookups.count(host) == 1 else "127.0.0.2"
         return find(host, port, *more, **named)
 
     monkeypatch.setattr(socket, "getaddrinfo", rebinding)
     url = site.url.replace("127.0.0.1", "hooks.example")
     send(url, SECRET, event(1), [ip_network("127.0.0.1/32")])
-    assert asked == ["hooks.example", "127.0.0.1"]
+    assert lookups == ["hooks.example", "127.0.0.1"]
     assert site.host == f"hooks.example:{site.server_port}"
 
 
 def certificate(folder: Path, name: str) -> Path:
-    """One of that name that signs itself, with its key."""
+    """Write a self-signed certificate and its key for `name`, and return the file's path."""
     key = ec.generate_private_key(ec.SECP256R1())
     subject = x509.Name([x509.NameAttribute(NameOID.COMMON_NAME, name)])
     now = datetime.now(UTC)
-    made = (
+    signed = (
         x509.CertificateBuilder()
         .subject_name(subject)
         .issuer_name(subject)
@@ -313,12 +315,12 @@ def certificate(folder: Path, name: str) -> Path:
     path = folder / f"{name}.pem"
     pem = serialization.Encoding.PEM
     plain = serialization.PrivateFormat.PKCS8, serialization.NoEncryption()
-    path.write_bytes(key.private_bytes(pem, *plain) + made.public_bytes(pem))
+    path.write_bytes(key.private_bytes(pem, *plain) + signed.public_bytes(pem))
     return path
 
 
 @pytest.mark.parametrize(("name", "taken"), [("hooks.example", 1), ("other.example", 0)])
-def test_the_certificate_is_that_of_the_name_not_of_the_address(
+def test_certificate_is_verified_against_host_name(
     site: Site, monkeypatch: pytest.MonkeyPatch, tmp_path: Path, name: str, taken: int
 ) -> None:
     path, find = certificate(tmp_path, name), socket.getaddrinfo
@@ -348,12 +350,12 @@ def test_the_certificate_is_that_of_the_name_not_of_the_address(
         "hooks.example",
     ],
 )
-def test_nothing_but_https_without_a_user_is_an_address(url: str) -> None:
+def test_only_https_urls_without_credentials_are_accepted(url: str) -> None:
     with pytest.raises(UrlRefused):
         parse(url, [])
 
 
-def test_a_webhook_that_is_being_removed_is_sent_nothing(site: Site, database: Database) -> None:
+def test_nothing_is_sent_while_webhook_is_being_removed(site: Site, database: Database) -> None:
     with database.transaction() as session:
         session.delete(session.get_one(FeedPosition, FEED))
     assert not Deliverer(database, CIPHER, Feed([event(1)]).read, HERE).deliver(FEED)

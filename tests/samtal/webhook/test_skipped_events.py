@@ -1,4 +1,4 @@
-"""A webhook's place in a feed goes past the events that it does not want."""
+"""Tests that a webhook's feed position advances past unsubscribed events."""
 
 from pathlib import Path
 from typing import Any
@@ -13,7 +13,7 @@ from tests.samtal.webhook.sample_site import with_atlas
 FEED = Key("atlas", "campaign")
 
 
-def test_a_feed_that_ends_with_what_is_not_wanted_is_read_to_its_end(tmp_path: Path) -> None:
+def test_position_advances_past_trailing_unsubscribed_events(tmp_path: Path) -> None:
     cipher = Cipher([Fernet.generate_key().decode()])
     database = with_atlas(f"sqlite:///{tmp_path}/webhooks.db", cipher)
     events = [

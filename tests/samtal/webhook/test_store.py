@@ -1,4 +1,4 @@
-"""The webhooks' database makes its own tables."""
+"""Tests that opening the webhook database creates its tables."""
 
 from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
@@ -15,7 +15,7 @@ TOGETHER = 8
 
 
 @pytest.mark.parametrize("kind", ["sqlite", "postgresql"])
-def test_whoever_opens_it_first_makes_the_tables_however_many_they_are(
+def test_concurrent_first_opens_create_tables_without_error(
     kind: str, tmp_path: Path, request: pytest.FixtureRequest
 ) -> None:
     url = f"sqlite:///{tmp_path}/webhooks.db"

@@ -1,4 +1,4 @@
-"""Members' calendars over HTTP."""
+"""HTTP tests for members' calendars."""
 
 from collections.abc import Iterator
 from datetime import UTC, timedelta
@@ -30,7 +30,10 @@ LINK = "https://mote.example.se/kurs"
 
 @pytest.fixture(scope="module")
 def training(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Running]:
-    """The service alone. Anna has a place, Bo waits, DOUBLE was merged into Anna."""
+    """Run the training service with one session and three members.
+
+    ANNA is enrolled, BO is on the waiting list, and DOUBLE was merged into ANNA.
+    """
     home = tmp_path_factory.mktemp("calendars")
     database = sample_events.made(home)
     with database.transaction() as session:
@@ -57,34 +60,34 @@ def training(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Running]:
 
 
 def make(training: Running, member_id: UUID, **body: Any) -> dict[str, Any]:
-    answer = training.call("POST", "training", f"/members/{member_id}/calendar", body)
-    assert answer.status_code == 201, answer.text
-    return dict(answer.json())
+    response = training.call("POST", "training", f"/members/{member_id}/calendar", body)
+    assert response.status_code == 201, response.text
+    return dict(response.json())
 
 
 def ask(training: Running, address: str) -> requests.Response:
-    """Read an address without a token, as calendar programs do."""
+    """Fetch a calendar URL without a token, as a calendar app does."""
     return requests.get(training.url("training") + address, timeout=90)
 
 
-def test_a_session_is_in_the_calendar_of_who_has_a_place_in_it(training: Running) -> None:
-    answer = ask(training, make(training, ANNA)["address"])
+def test_calendar_shows_session_only_to_enrolled_members(training: Running) -> None:
+    response = ask(training, make(training, ANNA)["address"])
 
-    (found,) = Calendar.from_ical(answer.content).events
-    assert answer.headers["Content-Type"] == "text/calendar; charset=utf-8"
-    assert found.decoded("DTSTART").astimezone(UTC) == SOON
-    assert (str(found["LOCATION"]), str(found["DESCRIPTION"])) == ("1281", LINK)
-    assert str(ANNA) not in answer.text
+    (event,) = Calendar.from_ical(response.content).events
+    assert response.headers["Content-Type"] == "text/calendar; charset=utf-8"
+    assert event.decoded("DTSTART").astimezone(UTC) == SOON
+    assert (str(event["LOCATION"]), str(event["DESCRIPTION"])) == ("1281", LINK)
+    assert str(ANNA) not in response.text
     assert not Calendar.from_ical(ask(training, make(training, BO)["address"]).content).events
 
 
-def test_who_turned_out_to_be_another_has_that_ones_sessions(training: Running) -> None:
-    answer = ask(training, make(training, DOUBLE)["address"])
+def test_merged_member_calendar_shows_target_members_sessions(training: Running) -> None:
+    response = ask(training, make(training, DOUBLE)["address"])
 
-    assert len(Calendar.from_ical(answer.content).events) == 1
+    assert len(Calendar.from_ical(response.content).events) == 1
 
 
-def test_the_address_is_told_once_and_opens_nothing_once_it_is_revoked(training: Running) -> None:
+def test_address_is_returned_once_and_stops_working_when_revoked(training: Running) -> None:
     key = str(uuid4())
     calendar = make(training, ANNA, id=key)
     again = training.call("POST", "training", f"/members/{ANNA}/calendar", {"id": key})
@@ -96,7 +99,7 @@ def test_the_address_is_told_once_and_opens_nothing_once_it_is_revoked(training:
     assert ask(training, calendar["address"]).status_code == 401
 
 
-def test_a_key_opens_its_own_calendar_alone(training: Running) -> None:
+def test_calendar_rejects_wrong_key_and_other_units_token(training: Running) -> None:
     first, second = make(training, ANNA), make(training, BO)
     path = f"/calendars/{first['id']}/sessions.ics"
     key = second["address"].partition("key=")[2]
@@ -110,18 +113,18 @@ def test_a_key_opens_its_own_calendar_alone(training: Running) -> None:
     assert training.call("POST", "training", there, {}, token).status_code == 403
 
 
-def test_who_is_no_member_has_none(training: Running) -> None:
-    answer = training.call("POST", "training", f"/members/{uuid4()}/calendar", {})
+def test_creating_calendar_for_unknown_member_returns_404(training: Running) -> None:
+    response = training.call("POST", "training", f"/members/{uuid4()}/calendar", {})
 
-    assert answer.status_code == 404
+    assert response.status_code == 404
 
 
-def test_the_calendar_goes_with_who_is_erased(session: Session) -> None:
+def test_erasing_member_deletes_their_calendar(session: Session) -> None:
     sample_courses.join(session, ANNA)
-    made, _ = create_calendar(session, units.load_tree(session), "SE", ANNA, uuid4())
+    calendar, _ = create_calendar(session, units.load_tree(session), "SE", ANNA, uuid4())
     TrainingService().erase_members(
         session, [membership_event("member_erased", {"member_id": ANNA})]
     )
 
     with pytest.raises(NotFound):
-        get_row(session, ParticipantCalendar, made.id)
+        get_row(session, ParticipantCalendar, calendar.id)

@@ -1,4 +1,4 @@
-"""Who may create a member's calendar, and how long its address works."""
+"""Tests for permission to create a member's calendar, and for when its key expires."""
 
 from datetime import date
 from uuid import UUID, uuid4
@@ -26,7 +26,7 @@ def _now(monkeypatch: pytest.MonkeyPatch) -> None:
 def create(
     session: Session, tree: Tree, unit: str, member_id: UUID = MEMBER
 ) -> tuple[ParticipantCalendar, str]:
-    """A calendar created with a token of `unit`, and its key."""
+    """Create a calendar with a token scoped to `unit`, and return it with its key."""
     calendar, key = create_calendar(session, tree, unit, member_id, uuid4())
     assert key is not None
     return calendar, key
@@ -36,9 +36,7 @@ def rejoin_elsewhere(session: Session) -> None:
     deliver(session, [joined(LEFT, unit="0180", previous_left_on=LEFT), left(LEFT)])
 
 
-def test_only_the_unit_of_the_present_membership_creates_a_calendar(
-    session: Session, tree: Tree
-) -> None:
+def test_only_members_current_unit_can_create_calendar(session: Session, tree: Tree) -> None:
     deliver(session, [joined(JOINED)])
     create(session, tree, "1280")
     rejoin_elsewhere(session)
@@ -49,7 +47,9 @@ def test_only_the_unit_of_the_present_membership_creates_a_calendar(
             create(session, tree, unit)
 
 
-def test_the_unit_of_a_merged_member_is_that_of_the_other(session: Session, tree: Tree) -> None:
+def test_merged_member_calendar_is_authorised_by_target_members_unit(
+    session: Session, tree: Tree
+) -> None:
     deliver(session, [joined(JOINED), joined(JOINED, OTHER, unit="0180")])
     deliver(session, [merged()])
 
@@ -58,9 +58,7 @@ def test_the_unit_of_a_merged_member_is_that_of_the_other(session: Session, tree
         create(session, tree, "1280")
 
 
-def test_the_last_branch_of_a_former_member_can_still_revoke_a_calendar(
-    session: Session, tree: Tree
-) -> None:
+def test_last_branch_keeps_access_to_former_member(session: Session, tree: Tree) -> None:
     deliver(session, [joined(JOINED), left(LEFT)])
 
     check_member_within(session, tree, MEMBER, "1280")
@@ -68,9 +66,7 @@ def test_the_last_branch_of_a_former_member_can_still_revoke_a_calendar(
         check_member_within(session, tree, OTHER, "1280")
 
 
-def test_an_address_works_while_the_member_belongs_to_the_part_that_created_it(
-    session: Session, tree: Tree
-) -> None:
+def test_key_stops_working_when_member_leaves_creating_unit(session: Session, tree: Tree) -> None:
     deliver(session, [joined(JOINED)])
     of_branch, of_district, of_party = (
         create(session, tree, unit) for unit in ("1280", "skane", "SE")
@@ -89,7 +85,7 @@ def test_an_address_works_while_the_member_belongs_to_the_part_that_created_it(
         check_key(session, tree, *of_district)
 
 
-def test_a_wrong_key_opens_nothing(session: Session, tree: Tree) -> None:
+def test_wrong_key_is_rejected(session: Session, tree: Tree) -> None:
     deliver(session, [joined(JOINED)])
     calendar, _ = create(session, tree, "1280")
 

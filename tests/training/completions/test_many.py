@@ -1,4 +1,4 @@
-"""Completions in batches: each gets its own result, and members need no place first."""
+"""Tests for recording completions in batches, with or without prior enrolment."""
 
 from datetime import date
 from typing import Any
@@ -29,7 +29,7 @@ def held(session: Session, tree: Tree, monkeypatch: pytest.MonkeyPatch) -> Cours
     return plan_day(session, tree, course(session, tree), STARTS)
 
 
-def test_each_completion_has_its_own_result(session: Session, held: CourseSession) -> None:
+def test_batch_returns_one_result_per_completion(session: Session, held: CourseSession) -> None:
     def request(**changes: Any) -> SessionCompletionRequest:
         values = {"session_id": held.id, "member_id": MEMBER, "completed_on": ENDS}
         return request_of(SessionCompletionRequest, values | changes)
@@ -61,7 +61,7 @@ def test_each_completion_has_its_own_result(session: Session, held: CourseSessio
     assert states(session)[EDUCATION] == "met"
 
 
-def test_a_member_of_another_unit_completes_it_with_a_place(
+def test_enrolled_member_of_another_unit_can_complete_course(
     session: Session, held: CourseSession
 ) -> None:
     enrol(session, held, ELSEWHERE)
@@ -71,7 +71,7 @@ def test_a_member_of_another_unit_completes_it_with_a_place(
     assert outcome.status == "created"
 
 
-def test_without_a_place_the_required_courses_count_as_well(
+def test_completion_without_enrolment_still_requires_prerequisites(
     session: Session, tree: Tree, held: CourseSession
 ) -> None:
     advanced = plan_day(session, tree, course(session, tree, held.course_id), STARTS)

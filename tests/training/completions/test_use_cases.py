@@ -1,4 +1,4 @@
-"""A member completes a course once, which can meet an obligation."""
+"""Tests for recording course completions, and for the obligations they meet."""
 
 from datetime import date, timedelta
 from uuid import UUID, uuid4
@@ -64,7 +64,7 @@ def completions_published(session: Session) -> list[str]:
     return [name for name, _ in published(session) if name == "course_completed"]
 
 
-def test_a_completion_is_told_with_the_unit_of_the_session(
+def test_completion_event_has_the_sessions_unit(
     session: Session, grund: Course, held: CourseSession
 ) -> None:
     assert done(session, held, MEMBER, ENDS)[1]
@@ -82,7 +82,7 @@ def test_a_completion_is_told_with_the_unit_of_the_session(
 
 
 @pytest.mark.parametrize("key", [None, KEY])
-def test_a_completion_sent_again_counts_once(
+def test_repeated_completion_is_idempotent(
     session: Session, held: CourseSession, key: UUID | None
 ) -> None:
     first, _ = done(session, held, MEMBER, ENDS, key)
@@ -91,7 +91,7 @@ def test_a_completion_sent_again_counts_once(
     assert len(completions_published(session)) == 1
 
 
-def test_the_same_course_in_another_session_is_not_counted_again(
+def test_completing_same_course_in_another_session_conflicts(
     session: Session, tree: Tree, grund: Course, held: CourseSession
 ) -> None:
     done(session, held, MEMBER, ENDS)
@@ -102,7 +102,7 @@ def test_the_same_course_in_another_session_is_not_counted_again(
     assert len(completions_published(session)) == 1
 
 
-def test_an_id_is_not_taken_twice_for_different_completions(
+def test_reusing_id_for_different_completion_conflicts(
     session: Session, held: CourseSession
 ) -> None:
     enrol(session, held, OTHER)
@@ -111,16 +111,14 @@ def test_an_id_is_not_taken_twice_for_different_completions(
         done(session, held, OTHER, ENDS, KEY)
 
 
-def test_a_completion_meets_the_obligation_that_nobody_recorded_an_offer_for(
-    session: Session, held: CourseSession
-) -> None:
+def test_completion_meets_obligation_without_offer(session: Session, held: CourseSession) -> None:
     done(session, held, MEMBER, ENDS)
     assert states(session) == {INTRODUCTION: "open", EDUCATION: "met"}
     assert one(session, EDUCATION).offered_on == ENDS
     assert [name for name, _ in published(session)][-2:] == ["course_completed", "obligation_met"]
 
 
-def test_the_unit_that_owes_a_course_sees_where_the_member_completed_it(
+def test_obligation_shows_unit_where_course_was_completed(
     session: Session, tree: Tree, grund: Course
 ) -> None:
     deliver(session, [joined(JOINED, unit="0180")])
@@ -136,7 +134,7 @@ def test_the_unit_that_owes_a_course_sees_where_the_member_completed_it(
 
 
 @pytest.mark.parametrize("offered_first", [True, False])
-def test_a_recorded_offer_counts_before_a_completion(
+def test_offer_date_takes_precedence_over_completion_date(
     session: Session, held: CourseSession, offered_first: bool
 ) -> None:
     day = date(2026, 3, 1)
@@ -150,7 +148,7 @@ def test_a_recorded_offer_counts_before_a_completion(
     assert (name, last["offered_on"]) == ("obligation_met", "2026-03-01")
 
 
-def test_a_completion_of_one_who_left_after_the_session_counts_and_meets_nothing(
+def test_completion_after_leaving_is_recorded_but_obligation_stays_cancelled(
     session: Session, held: CourseSession
 ) -> None:
     deliver(session, [left(date(2026, 2, 15))])
@@ -160,7 +158,7 @@ def test_a_completion_of_one_who_left_after_the_session_counts_and_meets_nothing
 
 
 @pytest.mark.parametrize("day", [date(2026, 2, 9), date(2026, 6, 2)], ids=["too early", "future"])
-def test_a_completion_on_an_impossible_day_is_refused_by_field(
+def test_completion_dated_before_session_or_in_future_is_rejected(
     session: Session, held: CourseSession, day: date
 ) -> None:
     with pytest.raises(Invalid) as refused:
@@ -169,7 +167,7 @@ def test_a_completion_on_an_impossible_day_is_refused_by_field(
     assert completions_published(session) == []
 
 
-def test_who_is_not_enrolled_or_waits_or_gave_it_up_completes_nothing(
+def test_withdrawn_waiting_or_unknown_member_cannot_complete_course(
     session: Session, tree: Tree, grund: Course, held: CourseSession
 ) -> None:
     full = plan_day(session, tree, grund, STARTS, capacity=1)
@@ -182,7 +180,7 @@ def test_who_is_not_enrolled_or_waits_or_gave_it_up_completes_nothing(
     assert completions_published(session) == []
 
 
-def test_nothing_is_completed_in_a_session_that_is_cancelled_or_has_not_begun(
+def test_cancelled_or_unstarted_session_rejects_completions(
     session: Session, tree: Tree, grund: Course, held: CourseSession
 ) -> None:
     in_an_hour = NOW + timedelta(hours=1)
@@ -196,7 +194,7 @@ def test_nothing_is_completed_in_a_session_that_is_cancelled_or_has_not_begun(
     assert completions_published(session) == []
 
 
-def test_a_session_in_which_somebody_completed_it_is_not_put_off(
+def test_session_with_completions_cannot_be_postponed(
     session: Session, tree: Tree, held: CourseSession
 ) -> None:
     done(session, held, MEMBER, ENDS)
@@ -206,7 +204,7 @@ def test_a_session_in_which_somebody_completed_it_is_not_put_off(
         fit_capacity(session, held)
 
 
-def test_a_completion_under_the_id_of_a_double_is_the_others(
+def test_completion_for_merged_member_goes_to_target_member(
     session: Session, held: CourseSession
 ) -> None:
     deliver(session, [merged()])
@@ -215,7 +213,7 @@ def test_a_completion_under_the_id_of_a_double_is_the_others(
     assert done(session, held, OTHER, ENDS)[1] is False
 
 
-def test_other_requests_run_during_many_completions(session: Session, held: CourseSession) -> None:
+def test_completion_batch_yields_to_other_requests(session: Session, held: CourseSession) -> None:
     request = SessionCompletionRequest(
         id=KEY, session_id=held.id, member_id=MEMBER, completed_on=ENDS
     )

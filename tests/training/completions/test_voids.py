@@ -1,4 +1,4 @@
-"""A completion that was a mistake is taken back, with everything that followed from it."""
+"""Tests for voiding a mistaken completion and undoing its effects."""
 
 from datetime import date
 from uuid import UUID, uuid4
@@ -43,7 +43,7 @@ def void(session: Session, completion_id: UUID, unit: str = "1280") -> None:
     void_completion(session, lambda each: each == unit, completion_id)
 
 
-def test_a_voided_completion_is_told_once_and_the_training_is_owed_again(
+def test_voiding_completion_publishes_once_and_reopens_obligation(
     session: Session, held: CourseSession
 ) -> None:
     completion, _ = done(session, held, MEMBER, ENDS)
@@ -58,7 +58,7 @@ def test_a_voided_completion_is_told_once_and_the_training_is_owed_again(
     assert published(session)[-1][0] == "obligation_reopened"
 
 
-def test_after_it_the_course_can_be_completed(session: Session, held: CourseSession) -> None:
+def test_course_can_be_completed_again_after_void(session: Session, held: CourseSession) -> None:
     wrong, _ = done(session, held, MEMBER, ENDS)
     void(session, wrong.id)
     right, new = done(session, held, MEMBER, date(2026, 2, 21))
@@ -66,9 +66,7 @@ def test_after_it_the_course_can_be_completed(session: Session, held: CourseSess
     assert right.id != wrong.id
 
 
-def test_a_completion_is_voided_where_it_was_recorded(
-    session: Session, held: CourseSession
-) -> None:
+def test_voiding_rejects_other_units_and_unknown_ids(session: Session, held: CourseSession) -> None:
     completion, _ = done(session, held, MEMBER, ENDS)
     with pytest.raises(Forbidden):
         void(session, completion.id, "0180")
@@ -77,7 +75,7 @@ def test_a_completion_is_voided_where_it_was_recorded(
     assert states(session)[EDUCATION] == "met"
 
 
-def test_of_a_merged_member_it_is_taken_from_who_remains(
+def test_voiding_merged_members_completion_reopens_target_members_obligation(
     session: Session, held: CourseSession
 ) -> None:
     completion, _ = done(session, held, MEMBER, ENDS)

@@ -1,4 +1,4 @@
-"""A course that is always open has no day: members begin and complete it whenever they like."""
+"""Tests for always-open courses, which members can start and complete on any day."""
 
 from datetime import date, timedelta
 from typing import Any
@@ -46,7 +46,7 @@ def travel(monkeypatch: pytest.MonkeyPatch, days: timedelta) -> None:
 
 @pytest.fixture
 def introduction(session: Session, tree: Tree, monkeypatch: pytest.MonkeyPatch) -> CourseSession:
-    """The session of the party's introduction, which was created a year before two members join."""
+    """The session of an always-open introduction, created a year before two members join."""
     travel(monkeypatch, -A_YEAR)
     of = course(session, tree, kind=INTRODUCTION, always_open=True)
     travel(monkeypatch, timedelta())
@@ -60,7 +60,7 @@ def change(session: Session, of: CourseSession, **changes: Any) -> Course:
     return changed
 
 
-def test_to_begin_it_is_an_offer_and_it_can_be_completed_each_year(
+def test_enrolment_meets_obligation_and_course_can_be_completed_yearly(
     session: Session, introduction: CourseSession, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     assert enrol(session, introduction, MEMBER) == ["enrolled"]
@@ -74,7 +74,9 @@ def test_to_begin_it_is_an_offer_and_it_can_be_completed_each_year(
     assert [each["session_id"] for each in events] == [str(introduction.course_id)] * 2
 
 
-def test_it_is_completed_in_the_members_unit(session: Session, introduction: CourseSession) -> None:
+def test_completion_requires_token_for_members_unit(
+    session: Session, introduction: CourseSession
+) -> None:
     def complete(member_id: UUID) -> None:
         values = {"member_id": member_id, "completed_on": TODAY}
         request = request_of(CompletionRequest, values)
@@ -86,13 +88,13 @@ def test_it_is_completed_in_the_members_unit(session: Session, introduction: Cou
         complete(OTHER)
 
 
-def test_who_has_left_cannot_begin_it(session: Session, introduction: CourseSession) -> None:
+def test_former_member_cannot_enrol(session: Session, introduction: CourseSession) -> None:
     deliver(session, [left(TODAY)])
     with pytest.raises(Invalid):
         enrol(session, introduction, MEMBER)
 
 
-def test_it_has_no_day_to_change_or_to_put_into_a_calendar(
+def test_session_has_no_calendar_entry_and_cannot_be_changed(
     session: Session, tree: Tree, introduction: CourseSession
 ) -> None:
     enrol(session, introduction, MEMBER)
@@ -103,7 +105,7 @@ def test_it_has_no_day_to_change_or_to_put_into_a_calendar(
         introduction.cancel("weather")
 
 
-def test_every_branch_can_reach_it_today(
+def test_coverage_lists_course_as_available_remotely_today(
     session: Session, tree: Tree, introduction: CourseSession
 ) -> None:
     query = request_of(CoverageQuery, {"unit": "1280"})
@@ -113,7 +115,7 @@ def test_every_branch_can_reach_it_today(
     ]
 
 
-def test_it_is_closed_and_opened_again(session: Session, introduction: CourseSession) -> None:
+def test_course_can_be_closed_and_reopened(session: Session, introduction: CourseSession) -> None:
     change(session, introduction, always_open=False)
     with pytest.raises(Conflict):
         enrol(session, introduction, MEMBER)
@@ -121,7 +123,7 @@ def test_it_is_closed_and_opened_again(session: Session, introduction: CourseSes
     assert enrol(session, introduction, MEMBER) == ["enrolled"]
 
 
-def test_a_course_can_be_opened_always_later(session: Session, tree: Tree) -> None:
+def test_existing_course_can_be_made_always_open(session: Session, tree: Tree) -> None:
     deliver(session, [joined(date(2026, 1, 1))])
     of = course(session, tree)
     with pytest.raises(Invalid) as refused:

@@ -1,4 +1,4 @@
-"""Courses, and the courses that they require."""
+"""Tests for courses and their prerequisites."""
 
 from datetime import date
 from uuid import UUID, uuid4
@@ -36,53 +36,53 @@ def listed(session: Session, tree: Tree, unit: str, kind: str | None = None) -> 
 
 
 @pytest.mark.parametrize("unit", ["9999", "0181", "ssu"])
-def test_a_unit_that_cannot_act_has_no_course(session: Session, tree: Tree, unit: str) -> None:
+def test_unknown_closed_or_side_organisation_unit_cannot_create_course(
+    session: Session, tree: Tree, unit: str
+) -> None:
     with pytest.raises(Invalid) as refused:
         course(session, tree, unit=unit)
     assert list(refused.value.errors) == ["unit"]
 
 
-def test_a_course_sent_again_is_the_stored_one_and_another_under_its_id_is_refused(
+def test_course_creation_is_idempotent_and_rejects_different_values(
     session: Session, tree: Tree
 ) -> None:
     first, second = course(session, tree), course(session, tree)
-    given = {"id": uuid4(), "kind": "academy", "title": "Akademi", "unit": "SE"}
-    asked = {**given, "required": [first.id]}
-    assert create_course(session, tree, request_of(CourseRequest, asked))[1]
-    assert not create_course(session, tree, request_of(CourseRequest, asked))[1]
+    fields = {"id": uuid4(), "kind": "academy", "title": "Akademi", "unit": "SE"}
+    body = {**fields, "required": [first.id]}
+    assert create_course(session, tree, request_of(CourseRequest, body))[1]
+    assert not create_course(session, tree, request_of(CourseRequest, body))[1]
     for other in ({"title": "En annan"}, {"required": []}, {"required": [second.id]}):
         with pytest.raises(Conflict):
-            create_course(session, tree, request_of(CourseRequest, {**asked, **other}))
+            create_course(session, tree, request_of(CourseRequest, {**body, **other}))
 
 
-def test_the_academy_requires_its_parts(session: Session, tree: Tree) -> None:
+def test_academy_stores_its_parts_as_prerequisites(session: Session, tree: Tree) -> None:
     parts = [course(session, tree) for _ in range(2)]
     academy = course(session, tree, *(part.id for part in parts), kind="academy")
     assert required(session, academy) == {part.id for part in parts}
 
 
-def test_what_is_required_is_there_and_is_not_the_course_itself(
-    session: Session, tree: Tree
-) -> None:
+def test_prerequisite_must_be_another_existing_course(session: Session, tree: Tree) -> None:
     own = uuid4()
-    for wanted in (uuid4(), own):
+    for prerequisite in (uuid4(), own):
         with pytest.raises(Invalid) as refused:
-            course(session, tree, wanted, id=own)
+            course(session, tree, prerequisite, id=own)
         assert list(refused.value.errors) == ["required"]
 
 
-def test_a_circle_of_requirements_is_refused_however_long(session: Session, tree: Tree) -> None:
+def test_prerequisite_cycle_of_any_length_is_rejected(session: Session, tree: Tree) -> None:
     first = course(session, tree)
     second = course(session, tree, first.id)
     third = course(session, tree, second.id)
-    for wanted in (first, second, third):
+    for prerequisite in (first, second, third):
         with pytest.raises(Invalid) as refused:
-            require_courses(session, first, [wanted.id])
+            require_courses(session, first, [prerequisite.id])
         assert list(refused.value.errors) == ["required"]
     assert required(session, first) == set()
 
 
-def test_what_a_course_requires_is_changed_once(session: Session, tree: Tree) -> None:
+def test_replacing_prerequisites_is_idempotent(session: Session, tree: Tree) -> None:
     first, second = course(session, tree), course(session, tree)
     last = course(session, tree, first.id)
     for _ in range(2):
@@ -97,7 +97,7 @@ def test_what_a_course_requires_is_changed_once(session: Session, tree: Tree) ->
     )
 
 
-def test_a_unit_finds_its_own_courses_those_below_and_those_above(
+def test_list_includes_courses_of_unit_ancestors_and_descendants(
     session: Session, tree: Tree
 ) -> None:
     for unit in ("SE", "skane", "1280", "0180"):
@@ -108,6 +108,6 @@ def test_a_unit_finds_its_own_courses_those_below_and_those_above(
     assert listed(session, tree, "SE", "study_circle") == {"cirkel"}
 
 
-def test_there_is_no_unknown_course(session: Session) -> None:
+def test_unknown_course_raises_not_found(session: Session) -> None:
     with pytest.raises(NotFound):
         get_row(session, Course, uuid4())

@@ -1,4 +1,4 @@
-"""The nearest session of each course, and remote ones."""
+"""Tests for finding each branch's nearest and remote course sessions."""
 
 from datetime import UTC, date, datetime
 from typing import Any
@@ -32,7 +32,7 @@ def grund(session: Session, tree: Tree) -> Course:
 
 
 def covered(session: Session, tree: Tree, unit: str = "SE", **more: Any) -> dict[str, Any]:
-    """By branch, the session, the kilometres and `remote` of each offer."""
+    """Return the (session id, km, remote) tuples available to each branch."""
     page = find_coverage(session, tree, request_of(CoverageQuery, {"unit": unit, **more}))
     return {
         each.unit: [(offer.session_id, offer.km, offer.remote) for offer in each.offers]
@@ -40,12 +40,12 @@ def covered(session: Session, tree: Tree, unit: str = "SE", **more: Any) -> dict
     }
 
 
-def test_a_course_next_door_is_so_many_kilometres_away(
+def test_coverage_lists_sessions_within_distance_limit(
     session: Session, tree: Tree, grund: Course
 ) -> None:
     lund = sample_courses.plan_day(session, tree, grund, SOON, unit="1281").id
 
-    # Malmö and Lund; Stockholm is too far.
+    # The session in Lund is in range of Malmö (1280) and Lund (1281), but not of Stockholm (0180).
     assert covered(session, tree) == {
         "0180": [],
         "1280": [(lund, 16, False)],
@@ -55,7 +55,7 @@ def test_a_course_next_door_is_so_many_kilometres_away(
     assert covered(session, tree, "0180", within=600) == {"0180": [(lund, 497, False)]}
 
 
-def test_the_nearest_counts_and_of_one_place_the_first(
+def test_coverage_picks_earliest_session_at_nearest_place(
     session: Session, tree: Tree, grund: Course
 ) -> None:
     sample_courses.plan_day(session, tree, grund, LATER, unit="1280")
@@ -65,7 +65,7 @@ def test_the_nearest_counts_and_of_one_place_the_first(
     assert covered(session, tree, "1280") == {"1280": [(first, 0, False)]}
 
 
-def test_it_is_met_where_the_session_says_whoever_holds_it(
+def test_distance_uses_session_place_not_organising_unit(
     session: Session, tree: Tree, grund: Course
 ) -> None:
     held = sample_courses.plan_day(session, tree, grund, SOON, unit="skane", place="1281").id
@@ -75,7 +75,7 @@ def test_it_is_met_where_the_session_says_whoever_holds_it(
 
 
 @pytest.mark.parametrize(("mode", "place"), [("remote", False), ("hybrid", True)])
-def test_what_is_met_remotely_is_for_every_branch(
+def test_remote_session_covers_every_branch(
     session: Session, tree: Tree, grund: Course, mode: str, place: bool
 ) -> None:
     held = sample_courses.plan_day(session, tree, grund, SOON, unit="0180", mode=mode).id
@@ -88,7 +88,7 @@ def test_what_is_met_remotely_is_for_every_branch(
     }
 
 
-def test_what_is_cancelled_or_begun_covers_nothing(
+def test_cancelled_and_started_sessions_are_excluded(
     session: Session, tree: Tree, grund: Course
 ) -> None:
     cancel_session(session, sample_courses.plan_day(session, tree, grund, SOON), "illness")
@@ -97,9 +97,7 @@ def test_what_is_cancelled_or_begun_covers_nothing(
     assert covered(session, tree, "1280") == {"1280": []}
 
 
-def test_one_kind_or_one_course_can_be_asked_for(
-    session: Session, tree: Tree, grund: Course
-) -> None:
+def test_coverage_filters_by_kind_or_course(session: Session, tree: Tree, grund: Course) -> None:
     academy = sample_courses.course(session, tree, kind="academy")
     ids: list[UUID] = [sample_courses.plan_day(session, tree, c, SOON).id for c in (academy, grund)]
 
@@ -108,13 +106,13 @@ def test_one_kind_or_one_course_can_be_asked_for(
     assert covered(session, tree, "1280", course_id=grund.id)["1280"] == [(ids[1], 0, False)]
 
 
-def test_two_courses_of_a_kind_are_two_offers(session: Session, tree: Tree) -> None:
+def test_courses_of_same_kind_are_listed_separately(session: Session, tree: Tree) -> None:
     circles = [sample_courses.course(session, tree, kind="study_circle") for _ in range(2)]
     ids = {sample_courses.plan_day(session, tree, each, SOON).id for each in circles}
 
     assert {offer[0] for offer in covered(session, tree, "1280")["1280"]} == ids
 
 
-def test_of_a_municipality_in_no_list_only_itself_is_near() -> None:
+def test_unknown_municipality_has_no_neighbours() -> None:
     assert municipalities_within("9999", 100) == [(0, "9999")]
     assert len(municipalities_within("0180", 5000)) == 290

@@ -1,4 +1,4 @@
-"""A place in a course is an offer of the training that the member is owed."""
+"""Tests that an enrolment counts as an offer of the training that a member is owed."""
 
 from datetime import timedelta
 
@@ -21,13 +21,13 @@ TODAY = NOW.date()
 
 @pytest.fixture
 def held(session: Session, tree: Tree, monkeypatch: pytest.MonkeyPatch) -> CourseSession:
-    """A member education with one place."""
+    """A member education session with capacity for one member."""
     monkeypatch.setattr(clock, "now", lambda: NOW)
     deliver(session, [joined(TODAY - timedelta(days=10), each) for each in (MEMBER, OTHER)])
     return plan(session, tree, course(session, tree), capacity=1)
 
 
-def test_a_place_is_an_offer_and_a_place_in_the_queue_is_none_yet(
+def test_waiting_member_gets_offer_only_once_enrolled(
     session: Session, held: CourseSession
 ) -> None:
     enrol(session, held, MEMBER, OTHER)
@@ -39,7 +39,7 @@ def test_a_place_is_an_offer_and_a_place_in_the_queue_is_none_yet(
     assert states(session, OTHER)[EDUCATION] == "met"
 
 
-def test_the_offer_of_a_wrong_enrolment_can_be_withdrawn(
+def test_withdrawing_enrolments_offer_reopens_obligation(
     session: Session, held: CourseSession
 ) -> None:
     (enrolment,) = enrol_members(session, held, [MEMBER])
@@ -48,7 +48,7 @@ def test_the_offer_of_a_wrong_enrolment_can_be_withdrawn(
     assert states(session)[EDUCATION] == "open"
 
 
-def test_after_the_session_a_place_is_no_offer(
+def test_enrolment_in_past_session_records_no_offer(
     session: Session, tree: Tree, held: CourseSession
 ) -> None:
     past = plan_day(session, tree, course(session, tree), TODAY - timedelta(days=5))
@@ -58,12 +58,13 @@ def test_after_the_session_a_place_is_no_offer(
 
 
 @pytest.mark.usefixtures("held")
-def test_other_requests_run_during_many_enrolments(session: Session, tree: Tree) -> None:
+def test_bulk_enrolment_yields_to_other_requests(session: Session, tree: Tree) -> None:
     members = people(202)
     deliver(session, [joined(TODAY - timedelta(days=10), each) for each in members])
     planned = plan(session, tree, course(session, tree), capacity=201)
     with count_switches() as switches:
         assert enrol(session, planned, *members) == [*["enrolled"] * 201, "waiting"]
-    # Two parts of enrolments, before and after three parts of offers.
+    # The code yields between chunks: two chunks of enrolments, three of offers, then two of
+    # enrolment updates.
     assert switches.call_count == 1 + 2 + 1
     assert len(set(session.scalars(select(Enrolment.offer_id))) - {None}) == 201

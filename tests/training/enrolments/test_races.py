@@ -1,4 +1,4 @@
-"""Two requests for one session at the same time, on PostgreSQL."""
+"""Tests for concurrent enrolment and course requests on PostgreSQL."""
 
 from collections.abc import Callable, Iterator
 from concurrent.futures import ThreadPoolExecutor
@@ -40,16 +40,16 @@ ANNA, BO, CIA = people(3)
 
 @pytest.fixture(scope="module")
 def shared(databases: PostgresServer) -> Iterator[Database]:
-    made = new_database(copied(databases, NAME, "training"), "training")
-    with made.transaction() as session:
+    database = new_database(copied(databases, NAME, "training"), "training")
+    with database.transaction() as session:
         units.copy(session, UNITS)
-    yield made
-    made.close()
+    yield database
+    database.close()
 
 
 @pytest.fixture
 def database(shared: Database, monkeypatch: pytest.MonkeyPatch) -> Database:
-    """The database without courses, and with some members."""
+    """The shared database, reset to have 24 members and no courses."""
     monkeypatch.setattr(clock, "now", lambda: NOW)
     tables = "course, course_requirement, planned_course, course_session, enrolment, completion"
     with shared.transaction() as session:
@@ -65,18 +65,18 @@ def planned(database: Database, capacity: int) -> UUID:
 
 
 def enrolling(session_id: UUID, member_id: UUID) -> Callable[[Session], str]:
-    """Enrols a member as the route does; returns the state."""
+    """Return a function that enrols a member as the route does and returns the state."""
 
     def work(session: Session) -> str:
-        who = lock_known_members(session, [member_id])
+        current_ids = lock_known_members(session, [member_id])
         held = get_row(session, CourseSession, session_id, lock=True)
-        return enrol_members(session, held, list(who.values()))[0].state
+        return enrol_members(session, held, list(current_ids.values()))[0].state
 
     return work
 
 
 def giving_up(session_id: UUID, member_id: UUID) -> Callable[[Session], str]:
-    """Withdraws a member as the route does."""
+    """Return a function that withdraws a member as the route does."""
 
     def work(session: Session) -> str:
         held = get_row(session, CourseSession, session_id, lock=True)
@@ -90,7 +90,7 @@ def found(database: Database, session_id: UUID) -> dict[UUID | None, str]:
         return states(session, get_row(session, CourseSession, session_id))
 
 
-def test_of_two_who_want_the_last_place_one_waits(database: Database) -> None:
+def test_race_for_last_place_puts_loser_on_waiting_list(database: Database) -> None:
     session_id = planned(database, 1)
 
     second = during(database, enrolling(session_id, ANNA), enrolling(session_id, BO))
@@ -99,7 +99,7 @@ def test_of_two_who_want_the_last_place_one_waits(database: Database) -> None:
     assert found(database, session_id) == {ANNA: "enrolled", BO: "waiting"}
 
 
-def test_of_many_at_once_as_many_get_a_place_as_there_are(database: Database) -> None:
+def test_concurrent_requests_do_not_exceed_capacity(database: Database) -> None:
     session_id = planned(database, 5)
 
     def enrol_one(member_id: UUID) -> str:
@@ -107,13 +107,13 @@ def test_of_many_at_once_as_many_get_a_place_as_there_are(database: Database) ->
             return enrolling(session_id, member_id)(session)
 
     with ThreadPoolExecutor(8) as pool:
-        got = list(pool.map(enrol_one, people(24)))
+        results = list(pool.map(enrol_one, people(24)))
 
-    assert (got.count("enrolled"), got.count("waiting")) == (5, 19)
+    assert (results.count("enrolled"), results.count("waiting")) == (5, 19)
     assert list(found(database, session_id).values()) == ["enrolled"] * 5 + ["waiting"] * 19
 
 
-def test_the_place_that_is_just_given_up_is_had_by_one(database: Database) -> None:
+def test_freed_place_goes_to_waiting_list_before_concurrent_request(database: Database) -> None:
     session_id = planned(database, 1)
     with database.transaction() as session:
         enrol(session, get_row(session, CourseSession, session_id), ANNA, BO)
@@ -124,7 +124,7 @@ def test_the_place_that_is_just_given_up_is_had_by_one(database: Database) -> No
     assert found(database, session_id) == {ANNA: "withdrawn", BO: "enrolled", CIA: "waiting"}
 
 
-def test_who_leaves_while_being_enrolled_keeps_no_place(database: Database) -> None:
+def test_leave_during_enrolment_withdraws_member(database: Database) -> None:
     session_id = planned(database, 1)
     leave = left(NOW.date(), ANNA)
 
@@ -135,7 +135,7 @@ def test_who_leaves_while_being_enrolled_keeps_no_place(database: Database) -> N
     assert found(database, session_id) == {ANNA: "withdrawn"}
 
 
-def test_who_turns_out_to_be_another_while_being_enrolled_is_so_once(database: Database) -> None:
+def test_merge_during_enrolment_leaves_one_enrolment(database: Database) -> None:
     session_id = planned(database, 2)
     with database.transaction() as session:
         enrol(session, get_row(session, CourseSession, session_id), BO)
@@ -147,7 +147,7 @@ def test_who_turns_out_to_be_another_while_being_enrolled_is_so_once(database: D
 
 
 @pytest.mark.parametrize("post_first", [True, False])
-def test_a_course_completed_while_a_post_begins_meets_what_it_entitles_to(
+def test_completion_concurrent_with_election_meets_leader_obligation(
     database: Database, post_first: bool
 ) -> None:
     with database.transaction() as session:
@@ -169,7 +169,7 @@ def test_a_course_completed_while_a_post_begins_meets_what_it_entitles_to(
         assert one(session, "leader_education", ANNA).status == "met"
 
 
-def test_two_courses_do_not_come_to_require_one_another(database: Database) -> None:
+def test_concurrent_changes_cannot_create_prerequisite_cycle(database: Database) -> None:
     with database.transaction() as session:
         tree = units.load_tree(session)
         first, second = (course(session, tree).id for _ in range(2))

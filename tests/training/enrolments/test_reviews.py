@@ -1,4 +1,4 @@
-"""Each participant gives one grade, and the mean reveals none of them."""
+"""Tests that each participant grades once and that the mean reveals no single grade."""
 
 from datetime import date
 from uuid import UUID, uuid4
@@ -35,7 +35,7 @@ def _now(monkeypatch: pytest.MonkeyPatch) -> None:
 
 @pytest.fixture
 def held(session: Session, tree: Tree) -> CourseSession:
-    """A past session, and twelve members."""
+    """Create twelve members, and return a past session."""
     join(session, *people(12))
     return plan(session, tree, course(session, tree), **DAY)
 
@@ -47,20 +47,20 @@ def review(
     grade: int,
     key: UUID | None = None,
 ) -> bool:
-    """Review a session; returns whether the grade is new."""
+    """Grade a session, and return whether the grade is new."""
     request = SessionReviewRequest(id=key or uuid4(), member_id=member_id, grade=grade)
     return grade_session(session, held, request)[1]
 
 
 def graded(session: Session, held: CourseSession, members: list[UUID], grade: int) -> None:
-    """Enrol members, who all give the same grade."""
+    """Enrol the members, and have each of them give the same grade."""
     enrol(session, held, *members)
     for each in members:
         review(session, held, each, grade)
     session.flush()
 
 
-def test_a_grade_is_given_once(session: Session, held: CourseSession) -> None:
+def test_participant_can_grade_session_only_once(session: Session, held: CourseSession) -> None:
     (anna,) = people(1)
     enrol(session, held, anna)
     key = uuid4()
@@ -70,7 +70,9 @@ def test_a_grade_is_given_once(session: Session, held: CourseSession) -> None:
         review(session, held, anna, 5, key)
 
 
-def test_a_grade_cannot_be_found_by_trying(session: Session, held: CourseSession) -> None:
+def test_grade_cannot_be_guessed_by_replaying_requests(
+    session: Session, held: CourseSession
+) -> None:
     (anna,) = people(1)
     enrol(session, held, anna)
     key = uuid4()
@@ -78,12 +80,12 @@ def test_a_grade_cannot_be_found_by_trying(session: Session, held: CourseSession
     for grade in range(1, 6):
         with pytest.raises(Conflict):
             review(session, held, anna, grade)
-        # Another caller, who knows the id of the request.
+        # A different caller is rejected even with the original request id.
         with working_on(Context(caller="bo")), pytest.raises(Conflict):
             review(session, held, anna, grade, key)
 
 
-def test_the_mean_is_told_of_five_and_more(session: Session, held: CourseSession) -> None:
+def test_mean_is_suppressed_below_five_grades(session: Session, held: CourseSession) -> None:
     graded(session, held, people(4), 5)
     assert grade_of_session(held) == SUPPRESSED
     assert grades_of_courses(session, [held.course_id]) == {}
@@ -92,9 +94,7 @@ def test_the_mean_is_told_of_five_and_more(session: Session, held: CourseSession
     assert grades_of_courses(session, [held.course_id]) == {held.course_id: Grade(4.4, 5)}
 
 
-def test_the_mean_does_not_change_with_a_single_grade(
-    session: Session, held: CourseSession
-) -> None:
+def test_mean_updates_only_after_five_new_grades(session: Session, held: CourseSession) -> None:
     graded(session, held, people(5), 5)
     for last in range(6, 10):
         graded(session, held, people(last)[last - 1 :], 1)
@@ -103,7 +103,7 @@ def test_the_mean_does_not_change_with_a_single_grade(
     assert grade_of_session(held) == Grade(3.0, 10)
 
 
-def test_grades_that_a_branch_may_have_made_up_show_no_mean(
+def test_grades_that_branch_could_forge_do_not_lift_suppression(
     session: Session, held: CourseSession
 ) -> None:
     invented = people(20)[12:]
@@ -116,7 +116,7 @@ def test_grades_that_a_branch_may_have_made_up_show_no_mean(
     assert grade_of_session(held) == Grade(5.0, 17)
 
 
-def test_the_grade_of_an_invented_member_stops_counting_when_the_join_arrives(
+def test_late_local_registration_event_discounts_earlier_grades(
     session: Session, held: CourseSession
 ) -> None:
     invented, others = people(4), people(8)[4:]
@@ -129,7 +129,7 @@ def test_the_grade_of_an_invented_member_stops_counting_when_the_join_arrives(
     assert grade_of_session(held) == Grade(5.0, 9)
 
 
-def test_grades_of_members_who_were_merged_show_no_mean(
+def test_merged_members_grade_does_not_lift_suppression(
     session: Session, held: CourseSession
 ) -> None:
     deliver(session, [merged(*people(2))])
@@ -137,7 +137,7 @@ def test_grades_of_members_who_were_merged_show_no_mean(
     assert grade_of_session(held) == SUPPRESSED
 
 
-def test_grades_stop_counting_when_their_members_are_merged(
+def test_merge_discounts_earlier_grades_towards_suppression_threshold(
     session: Session, held: CourseSession
 ) -> None:
     person, *duplicates = people(4)
@@ -151,7 +151,7 @@ def test_grades_stop_counting_when_their_members_are_merged(
     assert grade_of_session(held) == Grade(3.33, 9)
 
 
-def test_a_member_who_was_erased_and_joined_again_does_not_grade_for_two(
+def test_erased_members_grades_do_not_lift_suppression(
     session: Session, held: CourseSession
 ) -> None:
     for friend in people(4):
@@ -161,7 +161,7 @@ def test_a_member_who_was_erased_and_joined_again_does_not_grade_for_two(
     assert grade_of_session(held) == SUPPRESSED
 
 
-def test_what_a_few_thought_is_not_told_by_subtraction(
+def test_course_mean_excludes_sessions_with_suppressed_grades(
     session: Session, tree: Tree, held: CourseSession
 ) -> None:
     small = plan(session, tree, get_row(session, Course, held.course_id), **DAY)
@@ -173,7 +173,7 @@ def test_what_a_few_thought_is_not_told_by_subtraction(
     assert grades_of_courses(session, [held.course_id]) == {held.course_id: Grade(3.0, 10)}
 
 
-def test_who_did_not_take_part_has_no_grade_to_give(session: Session, held: CourseSession) -> None:
+def test_non_participant_cannot_grade_session(session: Session, held: CourseSession) -> None:
     anna, bo = people(2)
     enrol(session, held, bo)
     withdraw_enrolment(session, held, bo)
@@ -183,7 +183,7 @@ def test_who_did_not_take_part_has_no_grade_to_give(session: Session, held: Cour
         assert list(refused.value.errors) == ["member_id"]
 
 
-def test_a_session_to_come_or_cancelled_is_not_reviewed(
+def test_future_or_cancelled_session_cannot_be_graded(
     session: Session, tree: Tree, held: CourseSession
 ) -> None:
     (anna,) = people(1)

@@ -1,4 +1,4 @@
-"""Places in sessions after leaves and merges."""
+"""Tests for enrolments after members leave or are merged."""
 
 from datetime import date
 
@@ -19,7 +19,7 @@ def _now(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(clock, "now", lambda: NOW)
 
 
-def test_a_free_place_goes_past_one_who_waited_and_left(session: Session, tree: Tree) -> None:
+def test_freed_place_skips_waiting_member_who_left(session: Session, tree: Tree) -> None:
     join(session, ANNA, BO, CIA, DAG)
     held = plan(session, tree, course(session, tree), capacity=2)
     enrol(session, held, ANNA, BO, CIA, DAG)
@@ -33,9 +33,7 @@ def test_a_free_place_goes_past_one_who_waited_and_left(session: Session, tree: 
     }
 
 
-def test_what_a_member_took_part_in_years_ago_goes_along_into_a_merge(
-    session: Session, tree: Tree
-) -> None:
+def test_merge_moves_old_enrolments_to_target_member(session: Session, tree: Tree) -> None:
     join(session, ANNA, BO)
     held = plan_day(session, tree, course(session, tree), date(2023, 5, 20))
     enrol(session, held, ANNA)

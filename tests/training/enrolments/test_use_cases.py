@@ -1,4 +1,4 @@
-"""Enrolments, the waiting list, and members who leave."""
+"""Tests for enrolments, the waiting list, and members who leave."""
 
 from datetime import date
 from uuid import uuid4
@@ -49,24 +49,24 @@ def _now(monkeypatch: pytest.MonkeyPatch) -> None:
 
 @pytest.fixture
 def held(session: Session, tree: Tree) -> CourseSession:
-    """A session with two places, and four members."""
+    """Create four members, and return a session with two places."""
     join(session, ANNA, BO, CIA, DAG)
     return plan(session, tree, course(session, tree), capacity=2)
 
 
-def test_behind_the_last_place_they_wait(session: Session, held: CourseSession) -> None:
+def test_members_beyond_capacity_join_waiting_list(session: Session, held: CourseSession) -> None:
     assert enrol(session, held, ANNA, BO, CIA) == ["enrolled", "enrolled", "waiting"]
     assert enrol(session, held, DAG, ANNA) == ["waiting", "enrolled"]
     assert list(states(session, held)) == [ANNA, BO, CIA, DAG]
 
 
-def test_who_is_enrolled_again_is_so_once(session: Session, held: CourseSession) -> None:
+def test_repeated_enrolment_is_idempotent(session: Session, held: CourseSession) -> None:
     first = enrol_members(session, held, [ANNA])
     assert enrol_members(session, held, [ANNA]) == first
     assert states(session, held) == {ANNA: "enrolled"}
 
 
-def test_who_gives_a_place_up_leaves_it_to_whoever_waited_longest(
+def test_withdrawal_gives_place_to_first_waiting_member(
     session: Session, held: CourseSession
 ) -> None:
     enrol(session, held, ANNA, BO, CIA, DAG)
@@ -82,12 +82,14 @@ def test_who_gives_a_place_up_leaves_it_to_whoever_waited_longest(
     assert list(states(session, held)) == [BO, CIA, DAG, ANNA]
 
 
-def test_who_was_not_enrolled_gives_nothing_up(session: Session, held: CourseSession) -> None:
+def test_withdrawing_unenrolled_member_raises_not_found(
+    session: Session, held: CourseSession
+) -> None:
     with pytest.raises(NotFound):
         withdraw_enrolment(session, held, ANNA)
 
 
-def test_more_places_are_for_those_who_wait_and_fewer_than_are_taken_cannot_be(
+def test_capacity_can_grow_but_not_drop_below_enrolled_count(
     session: Session, tree: Tree, held: CourseSession
 ) -> None:
     enrol(session, held, ANNA, BO, CIA, DAG)
@@ -100,35 +102,37 @@ def test_more_places_are_for_those_who_wait_and_fewer_than_are_taken_cannot_be(
 
 
 @pytest.mark.parametrize("gone", [True, False], ids=["left", "unknown"])
-def test_who_left_or_is_unknown_is_refused_and_nobody_is_enrolled(
+def test_former_or_unknown_member_fails_whole_enrolment_request(
     session: Session, held: CourseSession, gone: bool
 ) -> None:
     if gone:
         deliver(session, [left(TODAY, BO)])
     with pytest.raises(Invalid) as refused, session.begin_nested():
         enrol(session, held, ANNA, BO if gone else uuid4())
-    # The same for both: the answer does not tell who was a member.
+    # Both cases get the same error, so the response does not reveal that someone was a member.
     problem = "The id belongs to no member on the day of the session."
     assert refused.value.errors == {"member_ids.1": [problem]}
     assert states(session, held) == {}
 
 
-def test_who_lacks_a_required_course_is_told_which(session: Session, tree: Tree) -> None:
+def test_enrolment_error_names_missing_prerequisite(session: Session, tree: Tree) -> None:
     join(session, ANNA)
     first = course(session, tree)
     before = plan(session, tree, first, **PAST, mode="physical")
     held = plan(session, tree, course(session, tree, first.id))
     with pytest.raises(Invalid) as refused:
         enrol(session, held, ANNA)
-    (said,) = refused.value.errors["member_ids.0"]
-    assert str(first.id) in said
+    (message,) = refused.value.errors["member_ids.0"]
+    assert str(first.id) in message
 
     enrol(session, before, ANNA)
     done(session, before, ANNA, TODAY)
     assert enrol(session, held, ANNA) == ["enrolled"]
 
 
-def test_a_cancelled_session_has_no_places(session: Session, held: CourseSession) -> None:
+def test_cancelling_session_withdraws_everyone_and_blocks_enrolment(
+    session: Session, held: CourseSession
+) -> None:
     enrol(session, held, ANNA, BO, CIA)
     cancel_session(session, held, "too_few")
     assert set(states(session, held).values()) == {"withdrawn"}
@@ -139,7 +143,7 @@ def test_a_cancelled_session_has_no_places(session: Session, held: CourseSession
         cancel_session(session, held, "illness")
 
 
-def test_what_somebody_completed_is_neither_cancelled_nor_given_up(
+def test_completion_blocks_withdrawal_and_session_cancellation(
     session: Session, tree: Tree
 ) -> None:
     join(session, ANNA)
@@ -152,7 +156,7 @@ def test_what_somebody_completed_is_neither_cancelled_nor_given_up(
         cancel_session(session, held, "other")
 
 
-def test_who_leaves_gives_up_what_is_to_come_and_the_line_moves_up(
+def test_leave_frees_upcoming_places_for_waiting_list(
     session: Session, tree: Tree, held: CourseSession
 ) -> None:
     past = plan(session, tree, course(session, tree), **PAST)
@@ -164,7 +168,7 @@ def test_who_leaves_gives_up_what_is_to_come_and_the_line_moves_up(
     assert states(session, past) == {ANNA: "enrolled"}
 
 
-def test_a_late_word_of_a_leave_before_a_rejoin_takes_no_place(
+def test_late_leave_event_keeps_rejoined_member_enrolled(
     session: Session, held: CourseSession
 ) -> None:
     before = date(2026, 3, 1)
@@ -174,7 +178,7 @@ def test_a_late_word_of_a_leave_before_a_rejoin_takes_no_place(
     assert states(session, held) == {ANNA: "enrolled"}
 
 
-def test_one_who_left_may_be_enrolled_after_what_they_took_part_in_before(
+def test_former_member_can_enrol_in_session_held_before_leaving(
     session: Session, tree: Tree, held: CourseSession
 ) -> None:
     past = plan(session, tree, get_row(session, Course, held.course_id), **PAST)
@@ -184,7 +188,7 @@ def test_one_who_left_may_be_enrolled_after_what_they_took_part_in_before(
         enrol(session, past, BO)
 
 
-def test_of_two_places_of_one_person_one_goes_and_the_line_moves_up(
+def test_merge_frees_duplicate_place_for_waiting_list(
     session: Session, held: CourseSession
 ) -> None:
     enrol(session, held, ANNA, BO, CIA, DAG)
@@ -192,7 +196,7 @@ def test_of_two_places_of_one_person_one_goes_and_the_line_moves_up(
     assert states(session, held) == {BO: "enrolled", None: "withdrawn", CIA: "enrolled"}
 
 
-def test_what_a_double_has_and_has_done_is_the_others(
+def test_merge_moves_enrolments_and_completions_to_target_member(
     session: Session, tree: Tree, held: CourseSession
 ) -> None:
     past = plan(session, tree, get_row(session, Course, held.course_id), **PAST)
@@ -203,22 +207,22 @@ def test_what_a_double_has_and_has_done_is_the_others(
         deliver(session, [merged(ANNA, BO)])
     assert states(session, held) == states(session, past) == {BO: "enrolled"}
     assert list(completions(session)) == [(BO, held.course_id)]
-    # Under the id of before as well.
+    # The merged member's old id still works and resolves to the target member.
     assert enrol(session, held, ANNA, BO) == ["enrolled"] * 2
     withdraw_enrolment(session, held, ANNA)
     assert states(session, held) == {BO: "withdrawn"}
 
 
-def test_a_place_that_one_who_had_left_would_take_over_is_free(
-    session: Session, held: CourseSession
-) -> None:
+def test_merge_into_former_member_frees_the_place(session: Session, held: CourseSession) -> None:
     enrol(session, held, ANNA, CIA, DAG)
     deliver(session, [left(TODAY, BO)])
     deliver(session, [merged(ANNA, BO)])
     assert states(session, held) == {BO: "withdrawn", CIA: "enrolled", DAG: "enrolled"}
 
 
-def test_of_who_is_erased_no_id_is_kept(session: Session, tree: Tree, held: CourseSession) -> None:
+def test_erasure_removes_member_id_from_enrolments(
+    session: Session, tree: Tree, held: CourseSession
+) -> None:
     past = plan(session, tree, course(session, tree), **PAST)
     enrol(session, past, ANNA)
     enrol(session, held, ANNA, BO, CIA)
@@ -229,7 +233,7 @@ def test_of_who_is_erased_no_id_is_kept(session: Session, tree: Tree, held: Cour
     assert states(session, held) == {None: "withdrawn", BO: "enrolled", CIA: "enrolled"}
 
 
-def test_enrolments_are_listed_in_turn(session: Session, held: CourseSession) -> None:
+def test_enrolments_are_listed_in_enrolment_order(session: Session, held: CourseSession) -> None:
     enrol(session, held, CIA, ANNA, BO)
     query = {"state": None, "limit": 2, "cursor": None}
     first = list_enrolments(session, held, request_of(EnrolmentsQuery, query))
@@ -243,7 +247,9 @@ def test_enrolments_are_listed_in_turn(session: Session, held: CourseSession) ->
     assert [each.member_id for each in waiting.items] == [BO]
 
 
-def test_two_ids_of_one_person_take_one_place(session: Session, held: CourseSession) -> None:
+def test_enrolling_both_ids_of_merged_member_uses_one_place(
+    session: Session, held: CourseSession
+) -> None:
     deliver(session, [merged(ANNA, BO)])
     assert enrol(session, held, ANNA, BO, CIA) == ["enrolled"] * 3
     assert list(states(session, held)) == [BO, CIA]

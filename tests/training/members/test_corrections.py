@@ -1,4 +1,4 @@
-"""Training follows what membership corrects, in whatever order the events arrive."""
+"""Tests that corrections from the membership service apply in any event order."""
 
 from datetime import date, timedelta
 from itertools import permutations
@@ -37,7 +37,7 @@ OPEN = {INTRODUCTION: "open", EDUCATION: "open"}
 
 
 def revised(event: Event, revision: int = 1, **changes: Any) -> Event:
-    """The event as it is published again after a void."""
+    """Return the event as republished after a correction, with a new id and revision."""
     return event._replace(id=uuid4(), data={**event.data, **changes, "revision": revision})
 
 
@@ -47,7 +47,7 @@ def unmerged(member_id: UUID = MEMBER, into_id: UUID = OTHER) -> Event:
 
 
 @pytest.mark.parametrize("order", list(permutations(range(3))))
-def test_after_a_leave_that_was_a_mistake_the_same_is_owed(
+def test_voided_leave_keeps_obligations_open_in_any_order(
     session: Session, order: tuple[int, ...]
 ) -> None:
     facts = [joined(JOINED), left(LEFT), revised(joined(JOINED))]
@@ -58,7 +58,9 @@ def test_after_a_leave_that_was_a_mistake_the_same_is_owed(
 
 
 @pytest.mark.parametrize("order", list(permutations(range(3))))
-def test_a_right_leave_after_a_wrong_one_cancels(session: Session, order: tuple[int, ...]) -> None:
+def test_corrected_leave_cancels_obligations_in_any_order(
+    session: Session, order: tuple[int, ...]
+) -> None:
     facts = [left(LEFT), revised(joined(JOINED)), revised(left(LEFT))]
     for index in order:
         deliver(session, [facts[index]])
@@ -66,7 +68,7 @@ def test_a_right_leave_after_a_wrong_one_cancels(session: Session, order: tuple[
     assert set(states(session).values()) == {"cancelled"}
 
 
-def test_a_corrected_join_moves_what_is_owed(session: Session) -> None:
+def test_corrected_join_updates_obligation_unit_and_date(session: Session) -> None:
     deliver(session, [joined(JOINED)])
     offered(session, date(2026, 2, 1))
 
@@ -82,7 +84,7 @@ def test_a_corrected_join_moves_what_is_owed(session: Session) -> None:
     }
 
 
-def test_a_place_that_a_leave_released_is_given_back(session: Session, tree: Tree) -> None:
+def test_voiding_leave_restores_enrolments(session: Session, tree: Tree) -> None:
     deliver(session, [joined(JOINED), joined(JOINED, OTHER)])
     course = sample_courses.course(session, tree)
     day = clock.today() + timedelta(days=20)
@@ -100,7 +102,7 @@ def test_a_place_that_a_leave_released_is_given_back(session: Session, tree: Tre
     assert sample_courses.states(session, full) == {MEMBER: "waiting", OTHER: "enrolled"}
 
 
-def test_who_left_after_all_gets_no_place_back(session: Session, tree: Tree) -> None:
+def test_correcting_leave_date_does_not_restore_enrolment(session: Session, tree: Tree) -> None:
     deliver(session, [joined(JOINED)])
     course = sample_courses.course(session, tree)
     held = sample_courses.plan_day(session, tree, course, clock.today() + timedelta(days=20))
@@ -113,7 +115,7 @@ def test_who_left_after_all_gets_no_place_back(session: Session, tree: Tree) -> 
     assert sample_courses.states(session, held) == {MEMBER: "withdrawn"}
 
 
-def test_after_a_void_merge_each_has_their_own(session: Session, tree: Tree) -> None:
+def test_voiding_merge_restores_both_members_obligations(session: Session, tree: Tree) -> None:
     deliver(session, [joined(JOINED), joined(JOINED, OTHER), elected(JOINED, POST)])
     offered(session, date(2026, 2, 1))
     course = sample_courses.course(session, tree)
@@ -131,7 +133,7 @@ def test_after_a_void_merge_each_has_their_own(session: Session, tree: Tree) -> 
     assert session.query(Enrolment).one().member_id == MEMBER
 
 
-def test_a_void_post_obliges_to_nothing(session: Session) -> None:
+def test_voided_post_cancels_leader_education_until_republished(session: Session) -> None:
     post = elected(JOINED, POST)
     deliver(session, [post, resigned(LEFT, POST)])
     void = {**post.data, "revision": 1}

@@ -1,4 +1,4 @@
-"""Of an erased member, training keeps ids, days and kinds only."""
+"""Tests that erasing a member keeps only ids, dates and kinds of training."""
 
 from datetime import date
 from itertools import permutations
@@ -43,24 +43,24 @@ def handle(session: Session, event: Event) -> None:
 
 
 def offer(session: Session, member_id: UUID = MEMBER) -> Offer:
-    """Record an offer with a text in `via`."""
-    given: dict[str, Any] = {
+    """Record an offer that has free text in `via`."""
+    fields: dict[str, Any] = {
         "id": uuid4(),
         "member_id": member_id,
         "kind": INTRODUCTION,
         "offered_on": date(2026, 2, 1),
         "via": "samtal med Åsa",
     }
-    return record_offer(session, lambda unit: True, request_of(OfferRequest, given))[0]
+    return record_offer(session, lambda unit: True, request_of(OfferRequest, fields))[0]
 
 
 def vias(session: Session) -> dict[UUID, str | None]:
-    """The `via` of each member's offer."""
+    """Return the `via` text of each member's offer."""
     rows = session.execute(select(Offer.member_id, Offer.via))
     return {row.member_id: row.via for row in rows}
 
 
-def test_what_was_written_about_an_offer_is_dropped_and_the_offer_stays(session: Session) -> None:
+def test_erasure_clears_via_text_but_keeps_offer(session: Session) -> None:
     deliver(session, [joined(JOINED), joined(JOINED, OTHER)])
     offer(session)
     offer(session, OTHER)
@@ -76,7 +76,7 @@ def test_what_was_written_about_an_offer_is_dropped_and_the_offer_stays(session:
 
 
 @pytest.mark.parametrize("order", list(permutations(range(3))))
-def test_obligations_come_out_the_same_whenever_it_is_heard(
+def test_erasure_order_does_not_affect_obligations(
     session: Session, order: tuple[int, ...]
 ) -> None:
     events = [joined(JOINED), left(LEFT), erased()]
@@ -88,7 +88,7 @@ def test_obligations_come_out_the_same_whenever_it_is_heard(
     assert names == ["obligation_opened", "obligation_cancelled"]
 
 
-def test_an_erasure_of_one_never_heard_of_is_harmless(session: Session) -> None:
+def test_erasing_unknown_member_publishes_nothing(session: Session) -> None:
     handle(session, erased(uuid4()))
 
     assert published(session) == []

@@ -1,4 +1,4 @@
-"""A member who leaves gives up places and calendars."""
+"""Tests that a member who leaves loses their enrolments and calendars."""
 
 from datetime import date, timedelta
 from uuid import uuid4
@@ -42,7 +42,9 @@ def begun(session: Session, tree: Tree) -> CourseSession:
     return plan(session, tree, course(session, tree), capacity=1, **BEGUN)
 
 
-def test_leave_during_session_frees_place_for_good(session: Session, begun: CourseSession) -> None:
+def test_leave_during_session_frees_place_and_blocks_reenrolment(
+    session: Session, begun: CourseSession
+) -> None:
     enrol(session, begun, ANNA, BO)
     deliver(session, [left(TODAY, ANNA)])
 
@@ -58,7 +60,9 @@ def test_backdated_leave_keeps_completed_enrolment(session: Session, begun: Cour
     assert states(session, begun) == {ANNA: "enrolled"}
 
 
-def test_correction_of_rejoined_member_takes_no_place(session: Session, tree: Tree) -> None:
+def test_rejoined_member_keeps_place_when_history_is_corrected(
+    session: Session, tree: Tree
+) -> None:
     left_on = date(2025, 1, 1)
     rejoin = joined(date(2025, 6, 1), ANNA, previous_left_on=left_on)
     deliver(session, [left(left_on, ANNA), rejoin])
@@ -71,7 +75,9 @@ def test_correction_of_rejoined_member_takes_no_place(session: Session, tree: Tr
     assert states(session, planned) == {ANNA: "enrolled", BO: "waiting"}
 
 
-def test_rejoin_and_later_correction_restore_no_place(session: Session, tree: Tree) -> None:
+def test_rejoin_does_not_restore_enrolment_even_after_correction(
+    session: Session, tree: Tree
+) -> None:
     planned = plan(session, tree, course(session, tree))
     enrol(session, planned, ANNA)
     rejoin = joined(TODAY, ANNA, previous_left_on=TODAY)

@@ -1,4 +1,4 @@
-"""Obligations after transfers, elected posts and merges."""
+"""Tests for obligations after transfers, elected posts and merges."""
 
 from datetime import date
 from uuid import UUID
@@ -31,7 +31,7 @@ ANOTHER_POST = UUID("44444444-4444-4444-8444-444444444444")
 LEADERS = "leader_education"
 
 
-def test_an_obligation_moves_with_its_member_and_says_so(session: Session) -> None:
+def test_transfer_moves_obligation_and_publishes_event(session: Session) -> None:
     deliver(session, [joined(JOINED)])
     move = transferred(date(2026, 2, 3), "0180")
     deliver(session, [move])
@@ -43,7 +43,7 @@ def test_an_obligation_moves_with_its_member_and_says_so(session: Session) -> No
     assert list(envelopes(session))[-1]["causationid"] == str(move.id)
 
 
-def test_what_was_met_moves_too_and_what_was_cancelled_says_nothing(session: Session) -> None:
+def test_transfer_publishes_moves_for_met_but_not_cancelled_obligations(session: Session) -> None:
     deliver(session, [joined(JOINED), joined(JOINED, OTHER), left(date(2026, 2, 1), OTHER)])
     offered(session, date(2026, 2, 1))
     before = len(published(session))
@@ -55,13 +55,13 @@ def test_what_was_met_moves_too_and_what_was_cancelled_says_nothing(session: Ses
     assert [name for name, _ in published(session)[before:]] == ["obligation_moved"] * 2
 
 
-def test_a_transfer_of_the_membership_before_moves_nothing_of_this_one(session: Session) -> None:
+def test_late_transfer_affects_only_earlier_membership(session: Session) -> None:
     deliver(session, [joined(JOINED), left(date(2026, 2, 10))])
     deliver(session, [joined(date(2026, 5, 1), previous_left_on=date(2026, 2, 10), unit="1281")])
     deliver(session, [transferred(date(2026, 2, 5), "0180")])
 
-    found = lock_obligations(session, [MEMBER])[MEMBER]
-    assert [(each.unit, each.status) for each in found] == [
+    obligations = lock_obligations(session, [MEMBER])[MEMBER]
+    assert [(each.unit, each.status) for each in obligations] == [
         ("0180", "cancelled"),
         ("0180", "cancelled"),
         ("1281", "open"),
@@ -69,8 +69,9 @@ def test_a_transfer_of_the_membership_before_moves_nothing_of_this_one(session: 
     ]
 
 
-def test_of_two_transfers_on_one_day_the_later_one_counts(session: Session) -> None:
-    # Of one position, as after a restore: the day alone would not tell them apart either.
+def test_same_day_transfers_are_ordered_by_event_id(session: Session) -> None:
+    # Both transfers have the same day and feed position, as after a restore, so only the event id
+    # orders them.
     day = date(2026, 2, 3)
     deliver(session, [joined(JOINED), transferred(day, "0180", number=8)])
     deliver(session, [transferred(day, "1281", number=7)])
@@ -78,7 +79,7 @@ def test_of_two_transfers_on_one_day_the_later_one_counts(session: Session) -> N
     assert one(session, EDUCATION).unit == "0180"
 
 
-def test_leader_education_is_owed_once_however_many_posts_and_has_no_deadline(
+def test_several_posts_open_one_leader_education_without_deadline(
     session: Session,
 ) -> None:
     deliver(session, [elected(date(2026, 2, 1), POST), elected(date(2026, 3, 1), ANOTHER_POST)])
@@ -90,13 +91,13 @@ def test_leader_education_is_owed_once_however_many_posts_and_has_no_deadline(
     assert announce_deadlines(session, date(2036, 1, 1), 500) == 0
 
 
-def test_other_tasks_entitle_to_no_leader_education(session: Session) -> None:
+def test_non_elected_role_opens_no_leader_education(session: Session) -> None:
     deliver(session, [elected(date(2026, 2, 1), POST, role="welcome_officer")])
 
     assert states(session) == {}
 
 
-def test_leader_education_is_cancelled_with_the_last_post_and_owed_again_with_the_next(
+def test_leader_education_ends_with_last_post_reopens_with_next(
     session: Session,
 ) -> None:
     deliver(session, [elected(date(2026, 2, 1), POST), elected(date(2026, 2, 1), ANOTHER_POST)])
@@ -112,7 +113,7 @@ def test_leader_education_is_cancelled_with_the_last_post_and_owed_again_with_th
     assert (name, data["unit"], data["version"]) == ("obligation_reopened", "skane", 3)
 
 
-def test_an_end_before_its_start_opens_nothing_that_lasts(session: Session) -> None:
+def test_post_end_arriving_before_start_cancels_leader_education(session: Session) -> None:
     deliver(session, [resigned(date(2026, 4, 1), POST)])
     assert states(session) == {}
     deliver(session, [elected(date(2026, 2, 1), POST)])
@@ -120,7 +121,7 @@ def test_an_end_before_its_start_opens_nothing_that_lasts(session: Session) -> N
     assert states(session) == {LEADERS: "cancelled"}
 
 
-def test_leader_education_that_was_offered_stays_met_from_post_to_post(session: Session) -> None:
+def test_met_leader_education_stays_met_after_new_post(session: Session) -> None:
     deliver(session, [elected(date(2026, 2, 1), POST)])
     offered(session, date(2026, 3, 1), LEADERS)
     deliver(session, [resigned(date(2026, 4, 1), POST), elected(date(2026, 5, 1), ANOTHER_POST)])
@@ -128,13 +129,13 @@ def test_leader_education_that_was_offered_stays_met_from_post_to_post(session: 
     assert states(session) == {LEADERS: "met"}
 
 
-def test_a_leave_long_ago_does_not_end_what_a_leader_is_owed(session: Session) -> None:
+def test_leave_event_does_not_cancel_leader_education(session: Session) -> None:
     deliver(session, [left(date(2026, 6, 1)), elected(date(2026, 2, 1), POST)])
 
     assert states(session) == {LEADERS: "open"}
 
 
-def test_the_posts_of_a_mistake_are_the_other_members(session: Session) -> None:
+def test_merge_moves_elected_posts_to_target_member(session: Session) -> None:
     deliver(session, [elected(date(2026, 2, 1), POST)])
     deliver(session, [merged()])
 

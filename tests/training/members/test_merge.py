@@ -1,4 +1,4 @@
-"""A merged member is owed nothing, whenever the merge arrives."""
+"""Tests that a merge cancels the merged member's obligations in any event order."""
 
 from collections.abc import Iterator
 from datetime import date
@@ -45,7 +45,7 @@ JOINED = date(2026, 1, 31)
 CANCELLED = {INTRODUCTION: "cancelled", EDUCATION: "cancelled"}
 
 
-def test_a_merge_cancels_what_is_owed_and_says_so(session: Session) -> None:
+def test_merge_cancels_obligations_and_publishes_event(session: Session) -> None:
     merge = merged()
     deliver(session, [joined(JOINED), joined(JOINED, OTHER)])
     deliver(session, [merge])
@@ -57,7 +57,7 @@ def test_a_merge_cancels_what_is_owed_and_says_so(session: Session) -> None:
     assert list(envelopes(session))[-1]["causationid"] == str(merge.id)
 
 
-def test_what_was_met_or_overdue_is_cancelled_too(session: Session) -> None:
+def test_merge_cancels_met_and_overdue_obligations(session: Session) -> None:
     deliver(session, [joined(JOINED)])
     offered(session, date(2026, 2, 1))
     mark_overdue(session, date(2026, 3, 1), 500)
@@ -65,19 +65,21 @@ def test_what_was_met_or_overdue_is_cancelled_too(session: Session) -> None:
     deliver(session, [merged()])
 
     assert states(session) == CANCELLED
-    told = published(session)[-2:]
-    assert {(name, data["version"]) for name, data in told} == {("obligation_cancelled", 3)}
+    published_events = published(session)[-2:]
+    assert {(name, data["version"]) for name, data in published_events} == {
+        ("obligation_cancelled", 3)
+    }
 
 
-def test_a_join_after_its_merge_is_opened_and_cancelled_at_once(session: Session) -> None:
+def test_join_arriving_after_merge_creates_cancelled_obligations(session: Session) -> None:
     deliver(session, [merged()])
     deliver(session, [joined(JOINED), joined(date(2026, 5, 1), previous_left_on=JOINED)])
 
-    found = lock_obligations(session, [MEMBER])[MEMBER]
-    assert [(each.status, each.version) for each in found] == [("cancelled", 2)] * 4
+    obligations = lock_obligations(session, [MEMBER])[MEMBER]
+    assert [(each.status, each.version) for each in obligations] == [("cancelled", 2)] * 4
 
 
-def test_a_merge_again_says_nothing_more(session: Session) -> None:
+def test_repeated_merge_publishes_no_more_events(session: Session) -> None:
     deliver(session, [joined(JOINED), merged(), merged()])
     before = published(session)
 
@@ -88,7 +90,7 @@ def test_a_merge_again_says_nothing_more(session: Session) -> None:
 
 
 @pytest.mark.parametrize("merged_first", [True, False])
-def test_what_is_offered_to_a_mistake_is_offered_to_the_other(
+def test_offer_to_merged_member_meets_target_members_obligation(
     session: Session, merged_first: bool
 ) -> None:
     offer = {
@@ -112,7 +114,7 @@ def test_what_is_offered_to_a_mistake_is_offered_to_the_other(
     assert states(session, OTHER) == {INTRODUCTION: "open", EDUCATION: "open"}
 
 
-def test_a_course_that_a_mistake_completed_meets_nothing_of_theirs(
+def test_completion_after_merge_leaves_merged_members_obligations_cancelled(
     session: Session, tree: Tree
 ) -> None:
     deliver(session, [joined(JOINED), merged(), joined(JOINED, OTHER)])
@@ -126,7 +128,7 @@ def test_a_course_that_a_mistake_completed_meets_nothing_of_theirs(
 
 
 @pytest.mark.parametrize("heard_first", ["merge", "join", "leave"])
-def test_a_course_that_a_mistake_completed_meets_what_the_other_is_owed(
+def test_merged_members_completion_meets_target_members_obligation(
     session: Session, tree: Tree, heard_first: str
 ) -> None:
     deliver(session, [joined(JOINED)])
@@ -150,7 +152,7 @@ def test_a_course_that_a_mistake_completed_meets_what_the_other_is_owed(
     assert one(session, EDUCATION, OTHER).offered_on == date(2026, 2, 11)
 
 
-def test_two_who_are_said_to_be_one_another_are_followed_no_further(session: Session) -> None:
+def test_resolving_merged_ids_terminates_on_cycle(session: Session) -> None:
     third = uuid4()
     for merged_id, into_id in ((MEMBER, OTHER), (OTHER, MEMBER), (third, MEMBER)):
         session.add(MergedMember(member_id=merged_id, into_id=into_id))
@@ -162,7 +164,7 @@ def test_two_who_are_said_to_be_one_another_are_followed_no_further(session: Ses
 
 @pytest.fixture(scope="module")
 def shared(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Database]:
-    """One database for all examples. Each example empties it."""
+    """A database shared by all Hypothesis examples. Each example clears it first."""
     database = made(tmp_path_factory.mktemp("merges"))
     yield database
     database.close()
@@ -170,7 +172,7 @@ def shared(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Database]:
 
 @tried(100)
 @given(data=st.data())
-def test_any_order_and_any_repetition_gives_the_same_obligations(
+def test_event_order_and_duplicates_do_not_affect_obligations(
     shared: Database, data: st.DataObject
 ) -> None:
     back = date(2026, 4, 1)
@@ -185,8 +187,12 @@ def test_any_order_and_any_repetition_gives_the_same_obligations(
         for start in range(0, len(order), size):
             deliver(session, order[start : start + size])
         assert states(session) == states(session, OTHER) == CANCELLED
-        told = [(fact["obligation_id"], fact["version"], name) for name, fact in published(session)]
-    assert len(told) == 2 * (2 + 2 + 2)
-    whole = {(1, "obligation_opened"), (2, "obligation_cancelled")}
-    for obligation_id in {key for key, _, _ in told}:
-        assert {(version, name) for key, version, name in told if key == obligation_id} == whole
+        published_events = [
+            (fact["obligation_id"], fact["version"], name) for name, fact in published(session)
+        ]
+    assert len(published_events) == 2 * (2 + 2 + 2)
+    expected = {(1, "obligation_opened"), (2, "obligation_cancelled")}
+    for obligation_id in {key for key, _, _ in published_events}:
+        assert {
+            (version, name) for key, version, name in published_events if key == obligation_id
+        } == expected

@@ -1,4 +1,4 @@
-"""The run announces each deadline twice, and marks each obligation overdue once."""
+"""Tests for the job that publishes deadline reminders."""
 
 from datetime import date, timedelta
 
@@ -20,11 +20,11 @@ from tests.training.sample_events import (
 
 JOINED = date(2026, 1, 31)
 DUE = date(2026, 7, 31)
-"""The deadline of member education; the introduction's is 28 February."""
+"""The member education deadline. The introduction is due earlier, on 28 February."""
 
 
 def announced(session: Session) -> list[tuple[str, int]]:
-    """The kinds that were announced as due soon, with their days."""
+    """Return (kind, days) for each published `obligation_due_soon` event."""
     return [
         (fact["kind"], fact["days"])
         for name, fact in published(session)
@@ -32,7 +32,7 @@ def announced(session: Session) -> list[tuple[str, int]]:
     ]
 
 
-def test_it_is_told_30_days_and_7_days_ahead_each_once(session: Session) -> None:
+def test_reminders_are_published_once_at_30_and_7_days(session: Session) -> None:
     deliver(session, [joined(JOINED)])
     offered(session, JOINED, INTRODUCTION)
     for ahead in (31, 30, 30, 29, 8, 7, 7, 1, 0):
@@ -42,7 +42,7 @@ def test_it_is_told_30_days_and_7_days_ahead_each_once(session: Session) -> None
     assert one(session, EDUCATION).version == 1
 
 
-def test_after_a_long_stop_the_nearer_of_the_two_is_told_alone(session: Session) -> None:
+def test_only_7_day_reminder_is_published_after_downtime(session: Session) -> None:
     deliver(session, [joined(JOINED)])
     offered(session, JOINED, INTRODUCTION)
     announce_deadlines(session, DUE - timedelta(days=3), 500)
@@ -52,7 +52,7 @@ def test_after_a_long_stop_the_nearer_of_the_two_is_told_alone(session: Session)
 
 
 @pytest.mark.parametrize("gone", ["met", "cancelled", "overdue"])
-def test_what_is_no_longer_waited_for_is_not_reminded_of(session: Session, gone: str) -> None:
+def test_met_cancelled_or_overdue_obligation_gets_no_reminder(session: Session, gone: str) -> None:
     deliver(session, [joined(JOINED)])
     if gone == "met":
         for kind in (EDUCATION, INTRODUCTION):
@@ -66,7 +66,7 @@ def test_what_is_no_longer_waited_for_is_not_reminded_of(session: Session, gone:
     assert announced(session) == []
 
 
-def test_what_was_due_before_is_not_said_to_come_near(session: Session) -> None:
+def test_obligation_opened_past_deadline_gets_no_reminder(session: Session) -> None:
     deliver(session, [joined(date(2010, 1, 1))])
 
     assert announce_deadlines(session, DUE, 500) == 0
@@ -74,7 +74,7 @@ def test_what_was_due_before_is_not_said_to_come_near(session: Session) -> None:
     assert announce_deadlines(session, DUE, 500) == 0
 
 
-def test_reminders_come_in_pieces(session: Session) -> None:
+def test_reminders_are_published_in_batches(session: Session) -> None:
     deliver(session, [joined(JOINED), joined(JOINED, OTHER)])
     day = DUE - timedelta(days=20)
 

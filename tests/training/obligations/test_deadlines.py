@@ -1,4 +1,4 @@
-"""Deadlines at the end of a month, in leap years, and of imported members."""
+"""Tests for deadlines at month ends, in leap years and for imported members."""
 
 from datetime import date
 
@@ -26,32 +26,28 @@ from services.training.obligations.deadlines import deadlines_of_join
         (date(2028, 2, 29), 6, date(2028, 8, 29)),
     ],
 )
-def test_months_are_added_with_the_end_of_the_month_clamped(
-    day: date, months: int, expected: date
-) -> None:
+def test_add_months_clamps_to_end_of_month(day: date, months: int, expected: date) -> None:
     assert add_months(day, months) == expected
 
 
 @given(st.dates(date(1900, 1, 1), date(2200, 1, 1)), st.integers(0, 24))
-def test_a_deadline_falls_in_the_right_month_and_never_on_a_later_day(
-    day: date, months: int
-) -> None:
-    found = add_months(day, months)
-    assert (found.year * 12 + found.month) - (day.year * 12 + day.month) == months
-    assert found.day <= day.day
+def test_add_months_gives_correct_month_and_no_later_day(day: date, months: int) -> None:
+    result = add_months(day, months)
+    assert (result.year * 12 + result.month) - (day.year * 12 + day.month) == months
+    assert result.day <= day.day
 
 
-def test_a_join_opens_an_introduction_for_a_month_and_education_for_six() -> None:
-    found = deadlines_of_join(date(2026, 1, 31), imported=False, known_on=date(2026, 2, 1))
-    assert found == {
+def test_introduction_is_due_in_one_month_education_in_six() -> None:
+    result = deadlines_of_join(date(2026, 1, 31), imported=False, known_on=date(2026, 2, 1))
+    assert result == {
         "digital_introduction": date(2026, 2, 28),
         "member_education": date(2026, 7, 31),
     }
 
 
-def test_a_join_that_is_told_of_late_keeps_its_own_deadlines() -> None:
-    found = deadlines_of_join(date(2010, 1, 15), imported=False, known_on=date(2026, 3, 1))
-    assert found == {
+def test_late_recorded_join_keeps_original_deadlines() -> None:
+    result = deadlines_of_join(date(2010, 1, 15), imported=False, known_on=date(2026, 3, 1))
+    assert result == {
         "digital_introduction": date(2010, 2, 15),
         "member_education": date(2010, 7, 15),
     }
@@ -66,7 +62,7 @@ def test_a_join_that_is_told_of_late_keeps_its_own_deadlines() -> None:
         (date(2026, 7, 16), None),
     ],
 )
-def test_recently_joined_import_is_owed_the_introduction(
+def test_imported_member_who_joined_recently_is_owed_introduction(
     known_on: date, due_on: date | None
 ) -> None:
     deadlines = deadlines_of_join(date(2026, 1, 15), imported=True, known_on=known_on)
@@ -81,8 +77,6 @@ def test_recently_joined_import_is_owed_the_introduction(
         (date(2026, 8, 31), date(2027, 2, 28)),
     ],
 )
-def test_education_of_the_imported_runs_from_the_import_only_where_six_months_are_past(
-    known_on: date, due_on: date
-) -> None:
-    found = deadlines_of_join(date(2026, 1, 15), imported=True, known_on=known_on)
-    assert found["member_education"] == due_on
+def test_expired_education_deadline_restarts_on_import_date(known_on: date, due_on: date) -> None:
+    result = deadlines_of_join(date(2026, 1, 15), imported=True, known_on=known_on)
+    assert result["member_education"] == due_on

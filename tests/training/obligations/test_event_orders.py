@@ -1,4 +1,4 @@
-"""Obligations come out the same in whatever order events arrive."""
+"""Tests that obligations do not depend on the order in which events arrive."""
 
 from collections.abc import Iterator
 from datetime import UTC, date, datetime, timedelta
@@ -39,7 +39,7 @@ LEADERS = "leader_education"
 
 @pytest.fixture(scope="module")
 def shared(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Database]:
-    """One database for all examples. Each example empties it."""
+    """A database shared by all Hypothesis examples. Each example clears it first."""
     database = made(tmp_path_factory.mktemp("orders"))
     yield database
     database.close()
@@ -47,13 +47,14 @@ def shared(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Database]:
 
 @st.composite
 def histories(draw: st.DrawFn) -> tuple[list[Event], dict[tuple[UUID, date, date | None], str]]:
-    """Events about two members, and the expected status of the obligations of each join."""
+    """Generate join and leave events for two members, with each join's expected status."""
     events: list[Event] = []
     expected: dict[tuple[UUID, date, date | None], str] = {}
     for member in (MEMBER, OTHER):
         day, previous = FIRST, None
         for _ in range(draw(st.integers(0, 3))):
-            # One may leave on the day of joining and be back on that day, but not twice in a day.
+            # A member may join, leave and rejoin on the same day, but cannot leave twice on one
+            # day.
             day += timedelta(days=draw(st.integers(0, 200)))
             events.append(joined(day, member, previous_left_on=previous))
             key = (member, day, previous)
@@ -70,7 +71,7 @@ def histories(draw: st.DrawFn) -> tuple[list[Event], dict[tuple[UUID, date, date
 
 
 def found(session: Session) -> dict[tuple[UUID, date, date | None], set[str]]:
-    """By join, the statuses of its obligations."""
+    """Return the statuses of the stored obligations, grouped by join."""
     by_join: dict[tuple[UUID, date, date | None], set[str]] = {}
     for each in session.scalars(select(Obligation)):
         key = (each.member_id, each.opened_on, each.previous_left_on)
@@ -80,7 +81,7 @@ def found(session: Session) -> dict[tuple[UUID, date, date | None], set[str]]:
 
 @tried(150)
 @given(histories(), st.data())
-def test_any_order_and_any_repetition_gives_the_same_obligations(
+def test_event_order_and_duplicates_do_not_affect_obligations(
     shared: Database,
     history: tuple[list[Event], dict[tuple[UUID, date, date | None], str]],
     data: st.DataObject,
@@ -99,19 +100,19 @@ def test_any_order_and_any_repetition_gives_the_same_obligations(
 
 
 def check_events(session: Session) -> None:
-    """Each obligation has one event when it is opened, and one if it was cancelled."""
-    told: dict[str, list[tuple[str, int]]] = {}
+    """Assert that each obligation published one opened event, plus one if cancelled."""
+    events_by_id: dict[str, list[tuple[str, int]]] = {}
     for name, fact in published(session):
-        told.setdefault(fact["obligation_id"], []).append((name, fact["version"]))
-    whole = [("obligation_opened", 1), ("obligation_cancelled", 2)]
+        events_by_id.setdefault(fact["obligation_id"], []).append((name, fact["version"]))
+    expected = [("obligation_opened", 1), ("obligation_cancelled", 2)]
     for each in session.scalars(select(Obligation)):
-        assert told.pop(str(each.id)) == whole[: each.version]
-    assert not told
+        assert events_by_id.pop(str(each.id)) == expected[: each.version]
+    assert not events_by_id
 
 
 @st.composite
 def lives(draw: st.DrawFn) -> list[Event]:
-    """Events about two members, who may be merged."""
+    """Generate membership events for two members, possibly ending in a merge."""
     events: list[Event] = []
     for member in (MEMBER, OTHER):
         day, previous = FIRST, None
@@ -140,9 +141,11 @@ def lives(draw: st.DrawFn) -> list[Event]:
 
 @st.composite
 def offered(draw: st.DrawFn) -> list[dict[str, object]]:
-    """Offers to the two members, on any day."""
+    """Generate offers to the two members on random days."""
     day = st.dates(FIRST, FIRST + timedelta(days=700))
-    what = st.tuples(st.sampled_from([MEMBER, OTHER]), st.sampled_from([EDUCATION, LEADERS]), day)
+    offer_values = st.tuples(
+        st.sampled_from([MEMBER, OTHER]), st.sampled_from([EDUCATION, LEADERS]), day
+    )
     now = datetime(2026, 1, 1, tzinfo=UTC)
     return [
         {
@@ -153,14 +156,17 @@ def offered(draw: st.DrawFn) -> list[dict[str, object]]:
             "offered_on": on,
             "recorded_at": now,
         }
-        for number, (member_id, kind, on) in enumerate(draw(st.lists(what, max_size=4)))
+        for number, (member_id, kind, on) in enumerate(draw(st.lists(offer_values, max_size=4)))
     ]
 
 
 def settled(
     database: Database, offers: list[dict[str, object]], batches: list[list[Event]]
 ) -> dict[UUID, tuple[object, ...]]:
-    """All obligations after these batches of events, which must agree with the published ones."""
+    """Deliver the event batches, and return the resulting obligations.
+
+    Also asserts that each obligation matches its latest published event.
+    """
     with database.transaction() as session:
         for table in (
             Obligation,
@@ -183,8 +189,8 @@ def settled(
             known = newest.setdefault(fact["obligation_id"], fact)
             if fact["version"] > known["version"]:
                 newest[fact["obligation_id"]] = fact
-    said = {key: (fact["version"], fact["status"]) for key, fact in newest.items()}
-    assert said == {str(key): (row.version, row.status) for key, row in rows.items()}
+    published_states = {key: (fact["version"], fact["status"]) for key, fact in newest.items()}
+    assert published_states == {str(key): (row.version, row.status) for key, row in rows.items()}
     for key, row in rows.items():
         if row.status != "cancelled":
             day = row.offered_on and row.offered_on.isoformat()
@@ -193,14 +199,15 @@ def settled(
     return {
         key: (row.unit, row.status, row.opened_on, row.offered_on)
         for key, row in rows.items()
-        # A mistake's posts may have been the other's from the first that was heard of them.
+        # Skip cancelled leader education. It is never created for a merged member if the merge
+        # arrives before the post.
         if (row.kind, row.status) != (LEADERS, "cancelled")
     }
 
 
 @tried(150)
 @given(lives(), offered(), st.data())
-def test_moves_posts_and_merges_in_any_order_come_to_the_same(
+def test_order_of_transfers_posts_and_merges_does_not_matter(
     shared: Database, life: list[Event], offers: list[dict[str, object]], data: st.DataObject
 ) -> None:
     repeated = data.draw(st.lists(st.sampled_from(life), max_size=5)) if life else []

@@ -1,4 +1,4 @@
-"""The introduction for members who joined before, on request."""
+"""Tests for opening introduction obligations for existing members on request."""
 
 from datetime import date
 from typing import Any
@@ -32,17 +32,17 @@ TODAY = date(2026, 8, 31)
 
 @pytest.fixture(autouse=True)
 def today(monkeypatch: pytest.MonkeyPatch) -> None:
-    """The last day of a month before a shorter one."""
+    """Set today to 31 August, so that adding a month must clamp to 30 September."""
     monkeypatch.setattr(clock, "today", lambda: TODAY)
 
 
 def opened(session: Session, tree: Tree, limit: int = 500, **change: Any) -> int:
-    """Open introductions for members from before 2020; returns how many."""
-    given = {"unit": "SE", "joined_before": date(2020, 1, 1), **change}
-    return open_introductions(session, tree, request_of(OpeningRequest, given), limit).changed
+    """Open introductions for members who joined before 2020, and return the count."""
+    fields = {"unit": "SE", "joined_before": date(2020, 1, 1), **change}
+    return open_introductions(session, tree, request_of(OpeningRequest, fields), limit).changed
 
 
-def test_it_is_opened_once_and_due_a_month_from_today(session: Session, tree: Tree) -> None:
+def test_introduction_is_opened_once_and_due_in_one_month(session: Session, tree: Tree) -> None:
     deliver(session, [joined(LONG_AGO, source="import")])
 
     assert opened(session, tree) == 1
@@ -52,13 +52,13 @@ def test_it_is_opened_once_and_due_a_month_from_today(session: Session, tree: Tr
     assert opened(session, tree) == 0
 
 
-def test_it_is_opened_in_pieces_until_none_is_left(session: Session, tree: Tree) -> None:
+def test_introductions_are_opened_in_batches(session: Session, tree: Tree) -> None:
     deliver(session, [joined(LONG_AGO, each, source="import") for each in (MEMBER, OTHER)])
 
     assert [opened(session, tree, limit=1) for _ in range(3)] == [1, 1, 0]
 
 
-def test_new_members_those_who_left_and_those_elsewhere_get_none(
+def test_opening_skips_new_members_former_members_and_other_units(
     session: Session, tree: Tree
 ) -> None:
     deliver(session, [joined(date(2026, 1, 1)), joined(LONG_AGO, OTHER, source="import")])
@@ -69,19 +69,19 @@ def test_new_members_those_who_left_and_those_elsewhere_get_none(
     assert states(session)[INTRODUCTION] == "open"
 
 
-def test_one_who_was_offered_education_and_left_is_not_counted(
-    session: Session, tree: Tree
-) -> None:
+def test_former_member_with_met_education_is_not_counted(session: Session, tree: Tree) -> None:
     deliver(session, [joined(LONG_AGO, source="import")])
     offered(session, date(2026, 8, 1))
     deliver(session, [left(date(2026, 8, 2))])
 
-    given = {"unit": "SE", "joined_before": date(2020, 1, 1)}
-    assert open_introductions(session, tree, request_of(OpeningRequest, given)) == (1, 0)
-    assert open_introductions(session, tree, request_of(OpeningRequest, given)) == (0, 0)
+    fields = {"unit": "SE", "joined_before": date(2020, 1, 1)}
+    assert open_introductions(session, tree, request_of(OpeningRequest, fields)) == (1, 0)
+    assert open_introductions(session, tree, request_of(OpeningRequest, fields)) == (0, 0)
 
 
-def test_it_follows_the_member_and_ends_with_the_membership(session: Session, tree: Tree) -> None:
+def test_introduction_follows_transfer_and_is_cancelled_on_leave(
+    session: Session, tree: Tree
+) -> None:
     moved = date(2020, 1, 1)
     deliver(session, [joined(LONG_AGO, source="import"), transferred(moved, "0180")])
     opened(session, tree)
@@ -95,7 +95,7 @@ def test_it_follows_the_member_and_ends_with_the_membership(session: Session, tr
     ("field", "value"),
     [("unit", "9999"), ("unit", "0181"), ("joined_before", date(2026, 9, 1))],
 )
-def test_an_unknown_or_closed_unit_and_a_future_day_are_refused(
+def test_opening_rejects_invalid_unit_or_future_date(
     session: Session, tree: Tree, field: str, value: Any
 ) -> None:
     with pytest.raises(Invalid) as refused:

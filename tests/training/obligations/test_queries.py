@@ -1,4 +1,4 @@
-"""Lists and summaries of obligations."""
+"""Tests for listing and summarising obligations."""
 
 from datetime import date
 from typing import Any
@@ -29,9 +29,7 @@ from tests.typed_requests import request_of
 QUERY: dict[str, Any] = {"unit": "SE", "kind": None, "status": None, "limit": 100, "cursor": None}
 
 
-def test_the_list_is_in_the_order_of_what_is_due_next_and_goes_on_where_it_was_cut(
-    session: Session, tree: Tree
-) -> None:
+def test_list_is_sorted_by_deadline_across_pages(session: Session, tree: Tree) -> None:
     deliver(session, [joined(date(2026, 1, 1)), joined(date(2025, 12, 1), OTHER)])
     no_deadline = Obligation(
         id=uuid4(),
@@ -61,7 +59,7 @@ def test_the_list_is_in_the_order_of_what_is_due_next_and_goes_on_where_it_was_c
     ]
 
 
-def test_the_list_is_cut_down_by_unit_kind_and_status(session: Session, tree: Tree) -> None:
+def test_list_filters_by_unit_kind_and_status(session: Session, tree: Tree) -> None:
     deliver(session, [joined(date(2026, 1, 1)), joined(date(2026, 1, 1), OTHER, unit="0180")])
     mark_overdue(session, date(2026, 3, 1), 500)
 
@@ -77,28 +75,26 @@ def test_the_list_is_cut_down_by_unit_kind_and_status(session: Session, tree: Tr
 
 
 @pytest.mark.parametrize("status", [None, "open"])
-def test_a_branch_finds_its_list_in_order_whatever_others_owe(
+def test_branch_list_uses_unit_index_without_sorting(
     session: Session, tree: Tree, status: str | None
 ) -> None:
-    asked: list[tuple[str, Any]] = []
+    statements: list[tuple[str, Any]] = []
     listen(
         session.get_bind(),
         "before_cursor_execute",
-        lambda _conn, _cursor, statement, given, *_: asked.append((statement, given)),
+        lambda _conn, _cursor, statement, given, *_: statements.append((statement, given)),
     )
     list_obligations(
         session, tree, request_of(ObligationsQuery, {**QUERY, "unit": "1280", "status": status})
     )
-    [(statement, given)] = asked
+    [(statement, given)] = statements
     explained = session.connection().exec_driver_sql(f"EXPLAIN QUERY PLAN {statement}", given)
     plan = str(explained.all())
     assert "obligation_of_unit (unit=?)" in plan
     assert "TEMP B-TREE" not in plan
 
 
-def test_the_summary_counts_by_status_and_shows_what_is_due_soon(
-    session: Session, tree: Tree
-) -> None:
+def test_summary_counts_statuses_and_upcoming_deadlines(session: Session, tree: Tree) -> None:
     today = date(2026, 3, 1)
     gone, late, elsewhere = uuid4(), uuid4(), uuid4()
     deliver(
@@ -131,30 +127,28 @@ def test_the_summary_counts_by_status_and_shows_what_is_due_soon(
     )
 
 
-def test_a_unit_without_obligations_has_no_share(session: Session, tree: Tree) -> None:
+def test_on_time_share_is_none_without_obligations(session: Session, tree: Tree) -> None:
     summary = summarise(session, tree, SummaryQuery(unit="SE", kind=None), date(2026, 3, 1))
     assert summary.on_time_share is None
 
 
-def test_the_parts_of_a_unit_are_summed_up_each_of_one_kind_or_all(
-    session: Session, tree: Tree
-) -> None:
+def test_summaries_are_grouped_by_child_unit(session: Session, tree: Tree) -> None:
     today = date(2026, 3, 1)
     deliver(session, [joined(date(2026, 1, 1)), joined(date(2026, 1, 1), OTHER, unit="0180")])
     mark_overdue(session, today, 500)
     offered(session, today, EDUCATION, OTHER)
 
     parts = summarise_parts(session, tree, SummaryQuery(unit="SE", kind=None), today)
-    found = {part.unit: part for part in parts}
-    assert set(found) == {"skane", "stockholms-lan"}
-    skane, north = found["skane"], found["stockholms-lan"]
+    by_unit = {part.unit: part for part in parts}
+    assert set(by_unit) == {"skane", "stockholms-lan"}
+    skane, north = by_unit["skane"], by_unit["stockholms-lan"]
     assert (skane.open, skane.overdue, skane.on_time_share) == (1, 1, 0.0)
     assert (north.met, north.overdue, north.on_time_share) == (1, 1, 0.5)
     educations = summarise_parts(session, tree, SummaryQuery(unit="skane", kind=EDUCATION), today)
     assert {part.unit: part.open for part in educations} == {"1280": 1, "1281": 0}
 
 
-def test_what_is_a_districts_own_is_summed_up_under_it(session: Session, tree: Tree) -> None:
+def test_districts_own_obligations_get_separate_summary(session: Session, tree: Tree) -> None:
     deliver(session, [elected(date(2026, 1, 1), uuid4(), unit="skane")])
     query = {"unit": "skane", "kind": "leader_education"}
 

@@ -1,4 +1,4 @@
-"""Obligations: opened by a join, cancelled by a leave, overdue once."""
+"""Tests for opening and cancelling obligations, and for marking them overdue."""
 
 from datetime import date
 from uuid import uuid4
@@ -28,7 +28,7 @@ from tests.training.sample_events import (
 JOINED = date(2026, 1, 31)
 
 
-def test_a_join_opens_both_kinds_and_says_so(session: Session) -> None:
+def test_join_opens_both_obligations_and_publishes_event(session: Session) -> None:
     deliver(session, [joined(JOINED)])
     assert states(session) == {INTRODUCTION: "open", EDUCATION: "open"}
     ((name, data),) = published(session, INTRODUCTION)
@@ -45,27 +45,27 @@ def test_a_join_opens_both_kinds_and_says_so(session: Session) -> None:
     }
 
 
-def test_what_a_join_causes_carries_its_correlation(session: Session) -> None:
+def test_obligation_events_carry_joins_correlation_and_causation_ids(session: Session) -> None:
     join = joined(JOINED)
     deliver(session, [join])
     assert {e["correlationid"] for e in envelopes(session)} == {"the-request"}
     assert {e["causationid"] for e in envelopes(session)} == {str(join.id)}
 
 
-def test_the_same_join_opens_nothing_twice(session: Session) -> None:
+def test_duplicate_join_is_idempotent(session: Session) -> None:
     deliver(session, [joined(JOINED), joined(JOINED)])
     deliver(session, [joined(JOINED)])
     assert len(published(session)) == 2
 
 
-def test_an_import_opens_education_alone_from_the_day_in_stockholm(session: Session) -> None:
+def test_imported_longtime_member_is_owed_only_education(session: Session) -> None:
     late_evening = "2026-05-31T22:30:00.000000Z"
     deliver(session, [joined(date(2001, 1, 1), source="import", time=late_evening)])
     assert states(session) == {EDUCATION: "open"}
     assert one(session, EDUCATION).due_on == date(2026, 12, 1)
 
 
-def test_a_leave_cancels_what_is_owed_and_says_so(session: Session) -> None:
+def test_leave_cancels_obligations_and_publishes_event(session: Session) -> None:
     deliver(session, [joined(JOINED), joined(JOINED, OTHER)])
     deliver(session, [left(date(2026, 2, 2))])
     assert states(session) == {INTRODUCTION: "cancelled", EDUCATION: "cancelled"}
@@ -74,32 +74,32 @@ def test_a_leave_cancels_what_is_owed_and_says_so(session: Session) -> None:
     assert (name, data["member_id"], data["version"]) == ("obligation_cancelled", str(MEMBER), 2)
 
 
-def test_a_join_after_its_leave_is_opened_and_cancelled_at_once(session: Session) -> None:
+def test_join_arriving_after_leave_opens_then_cancels_obligations(session: Session) -> None:
     deliver(session, [left(date(2026, 2, 2))])
     deliver(session, [joined(JOINED)])
     assert states(session) == {INTRODUCTION: "cancelled", EDUCATION: "cancelled"}
-    told = [(name, data["version"]) for name, data in published(session, EDUCATION)]
-    assert told == [("obligation_opened", 1), ("obligation_cancelled", 2)]
+    events = [(name, data["version"]) for name, data in published(session, EDUCATION)]
+    assert events == [("obligation_opened", 1), ("obligation_cancelled", 2)]
     assert one(session, EDUCATION).version == 2
 
 
-def test_a_leave_that_is_told_of_late_spares_the_rejoin_after_it(session: Session) -> None:
+def test_late_leave_event_does_not_cancel_rejoin_obligations(session: Session) -> None:
     deliver(session, [joined(date(2026, 3, 1), previous_left_on=date(2026, 2, 2))])
     deliver(session, [left(date(2026, 2, 2)), joined(JOINED)])
-    found = {
+    result = {
         each.opened_on: each.status
         for each in lock_obligations(session, [MEMBER])[MEMBER]
         if each.kind == EDUCATION
     }
-    assert found == {JOINED: "cancelled", date(2026, 3, 1): "open"}
+    assert result == {JOINED: "cancelled", date(2026, 3, 1): "open"}
 
 
-def test_coming_back_on_the_day_of_the_leave_is_another_join(session: Session) -> None:
+def test_same_day_rejoin_opens_new_obligations(session: Session) -> None:
     day = date(2026, 2, 2)
     again = joined(day, previous_left_on=day)
     deliver(session, [again, left(day), joined(day)])
-    found = lock_obligations(session, [MEMBER])[MEMBER]
-    assert sorted((each.kind, each.status) for each in found) == [
+    result = lock_obligations(session, [MEMBER])[MEMBER]
+    assert sorted((each.kind, each.status) for each in result) == [
         (INTRODUCTION, "cancelled"),
         (INTRODUCTION, "open"),
         (EDUCATION, "cancelled"),
@@ -107,29 +107,29 @@ def test_coming_back_on_the_day_of_the_leave_is_another_join(session: Session) -
     ]
 
 
-def test_a_leave_keeps_what_was_met(session: Session) -> None:
+def test_leave_keeps_met_obligations(session: Session) -> None:
     deliver(session, [joined(JOINED)])
     offered(session, date(2026, 2, 1))
     deliver(session, [left(date(2026, 2, 2))])
     assert states(session) == {INTRODUCTION: "cancelled", EDUCATION: "met"}
 
 
-def test_an_obligation_is_not_overdue_on_its_last_day(session: Session) -> None:
+def test_obligation_is_not_overdue_on_due_date(session: Session) -> None:
     deliver(session, [joined(JOINED)])
     assert mark_overdue(session, date(2026, 2, 28), 500) == 0
     assert states(session)[INTRODUCTION] == "open"
 
 
-def test_an_obligation_is_overdue_once(session: Session) -> None:
+def test_obligation_is_marked_overdue_only_once(session: Session) -> None:
     deliver(session, [joined(JOINED)])
     assert mark_overdue(session, date(2026, 3, 1), 500) == 1
     assert mark_overdue(session, date(2026, 3, 2), 500) == 0
     assert states(session) == {INTRODUCTION: "overdue", EDUCATION: "open"}
-    told = [(name, data["version"]) for name, data in published(session, INTRODUCTION)]
-    assert told == [("obligation_opened", 1), ("obligation_overdue", 2)]
+    events = [(name, data["version"]) for name, data in published(session, INTRODUCTION)]
+    assert events == [("obligation_opened", 1), ("obligation_overdue", 2)]
 
 
-def test_what_fell_due_first_is_marked_first_and_in_pieces(session: Session) -> None:
+def test_mark_overdue_processes_oldest_deadline_first_in_batches(session: Session) -> None:
     members = [MEMBER, OTHER]
     days = [date(2026, 1, 10), date(2025, 12, 10)]
     deliver(session, [joined(day, member) for day, member in zip(days, members, strict=True)])
@@ -139,7 +139,7 @@ def test_what_fell_due_first_is_marked_first_and_in_pieces(session: Session) -> 
     assert mark_overdue(session, date(2026, 3, 1), limit=1) == 0
 
 
-def test_what_has_no_deadline_is_never_overdue(session: Session) -> None:
+def test_obligation_without_deadline_is_never_overdue(session: Session) -> None:
     deliver(session, [elected(date(2020, 1, 1), uuid4())])
     assert mark_overdue(session, date(2026, 3, 1), 500) == 0
     offered(session, date(2026, 3, 1), "leader_education")
@@ -147,7 +147,7 @@ def test_what_has_no_deadline_is_never_overdue(session: Session) -> None:
 
 
 @pytest.mark.parametrize("marked_first", [True, False])
-def test_a_leave_cancels_before_and_after_the_day_has_gone_by(
+def test_leave_cancels_obligation_whether_or_not_marked_overdue(
     session: Session, marked_first: bool
 ) -> None:
     deliver(session, [joined(JOINED)])
@@ -158,7 +158,7 @@ def test_a_leave_cancels_before_and_after_the_day_has_gone_by(
     assert states(session)[INTRODUCTION] == "cancelled"
 
 
-def test_a_thousand_joins_take_few_statements(session: Session) -> None:
+def test_thousand_joins_run_fewer_than_20_statements(session: Session) -> None:
     statements: list[str] = []
     connection = session.connection()
     event.listen(connection, "before_cursor_execute", lambda *args: statements.append(args[2]))

@@ -1,4 +1,4 @@
-"""Several replicas at the same time, on PostgreSQL."""
+"""Tests for race conditions between replicas on PostgreSQL."""
 
 from collections.abc import Iterator
 from concurrent.futures import ThreadPoolExecutor
@@ -39,19 +39,19 @@ WHERE wait_event_type = 'Lock' AND datname = current_database()
 
 @pytest.fixture(scope="module")
 def shared(databases: PostgresServer) -> Iterator[Database]:
-    made = new_database(copied(databases, NAME, "training"), "training")
-    yield made
-    made.close()
+    database = new_database(copied(databases, NAME, "training"), "training")
+    yield database
+    database.close()
 
 
 def handle(database: Database, events: list[Event]) -> None:
-    """Handle a batch in a transaction of its own."""
+    """Handle a batch of events in a separate transaction."""
     with database.transaction() as session:
         deliver(session, events)
 
 
 @pytest.mark.parametrize("join_first", [True, False])
-def test_a_join_and_its_leave_in_two_replicas_at_once_end_cancelled(
+def test_concurrent_join_and_leave_cancel_obligations(
     shared: Database, databases: PostgresServer, join_first: bool
 ) -> None:
     member = uuid4()
@@ -61,14 +61,14 @@ def test_a_join_and_its_leave_in_two_replicas_at_once_end_cancelled(
     with ThreadPoolExecutor(1) as other:
         with shared.transaction() as session:
             deliver(session, first)
-            answer = other.submit(handle, shared, second)
+            future = other.submit(handle, shared, second)
             eventually(lambda: databases.execute(WAITING, database=NAME) == "1", "the other waits")
-        answer.result(timeout=90)
+        future.result(timeout=90)
     with shared.read_only() as session:
         assert states(session, member) == {INTRODUCTION: "cancelled", EDUCATION: "cancelled"}
 
 
-def test_two_overdue_runs_at_once_share_the_work_and_none_waits(shared: Database) -> None:
+def test_concurrent_overdue_runs_share_work_without_blocking(shared: Database) -> None:
     members = [uuid4(), uuid4()]
     handle(shared, [joined(date(1950, 1, 1), each) for each in members])
     today = date(1950, 3, 1)
@@ -79,14 +79,14 @@ def test_two_overdue_runs_at_once_share_the_work_and_none_waits(shared: Database
         assert mark_overdue(session, today, 500) == 0
         assert [states(session, each)[INTRODUCTION] for each in members] == ["overdue"] * 2
         for each in members:
-            told = published(session, INTRODUCTION)
-            ((name, fact),) = [one for one in told[-2:] if one[1]["member_id"] == str(each)]
+            events = published(session, INTRODUCTION)
+            ((name, fact),) = [one for one in events[-2:] if one[1]["member_id"] == str(each)]
             overdue = as_it_is(session, INTRODUCTION, each).event(ObligationOverdue)
             assert name == "obligation_overdue"
             assert fact == json.plain(overdue.data())
 
 
-def test_an_offer_sent_twice_at_once_is_stored_once(
+def test_concurrent_duplicate_offer_is_stored_once(
     shared: Database, databases: PostgresServer
 ) -> None:
     member = uuid4()
@@ -106,6 +106,6 @@ def test_an_offer_sent_twice_at_once_is_stored_once(
     with ThreadPoolExecutor(1) as other:
         with shared.transaction() as session:
             assert record_offer(session, lambda unit: True, request_of(OfferRequest, sent))[1]
-            answer = other.submit(send)
+            future = other.submit(send)
             eventually(lambda: databases.execute(WAITING, database=NAME) == "1", "the other waits")
-        assert answer.result(timeout=90) is False
+        assert future.result(timeout=90) is False

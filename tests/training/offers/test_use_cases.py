@@ -1,4 +1,4 @@
-"""The first offer meets the obligation, on time or late."""
+"""Tests that the first offer meets an obligation, either on time or late."""
 
 from datetime import date
 from typing import Any
@@ -62,12 +62,12 @@ def an_offer(
 
 
 def last_told(session: Session, kind: str = INTRODUCTION) -> tuple[str, bool, int]:
-    """The name, `on_time` and version of the last event about a kind."""
+    """Return the name, `on_time` and version of the last event for a kind of training."""
     name, data = published(session, kind)[-1]
     return name, data["on_time"], data["version"]
 
 
-def test_an_offer_on_the_last_day_is_on_time(session: Session) -> None:
+def test_offer_on_due_date_is_on_time(session: Session) -> None:
     deliver(session, [joined(JOINED)])
     _, new = record_offer(session, everywhere, an_offer(DUE))
     assert new
@@ -76,7 +76,7 @@ def test_an_offer_on_the_last_day_is_on_time(session: Session) -> None:
     assert published(session, INTRODUCTION)[-1][1]["offered_on"] == "2026-02-28"
 
 
-def test_an_offer_after_the_last_day_is_late(session: Session) -> None:
+def test_offer_after_due_date_is_late(session: Session) -> None:
     deliver(session, [joined(JOINED)])
     record_offer(session, everywhere, an_offer(LATE))
     assert states(session)[INTRODUCTION] == "met_late"
@@ -85,7 +85,7 @@ def test_an_offer_after_the_last_day_is_late(session: Session) -> None:
 
 @pytest.mark.parametrize(("offered_on", "status"), [(DUE, "met"), (LATE, "met_late")])
 @pytest.mark.parametrize("marked_first", [True, False])
-def test_an_offer_counts_by_its_day_whenever_the_deadline_is_looked_at(
+def test_offer_date_decides_status_even_if_marked_overdue(
     session: Session, offered_on: date, status: str, marked_first: bool
 ) -> None:
     deliver(session, [joined(JOINED)])
@@ -97,7 +97,7 @@ def test_an_offer_counts_by_its_day_whenever_the_deadline_is_looked_at(
     assert last_told(session) == ("obligation_met", status == "met", 3 if marked_first else 2)
 
 
-def test_the_first_of_two_offers_counts(session: Session) -> None:
+def test_first_recorded_offer_decides_status(session: Session) -> None:
     deliver(session, [joined(JOINED)])
     record_offer(session, everywhere, an_offer(LATE))
     second, new = record_offer(session, everywhere, an_offer(DUE))
@@ -108,7 +108,7 @@ def test_the_first_of_two_offers_counts(session: Session) -> None:
     assert len(published(session, INTRODUCTION)) == 2
 
 
-def test_an_offer_sent_again_is_the_stored_one_even_after_the_member_left(
+def test_offer_replay_succeeds_after_member_left(
     session: Session,
 ) -> None:
     deliver(session, [joined(JOINED)])
@@ -119,7 +119,7 @@ def test_an_offer_sent_again_is_the_stored_one_even_after_the_member_left(
     assert (stored.id, new) == (sent.id, False)
 
 
-def test_an_id_is_not_taken_twice_for_different_offers(session: Session) -> None:
+def test_reusing_id_for_different_offer_conflicts(session: Session) -> None:
     deliver(session, [joined(JOINED)])
     key = uuid4()
     record_offer(session, everywhere, an_offer(DUE, offer_id=key))
@@ -137,7 +137,7 @@ def test_an_id_is_not_taken_twice_for_different_offers(session: Session) -> None
     ],
     ids=["in the future", "before the join", "unknown member", "kind not owed"],
 )
-def test_a_bad_offer_is_refused_by_field_and_leaves_nothing(
+def test_invalid_offer_returns_field_error_and_stores_nothing(
     session: Session, bad: dict[str, Any], field: str
 ) -> None:
     deliver(session, [joined(JOINED)])
@@ -149,7 +149,7 @@ def test_a_bad_offer_is_refused_by_field_and_leaves_nothing(
 
 
 @pytest.mark.parametrize("met_before", [True, False])
-def test_who_has_left_can_be_offered_nothing(session: Session, met_before: bool) -> None:
+def test_offer_to_former_member_conflicts(session: Session, met_before: bool) -> None:
     deliver(session, [joined(JOINED)])
     if met_before:
         record_offer(session, everywhere, an_offer(DUE))
@@ -158,7 +158,7 @@ def test_who_has_left_can_be_offered_nothing(session: Session, met_before: bool)
         record_offer(session, everywhere, an_offer(LATE))
 
 
-def test_who_holds_no_post_any_more_can_be_offered_no_leader_education(session: Session) -> None:
+def test_leader_education_offer_conflicts_after_post_ends(session: Session) -> None:
     post = uuid4()
     deliver(session, [joined(JOINED), elected(JOINED, post)])
     record_offer(session, everywhere, an_offer(DUE, "leader_education"))
@@ -168,7 +168,7 @@ def test_who_holds_no_post_any_more_can_be_offered_no_leader_education(session: 
     assert states(session)["leader_education"] == "met"
 
 
-def test_a_leave_heard_late_undoes_an_offer_after_it(session: Session) -> None:
+def test_backdated_leave_cancels_obligation_met_by_later_offer(session: Session) -> None:
     deliver(session, [joined(JOINED)])
     record_offer(session, everywhere, an_offer(DUE))
     deliver(session, [left(date(2026, 2, 10))])
@@ -176,7 +176,7 @@ def test_a_leave_heard_late_undoes_an_offer_after_it(session: Session) -> None:
     assert published(session, INTRODUCTION)[-1][0] == "obligation_cancelled"
 
 
-def test_an_offer_is_for_the_membership_of_its_day(session: Session) -> None:
+def test_offer_applies_to_membership_active_on_offer_date(session: Session) -> None:
     back = date(2026, 4, 1)
     deliver(session, [joined(JOINED), left(LATE), joined(back, previous_left_on=LATE)])
     with pytest.raises(Conflict):
@@ -187,7 +187,7 @@ def test_an_offer_is_for_the_membership_of_its_day(session: Session) -> None:
 
 
 @pytest.mark.parametrize("rejoined", [True, False])
-def test_the_unit_that_a_member_left_does_not_learn_whether_they_rejoined_elsewhere(
+def test_offer_error_hides_rejoin_from_members_former_unit(
     session: Session, tree: Tree, rejoined: bool
 ) -> None:
     deliver(session, [joined(JOINED), left(LATE)])
@@ -197,7 +197,7 @@ def test_the_unit_that_a_member_left_does_not_learn_whether_they_rejoined_elsewh
         record_offer(session, lambda unit: tree.within(unit, "1280"), an_offer(date(2026, 4, 1)))
 
 
-def test_an_offer_needs_rights_in_the_unit_of_the_obligation(session: Session, tree: Tree) -> None:
+def test_offer_requires_token_for_obligations_unit(session: Session, tree: Tree) -> None:
     deliver(session, [joined(JOINED)])
     with pytest.raises(Forbidden):
         record_offer(
@@ -209,12 +209,12 @@ def test_an_offer_needs_rights_in_the_unit_of_the_obligation(session: Session, t
     assert states(session)[INTRODUCTION] == "met"
 
 
-def test_every_offer_of_a_batch_is_answered_and_a_bad_one_spoils_no_other(
+def test_invalid_offer_does_not_affect_rest_of_batch(
     session: Session,
 ) -> None:
     deliver(session, [joined(JOINED)])
     key = uuid4()
-    answers = record_offers(
+    outcomes = record_offers(
         session,
         everywhere,
         [
@@ -225,13 +225,13 @@ def test_every_offer_of_a_batch_is_answered_and_a_bad_one_spoils_no_other(
             an_offer(LATE, EDUCATION),
         ],
     )
-    problems = [type(answer.problem) for answer in answers]
+    problems = [type(answer.problem) for answer in outcomes]
     assert problems == [Invalid, type(None), type(None), Conflict, type(None)]
-    assert [answer.created for answer in answers] == [False, True, False, False, True]
+    assert [answer.created for answer in outcomes] == [False, True, False, False, True]
     assert states(session) == {INTRODUCTION: "met", EDUCATION: "met"}
 
 
-def test_an_offer_to_a_unit_reaches_all_who_are_owed_it_there_and_below(
+def test_unit_offer_covers_eligible_members_of_unit_and_descendants(
     session: Session, tree: Tree
 ) -> None:
     elsewhere, done, late, gone, new = (uuid4() for _ in range(5))
@@ -249,14 +249,14 @@ def test_an_offer_to_a_unit_reaches_all_who_are_owed_it_there_and_below(
     )
     mark_overdue(session, date(2026, 2, 10), 500)
     record_offer(session, everywhere, an_offer(DUE, member_id=done))
-    given = {"unit": "skane", "kind": INTRODUCTION, "offered_on": DUE, "via": None}
-    assert offer_to_unit(session, tree, request_of(UnitOfferRequest, given), limit=1) == (1, 1)
-    assert offer_to_unit(session, tree, request_of(UnitOfferRequest, given)) == (1, 1)
-    assert offer_to_unit(session, tree, request_of(UnitOfferRequest, given)) == (0, 0)
-    found = [
+    fields = {"unit": "skane", "kind": INTRODUCTION, "offered_on": DUE, "via": None}
+    assert offer_to_unit(session, tree, request_of(UnitOfferRequest, fields), limit=1) == (1, 1)
+    assert offer_to_unit(session, tree, request_of(UnitOfferRequest, fields)) == (1, 1)
+    assert offer_to_unit(session, tree, request_of(UnitOfferRequest, fields)) == (0, 0)
+    statuses = [
         states(session, each)[INTRODUCTION] for each in (MEMBER, elsewhere, done, late, gone, new)
     ]
-    assert found == ["met", "open", "met", "met_late", "cancelled", "open"]
+    assert statuses == ["met", "open", "met", "met_late", "cancelled", "open"]
 
 
 @pytest.mark.parametrize(
@@ -269,10 +269,10 @@ def test_an_offer_to_a_unit_reaches_all_who_are_owed_it_there_and_below(
     ],
     ids=["unknown", "closed", "side organisation", "in the future"],
 )
-def test_a_bad_offer_to_a_unit_is_refused_by_field(
+def test_invalid_unit_offer_returns_field_error(
     session: Session, tree: Tree, change: dict[str, Any], field: str
 ) -> None:
-    given = {"unit": "SE", "kind": INTRODUCTION, "offered_on": DUE, "via": None}
+    fields = {"unit": "SE", "kind": INTRODUCTION, "offered_on": DUE, "via": None}
     with pytest.raises(Invalid) as refused:
-        offer_to_unit(session, tree, request_of(UnitOfferRequest, given | change))
+        offer_to_unit(session, tree, request_of(UnitOfferRequest, fields | change))
     assert list(refused.value.errors) == [field]

@@ -1,4 +1,4 @@
-"""After a withdrawal the next offer counts, or else a completion."""
+"""Tests for withdrawing offers, and for falling back to another offer or a completion."""
 
 from datetime import date
 from uuid import UUID, uuid4
@@ -31,7 +31,7 @@ def withdraw(session: Session, offer_id: UUID) -> bool:
     return withdraw_offer(session, lambda unit: True, offer_id)[1]
 
 
-def test_a_withdrawn_offer_reopens_what_it_met_and_says_so(session: Session) -> None:
+def test_withdrawing_offer_reopens_obligation_and_publishes_event(session: Session) -> None:
     deliver(session, [joined(JOINED)])
     offer = offered(session, date(2026, 2, 2))
 
@@ -43,7 +43,7 @@ def test_a_withdrawn_offer_reopens_what_it_met_and_says_so(session: Session) -> 
     assert "on_time" not in data
 
 
-def test_withdrawing_twice_changes_nothing_more(session: Session) -> None:
+def test_withdrawal_is_idempotent(session: Session) -> None:
     deliver(session, [joined(JOINED)])
     offer = offered(session, date(2026, 2, 2))
     withdraw(session, offer)
@@ -53,7 +53,7 @@ def test_withdrawing_twice_changes_nothing_more(session: Session) -> None:
     assert published(session) == before
 
 
-def test_the_next_offer_counts_when_the_first_is_withdrawn(session: Session) -> None:
+def test_second_offer_applies_when_first_is_withdrawn(session: Session) -> None:
     deliver(session, [joined(JOINED)])
     first = offered(session, date(2026, 2, 2))
     offered(session, date(2026, 9, 1))
@@ -63,7 +63,7 @@ def test_the_next_offer_counts_when_the_first_is_withdrawn(session: Session) -> 
     assert (obligation.status, obligation.offered_on) == ("met_late", date(2026, 9, 1))
 
 
-def test_an_offer_that_did_not_count_is_withdrawn_without_a_word(session: Session) -> None:
+def test_withdrawing_redundant_offer_publishes_no_event(session: Session) -> None:
     deliver(session, [joined(JOINED)])
     offered(session, date(2026, 2, 2))
     second = offered(session, date(2026, 3, 2))
@@ -74,7 +74,9 @@ def test_an_offer_that_did_not_count_is_withdrawn_without_a_word(session: Sessio
     assert one(session, EDUCATION).offered_on == date(2026, 2, 2)
 
 
-def test_a_completion_stands_when_the_offer_is_withdrawn(session: Session, tree: Tree) -> None:
+def test_completion_keeps_obligation_met_after_offer_is_withdrawn(
+    session: Session, tree: Tree
+) -> None:
     deliver(session, [joined(JOINED)])
     offer = offered(session, date(2026, 2, 2))
     held = sample_courses.plan_day(
@@ -88,7 +90,7 @@ def test_a_completion_stands_when_the_offer_is_withdrawn(session: Session, tree:
     assert (obligation.status, obligation.offered_on) == ("met", date(2026, 3, 1))
 
 
-def test_what_is_reopened_after_its_last_day_is_overdue_by_the_next_run(session: Session) -> None:
+def test_obligation_reopened_after_deadline_becomes_overdue_on_next_run(session: Session) -> None:
     deliver(session, [joined(JOINED)])
     offer = offered(session, date(2026, 2, 2), INTRODUCTION)
     mark_overdue(session, date(2026, 3, 1), 500)
@@ -98,7 +100,7 @@ def test_what_is_reopened_after_its_last_day_is_overdue_by_the_next_run(session:
     assert states(session)[INTRODUCTION] == "overdue"
 
 
-def test_withdrawn_after_a_leave_it_is_cancelled(session: Session) -> None:
+def test_withdrawing_offer_after_member_left_cancels_obligation(session: Session) -> None:
     deliver(session, [joined(JOINED)])
     offer = offered(session, date(2026, 2, 2))
     deliver(session, [left(date(2026, 2, 10))])
@@ -107,7 +109,7 @@ def test_withdrawn_after_a_leave_it_is_cancelled(session: Session) -> None:
     assert states(session)[EDUCATION] == "cancelled"
 
 
-def test_out_of_reach_or_unknown_it_is_refused(session: Session) -> None:
+def test_withdrawal_rejects_other_units_and_unknown_ids(session: Session) -> None:
     deliver(session, [joined(JOINED)])
     offer = offered(session, date(2026, 2, 2))
 

@@ -1,4 +1,4 @@
-"""Sessions over HTTP."""
+"""HTTP tests for course sessions."""
 
 from collections.abc import Iterator
 from datetime import timedelta
@@ -24,7 +24,7 @@ Row = dict[str, Any]
 
 @pytest.fixture(scope="module")
 def training(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Running]:
-    """The service alone, with twelve members, one of whom has left."""
+    """Run the training service with twelve members, one of whom has left."""
     home = tmp_path_factory.mktemp("training")
     database = made(home)
     with database.transaction() as session:
@@ -38,7 +38,7 @@ def training(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Running]:
 
 @pytest.fixture
 def call(training: Running) -> Any:
-    """Sends a request; returns the status and the JSON."""
+    """Return a function that sends a request and returns the status code and JSON body."""
 
     def send(method: str, path: str, body: Any = None, unit: str = "SE") -> tuple[int, Row]:
         token = training.token("training:read training:write", unit)
@@ -49,9 +49,9 @@ def call(training: Running) -> Any:
 
 
 def a_course(call: Any, *required: str, **changes: Any) -> str:
-    """Create a course; returns its id."""
-    given = {"kind": "academy", "title": "Akademi", "required": list(required), **changes}
-    return str(call("POST", "/courses", given)[1]["id"])
+    """Create a course, and return its id."""
+    fields = {"kind": "academy", "title": "Akademi", "required": list(required), **changes}
+    return str(call("POST", "/courses", fields)[1]["id"])
 
 
 def planning(course_id: str, **changes: Any) -> Row:
@@ -68,10 +68,10 @@ def planning(course_id: str, **changes: Any) -> Row:
 
 
 def a_session(call: Any, **changes: Any) -> str:
-    """Plan a session; returns its id."""
-    status, made_session = call("POST", "/sessions", planning(a_course(call), **changes))
+    """Plan a session, and return its id."""
+    status, created = call("POST", "/sessions", planning(a_course(call), **changes))
     assert status == 201
-    return str(made_session["id"])
+    return str(created["id"])
 
 
 def on_a_day(**changes: Any) -> Row:
@@ -83,7 +83,7 @@ def enrolling(*members: UUID) -> Row:
     return {"member_ids": [str(each) for each in members]}
 
 
-def test_courses_are_found_and_shown_with_what_they_require(call: Any) -> None:
+def test_course_routes_return_prerequisites_and_enforce_unit_scope(call: Any) -> None:
     first = a_course(call, unit="1280")
     last = a_course(call, first, kind="study_circle")
     status, shown = call("GET", f"/courses/{last}", unit="1281")
@@ -113,7 +113,7 @@ def test_courses_are_found_and_shown_with_what_they_require(call: Any) -> None:
         ({"teacher": "Åsa"}, "teacher"),
     ],
 )
-def test_a_bad_session_is_refused_by_field(call: Any, changes: Row, field: str) -> None:
+def test_invalid_session_returns_field_error(call: Any, changes: Row, field: str) -> None:
     status, answer = call("POST", "/sessions", planning(a_course(call), **changes))
     assert (status, list(answer["errors"])) == (422, [field])
 
@@ -129,12 +129,12 @@ def test_a_bad_session_is_refused_by_field(call: Any, changes: Row, field: str) 
     ],
     ids=["nobody", "twice", "too many", "no list", "nothing"],
 )
-def test_a_bad_list_of_members_is_refused(call: Any, body: Row) -> None:
+def test_invalid_member_ids_are_rejected(call: Any, body: Row) -> None:
     status, answer = call("POST", f"/sessions/{a_session(call)}/enrolments", body)
     assert (status, list(answer["errors"])) == (422, ["member_ids"])
 
 
-def test_a_session_fills_up_and_a_line_moves_up(call: Any) -> None:
+def test_enrolment_routes_enforce_capacity_and_advance_waiting_list(call: Any) -> None:
     path = f"/sessions/{a_session(call, capacity=1)}"
     first, again = (call("POST", f"{path}/enrolments", enrolling(ANNA, BO)) for _ in range(2))
     refused = [
@@ -142,7 +142,7 @@ def test_a_session_fills_up_and_a_line_moves_up(call: Any) -> None:
         for each in (GONE, uuid4())
     ]
     fewer = call("PATCH", path, {"capacity": 0})[0]
-    given_up = call("POST", f"{path}/enrolments/{ANNA}/withdraw", {})
+    withdrawn = call("POST", f"{path}/enrolments/{ANNA}/withdraw", {})
     raised = call("PATCH", path, {"capacity": 3})[1]
     call("POST", f"{path}/enrolments", enrolling(CIA))
     less = call("PATCH", path, {"capacity": 1})[0]
@@ -152,20 +152,22 @@ def test_a_session_fills_up_and_a_line_moves_up(call: Any) -> None:
     assert [each["state"] for each in first[1]["items"]] == ["enrolled", "waiting"]
     assert [list(each) for each in refused] == [["member_ids.1"]] * 2
     assert (fewer, less) == (422, 409)
-    assert (given_up[0], given_up[1]["state"]) == (200, "withdrawn")
+    assert (withdrawn[0], withdrawn[1]["state"]) == (200, "withdrawn")
     assert (raised["capacity"], raised["version"]) == (3, 2)
     assert [each["member_id"] for each in listed] == [str(BO), str(CIA)]
 
 
-def test_a_required_course_is_completed_first(call: Any) -> None:
+def test_enrolment_requires_completed_prerequisite(call: Any) -> None:
     first = a_course(call)
     before = call("POST", "/sessions", planning(first, **on_a_day()))[1]["id"]
     held = call("POST", "/sessions", planning(a_course(call, first)))[1]["id"]
     early = call("POST", f"/sessions/{held}/enrolments", enrolling(ANNA))
-    done = {"member_id": str(ANNA), "completed_on": YESTERDAY}
-    absent = call("POST", f"/sessions/{before}/completions", {**done, "member_id": str(uuid4())})
+    completion_body = {"member_id": str(ANNA), "completed_on": YESTERDAY}
+    absent = call(
+        "POST", f"/sessions/{before}/completions", {**completion_body, "member_id": str(uuid4())}
+    )
     call("POST", f"/sessions/{before}/enrolments", enrolling(ANNA))
-    there = call("POST", f"/sessions/{before}/completions", done)[0]
+    there = call("POST", f"/sessions/{before}/completions", completion_body)[0]
 
     assert (early[0], first in str(early[1]["errors"]["member_ids.0"])) == (422, True)
     assert (absent[0], list(absent[1]["errors"])) == (422, ["member_id"])
@@ -174,7 +176,7 @@ def test_a_required_course_is_completed_first(call: Any) -> None:
     assert call("POST", f"/sessions/{before}/cancel", {"reason": "other"})[0] == 409
 
 
-def test_a_cancelled_session_is_over_for_all_and_says_so_in_calendars(
+def test_cancelling_session_withdraws_enrolments_and_updates_calendar(
     call: Any, training: Running
 ) -> None:
     path = f"/sessions/{a_session(call)}"
@@ -192,25 +194,25 @@ def test_a_cancelled_session_is_over_for_all_and_says_so_in_calendars(
     assert (event.sequence, str(event["STATUS"])) == (2, "CANCELLED")
 
 
-def test_a_grade_shows_with_four_others(call: Any) -> None:
+def test_mean_grade_appears_after_five_reviews(call: Any) -> None:
     held = a_session(call, **on_a_day())
     members = [each for each in people(9) if each != GONE][:5]
     call("POST", f"/sessions/{held}/enrolments", enrolling(*members))
     reviews = [{"id": str(uuid4()), "member_id": str(each), "grade": 4} for each in members]
-    answers = [call("POST", f"/sessions/{held}/reviews", each)[0] for each in reviews[:4]]
+    statuses = [call("POST", f"/sessions/{held}/reviews", each)[0] for each in reviews[:4]]
     few = call("GET", f"/sessions/{held}")[1]
-    answers += [call("POST", f"/sessions/{held}/reviews", reviews[4])[0] for _ in range(2)]
+    statuses += [call("POST", f"/sessions/{held}/reviews", reviews[4])[0] for _ in range(2)]
     enough = call("GET", f"/sessions/{held}")[1]
     other = call("POST", f"/sessions/{held}/reviews", {**reviews[0], "grade": 1})[0]
     none = call("POST", f"/sessions/{held}/reviews", {**reviews[0], "grade": 6})[0]
 
-    assert answers == [201] * 5 + [200]
+    assert statuses == [201] * 5 + [200]
     assert (few["grade"], few["reviews"], enough["grade"], enough["reviews"]) == (None, None, 4, 5)
     assert (other, none) == (409, 422)
     assert call("GET", f"/courses/{enough['course_id']}")[1]["grade"] == 4
 
 
-def test_an_open_session_is_read_and_joined_from_other_units(call: Any) -> None:
+def test_other_units_can_read_and_enrol_in_open_session(call: Any) -> None:
     held = a_session(call, unit="skane")
     path = f"/sessions/{held}"
 
@@ -223,17 +225,17 @@ def test_an_open_session_is_read_and_joined_from_other_units(call: Any) -> None:
     assert call("GET", path, unit="1280")[0] == 403
 
 
-def test_nobody_learns_of_other_units_members_by_enrolling_them(call: Any) -> None:
+def test_enrolling_member_of_another_unit_is_forbidden(call: Any) -> None:
     held = a_session(call, unit="1281")
     assert call("POST", f"/sessions/{held}/enrolments", enrolling(ANNA), unit="1281")[0] == 403
 
 
-def test_sessions_are_found_within_reach(call: Any) -> None:
+def test_non_open_session_is_accessible_only_within_its_unit(call: Any) -> None:
     held = a_session(call, open=False)
     day = SOON.astimezone(clock.STOCKHOLM).date()
-    found = call("GET", f"/sessions?unit=skane&from={day}&limit=500", unit="skane")[1]["items"]
+    listed = call("GET", f"/sessions?unit=skane&from={day}&limit=500", unit="skane")[1]["items"]
     later = call("GET", f"/sessions?unit=skane&from={day + timedelta(days=1)}&limit=500")[1]
-    assert held in [each["id"] for each in found]
+    assert held in [each["id"] for each in listed]
     assert held not in [each["id"] for each in later["items"]]
     for path in ("/sessions?unit=1280", f"/sessions/{held}", f"/sessions/{held}/enrolments"):
         assert call("GET", path, unit="1281")[0] == 403
@@ -248,9 +250,12 @@ def test_sessions_are_found_within_reach(call: Any) -> None:
         assert call("POST", f"/sessions/{uuid4()}/{verb}", body)[0] == 404
 
 
-def test_a_course_that_is_always_open_is_begun_completed_and_taken_back(call: Any) -> None:
+def test_always_open_course_supports_enrolment_completion_and_voiding(call: Any) -> None:
     introduction = a_course(call, kind="digital_introduction", always_open=True)
-    path, done = f"/sessions/{introduction}", {"member_id": str(CIA), "completed_on": YESTERDAY}
+    path, completion_body = (
+        f"/sessions/{introduction}",
+        {"member_id": str(CIA), "completed_on": YESTERDAY},
+    )
 
     def status() -> str:
         owed = call("GET", "/obligations?kind=digital_introduction&limit=500", unit="1280")[1]
@@ -259,9 +264,13 @@ def test_a_course_that_is_always_open_is_begun_completed_and_taken_back(call: An
 
     assert call("POST", f"{path}/enrolments", enrolling(CIA), unit="1280")[0] == 200
     assert status() == "met_late"
-    assert call("POST", f"{path}/completions", done, unit="0180")[0] == 403
-    created, completion = call("POST", f"{path}/completions", done, unit="1280")
-    items = [{**done, "session_id": introduction}, {**done, "session_id": str(uuid4())}, {}]
+    assert call("POST", f"{path}/completions", completion_body, unit="0180")[0] == 403
+    created, completion = call("POST", f"{path}/completions", completion_body, unit="1280")
+    items = [
+        {**completion_body, "session_id": introduction},
+        {**completion_body, "session_id": str(uuid4())},
+        {},
+    ]
     batch = call("POST", "/completions/batch", {"items": items}, unit="1280")[1]
     assert (created, [each["status"] for each in batch["results"]]) == (
         201,

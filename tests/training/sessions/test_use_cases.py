@@ -1,4 +1,4 @@
-"""Planning and changing sessions."""
+"""Tests for planning and changing sessions."""
 
 from datetime import UTC, date, datetime, timedelta
 from typing import Any
@@ -53,7 +53,7 @@ def grund(session: Session, tree: Tree) -> Course:
         ({"mode": "remote", "link": "https://example.se/m", "place": "1280"}, "place"),
     ],
 )
-def test_a_session_that_cannot_be_is_refused_by_field(
+def test_invalid_session_raises_field_error(
     session: Session, tree: Tree, grund: Course, changes: dict[str, Any], field: str
 ) -> None:
     with pytest.raises(Invalid) as refused:
@@ -61,7 +61,7 @@ def test_a_session_that_cannot_be_is_refused_by_field(
     assert list(refused.value.errors) == [field]
 
 
-def test_a_session_needs_a_course(session: Session, tree: Tree) -> None:
+def test_session_requires_existing_course(session: Session, tree: Tree) -> None:
     with pytest.raises(Invalid) as refused:
         plan_session(session, tree, request_of(SessionRequest, planning(uuid4())))
     assert list(refused.value.errors) == ["course_id"]
@@ -75,19 +75,20 @@ def test_a_session_needs_a_course(session: Session, tree: Tree) -> None:
     ],
     ids=["to summer time", "from summer time"],
 )
-def test_a_session_over_a_change_of_the_clocks_ends_after_it_starts(
+def test_session_times_are_validated_across_daylight_saving_change(
     session: Session, tree: Tree, grund: Course, starts: str, ends: str
 ) -> None:
     starts_at, ends_at = datetime.fromisoformat(starts), datetime.fromisoformat(ends)
     held = plan(session, tree, grund, starts_at=starts_at, ends_at=ends_at)
     assert held.starts_on == starts_at.date()
     assert (held.starts_at, held.ends_at) == (starts_at, ends_at)
-    # By the clocks later, in truth half an hour and more before.
+    # With the times swapped, the session ends before it starts, even if the wall clock shows a
+    # later end.
     with pytest.raises(Invalid):
         plan(session, tree, grund, starts_at=ends_at, ends_at=starts_at)
 
 
-def test_a_session_of_400_days_that_begins_at_midnight_in_stockholm_is_planned(
+def test_400_day_session_starting_at_stockholm_midnight_is_accepted(
     session: Session, tree: Tree, grund: Course
 ) -> None:
     starts = datetime(2026, 6, 10, 22, tzinfo=UTC)
@@ -95,7 +96,7 @@ def test_a_session_of_400_days_that_begins_at_midnight_in_stockholm_is_planned(
     assert held.starts_on == date(2026, 6, 11)
 
 
-def test_a_session_of_a_day_has_begun_and_is_over_by_the_day(
+def test_session_without_times_lasts_whole_calendar_day(
     session: Session, tree: Tree, grund: Course, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     day = {"starts_on": date(2026, 6, 1), "starts_at": None, "ends_at": None}
@@ -106,23 +107,23 @@ def test_a_session_of_a_day_has_begun_and_is_over_by_the_day(
         assert (held.has_begun, held.is_over) == (begun, over)
 
 
-def test_a_session_sent_again_is_the_stored_one_also_after_it_was_changed(
+def test_session_creation_is_idempotent_even_after_edit(
     session: Session, tree: Tree, grund: Course
 ) -> None:
-    given = planning(grund.id, id=uuid4(), capacity=5)
-    planned, new = plan_session(session, tree, request_of(SessionRequest, given))
+    fields = planning(grund.id, id=uuid4(), capacity=5)
+    planned, new = plan_session(session, tree, request_of(SessionRequest, fields))
     assert new
     held = get_row(session, CourseSession, planned.id)
-    assert plan_session(session, tree, request_of(SessionRequest, given)) == (held, False)
+    assert plan_session(session, tree, request_of(SessionRequest, fields)) == (held, False)
     with pytest.raises(Conflict):
-        plan_session(session, tree, request_of(SessionRequest, {**given, "capacity": 6}))
+        plan_session(session, tree, request_of(SessionRequest, {**fields, "capacity": 6}))
     assert change_session(tree, held, request_of(SessionChange, {"capacity": 7}))
-    assert plan_session(session, tree, request_of(SessionRequest, given)) == (held, False)
+    assert plan_session(session, tree, request_of(SessionRequest, fields)) == (held, False)
     with pytest.raises(Conflict):
-        plan_session(session, tree, request_of(SessionRequest, {**given, "unit": "1281"}))
+        plan_session(session, tree, request_of(SessionRequest, {**fields, "unit": "1281"}))
 
 
-def test_a_change_is_made_once_and_moves_the_day(
+def test_changing_times_updates_date_and_is_idempotent(
     session: Session, tree: Tree, grund: Course
 ) -> None:
     held = plan(session, tree, grund)
@@ -137,7 +138,7 @@ def test_a_change_is_made_once_and_moves_the_day(
     assert held.version == 2
 
 
-def test_a_cancelled_session_stays_as_it_is(session: Session, tree: Tree, grund: Course) -> None:
+def test_cancelled_session_cannot_be_changed(session: Session, tree: Tree, grund: Course) -> None:
     held = plan(session, tree, grund)
     assert [held.cancel("illness") for _ in range(2)] == [True, False]
     assert not change_session(tree, held, request_of(SessionChange, {"capacity": None}))
@@ -147,9 +148,7 @@ def test_a_cancelled_session_stays_as_it_is(session: Session, tree: Tree, grund:
         change_session(tree, held, request_of(SessionChange, {"capacity": 3}))
 
 
-def test_sessions_are_found_by_unit_course_and_day(
-    session: Session, tree: Tree, grund: Course
-) -> None:
+def test_list_filters_by_unit_course_and_date(session: Session, tree: Tree, grund: Course) -> None:
     soon, later = (
         plan(session, tree, grund, starts_at=at, ends_at=at + timedelta(hours=1))
         for at in (STARTS, STARTS + timedelta(days=5))
@@ -167,12 +166,12 @@ def test_sessions_are_found_by_unit_course_and_day(
     assert found(from_=date(2026, 6, 12)) == [later]
 
 
-def test_there_is_no_unknown_session(session: Session) -> None:
+def test_unknown_session_raises_not_found(session: Session) -> None:
     with pytest.raises(NotFound):
         get_row(session, CourseSession, uuid4())
 
 
-def test_the_calendar_has_the_hours_the_place_and_each_change(
+def test_calendar_entry_has_time_location_sequence_and_status(
     session: Session, tree: Tree, grund: Course
 ) -> None:
     held = plan(session, tree, grund, place="1281", address="Folkets hus")
@@ -187,7 +186,7 @@ def test_the_calendar_has_the_hours_the_place_and_each_change(
     assert (event["SUMMARY"], event["LOCATION"]) == ("Grundkurs", "Folkets hus, 1281")
 
 
-def test_a_session_of_a_day_is_all_of_it_in_the_calendar(
+def test_session_without_times_is_all_day_calendar_entry(
     session: Session, tree: Tree, grund: Course
 ) -> None:
     day = {"starts_on": date(2026, 6, 1), "starts_at": None, "ends_at": None}

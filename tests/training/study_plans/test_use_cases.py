@@ -1,4 +1,4 @@
-"""Study plans of the party, and of units that decide otherwise."""
+"""Tests for study plans, and for units that override the party's plan."""
 
 from datetime import UTC, date, datetime
 from typing import Any
@@ -45,12 +45,12 @@ def say(
 def planned(
     session: Session, tree: Tree, unit: str, year: int = 2026
 ) -> dict[str, tuple[int, str]]:
-    """By title, the planned number of sessions, and the unit that decided it."""
-    found = plan_of_unit(session, tree, year, unit)
-    return {each.title: (each.sessions, each.said_by) for each in found}
+    """Map each course title to its planned sessions and the unit that set the number."""
+    result = plan_of_unit(session, tree, year, unit)
+    return {each.title: (each.sessions, each.said_by) for each in result}
 
 
-def test_the_partys_plan_holds_for_the_units_of_its_level_alone(
+def test_party_plan_applies_only_to_units_of_given_level(
     session: Session, tree: Tree, grund: Course
 ) -> None:
     say(session, tree, "SE", grund, 4, level="branch")
@@ -65,7 +65,7 @@ def test_the_partys_plan_holds_for_the_units_of_its_level_alone(
     assert plan_of_unit(session, tree, 2026, "ssu") == []
 
 
-def test_the_nearest_word_counts_and_none_at_all_takes_the_course_out(
+def test_nearest_units_plan_wins_and_zero_removes_course(
     session: Session, tree: Tree, grund: Course
 ) -> None:
     say(session, tree, "SE", grund, 4, level="branch")
@@ -77,7 +77,7 @@ def test_the_nearest_word_counts_and_none_at_all_takes_the_course_out(
     assert planned(session, tree, "0180") == {"Grundkurs": (4, "SE")}
 
 
-def test_who_takes_its_word_back_has_what_those_above_say(
+def test_clearing_override_restores_inherited_plan(
     session: Session, tree: Tree, grund: Course
 ) -> None:
     say(session, tree, "SE", grund, 4, level="branch")
@@ -88,7 +88,7 @@ def test_who_takes_its_word_back_has_what_those_above_say(
     assert planned(session, tree, "1280") == {"Grundkurs": (4, "SE")}
 
 
-def test_a_unit_plans_courses_of_its_own_for_each_level(session: Session, tree: Tree) -> None:
+def test_unit_can_plan_own_course_separately_per_level(session: Session, tree: Tree) -> None:
     own = sample_courses.course(session, tree, title="Skåne möts", unit="skane")
     say(session, tree, "skane", own, 1)
     say(session, tree, "skane", own, 2, level="branch")
@@ -97,7 +97,7 @@ def test_a_unit_plans_courses_of_its_own_for_each_level(session: Session, tree: 
     assert planned(session, tree, "1280") == {"Skåne möts": (2, "skane")}
 
 
-def test_a_term_has_four_years_from_the_one_after_the_election(
+def test_plan_covers_four_year_term_after_election(
     session: Session, tree: Tree, grund: Course
 ) -> None:
     say(session, tree, "SE", grund, 1)
@@ -110,7 +110,7 @@ def test_a_term_has_four_years_from_the_one_after_the_election(
     ]
 
 
-def test_what_was_held_in_the_term_and_is_to_come_is_counted_below_too(
+def test_plan_counts_held_and_upcoming_sessions_including_descendants(
     session: Session, tree: Tree, grund: Course
 ) -> None:
     say(session, tree, "skane", grund, 3)
@@ -126,13 +126,11 @@ def test_what_was_held_in_the_term_and_is_to_come_is_counted_below_too(
     off = sample_courses.plan_day(session, tree, grund, date(2026, 9, 1))
     cancel_session(session, off, "too_few")
 
-    (found,) = plan_of_unit(session, tree, 2026, "skane")
-    assert (found.held, found.to_come) == (2, 1)
+    (result,) = plan_of_unit(session, tree, 2026, "skane")
+    assert (result.held, result.to_come) == (2, 1)
 
 
-def test_what_cannot_be_planned_is_refused_by_field(
-    session: Session, tree: Tree, grund: Course
-) -> None:
+def test_invalid_plan_raises_field_error(session: Session, tree: Tree, grund: Course) -> None:
     elsewhere = sample_courses.course(session, tree, unit="0180")
     for unit, course, more, field in (
         ("1280", grund, {"level": "district"}, "level"),
@@ -159,7 +157,7 @@ def test_what_cannot_be_planned_is_refused_by_field(
         )
 
 
-def test_a_plan_has_no_more_courses_than_can_be_shown(
+def test_course_limit_per_plan_is_enforced(
     session: Session, tree: Tree, grund: Course, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setattr("services.training.study_plans.use_cases.MAX_COURSES", 1)

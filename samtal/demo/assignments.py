@@ -9,7 +9,7 @@ from random import Random
 from samtal.demo.facts import Fact, Request, count_between
 from samtal.demo.members import Member
 from samtal.demo.plan import Plan
-from services.metrics.goals.programme import is_election_year
+from services.metrics.programme.goals import is_election_year
 
 OFFICER_SHARES = {"welcome_officer": 0.26, "programme_officer": 0.15, "union_leader": 0.1}
 """For each role, the share of branches where an imported member holds it."""

@@ -4,7 +4,7 @@ import math
 from collections.abc import Callable
 from datetime import date, timedelta
 
-from services.metrics.goals.programme import is_election_year
+from services.metrics.programme.goals import is_election_year
 
 WEEKDAY_WEIGHTS = (1.0, 1.0, 1.0, 1.0, 0.6, 1.8, 1.4)
 CAMPAIGN_WEEKS = (9, 17, 21, 38, 46)

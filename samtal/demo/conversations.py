@@ -9,7 +9,7 @@ from samtal.demo.calendar import conversation_weight, spread
 from samtal.demo.campaigns import campaign_of_report
 from samtal.demo.facts import Count, Fact, Request
 from samtal.demo.plan import Branch, Plan
-from services.metrics.goals.programme import is_election_year
+from services.metrics.programme.goals import is_election_year
 
 ARENAS = ("door", "phone", "online", "workplace", "neighbourhood", "own_network", "member_activity")
 ELECTION_YEAR_WEIGHTS = (42, 18, 10, 8, 14, 5, 3)

@@ -8,7 +8,7 @@ from random import Random
 from uuid import UUID, uuid5
 
 from samtal.demo.calendar import days_of
-from services.metrics.goals.programme import is_election_year
+from services.metrics.programme.goals import is_election_year
 
 NAMESPACE = UUID("3d0c5e9a-2d0f-5c4b-9a6e-6a1f0a7c8e55")
 DEFAULT_SEED = 1

@@ -3,7 +3,7 @@ from services.training.calendars.routes import ParticipantCalendarRoutes
 from services.training.completions.routes import CompletionRoutes
 from services.training.courses.routes import CourseRoutes
 from services.training.enrolments.routes import EnrolmentRoutes
-from services.training.members.handlers import MemberHandlers
+from services.training.member_changes.handlers import MemberHandlers
 from services.training.obligations.jobs import DeadlineJobs
 from services.training.obligations.routes import ObligationRoutes
 from services.training.offers.routes import OfferRoutes

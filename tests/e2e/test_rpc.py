@@ -7,7 +7,7 @@ from pathlib import Path
 from typing import Any
 from uuid import uuid4
 
-from services.metrics.goals.programme import GOALS
+from services.metrics.programme.goals import GOALS
 from tests import fork_server
 from tests.conftest import System
 from tests.process import TIMEOUT_SECONDS

@@ -14,9 +14,9 @@ from sqlalchemy.orm import Session
 from infra.events.event import Event
 from infra.events.feed_table import Entry
 from infra.organisation import units
-from services.metrics.goals.period import Period
 from services.metrics.goals.reader import GoalReader
 from services.metrics.goals.schemas import GoalResponse
+from services.metrics.programme.period import Period
 from tests.databases import copied, new_database
 from tests.metrics.feeds import Metrics
 from tests.servers import PostgresServer

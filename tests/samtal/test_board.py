@@ -16,7 +16,7 @@ import pytest
 from rich.console import Console
 
 from samtal.board import GOAL_NAMES, bar, board
-from services.metrics.goals.programme import GOALS
+from services.metrics.programme.goals import GOALS
 from tests import fork_server, process
 from tests.conftest import System
 from tests.process import Running, eventually

@@ -10,7 +10,6 @@ from sqlalchemy.orm import Session
 
 from infra.database.queries import get_row
 from infra.organisation.tree import Tree
-from services.training.completions.models import Completion
 from services.training.completions.schemas import CompletionRequest
 from services.training.completions.use_cases import complete_course
 from services.training.courses.models import Course
@@ -19,6 +18,7 @@ from services.training.courses.use_cases import create_course
 from services.training.enrolments.models import Enrolment
 from services.training.enrolments.use_cases import enrol_members
 from services.training.members.locks import lock_known_members
+from services.training.records.models import Completion
 from services.training.sessions.models import CourseSession
 from services.training.sessions.schemas import SessionRequest
 from services.training.sessions.use_cases import plan_session

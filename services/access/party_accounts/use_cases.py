@@ -1,10 +1,10 @@
 import secrets
-from collections.abc import Mapping, Sequence
+from collections.abc import Collection, Mapping, Sequence
 from datetime import timedelta
 from typing import Any
 from uuid import UUID
 
-from sqlalchemy import delete, select
+from sqlalchemy import delete, select, update
 from sqlalchemy.orm import Session
 
 from infra import clock
@@ -116,3 +116,15 @@ def _find(session: Session, secret: str | None, *, lock: bool = False) -> SignIn
     is_current = SignIn.expires_at > clock.now()
     query = select(SignIn).where(SignIn.digest == digest(secret or ""), is_current)
     return session.scalars(for_update(session, query) if lock else query).one_or_none()
+
+
+def withdraw_members(session: Session, member_ids: Collection[UUID]) -> None:
+    """Revoke the links and delete the sign-ins of merged or erased members.
+
+    Access does not carry over in a merge, because the target member may have left or belong to
+    another unit.
+    """
+    session.execute(delete(SignIn).where(SignIn.member_id.in_(member_ids)))
+    posts = select(Post.assignment_id).where(Post.member_id.in_(member_ids))
+    links = update(Link).where(Link.assignment_id.in_(posts), Link.revoked_at.is_(None))
+    session.execute(links.values(revoked_at=clock.now()))

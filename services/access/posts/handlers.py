@@ -3,6 +3,7 @@ from sqlalchemy.orm import Session
 from infra.events.event import Event
 from infra.service import Service, subscribe
 from services.access.consultation_links.use_cases import withdraw_links
+from services.access.party_accounts.use_cases import withdraw_members
 from services.access.posts import schemas, use_cases
 
 
@@ -16,7 +17,7 @@ class PostHandlers(Service):
     @subscribe("membership.member_erased.v1", schemas.MemberData)
     def withdraw_members(self, session: Session, events: list[Event]) -> None:
         member_ids = {event.data["member_id"] for event in events}
-        use_cases.withdraw_members(session, member_ids)
+        withdraw_members(session, member_ids)
         withdraw_links(session, member_ids)
 
     @subscribe("membership.member_merged.v1", schemas.MergedData)

@@ -1,14 +1,11 @@
-from collections.abc import Collection, Sequence
+from collections.abc import Sequence
 from uuid import UUID
 
-from sqlalchemy import delete, select, update
+from sqlalchemy import select, update
 from sqlalchemy.orm import Session
 
-from infra import clock
 from infra.database import for_update
 from infra.events.event import Event
-from services.access.links.models import Link
-from services.access.party_accounts.models import SignIn
 from services.access.posts.models import Post
 from services.access.roles import POSTS
 
@@ -28,18 +25,6 @@ def follow_posts(session: Session, events: Sequence[Event]) -> None:
             session.add(posts[key])
         if posts[key].apply(event):
             posts[key].member_id = data["member_id"]
-
-
-def withdraw_members(session: Session, member_ids: Collection[UUID]) -> None:
-    """Revoke the links and delete the sign-ins of merged or erased members.
-
-    Access does not carry over in a merge, because the target member may have left or belong to
-    another unit.
-    """
-    session.execute(delete(SignIn).where(SignIn.member_id.in_(member_ids)))
-    posts = select(Post.assignment_id).where(Post.member_id.in_(member_ids))
-    links = update(Link).where(Link.assignment_id.in_(posts), Link.revoked_at.is_(None))
-    session.execute(links.values(revoked_at=clock.now()))
 
 
 def reassign_posts(session: Session, member_id: UUID, into_id: UUID) -> None:

@@ -4,8 +4,8 @@ from infra.service import Service
 from infra.validation.schema import from_attributes
 from services.metrics.commitments.schemas import OpenCommitment, OpenCommitmentsResponse
 from services.metrics.counting.commitments import open_commitments
-from services.metrics.goals.period import requested_period
 from services.metrics.goals.schemas import BoardQuery
+from services.metrics.programme.period import requested_period
 
 
 class CommitmentRoutes(Service):

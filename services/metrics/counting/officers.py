@@ -11,7 +11,7 @@ from services.metrics.counters.intervals import Interval, UnitStates, interval_s
 from services.metrics.counters.models import Increment
 from services.metrics.counters.use_cases import reversed_increments
 from services.metrics.counting.assignments import Assignment, lock_assignments, store_assignments
-from services.metrics.goals.programme import GOALS
+from services.metrics.programme.goals import GOALS
 
 GOAL_OF_ROLE = {
     "welcome_officer": GOALS["welcome_officers"],

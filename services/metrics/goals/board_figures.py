@@ -10,9 +10,9 @@ from infra.organisation.tree import Node
 from services.metrics.counters.models import FIRST_TASK
 from services.metrics.counters.queries import changes_after, first_tasks
 from services.metrics.counting.reported_totals import segment_totals, year_totals
-from services.metrics.goals.pace import as_number
-from services.metrics.goals.period import Period
-from services.metrics.goals.programme import PANEL_UNITS, matches
+from services.metrics.programme.goals import PANEL_UNITS, matches
+from services.metrics.programme.pace import as_number
+from services.metrics.programme.period import Period
 
 SUMMED_MEASURES = {
     "participants": "participants",

@@ -6,8 +6,8 @@ from infra import clock
 from infra.organisation.tree import ROOT
 from infra.service import Service
 from services.metrics.goals import leavers
-from services.metrics.goals.period import Period
 from services.metrics.goals.reader import GoalReader
+from services.metrics.programme.period import Period
 
 VALUE = Gauge("samtal_goal_value", "This year's value of a goal", ["goal", "unit"])
 TARGET = Gauge("samtal_goal_target", "This year's target of a goal", ["goal", "unit"])

@@ -13,10 +13,10 @@ from services.metrics.counters.queries import Measures, changes_after, values_in
 from services.metrics.counting.panel_answers import latest_answers
 from services.metrics.goals import schemas
 from services.metrics.goals.board_figures import reported_figures, split_figures, summed_figures
-from services.metrics.goals.pace import pace_of_goal
-from services.metrics.goals.period import Period
-from services.metrics.goals.programme import GOALS, Goal, Kind, goals_of
-from services.metrics.targets.effective_targets import EffectiveTargets, effective_targets
+from services.metrics.goals.effective_targets import EffectiveTargets, effective_targets
+from services.metrics.programme.goals import GOALS, Goal, Kind, goals_of
+from services.metrics.programme.pace import pace_of_goal
+from services.metrics.programme.period import Period
 
 
 class SlowInputs(NamedTuple):

@@ -11,10 +11,10 @@ from infra.validation.schema import dump, from_attributes, load
 from services.metrics.dependencies import WithLag
 from services.metrics.goals import leavers, schemas
 from services.metrics.goals.board_cache import FAST_CHANGING, SLOW_CHANGING, BoardCacheProvider
-from services.metrics.goals.forecasts import forecast_goal
-from services.metrics.goals.period import Period, requested_period
-from services.metrics.goals.programme import get_goal
 from services.metrics.goals.reader import GoalReader, SlowInputs
+from services.metrics.programme.goals import get_goal
+from services.metrics.programme.period import Period, requested_period
+from services.metrics.trends.forecasts import forecast_goal
 
 EXPORTED_GOAL = ("key", "value", "target", "local_target", "status", "expected", "baseline")
 EXPORTED_COLUMNS = ("unit", "name", "year", *EXPORTED_GOAL)

@@ -8,8 +8,8 @@ from marshmallow import fields
 
 from infra.validation.fields import Code, Count, Day, Flag, QueryCount, Text, Word
 from infra.validation.schema import ListOf, nested
-from services.metrics.goals.pace import STATUSES
-from services.metrics.goals.programme import Kind
+from services.metrics.programme.goals import Kind
+from services.metrics.programme.pace import STATUSES
 
 FIRST_YEAR, LAST_YEAR = 2000, 2100
 

@@ -3,8 +3,8 @@
 from infra.database import repeatable_read
 from infra.http import Created, route
 from infra.service import Service
-from services.metrics.goals.period import requested_period
 from services.metrics.goals.reader import GoalReader
+from services.metrics.programme.period import requested_period
 from services.metrics.snapshots import use_cases
 from services.metrics.snapshots.schemas import SnapshotQuery, SnapshotRequest, SnapshotResponse
 

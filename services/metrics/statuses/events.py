@@ -3,12 +3,10 @@
 from dataclasses import dataclass
 from typing import Annotated
 
-from infra.events.schema_hints import UnitCode, Version, between, characters, one_of
-from services.metrics.events import MetricsFact
-from services.metrics.goals.pace import STATUSES
+from infra.events.schema_hints import UnitCode, Version, between, one_of
+from services.metrics.events import GoalKey, MetricsFact, Year
+from services.metrics.programme.pace import STATUSES
 
-GoalKey = Annotated[str, characters(1, 60, "members_recruited", "conversations")]
-Year = Annotated[int, between(2000, 2100)]
 Status = Annotated[str, one_of(STATUSES)]
 Target = Annotated[float, between(0)]
 

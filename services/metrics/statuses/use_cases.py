@@ -10,9 +10,9 @@ from sqlalchemy.orm import Session
 from infra.database import for_update, insert_ignore
 from infra.events import outbox
 from infra.organisation.tree import Tree
-from services.metrics.goals.period import Period
 from services.metrics.goals.reader import GoalReader
 from services.metrics.goals.schemas import GoalResponse
+from services.metrics.programme.period import Period
 from services.metrics.statuses.events import GoalStatusChanged
 from services.metrics.statuses.models import GoalStatus
 

@@ -6,9 +6,9 @@ from dataclasses import replace
 from infra.errors import Conflict, invalid
 from infra.events import outbox
 from infra.organisation.apportion import apportion
-from services.metrics.goals.period import Period
-from services.metrics.goals.programme import GOALS, Goal, goals_of
 from services.metrics.goals.reader import GoalReader
+from services.metrics.programme.goals import GOALS, Goal, goals_of
+from services.metrics.programme.period import Period
 from services.metrics.targets import schemas, use_cases
 from services.metrics.targets.events import TargetBrokenDown
 

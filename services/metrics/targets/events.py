@@ -1,8 +1,7 @@
 from dataclasses import dataclass
 
 from infra.events.schema_hints import UnitCode
-from services.metrics.events import MetricsFact
-from services.metrics.statuses.events import GoalKey, Year
+from services.metrics.events import GoalKey, MetricsFact, Year
 
 
 @dataclass(frozen=True)

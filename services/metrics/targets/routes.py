@@ -11,10 +11,10 @@ from infra.organisation.tree import ROOT
 from infra.service import Service
 from infra.validation.query_strings import Paging
 from infra.validation.schema import from_attributes
-from services.metrics.goals.period import Period, requested_period
-from services.metrics.goals.programme import get_goal
 from services.metrics.goals.reader import GoalReader
 from services.metrics.goals.schemas import FIRST_YEAR, LAST_YEAR, GoalsQuery
+from services.metrics.programme.goals import get_goal
+from services.metrics.programme.period import Period, requested_period
 from services.metrics.targets import breakdown, schemas, use_cases
 
 TARGET_URL = "/targets/<key>/<int:year>/<unit>"

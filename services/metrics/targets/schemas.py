@@ -8,8 +8,8 @@ from marshmallow import ValidationError, fields
 
 from infra.validation.fields import Code, Count, Flag, Moment, QueryFlag, Text, Word
 from infra.validation.schema import ListOf
+from services.metrics.goals.effective_targets import ORIGINS
 from services.metrics.goals.schemas import Figure, Number, UnitResponse
-from services.metrics.targets.effective_targets import ORIGINS
 
 BREAKDOWN_KEYS = ("members", "population", "even")
 CHANGED_THINGS = ("target", "local_target", "baseline")

@@ -10,9 +10,9 @@ from infra.database import advisory_lock
 from infra.database.paging import Page, page
 from infra.errors import invalid
 from infra.validation.query_strings import Paging
-from services.metrics.goals.pace import as_number
-from services.metrics.goals.programme import SHARES, Goal
-from services.metrics.targets.models import Baseline, Target, TargetChange
+from services.metrics.goals.models import Baseline, Target, TargetChange
+from services.metrics.programme.goals import SHARES, Goal
+from services.metrics.programme.pace import as_number
 from services.metrics.targets.schemas import BaselineRequest, BaselineResponse, TargetResponse
 
 TARGETS_LOCK = 20190831

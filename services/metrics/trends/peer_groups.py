@@ -5,8 +5,8 @@ from statistics import median
 
 from infra import clock
 from infra.organisation.tree import Node
-from services.metrics.goals.programme import SUMS, Goal, Kind
 from services.metrics.goals.reader import GoalReader
+from services.metrics.programme.goals import SUMS, Goal, Kind
 from services.metrics.trends.schemas import ComparisonResponse, LastYearResponse, SizeClassResponse
 from services.metrics.trends.series import check_counted, value_up_to
 

@@ -7,10 +7,10 @@ from infra.formats import csv
 from infra.http import Raw, route
 from infra.service import Service
 from services.metrics.goals import leavers
-from services.metrics.goals.period import requested_period
-from services.metrics.goals.programme import get_goal
 from services.metrics.goals.reader import GoalReader
 from services.metrics.goals.schemas import GoalsQuery
+from services.metrics.programme.goals import get_goal
+from services.metrics.programme.period import requested_period
 from services.metrics.trends import schemas
 from services.metrics.trends.panel_waves import panel_waves
 from services.metrics.trends.peer_groups import compare_with_peers

@@ -11,7 +11,7 @@ from marshmallow import ValidationError, fields
 from infra.validation.fields import Code, Count, Day, Flag, Id, QueryCount, Text, Word
 from infra.validation.schema import ListOf, nested
 from services.metrics.goals import schemas
-from services.metrics.goals.programme import GOALS
+from services.metrics.programme.goals import GOALS
 
 STEPS = ("day", "week", "month")
 KIND_OF_LEVEL = {"district": "district", "municipality": "branch"}

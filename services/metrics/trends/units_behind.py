@@ -1,10 +1,10 @@
 """Finds the units that are furthest behind their target."""
 
 from infra.organisation.tree import Node
-from services.metrics.goals.pace import as_number
-from services.metrics.goals.programme import SUMS, Goal, Kind
 from services.metrics.goals.reader import GoalReader
 from services.metrics.goals.schemas import GoalResponse
+from services.metrics.programme.goals import SUMS, Goal, Kind
+from services.metrics.programme.pace import as_number
 from services.metrics.trends import schemas
 from services.metrics.trends.peer_groups import median_rate, peer_groups
 from services.metrics.trends.series import check_counted

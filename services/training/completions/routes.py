@@ -8,8 +8,8 @@ from infra.http.batch import Batch, LoadedItems
 from infra.service import Service
 from infra.validation.batch_results import BatchResponse
 from services.training.completions import schemas, use_cases
-from services.training.completions.models import Completion
 from services.training.members.locks import lock_known_members
+from services.training.records.models import Completion
 from services.training.sessions.models import CourseSession
 
 

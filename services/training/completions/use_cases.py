@@ -21,7 +21,6 @@ from infra.ids import new_id
 from infra.validation.date_checks import check_not_before, check_not_future
 from infra.validation.schema import from_attributes
 from services.training.completions.events import CourseCompleted, CourseCompletionVoided
-from services.training.completions.models import Completion
 from services.training.completions.schemas import CompletionRequest, SessionCompletionRequest
 from services.training.courses.models import Course
 from services.training.enrolments.queries import enrolment_of
@@ -30,6 +29,7 @@ from services.training.members.locks import lock_known_members
 from services.training.members.queries import resolve_merged_ids
 from services.training.obligations.queries import Reaches, units_of_members
 from services.training.obligations.recompute import recompute_members
+from services.training.records.models import Completion
 from services.training.sessions.models import CourseSession
 
 COMPLETIONS_PER_PART = 2

@@ -7,8 +7,8 @@ from sqlalchemy.orm import Mapped, mapped_column
 from infra.database import Base
 from infra.database.idempotent_create import Replayable
 from infra.events.schema_hints import one_of
-from services.training.obligations.events import OBLIGATION_KINDS
 
+OBLIGATION_KINDS = ("digital_introduction", "member_education", "leader_education")
 COURSE_KINDS = (
     *OBLIGATION_KINDS,
     "conversation_campaign",

@@ -12,7 +12,6 @@ from infra.chunks import in_chunks
 from infra.database.queries import get_row
 from infra.errors import Conflict, NotFound, invalid
 from infra.ids import new_id
-from services.training.completions.queries import completed_courses, has_completions
 from services.training.courses.models import Course
 from services.training.courses.queries import required_courses
 from services.training.enrolments.models import Enrolment
@@ -21,6 +20,7 @@ from services.training.members.queries import resolve_merged_ids
 from services.training.obligations.queries import last_membership_ends
 from services.training.offers.schemas import OfferFields
 from services.training.offers.use_cases import offer_owed
+from services.training.records.queries import completed_courses, has_completions
 from services.training.sessions.models import CourseSession
 
 COMPLETED = "A member has completed the course in this session."

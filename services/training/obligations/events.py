@@ -4,9 +4,9 @@ from typing import Annotated
 from uuid import UUID
 
 from infra.events.schema_hints import UnitCode, Version, between, one_of
+from services.training.courses.models import OBLIGATION_KINDS
 from services.training.events import TrainingFact
 
-OBLIGATION_KINDS = ("digital_introduction", "member_education", "leader_education")
 STATUSES = ("open", "met", "met_late", "overdue", "cancelled")
 Status = Annotated[str, one_of(STATUSES)]
 ObligationKind = Annotated[str, one_of(OBLIGATION_KINDS)]

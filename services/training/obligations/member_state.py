@@ -7,11 +7,10 @@ from uuid import UUID
 
 from sqlalchemy.orm import Session
 
-from services.training.completions.queries import completion_days
 from services.training.members.elected_posts import ElectedOffice, elected_offices
 from services.training.members.models import Transfer
 from services.training.members.queries import leave_days, merged_ids, revisions_of, transfers_of
-from services.training.offers.queries import offer_days
+from services.training.records.queries import completion_days, offer_days
 
 
 @dataclass(frozen=True, slots=True)

@@ -11,7 +11,6 @@ from infra.database.queries import is_within, matches
 from infra.errors import Forbidden
 from infra.organisation.tree import Tree
 from infra.validation.schema import from_attributes
-from services.training.completions.models import Completion
 from services.training.courses.models import Course
 from services.training.members.queries import is_void, leave_days, merged_ids
 from services.training.obligations.deadlines import LEADERS
@@ -23,6 +22,7 @@ from services.training.obligations.schemas import (
     SummaryQuery,
     SummaryResponse,
 )
+from services.training.records.models import Completion
 from services.training.sessions.models import CourseSession
 
 DUE_ORDER = (Obligation.due_order, Obligation.id)

@@ -8,8 +8,9 @@ from marshmallow import fields
 from infra.organisation.tree import ROOT
 from infra.validation.fields import Code, Count, Day, Flag, Id, Word
 from infra.validation.query_strings import Paging, UnitQuery
+from services.training.courses.models import OBLIGATION_KINDS
 from services.training.obligations.deadlines import INTRODUCTION
-from services.training.obligations.events import OBLIGATION_KINDS, STATUSES
+from services.training.obligations.events import STATUSES
 
 
 @dataclass(frozen=True, kw_only=True)

@@ -9,7 +9,7 @@ from infra.http.batch import Batch, LoadedItems
 from infra.service import Service
 from infra.validation.batch_results import BatchResponse
 from services.training.offers import schemas, use_cases
-from services.training.offers.models import Offer
+from services.training.records.models import Offer
 
 BATCH_SIZE = 200
 """Members per transaction. Short transactions reduce the wait for other requests."""

@@ -4,7 +4,7 @@ from typing import Annotated
 from uuid import UUID
 
 from infra.validation.fields import Code, Count, Day, Id, Moment, NewId, Text, Word
-from services.training.obligations.events import OBLIGATION_KINDS
+from services.training.courses.models import OBLIGATION_KINDS
 
 
 @dataclass(frozen=True, kw_only=True)

@@ -31,8 +31,8 @@ from services.training.obligations.recompute import (
     lock_obligations,
     recompute_obligations,
 )
-from services.training.offers.models import Offer
 from services.training.offers.schemas import OfferFields, OfferRequest, UnitOfferRequest
+from services.training.records.models import Offer
 
 OFFERS_PER_PART = 100
 

@@ -12,7 +12,7 @@ from infra.events.fast_validation import FastSchema, make_fast
 from infra.validation.fields import Code, Count, Data, Day, Flag, Id, Text, UnitData, Word
 from services.metrics.counting import schemas as counting_schemas
 from services.metrics.counting.schemas import ConversationData, ObligationData, TransferredData
-from services.training.members.schemas import JoinedData, LeftData, MergedData
+from services.training.member_changes.schemas import JoinedData, LeftData, MergedData
 from tests.example_counts import tried
 from tests.infra.values import UUIDS, VALUES
 

@@ -5,7 +5,7 @@ import json
 import pytest
 
 from services.metrics.goals.board_figures import SUMMED_MEASURES
-from services.metrics.goals.programme import GOALS
+from services.metrics.programme.goals import GOALS
 from tests.process import PROJECT
 
 LOCALES = PROJECT / "services/metrics/web/locales"

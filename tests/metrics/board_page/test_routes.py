@@ -9,7 +9,7 @@ import requests
 from services.metrics.board_page.routes import FILES
 from services.metrics.counting.reported_totals import SEGMENTS, YEARLY_TOTALS
 from services.metrics.goals.board_figures import SUMMED_MEASURES
-from services.metrics.goals.programme import GOALS
+from services.metrics.programme.goals import GOALS
 from tests.conftest import System
 
 LANGUAGES = ("sv", "en")

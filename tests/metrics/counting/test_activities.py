@@ -12,9 +12,9 @@ from hypothesis import given
 from hypothesis import strategies as st
 
 from infra.organisation import units
-from services.metrics.goals.period import Period
 from services.metrics.goals.reader import GoalReader
 from services.metrics.goals.schemas import Board, GoalResponse
+from services.metrics.programme.period import Period
 from tests.databases import new_database
 from tests.example_counts import tried
 from tests.metrics.feeds import Metrics

@@ -14,8 +14,8 @@ from infra import clock
 from infra.events.rebuild import Rebuilds
 from infra.organisation import units
 from services.metrics.goals.board_figures import days_to_first_task
-from services.metrics.goals.period import Period
 from services.metrics.goals.reader import GoalReader
+from services.metrics.programme.period import Period
 from tests import people
 from tests.conftest import System
 from tests.example_counts import tried

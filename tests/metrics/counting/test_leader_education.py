@@ -11,7 +11,7 @@ from hypothesis import strategies as st
 from infra import clock
 from infra.events.rebuild import Rebuilds
 from infra.organisation import units
-from services.metrics.goals.programme import GOALS
+from services.metrics.programme.goals import GOALS
 from services.metrics.trends.series import goal_series
 from tests import people
 from tests.conftest import System

@@ -18,11 +18,11 @@ from infra.events.event import Event
 from infra.organisation import units
 from services.metrics.counters.models import Increment
 from services.metrics.counters.use_cases import add_increments, load_history
-from services.metrics.goals.forecasts import forecast_goal
-from services.metrics.goals.period import Period
-from services.metrics.goals.programme import GOALS
 from services.metrics.goals.reader import GoalReader
+from services.metrics.programme.goals import GOALS
+from services.metrics.programme.period import Period
 from services.metrics.targets.use_cases import set_target
+from services.metrics.trends.forecasts import forecast_goal
 from tests import fork_server
 from tests.databases import new_database
 from tests.example_counts import tried

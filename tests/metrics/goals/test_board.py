@@ -6,7 +6,7 @@ from uuid import uuid4
 
 import pytest
 
-from services.metrics.goals.programme import GOALS, Kind
+from services.metrics.programme.goals import GOALS, Kind
 from tests.conftest import IN_BOTH_MODES, System
 from tests.process import eventually
 

@@ -4,9 +4,9 @@ import pytest
 
 from infra.database import Database
 from infra.organisation.tree import Node, Tree
-from services.metrics.goals.period import Period
-from services.metrics.goals.programme import GOALS
 from services.metrics.goals.reader import GoalReader
+from services.metrics.programme.goals import GOALS
+from services.metrics.programme.period import Period
 from services.metrics.targets.use_cases import set_target
 
 

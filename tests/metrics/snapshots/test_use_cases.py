@@ -15,9 +15,9 @@ from infra.organisation.tree import Node, Tree
 from infra.validation.schema import load
 from services.metrics.counters.models import Increment
 from services.metrics.counters.use_cases import add_increments, load_history
-from services.metrics.goals.period import Period
-from services.metrics.goals.programme import GOALS
 from services.metrics.goals.reader import GoalReader
+from services.metrics.programme.goals import GOALS
+from services.metrics.programme.period import Period
 from services.metrics.snapshots.schemas import FrozenResponse, SnapshotRequest
 from services.metrics.snapshots.use_cases import freeze_goals, get_snapshot, store_snapshot
 from services.metrics.targets.use_cases import set_target

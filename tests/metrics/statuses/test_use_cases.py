@@ -16,7 +16,8 @@ from infra.organisation.tree import Node, Tree
 from infra.organisation.units import Units
 from services.metrics.counters.models import DayCounter, Increment, YearCounter
 from services.metrics.counters.use_cases import add_increments, load_history
-from services.metrics.goals.programme import GOALS
+from services.metrics.goals.models import Target
+from services.metrics.programme.goals import GOALS
 from services.metrics.rebuilds.tables import REBUILT_TABLES
 from services.metrics.service import MetricsService
 from services.metrics.statuses.models import GoalStatus
@@ -26,7 +27,6 @@ from services.metrics.statuses.use_cases import (
     publish_changes,
     watched_units,
 )
-from services.metrics.targets.models import Target
 from services.metrics.targets.use_cases import set_target
 from tests.databases import copied, new_database
 from tests.membership.concurrency import during

@@ -15,16 +15,16 @@ from infra.organisation.tree import Node, Tree
 from infra.validation.query_strings import Paging
 from services.metrics.counters.models import DayCounter, Increment, YearCounter
 from services.metrics.counters.use_cases import add_increments, load_history
-from services.metrics.goals.period import Period
-from services.metrics.goals.programme import GOALS, Goal
+from services.metrics.goals.models import Baseline, Target, TargetChange
 from services.metrics.goals.reader import GoalReader
+from services.metrics.programme.goals import GOALS, Goal
+from services.metrics.programme.period import Period
 from services.metrics.targets.breakdown import (
     break_target_down,
     give_target,
     list_targets,
     withdraw_target,
 )
-from services.metrics.targets.models import Baseline, Target, TargetChange
 from services.metrics.targets.schemas import BaselineRequest, BreakDownRequest
 from services.metrics.targets.use_cases import list_changes, set_baseline, set_target
 from tests.databases import copied, new_database

@@ -11,7 +11,7 @@ from infra.errors import Invalid
 from infra.organisation.tree import Node, Tree
 from services.metrics.counters.models import Increment
 from services.metrics.counters.use_cases import add_increments, load_history
-from services.metrics.goals.programme import GOALS
+from services.metrics.programme.goals import GOALS
 from services.metrics.targets.use_cases import set_target
 from services.metrics.trends.schemas import PointResponse
 from services.metrics.trends.series import MAX_POINTS, cut_into_steps, goal_series, series_as_csv

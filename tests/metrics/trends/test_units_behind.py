@@ -12,9 +12,9 @@ from infra.organisation.tree import Node, Tree
 from infra.validation.schema import load
 from services.metrics.counters.models import Increment
 from services.metrics.counters.use_cases import add_increments, load_history
-from services.metrics.goals.period import Period
-from services.metrics.goals.programme import GOALS
 from services.metrics.goals.reader import GoalReader
+from services.metrics.programme.goals import GOALS
+from services.metrics.programme.period import Period
 from services.metrics.targets.use_cases import set_target
 from services.metrics.trends.peer_groups import UnitNumbers, compare_with_peers, split_by_size
 from services.metrics.trends.schemas import (

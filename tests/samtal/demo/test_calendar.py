@@ -6,7 +6,7 @@ import pytest
 
 from infra import clock
 from samtal.demo import calendar
-from services.metrics.goals.programme import is_election_year
+from services.metrics.programme.goals import is_election_year
 
 
 @pytest.mark.parametrize(

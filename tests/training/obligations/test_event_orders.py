@@ -16,7 +16,7 @@ from infra.events.outbox import OutboxRow
 from services.training.members.elected_posts import ElectedPost
 from services.training.members.models import KnownMember, Leave, MergedMember, Transfer
 from services.training.obligations.models import Obligation
-from services.training.offers.models import Offer
+from services.training.records.models import Offer
 from tests.example_counts import tried
 from tests.training.sample_events import (
     EDUCATION,

@@ -13,9 +13,9 @@ from infra.errors import Conflict, Forbidden, Invalid
 from infra.organisation.tree import Tree
 from services.training.obligations.deadline_run import mark_overdue
 from services.training.obligations.models import Obligation
-from services.training.offers.models import Offer
 from services.training.offers.schemas import OfferRequest, UnitOfferRequest
 from services.training.offers.use_cases import offer_to_unit, record_offer, record_offers
+from services.training.records.models import Offer
 from tests.training.sample_events import (
     EDUCATION,
     INTRODUCTION,

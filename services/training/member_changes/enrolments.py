@@ -8,13 +8,13 @@ from sqlalchemy import select, update
 from sqlalchemy.orm import Session
 
 from infra.database import for_update
-from services.training.completions.queries import has_completions
 from services.training.completions.use_cases import reassign_completions
 from services.training.enrolments import queries, use_cases
 from services.training.enrolments.models import STATES, Enrolment
 from services.training.enrolments.reviews import discount_independent_grades
 from services.training.members.models import LocallyRegisteredMember
 from services.training.members.queries import former_members
+from services.training.records.queries import has_completions
 from services.training.sessions.models import CourseSession
 
 

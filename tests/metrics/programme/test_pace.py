@@ -5,9 +5,9 @@ from datetime import date
 import pytest
 
 from infra.organisation.tree import Tree
-from services.metrics.goals.pace import elapsed_days, pace_of_goal
-from services.metrics.goals.programme import GOALS, is_election_year, leaving_ceiling, party_target
-from services.metrics.targets.effective_targets import EffectiveTargets
+from services.metrics.goals.effective_targets import EffectiveTargets
+from services.metrics.programme.goals import GOALS, is_election_year, leaving_ceiling, party_target
+from services.metrics.programme.pace import elapsed_days, pace_of_goal
 
 RECRUITED = GOALS["members_recruited"]
 TOTAL = GOALS["members_total"]

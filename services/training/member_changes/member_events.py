@@ -10,21 +10,21 @@ from infra.events.event import Event
 from infra.organisation.departures import store_departures
 from infra.organisation.merges import store_merges
 from services.training.calendars.use_cases import delete_calendars
-from services.training.enrolments.member_changes import reassign_enrolments
-from services.training.members.elected_posts import ElectedPost
-from services.training.members.locks import lock_members, store_revisions
-from services.training.members.models import Leave, MemberDeparture, MergedMember, Transfer
-from services.training.members.queries import resolve_merged_ids
-from services.training.members.restorations import (
+from services.training.member_changes.enrolments import reassign_enrolments
+from services.training.member_changes.restorations import (
     delete_released_places,
     release_and_store_places,
     restore_places,
     return_records,
     store_records,
 )
+from services.training.members.elected_posts import ElectedPost
+from services.training.members.locks import lock_members, store_revisions
+from services.training.members.models import Leave, MemberDeparture, MergedMember, Transfer
+from services.training.members.queries import resolve_merged_ids
 from services.training.obligations.recompute import recompute_members
 from services.training.obligations.use_cases import recompute_leader_education
-from services.training.offers.models import Offer
+from services.training.records.models import Offer
 
 LEAVE_FIELDS = ("member_id", "left_on", "revision")
 

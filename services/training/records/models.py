@@ -31,3 +31,20 @@ class Offer(Replayable):
     def created_by(self, request: object) -> bool:
         """Whether `request` has the values that the offer was created with."""
         return all(getattr(self, name) == getattr(request, name) for name in REQUEST_FIELDS)
+
+
+class Completion(Replayable):
+    """A record that a member completed a course.
+
+    A member has at most one completion per course and year, however many sessions they attend. A
+    mistaken completion is voided and no longer counts.
+    """
+
+    __tablename__ = "completion"
+
+    id: Mapped[UUID] = mapped_column(primary_key=True)
+    member_id: Mapped[UUID]
+    course_id: Mapped[UUID]
+    session_id: Mapped[UUID]
+    completed_on: Mapped[date]
+    voided_at: Mapped[datetime | None] = mapped_column(Instant)

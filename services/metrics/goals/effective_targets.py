@@ -10,8 +10,8 @@ from sqlalchemy.orm import Session
 from infra.organisation.tree import ROOT, Tree
 from services.metrics.counters.queries import year_sums
 from services.metrics.counting.panel_answers import first_shares
-from services.metrics.goals.pace import as_number
-from services.metrics.goals.programme import (
+from services.metrics.goals.models import Baseline, Target
+from services.metrics.programme.goals import (
     FROM_BASELINE,
     GOALS,
     PANEL_UNITS,
@@ -21,7 +21,7 @@ from services.metrics.goals.programme import (
     leaving_ceiling,
     party_target,
 )
-from services.metrics.targets.models import Baseline, Target
+from services.metrics.programme.pace import as_number
 
 PROGRAMME = "programme"
 ORIGINS = ("set", PROGRAMME, "baseline", "units", "year_before")

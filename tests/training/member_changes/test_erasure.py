@@ -10,9 +10,9 @@ from sqlalchemy import select
 from sqlalchemy.orm import Session
 
 from infra.events.event import Event
-from services.training.offers.models import Offer
 from services.training.offers.schemas import OfferRequest
 from services.training.offers.use_cases import record_offer
+from services.training.records.models import Offer
 from services.training.service import TrainingService
 from tests.training.sample_events import (
     EDUCATION,

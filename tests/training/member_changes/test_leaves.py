@@ -12,7 +12,7 @@ from infra.organisation.tree import Tree
 from services.training.calendars.models import ParticipantCalendar
 from services.training.calendars.use_cases import check_key, create_calendar
 from services.training.sessions.models import CourseSession
-from tests.training.members.test_corrections import revised
+from tests.training.member_changes.test_corrections import revised
 from tests.training.sample_courses import (
     LONG_AGO,
     NOW,

@@ -4,7 +4,7 @@ from calendar import isleap
 from dataclasses import dataclass
 from datetime import date
 
-from services.metrics.goals.programme import FROM_BASELINE, SUMS, Goal, Kind
+from services.metrics.programme.goals import FROM_BASELINE, SUMS, Goal, Kind
 
 STATUSES = ("met", "on_pace", "behind", "missed", "no_target", "no_baseline")
 

@@ -7,11 +7,10 @@ from sqlalchemy import delete, select, update
 from sqlalchemy.orm import Mapped, Session, mapped_column
 
 from infra.database import Base, for_update, insert_ignore
-from services.training.completions.models import Completion
-from services.training.enrolments.member_changes import release_places
 from services.training.enrolments.models import Enrolment
 from services.training.enrolments.use_cases import fill_free_places
-from services.training.offers.models import Offer
+from services.training.member_changes.enrolments import release_places
+from services.training.records.models import Completion, Offer
 from services.training.sessions.models import CourseSession
 
 RECORDS = (Offer, Completion, Enrolment)

@@ -1,4 +1,4 @@
-from services.metrics.goals.programme import GOALS, Goal, Kind
+from services.metrics.programme.goals import GOALS, Goal, Kind
 
 
 def test_split_of_single_measure_goal_has_only_that_measure() -> None:

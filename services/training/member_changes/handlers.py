@@ -6,17 +6,17 @@ from infra.events.event import Event
 from infra.organisation.local_members import store_local_members, store_merged_members
 from infra.service import Service, subscribe
 from services.training.calendars.use_cases import delete_calendars
-from services.training.enrolments.member_changes import doubt_grades, erase_participants
-from services.training.members import schemas
-from services.training.members.elected_posts import store_posts
-from services.training.members.locks import lock_members
-from services.training.members.member_events import (
+from services.training.member_changes import schemas
+from services.training.member_changes.enrolments import doubt_grades, erase_participants
+from services.training.member_changes.member_events import (
     apply_leaves,
     apply_merges,
     apply_transfers,
     follow_memberships,
     void_merges,
 )
+from services.training.members.elected_posts import store_posts
+from services.training.members.locks import lock_members
 from services.training.members.models import LocallyRegisteredMember
 from services.training.members.queries import resolve_merged_ids
 from services.training.obligations.use_cases import open_obligations, recompute_leader_education

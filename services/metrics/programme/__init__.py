@@ -1,0 +1,1 @@
+"""The goals of the programme, and the rules that judge their status."""

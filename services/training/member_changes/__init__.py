@@ -1,0 +1,1 @@
+"""Applies joins, leaves, transfers, merges and erasures to all other features."""

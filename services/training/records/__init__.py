@@ -1,0 +1,1 @@
+"""Training records: the offers that members received and the courses that they completed."""

@@ -18,7 +18,7 @@ from infra.database import Database
 from infra.organisation.units import VersionCache, load_tree
 from infra.security.encryption import Cipher
 from infra.validation.schema import load
-from services.membership.members.joins import join_all
+from services.membership.lifecycle.joins import join_all
 from services.membership.members.schemas import MemberRequest
 from services.membership.personal_data.vault import Vaults
 from tests.process import DATA_KEY, Running

@@ -11,12 +11,12 @@ from samtal.migrate import first_line, open_database
 from samtal.terminal import progress
 from samtal.webhook import store
 from samtal.webhook.store import Webhook
-from services.membership.personal_data.backfill_identity_indexes import (
+from services.membership.personal_data.vault import Vault, Vaults
+from services.membership.privacy.backfill_identity_indexes import (
     backfill_indexes,
     count_without_indexes,
 )
-from services.membership.personal_data.key_rotation import count_encrypted_rows, rotate_rows
-from services.membership.personal_data.vault import Vault, Vaults
+from services.membership.privacy.key_rotation import count_encrypted_rows, rotate_rows
 
 
 @click.command("rotate-keys")

@@ -1,4 +1,4 @@
-"""Unit checks that several features share."""
+"""Unit constants and checks that several features share."""
 
 from collections.abc import Callable, Collection
 
@@ -6,6 +6,14 @@ from infra.errors import invalid
 from infra.organisation.tree import KINDS, Tree
 
 ACTIVE_KINDS = tuple(kind for kind in KINDS if kind != "side_organisation")
+SIDE_ORGANISATIONS = {
+    "ssu": "SSU",
+    "s-studenter": "S-studenter",
+    "s-kvinnor": "S-kvinnor",
+    "hbtq-s": "HBTQ+Socialdemokrater",
+    "tro-och-solidaritet": "Socialdemokrater för tro och solidaritet",
+}
+"""The names by unit code. Every edition gets them, because its file does not list them."""
 
 Reaches = Callable[[str], bool]
 """Whether the caller may act in a unit."""

@@ -16,7 +16,7 @@ from services.membership.members.routes import MemberRoutes
 from services.membership.mentorships.routes import MentorshipRoutes
 from services.membership.panel.jobs import WaveJob
 from services.membership.panel.routes import PanelRoutes
-from services.membership.personal_data.routes import PersonalRoutes
+from services.membership.privacy.routes import PersonalRoutes
 from services.membership.prospects.jobs import ProspectJob
 from services.membership.prospects.routes import ProspectRoutes
 from services.membership.register.routes import RegisterRoutes

@@ -42,8 +42,9 @@ from services.membership.assignments.use_cases import start_assignment
 from services.membership.checks import reaches_all
 from services.membership.duplicates.merge import merge_members
 from services.membership.duplicates.void import void_merge
-from services.membership.members import joins as members_joins
-from services.membership.members.corrections import correct_membership, void_leave
+from services.membership.lifecycle import joins as members_joins
+from services.membership.lifecycle.corrections import correct_membership, void_leave
+from services.membership.lifecycle.use_cases import end_membership, rejoin_member, transfer_member
 from services.membership.members.events import LEAVE_REASONS, SOURCES
 from services.membership.members.models import HOME_KINDS, Member
 from services.membership.members.schemas import (
@@ -52,9 +53,8 @@ from services.membership.members.schemas import (
     RejoinRequest,
     TransferRequest,
 )
-from services.membership.members.use_cases import end_membership, rejoin_member, transfer_member
-from services.membership.personal_data.erasure import erase_member
 from services.membership.personal_data.vault import Vault
+from services.membership.privacy.erasure import erase_member
 from services.membership.units.schemas import UnitPatch
 from services.membership.units.use_cases import change_unit, load_edition, lock_tree
 from services.metrics.counters.models import YearCounter

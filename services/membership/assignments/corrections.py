@@ -22,7 +22,7 @@ from services.membership.assignments.events import (
 from services.membership.assignments.models import Assignment
 from services.membership.assignments.use_cases import check_post_is_free
 from services.membership.checks import check_open_unit
-from services.membership.commitments.fact_counts import EVER, note_changes
+from services.membership.facts.fact_counts import EVER, note_changes
 from services.membership.tasks.use_cases import lock_task_of_unit
 
 Refusals = dict[UUID, str]

@@ -11,7 +11,7 @@ from services.membership.assignments import corrections, queries, schemas, use_c
 from services.membership.assignments.events import TASK_ROLES
 from services.membership.assignments.models import Assignment
 from services.membership.assignments.vacancies import list_vacancies
-from services.membership.personal_data.member_view import PersonalDataRoutesBase
+from services.membership.members.member_view import PersonalDataRoutesBase
 from services.membership.personal_data.schemas import OptionalPurpose
 from services.membership.personal_data.scopes import CONTACTS_SCOPE
 

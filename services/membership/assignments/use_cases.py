@@ -19,7 +19,7 @@ from services.membership.assignments.models import Assignment
 from services.membership.assignments.roles import check_role, post_of
 from services.membership.assignments.schemas import AssignmentRequest, AssignmentResponse
 from services.membership.checks import check_open_unit
-from services.membership.commitments.fact_counts import EVER, note_changes
+from services.membership.facts.fact_counts import EVER, note_changes
 from services.membership.members.queries import lock_eligible_member
 from services.membership.personal_data.vault import Vault
 from services.membership.tasks.use_cases import lock_task_of_unit

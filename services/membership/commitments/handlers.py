@@ -2,7 +2,8 @@ from sqlalchemy.orm import Session
 
 from infra.events.event import Event
 from infra.service import Service, subscribe
-from services.membership.commitments import fact_counts, schemas
+from services.membership.commitments import schemas
+from services.membership.facts import fact_counts
 
 
 class CommitmentHandlers(Service):

@@ -20,30 +20,6 @@ class Commitment(Base):
     fulfilled_on: Mapped[date]
 
 
-class FactCount(Base):
-    """The number of times a fact, such as a conversation, occurred in a unit on a day.
-
-    Events arrive in any order, so the count is negative if a correction arrives before the
-    original.
-    """
-
-    __tablename__ = "fact_count"
-
-    unit: Mapped[str] = mapped_column(String(64), primary_key=True)
-    fact: Mapped[str] = mapped_column(String(64), primary_key=True)
-    day: Mapped[date] = mapped_column(primary_key=True)
-    count: Mapped[int]
-
-
-class FactChange(Base):
-    """Marks a unit and year whose facts changed after its commitments were published."""
-
-    __tablename__ = "fact_change"
-
-    unit: Mapped[str] = mapped_column(String(64), primary_key=True)
-    year: Mapped[int] = mapped_column(primary_key=True, autoincrement=False)
-
-
 class PublishedCommitment(Base):
     """The last published state of an automatically fulfilled commitment."""
 

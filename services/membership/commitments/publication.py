@@ -10,8 +10,10 @@ from infra.database import advisory_lock
 from infra.events import outbox
 from infra.organisation.commitments import CATALOGUE
 from services.membership.commitments.events import CommitmentFulfilled, CommitmentReopened
-from services.membership.commitments.fact_counts import EVER, fulfilled_by_facts, last_end
-from services.membership.commitments.models import FactChange, PublishedCommitment
+from services.membership.commitments.fulfilment import fulfilled_by_facts, last_end
+from services.membership.commitments.models import PublishedCommitment
+from services.membership.facts.fact_counts import EVER
+from services.membership.facts.models import FactChange
 
 PUBLICATION_LOCK = 20191110
 MAX_CHANGES = 100

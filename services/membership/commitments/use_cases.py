@@ -18,7 +18,7 @@ from infra.organisation.tree import Tree
 from infra.validation.date_checks import check_not_future
 from infra.validation.schema import from_attributes
 from services.membership.commitments.events import CommitmentFulfilled
-from services.membership.commitments.fact_counts import fulfilled_by_facts
+from services.membership.commitments.fulfilment import fulfilled_by_facts
 from services.membership.commitments.models import NOT_YEARLY, Commitment
 from services.membership.commitments.schemas import CommitmentResponse, CommitmentsQuery
 

@@ -12,28 +12,24 @@ from infra.errors import Conflict, NotFound, invalid
 from infra.events import outbox
 from services.membership.assignments.use_cases import reassign_assignments
 from services.membership.checks import CheckReach
-from services.membership.duplicates.merge_details import (
-    MOVED_FIELDS,
-    moved_values,
-    store_details,
-)
+from services.membership.duplicates.merge_details import MOVED_FIELDS, moved_values, store_details
 from services.membership.duplicates.models import DifferentMembers
 from services.membership.duplicates.schemas import DifferentRequest
 from services.membership.journeys.use_cases import merge_journeys
+from services.membership.lifecycle.memberships import published_memberships
+from services.membership.lifecycle.use_cases import end_assignments_and_mentorships
 from services.membership.members.events import MemberMerged
-from services.membership.members.memberships import published_memberships
-from services.membership.members.models import Member
-from services.membership.members.use_cases import end_assignments_and_mentorships
-from services.membership.mentorships.use_cases import reassign_mentorships
-from services.membership.personal_data.identity_indexes import (
+from services.membership.members.identity_indexes import (
     LIKELY_INDEXES,
     erase_identity_indexes,
     lock_identities,
     update_identity_indexes,
 )
+from services.membership.members.models import Member
+from services.membership.mentorships.use_cases import reassign_mentorships
+from services.membership.personal_data.name_index import erase_name
 from services.membership.personal_data.vault import Vault
 from services.membership.prospects.joins import reassign_prospect
-from services.membership.search.name_index import erase_name
 from services.membership.tasks.consents import reassign_consents
 
 MERGEABLE_STATUSES = ("member", "left")

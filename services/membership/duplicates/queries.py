@@ -9,8 +9,8 @@ from infra.database.queries import is_within
 from infra.organisation.tree import Tree
 from infra.validation.query_strings import UnitPageQuery
 from services.membership.duplicates.models import REASONS, DifferentMembers
+from services.membership.members.identity_indexes import LIKELY_INDEXES, NUMBER_INDEXES
 from services.membership.members.models import Member
-from services.membership.personal_data.identity_indexes import LIKELY_INDEXES, NUMBER_INDEXES
 
 INDEX_OF_REASON = dict(zip(REASONS, NUMBER_INDEXES + LIKELY_INDEXES, strict=True))
 

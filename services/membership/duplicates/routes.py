@@ -9,9 +9,9 @@ from services.membership.duplicates import merge, queries
 from services.membership.duplicates.models import REASONS
 from services.membership.duplicates.schemas import DifferentRequest, MergeRequest, PairResponse
 from services.membership.duplicates.void import void_merge
+from services.membership.members.member_view import PersonalDataRoutesBase, describe_member
 from services.membership.members.schemas import MemberResponse
 from services.membership.personal_data.access_log import log_access
-from services.membership.personal_data.member_view import PersonalDataRoutesBase, describe_member
 from services.membership.personal_data.scopes import PERSONAL_SCOPE
 
 COMPARING = "Looking for duplicates"

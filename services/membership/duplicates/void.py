@@ -28,19 +28,19 @@ from services.membership.duplicates.merge import (
 )
 from services.membership.duplicates.merge_details import REFERENCES, MergeDetails
 from services.membership.duplicates.schemas import DifferentRequest
-from services.membership.members.corrections import update_days_since_joined
+from services.membership.lifecycle.corrections import update_days_since_joined
+from services.membership.lifecycle.memberships import publish_memberships, published_memberships
 from services.membership.members.events import MembershipVoided, MergeVoided
-from services.membership.members.memberships import publish_memberships, published_memberships
-from services.membership.members.models import Member
-from services.membership.mentorships.use_cases import resume_mentorships
-from services.membership.personal_data.identity_indexes import (
+from services.membership.members.identity_indexes import (
     erase_identity_indexes,
     lock_identities,
     update_identity_indexes,
 )
+from services.membership.members.models import Member
+from services.membership.mentorships.use_cases import resume_mentorships
+from services.membership.personal_data.name_index import index_names
 from services.membership.personal_data.vault import Vault
 from services.membership.prospects.models import Prospect
-from services.membership.search.name_index import index_names
 
 
 def void_merge(

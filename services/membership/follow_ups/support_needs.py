@@ -12,8 +12,8 @@ from infra.organisation.tree import Node, Tree
 from infra.organisation.units import Unit
 from services.membership.assignments.models import Assignment
 from services.membership.assignments.vacancies import vacancies_of_units
-from services.membership.commitments.fact_counts import SIGNS_OF_LIFE, last_day
 from services.membership.commitments.models import Commitment
+from services.membership.facts.fact_counts import SIGNS_OF_LIFE, last_day
 from services.membership.follow_ups.schemas import NeedResponse
 from services.membership.members.models import Member, PastMembership, Transfer
 

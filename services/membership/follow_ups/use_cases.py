@@ -4,7 +4,7 @@ from infra.database.idempotent_create import create_one
 from infra.organisation.tree import Tree
 from infra.validation.date_checks import check_not_before, check_not_future
 from services.membership.checks import Reaches
-from services.membership.commitments.fact_counts import count_facts
+from services.membership.facts.fact_counts import count_facts
 from services.membership.follow_ups.models import FollowUp
 from services.membership.follow_ups.schemas import FollowUpRequest
 from services.membership.personal_data.vault import Vault

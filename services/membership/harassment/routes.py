@@ -4,7 +4,7 @@ from infra.organisation.tree import ROOT
 from infra.validation.query_strings import Paging
 from services.membership.harassment import schemas, use_cases
 from services.membership.harassment.models import HarassmentContacts, HarassmentReport
-from services.membership.personal_data.member_view import PersonalDataRoutesBase
+from services.membership.members.member_view import PersonalDataRoutesBase
 from services.membership.personal_data.schemas import RequiredPurpose
 from services.membership.personal_data.scopes import PERSONAL_SCOPE
 

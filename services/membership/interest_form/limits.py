@@ -8,10 +8,9 @@ from sqlalchemy.orm import Session
 from infra import clock
 from infra.database import for_update
 from infra.errors import TooManyRequests
-from services.membership.interest_form.models import InterestKey
 from services.membership.interest_form.schemas import InterestRequest
 from services.membership.personal_data.vault import Vault
-from services.membership.prospects.models import OPEN_STATUSES, Prospect
+from services.membership.prospects.models import OPEN_STATUSES, InterestKey, Prospect
 
 MAX_DAILY_REQUESTS_PER_UNIT = 200
 MAX_PROSPECTS_PER_NUMBER = 5

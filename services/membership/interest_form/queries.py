@@ -5,8 +5,7 @@ from sqlalchemy import select
 from sqlalchemy.orm import Session
 
 from infra import clock
-from services.membership.interest_form.models import InterestKey
-from services.membership.prospects.models import WISHES
+from services.membership.prospects.models import WISHES, InterestKey
 from services.membership.prospects.schemas import Wish
 
 

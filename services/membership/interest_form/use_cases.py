@@ -23,12 +23,17 @@ from services.membership.interest_form.events import (
     ProspectWithdrawn,
 )
 from services.membership.interest_form.limits import check_unit_limit, prospect_of_full_number
-from services.membership.interest_form.models import InterestKey
 from services.membership.interest_form.queries import requests_of
 from services.membership.interest_form.schemas import InterestRequest
 from services.membership.personal_data.normalisation import fold_name
 from services.membership.personal_data.vault import Vault
-from services.membership.prospects.models import OPEN_STATUSES, WISHES, WITHDRAWN, Prospect
+from services.membership.prospects.models import (
+    OPEN_STATUSES,
+    WISHES,
+    WITHDRAWN,
+    InterestKey,
+    Prospect,
+)
 from services.membership.prospects.retention import withdraw_prospect
 from services.membership.prospects.same_person import REGISTRATIONS_LOCK
 from services.membership.prospects.schemas import ProspectRequest

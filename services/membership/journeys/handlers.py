@@ -2,7 +2,7 @@ from sqlalchemy.orm import Session
 
 from infra.events.event import Event
 from infra.service import Service, subscribe
-from services.membership.commitments.fact_counts import count_facts, course_facts
+from services.membership.facts.fact_counts import count_facts, course_facts
 from services.membership.journeys.schemas import AttendedData, CompletedData, ObligationData
 from services.membership.journeys.use_cases import (
     apply_attendance,

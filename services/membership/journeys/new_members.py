@@ -20,8 +20,8 @@ from services.membership.journeys.models import Journey
 from services.membership.journeys.queries import journey_steps
 from services.membership.journeys.schemas import Newcomer, WelcomeQuery
 from services.membership.members.models import Member
+from services.membership.members.queries import member_has_words
 from services.membership.mentorships.models import Mentorship
-from services.membership.vocabulary.filters import member_has_words
 
 NEW_MEMBER_MONTHS = 6
 OWED_MONTHS = 12

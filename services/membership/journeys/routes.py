@@ -8,8 +8,8 @@ from services.membership.assignments.schemas import VacancyResponse
 from services.membership.journeys import new_members
 from services.membership.journeys.queries import describe_journey
 from services.membership.journeys.schemas import JourneyResponse, WelcomeQuery, WelcomeResponse
+from services.membership.members.member_view import PersonalDataRoutesBase
 from services.membership.members.models import Member
-from services.membership.personal_data.member_view import PersonalDataRoutesBase
 from services.membership.personal_data.schemas import OptionalPurpose
 from services.membership.personal_data.unions import list_in_union
 

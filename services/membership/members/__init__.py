@@ -1,1 +1,1 @@
-"""Members: joining, leaving, moving and rejoining."""
+"""The member record: its fields, identity indexes, lists and updates."""

@@ -1,21 +1,19 @@
 from collections.abc import Mapping
-from datetime import date, timedelta
+from datetime import date
 from uuid import UUID
 
-from sqlalchemy import Select, select, true
+from sqlalchemy import ColumnElement, Select, String, cast, select, true
 from sqlalchemy.orm import Session
 
-from infra import clock
 from infra.database.paging import Page, page
-from infra.database.queries import is_within, matches
+from infra.database.queries import agrees, is_within, matches
 from infra.errors import invalid
 from infra.organisation.tree import Tree
 from infra.validation.date_checks import check_not_before, check_not_future
-from services.membership.fee_calls.use_cases import needs_no_call
 from services.membership.members.models import PERSONAL_FIELDS, Member
-from services.membership.members.schemas import LapsingQuery, MembersQuery
+from services.membership.members.schemas import MembersQuery
 from services.membership.personal_data.vault import Vault
-from services.membership.vocabulary.filters import member_has_words
+from services.membership.vocabulary.filters import WordsQuery, has_word
 
 
 def lock_eligible_member(
@@ -51,18 +49,10 @@ def list_members(session: Session, tree: Tree, query: MembersQuery) -> Page[Memb
     return page(session, statement, (Member.joined_on, Member.id), query)
 
 
-def list_lapsing(session: Session, tree: Tree, query: LapsingQuery) -> Page[Member]:
-    """Return members whose fee has expired or expires in the next `within` days.
-
-    The earliest expiry comes first. Members without a recorded payment are left out.
-    """
-    last_day = clock.today() + timedelta(days=query.within)
-    statement = select(Member).where(
-        is_within(Member.unit, tree, query.unit),
-        Member.status == "member",
-        Member.paid_until <= last_day,
-        ~needs_no_call() if query.to_call else true(),
-        *member_has_words(session, query),
-        Member.is_visible(),
+def member_has_words(session: Session, query: WordsQuery) -> tuple[ColumnElement[bool], ...]:
+    is_unmapped = cast(Member.interests, String) + cast(Member.competences, String) == "[][]"
+    return (
+        has_word(session, Member.interests, "interest", query.interest),
+        has_word(session, Member.competences, "competence", query.competence),
+        agrees(~is_unmapped, query.mapped),
     )
-    return page(session, statement, (Member.paid_until, Member.id), query, ascending=True)

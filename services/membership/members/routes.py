@@ -7,15 +7,20 @@ from infra.errors import Conflict, invalid
 from infra.http import Created, route
 from infra.validation.query_strings import UnitQuery
 from infra.validation.schema import from_attributes, provided_fields
+from services.membership.fee_calls.queries import list_lapsing
+from services.membership.fee_calls.schemas import LapsingQuery, LapsingResponse
 from services.membership.fee_calls.use_cases import fee_calls
-from services.membership.members import corrections, queries
-from services.membership.members.joins import JOINING, check_recent_join, join
+from services.membership.lifecycle import corrections
+from services.membership.lifecycle.joins import JOINING, check_recent_join, join
+from services.membership.lifecycle.use_cases import end_membership, rejoin_member, transfer_member
+from services.membership.members import queries
+from services.membership.members.identity_indexes import Duplicate, lock_identities
+from services.membership.members.member_view import PersonalDataRoutesBase, describe_member
 from services.membership.members.models import LIST_FIELDS, Member
 from services.membership.members.retention import retention_by_year
 from services.membership.members.schemas import (
     CorrectionRequest,
     EndedResponse,
-    LapsingQuery,
     LeaveRequest,
     MemberPatch,
     MemberRequest,
@@ -24,19 +29,13 @@ from services.membership.members.schemas import (
     RejoinRequest,
     RestoredMemberResponse,
     RetentionResponse,
+    ShownMemberResponse,
     TransferRequest,
     VoidLeaveRequest,
 )
 from services.membership.members.updates import changes_personal_data, update_member
-from services.membership.members.use_cases import end_membership, rejoin_member, transfer_member
 from services.membership.personal_data.access_log import log_access
-from services.membership.personal_data.identity_indexes import Duplicate, lock_identities
-from services.membership.personal_data.member_view import PersonalDataRoutesBase, describe_member
-from services.membership.personal_data.schemas import (
-    LapsingResponse,
-    OptionalPurpose,
-    ShownMemberResponse,
-)
+from services.membership.personal_data.schemas import OptionalPurpose
 from services.membership.personal_data.scopes import PERSONAL_SCOPE
 from services.membership.personal_data.unions import list_in_union
 
@@ -165,7 +164,7 @@ class MemberRoutes(PersonalDataRoutesBase):
         """List members of a unit and its descendants whose fee has expired or expires soon."""
         with self.open_view(headers.purpose, query.scope) as view:
             tree = self.authorise_unit(view.session, query.unit)
-            read = partial(queries.list_lapsing, view.session, tree)
+            read = partial(list_lapsing, view.session, tree)
             page = list_in_union(view.vault, query, read, attrgetter("personal"))
             contacts = view.contacts(
                 [member.id for member in page.items], partial(self.caller.reaches, tree)

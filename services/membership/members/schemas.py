@@ -5,26 +5,14 @@ from uuid import UUID
 
 from marshmallow import ValidationError, fields, missing
 
-from infra.validation.fields import (
-    Code,
-    Count,
-    Day,
-    Flag,
-    Id,
-    Moment,
-    QueryCount,
-    QueryFlag,
-    Text,
-    Word,
-    check_distinct,
-)
+from infra.validation.fields import Code, Count, Day, Flag, Id, Moment, Text, Word, check_distinct
 from infra.validation.query_strings import UnitPageQuery
 from infra.validation.schema import UNSET, nested, provided_fields
+from services.membership.checks import SIDE_ORGANISATIONS
 from services.membership.fields import CONSENT_PERIOD, Email, PersonalNumber, Phone, text_list
 from services.membership.members.events import LEAVE_REASONS, SOURCES
 from services.membership.members.models import STATUSES
 from services.membership.personal_data.unions import UnionQuery
-from services.membership.units.organisation_file import SIDE_ORGANISATIONS
 from services.membership.vocabulary.filters import WordsQuery
 
 
@@ -189,17 +177,6 @@ class MemberPatch:
 
 
 @dataclass(frozen=True, kw_only=True)
-class LapsingQuery(UnitPageQuery, WordsQuery, UnionQuery):
-    """Selects members whose fee has expired or expires in the next `within` days.
-
-    `to_call` excludes members who were called before today and are not yet due for another call.
-    """
-
-    within: Annotated[int, QueryCount(0, 366, load_default=30)]
-    to_call: Annotated[bool, QueryFlag(load_default=False)]
-
-
-@dataclass(frozen=True, kw_only=True)
 class CohortResponse:
     """Memberships that began in one period, and how many ended within a year."""
 
@@ -225,3 +202,30 @@ class RetentionResponse:
     unit: Annotated[str, Code()]
     items: Annotated[list[YearResponse], fields.List(nested(YearResponse))]
     next: Annotated[str | None, Text(allow_none=True)]
+
+
+@dataclass(frozen=True, kw_only=True)
+class PersonalResponse:
+    """A member's personal data. After erasure, all fields except `protected` are null."""
+
+    name: Annotated[str | None, Text(allow_none=True)]
+    email: Annotated[str | None, Text(allow_none=True)]
+    phone: Annotated[str | None, Text(allow_none=True)]
+    personal_number: Annotated[str | None, Text(allow_none=True)]
+    birth_date: Annotated[date | None, Day(allow_none=True)]
+    union: Annotated[UnionResponse | None, nested(UnionResponse, allow_none=True)]
+    affiliations: Annotated[
+        list[str] | None, fields.List(Word(*SIDE_ORGANISATIONS), allow_none=True)
+    ]
+    member_number: Annotated[str | None, Text(allow_none=True)]
+    protected: Annotated[bool, Flag()]
+
+
+@dataclass(frozen=True, kw_only=True)
+class ShownMemberResponse(MemberResponse):
+    """A person's record, optionally with personal data.
+
+    `personal` requires the `X-Purpose` header and the `membership:personal` scope.
+    """
+
+    personal: Annotated[PersonalResponse, nested(PersonalResponse)]

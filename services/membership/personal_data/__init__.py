@@ -1,1 +1,1 @@
-"""Personal data: encryption, blind indexes, access log, export and erasure."""
+"""The vault and what guards it: encryption, the name index, scopes and the access log."""

@@ -9,10 +9,9 @@ from sqlalchemy.orm import Session
 from infra.database import for_update
 from infra.errors import invalid
 from services.membership.checks import Reaches
-from services.membership.interest_form.models import InterestKey
 from services.membership.members.models import Member
-from services.membership.prospects.models import WITHDRAWN, Prospect
-from services.membership.search.name_index import ProspectNameWord
+from services.membership.personal_data.name_index import ProspectNameWord
+from services.membership.prospects.models import WITHDRAWN, InterestKey, Prospect
 
 ClaimedProspects = dict[UUID, UUID | None]
 """Maps each prospect id to its member id, or None if the prospect has not joined."""

@@ -10,13 +10,12 @@ from sqlalchemy.orm import Session
 
 from infra import clock
 from services.membership.checks import Reaches
-from services.membership.interest_form.models import InterestKey
 from services.membership.members.models import Member
+from services.membership.personal_data.name_index import erase_prospect_names
 from services.membership.personal_data.vault import Vault
 from services.membership.prospects.contacts import RecruitmentContact
-from services.membership.prospects.models import DELETED, WITHDRAWN, Prospect
+from services.membership.prospects.models import DELETED, WITHDRAWN, InterestKey, Prospect
 from services.membership.prospects.to_contact import shares_contact_details
-from services.membership.search.name_index import erase_prospect_names
 
 DELETABLE_STATUSES = ("registered", "asked", "declined")
 ERASED_VALUES: Mapping[str, object] = {

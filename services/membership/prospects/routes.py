@@ -8,9 +8,9 @@ from infra.database.paging import Page
 from infra.http import Created, route
 from infra.validation.schema import UNSET, from_attributes
 from services.membership.interest_form.queries import wishes_of
+from services.membership.members.member_view import PersonalDataRoutesBase
 from services.membership.personal_data.access_log import log_access
 from services.membership.personal_data.contacts import contact_of
-from services.membership.personal_data.member_view import PersonalDataRoutesBase
 from services.membership.personal_data.schemas import OptionalPurpose
 from services.membership.personal_data.unions import list_in_union
 from services.membership.prospects import queries, schemas, use_cases

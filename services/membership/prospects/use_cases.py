@@ -8,13 +8,13 @@ from infra.events import outbox
 from infra.organisation.tree import Tree
 from infra.validation.date_checks import check_not_future
 from infra.validation.schema import from_attributes
-from services.membership.members.use_cases import union_data
+from services.membership.members.personal_details import union_data
+from services.membership.personal_data.name_index import replace_prospect_name
 from services.membership.personal_data.vault import Vault
 from services.membership.prospects.events import ProspectRegistered
 from services.membership.prospects.models import PUBLIC_FIELDS, Prospect
 from services.membership.prospects.same_person import find_same_person, renew_registration
 from services.membership.prospects.schemas import ProspectRequest
-from services.membership.search.name_index import replace_prospect_name
 from services.membership.vocabulary.use_cases import check_words
 
 

@@ -6,7 +6,8 @@ from infra import clock
 from infra.errors import Invalid, invalid
 from infra.organisation.tree import Tree
 from services.membership.checks import Reaches
-from services.membership.members.corrections import correct_membership
+from services.membership.lifecycle.corrections import correct_membership
+from services.membership.lifecycle.use_cases import end_membership, rejoin_member, transfer_member
 from services.membership.members.models import PERSONAL_FIELDS, Member
 from services.membership.members.schemas import (
     CorrectionRequest,
@@ -16,7 +17,6 @@ from services.membership.members.schemas import (
     TransferRequest,
 )
 from services.membership.members.updates import UPDATABLE_FIELDS, update_member
-from services.membership.members.use_cases import end_membership, rejoin_member, transfer_member
 from services.membership.personal_data.vault import Vault
 from services.membership.register.differences import differences, is_return
 from services.membership.register.schemas import RegisterRow

@@ -8,9 +8,7 @@ from infra.database.queries import rows_by_id
 from infra.errors import Conflict
 from infra.organisation.tree import Tree
 from services.membership.checks import Reaches
-from services.membership.members.models import Member
-from services.membership.members.use_cases import personal_part
-from services.membership.personal_data.identity_indexes import (
+from services.membership.members.identity_indexes import (
     ERROR_TEXTS,
     NUMBER_INDEXES,
     Match,
@@ -18,6 +16,8 @@ from services.membership.personal_data.identity_indexes import (
     blocks,
     identity_indexes_of,
 )
+from services.membership.members.models import Member
+from services.membership.members.personal_details import personal_part
 from services.membership.personal_data.vault import Vault
 from services.membership.register.schemas import RegisterRow
 

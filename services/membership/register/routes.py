@@ -12,12 +12,12 @@ from infra.http.batch import Batch, LoadedItems, store_items
 from infra.ids import new_id
 from infra.validation.batch_results import BatchResponse
 from infra.validation.fields import Flag
-from services.membership.members.joins import JOINING, join_all
+from services.membership.lifecycle.joins import JOINING, join_all
+from services.membership.members.identity_indexes import Duplicate
+from services.membership.members.member_view import PersonalDataRoutesBase
 from services.membership.members.models import Member
 from services.membership.members.schemas import MemberRequest
 from services.membership.personal_data.access_log import log_access
-from services.membership.personal_data.identity_indexes import Duplicate
-from services.membership.personal_data.member_view import PersonalDataRoutesBase
 from services.membership.personal_data.schemas import OptionalPurpose
 from services.membership.personal_data.scopes import PERSONAL_SCOPE
 from services.membership.register.matching import Ambiguous

@@ -11,14 +11,14 @@ from infra.ids import new_id
 from infra.organisation.tree import Tree
 from infra.validation.batch_results import DIFFERS
 from services.membership.checks import Reaches
-from services.membership.members.joins import join_all
-from services.membership.members.models import Member
-from services.membership.personal_data.erased_people import Erased, ErasedPeople
-from services.membership.personal_data.identity_indexes import (
+from services.membership.lifecycle.joins import join_all
+from services.membership.members.erased_people import Erased, ErasedPeople
+from services.membership.members.identity_indexes import (
     Duplicate,
     identifying_indexes,
     lock_identities,
 )
+from services.membership.members.models import Member
 from services.membership.personal_data.vault import Vault
 from services.membership.register.changes import apply_row
 from services.membership.register.differences import check_applicable, differences

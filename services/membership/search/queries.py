@@ -3,6 +3,7 @@
 They do not return a total count, because that would reveal people without an access log entry.
 """
 
+from collections.abc import Collection
 from itertools import islice
 from typing import TypeVar
 
@@ -13,11 +14,16 @@ from infra.chunks import one_by_one
 from infra.database.queries import is_within
 from infra.organisation.tree import Tree
 from services.membership.members.models import Member
+from services.membership.personal_data.name_index import (
+    LONG_PREFIX,
+    SHORT_PREFIX,
+    NameWord,
+    ProspectNameWord,
+)
+from services.membership.personal_data.spelling import matches_name, typed_words
 from services.membership.personal_data.vault import Vault
 from services.membership.prospects.models import Prospect
-from services.membership.search.name_index import may_have_name
 from services.membership.search.schemas import MAX_FOUND, PersonSearchRequest, SearchRequest
-from services.membership.search.spelling import matches_name, typed_words
 
 DECRYPTIONS_PER_YIELD = 100
 
@@ -70,3 +76,23 @@ def _search(
     )
     hits = select(model).where(model.id.in_(list(islice(ids, MAX_FOUND + 1))))
     return list(session.scalars(hits.order_by(model.id)))
+
+
+def may_have_name(
+    vault: Vault, model: type[Member | Prospect], typed: Collection[str]
+) -> list[ColumnElement[bool]]:
+    """Return SQL conditions that preselect people whose name may match the typed words.
+
+    If only single letters were typed, they match whole words only.
+    """
+    words = [word for word in typed if len(word) >= SHORT_PREFIX] or typed
+    prefixes = {word[: LONG_PREFIX if len(word) >= LONG_PREFIX else SHORT_PREFIX] for word in words}
+    owner, mark = (
+        (NameWord.member_id, NameWord.mark)
+        if model is Member
+        else (ProspectNameWord.prospect_id, ProspectNameWord.mark)
+    )
+    return [
+        model.id.in_(select(owner).where(mark == vault.index("name_word", prefix)))
+        for prefix in prefixes
+    ]

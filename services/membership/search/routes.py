@@ -1,7 +1,7 @@
 from infra.http import route
 from infra.validation.schema import from_attributes
+from services.membership.members.member_view import PersonalDataRoutesBase
 from services.membership.personal_data.contacts import contact_of
-from services.membership.personal_data.member_view import PersonalDataRoutesBase
 from services.membership.personal_data.schemas import RequiredPurpose
 from services.membership.personal_data.scopes import CONTACTS_SCOPE, PERSONAL_SCOPE
 from services.membership.prospects.queries import decrypt_prospect

@@ -6,10 +6,10 @@ from marshmallow import ValidationError, fields
 from infra.validation.fields import Code, Flag, Text
 from infra.validation.schema import nested
 from services.membership.fields import Email, PersonalNumber, Phone
+from services.membership.members.schemas import ShownMemberResponse
 from services.membership.personal_data.contacts import Contact
-from services.membership.personal_data.schemas import ShownMemberResponse
+from services.membership.personal_data.spelling import typed_words
 from services.membership.prospects.schemas import ProspectResponse
-from services.membership.search.spelling import typed_words
 
 MAX_FOUND = 50
 

@@ -10,18 +10,11 @@ from typing import Any
 
 from infra.errors import Invalid
 from infra.organisation.tree import ROOT
+from services.membership.checks import SIDE_ORGANISATIONS
 from services.membership.units.schemas import EditionUnit
 
 REFERENCE = Path(__file__).parent / "data" / "organisation.csv"
 PARTY_NAME = "Partiet"
-SIDE_ORGANISATIONS = {
-    "ssu": "SSU",
-    "s-studenter": "S-studenter",
-    "s-kvinnor": "S-kvinnor",
-    "hbtq-s": "HBTQ+Socialdemokrater",
-    "tro-och-solidaritet": "Socialdemokrater för tro och solidaritet",
-}
-"""Added to every edition, because the file does not list the side organisations."""
 
 DISTRICTS = 26
 BRANCHES = 290

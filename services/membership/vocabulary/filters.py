@@ -7,11 +7,9 @@ from typing import Annotated
 from sqlalchemy import ColumnElement, String, cast, or_, true
 from sqlalchemy.orm import InstrumentedAttribute, Session
 
-from infra.database.queries import agrees
 from infra.errors import invalid
 from infra.validation.fields import QueryFlag
 from services.membership.fields import current_word
-from services.membership.members.models import Member
 from services.membership.vocabulary.models import VocabularyWord
 from services.membership.vocabulary.schemas import VocabularyText
 
@@ -56,12 +54,3 @@ def has_word(
     # both forms.
     texts = (f'"{word}"', json.dumps(word))
     return or_(*(cast(column, String).contains(text, autoescape=True) for text in texts))
-
-
-def member_has_words(session: Session, query: WordsQuery) -> tuple[ColumnElement[bool], ...]:
-    is_unmapped = cast(Member.interests, String) + cast(Member.competences, String) == "[][]"
-    return (
-        has_word(session, Member.interests, "interest", query.interest),
-        has_word(session, Member.competences, "competence", query.competence),
-        agrees(~is_unmapped, query.mapped),
-    )

@@ -8,9 +8,9 @@ from infra.database import Database
 from services.membership.assignments.models import Assignment
 from services.membership.assignments.schemas import AssignmentRequest
 from services.membership.assignments.use_cases import start_assignment
-from services.membership.members.joins import join
+from services.membership.lifecycle.joins import join
+from services.membership.lifecycle.use_cases import end_membership
 from services.membership.members.schemas import LeaveRequest
-from services.membership.members.use_cases import end_membership
 from services.membership.mentorships.models import Mentorship
 from services.membership.mentorships.schemas import MentorshipRequest
 from services.membership.mentorships.use_cases import start_mentorship

@@ -8,9 +8,9 @@ from sqlalchemy import delete
 
 from infra.database import Database
 from services.membership.assignments.use_cases import end_assignment
-from services.membership.commitments.fact_counts import EVER, count_facts, note_changes
-from services.membership.commitments.models import FactChange
 from services.membership.commitments.publication import publish_commitments
+from services.membership.facts.fact_counts import EVER, count_facts, note_changes
+from services.membership.facts.models import FactChange
 from services.membership.personal_data.vault import Vault
 from services.membership.units.use_cases import load_edition
 from tests.membership.assignments.sample_assignments import assigning, member, start

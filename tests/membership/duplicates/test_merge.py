@@ -13,14 +13,11 @@ from infra.database import Database
 from infra.database.queries import get_row
 from infra.errors import Conflict, Forbidden, Invalid, NotFound
 from services.membership.duplicates.merge import merge_members
-from services.membership.members import joins as members_joins
+from services.membership.lifecycle import joins as members_joins
+from services.membership.lifecycle.use_cases import end_membership, transfer_member
+from services.membership.members.identity_indexes import LIKELY_INDEXES, Duplicate
 from services.membership.members.models import Member, PastMembership
 from services.membership.members.schemas import LeaveRequest, TransferRequest, UnionRequest
-from services.membership.members.use_cases import end_membership, transfer_member
-from services.membership.personal_data.identity_indexes import (
-    LIKELY_INDEXES,
-    Duplicate,
-)
 from services.membership.personal_data.vault import Vault
 from services.membership.units.use_cases import lock_tree
 from tests.membership.sample_members import Row, clear_published, joining, published

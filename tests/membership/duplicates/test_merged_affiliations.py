@@ -5,7 +5,7 @@ import pytest
 from infra.database import Database
 from infra.database.queries import get_row
 from services.membership.duplicates.merge import merge_members
-from services.membership.members.joins import join
+from services.membership.lifecycle.joins import join
 from services.membership.members.models import Member
 from services.membership.members.queries import decrypt_member
 from services.membership.personal_data.vault import Vault

@@ -16,10 +16,10 @@ from services.membership.duplicates.merge import dismiss_duplicate
 from services.membership.duplicates.models import REASONS
 from services.membership.duplicates.queries import MAX_SHARING, list_duplicates
 from services.membership.duplicates.schemas import DifferentRequest
-from services.membership.members.joins import join_all
+from services.membership.lifecycle.joins import join_all
+from services.membership.lifecycle.use_cases import end_membership
+from services.membership.members.identity_indexes import erase_identity_indexes
 from services.membership.members.schemas import LeaveRequest, MemberRequest
-from services.membership.members.use_cases import end_membership
-from services.membership.personal_data.identity_indexes import erase_identity_indexes
 from services.membership.personal_data.vault import Vault
 from services.membership.units.use_cases import lock_tree
 from tests.membership.sample_members import joining, number_of

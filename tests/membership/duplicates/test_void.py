@@ -19,8 +19,8 @@ from services.membership.members.queries import decrypt_member
 from services.membership.members.schemas import MemberPatch
 from services.membership.members.updates import update_member
 from services.membership.mentorships.queries import lock_open_mentorships
-from services.membership.personal_data.erasure import erase_member
 from services.membership.personal_data.vault import Vault
+from services.membership.privacy.erasure import erase_member
 from services.membership.units.use_cases import lock_tree
 from tests.membership.assignments.sample_assignments import (
     assigning,

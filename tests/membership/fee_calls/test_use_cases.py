@@ -15,11 +15,11 @@ from services.membership.fee_calls.use_cases import (
     fee_calls,
     record_call,
 )
+from services.membership.lifecycle.use_cases import end_membership
 from services.membership.members.models import Member
 from services.membership.members.schemas import LeaveRequest
-from services.membership.members.use_cases import end_membership
 from services.membership.personal_data.vault import Vault
-from tests.membership.members.test_lapsing import found, ids, join, paid
+from tests.membership.fee_calls.test_lapsing import found, ids, join, paid
 
 TODAY = clock.today()
 

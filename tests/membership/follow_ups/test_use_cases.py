@@ -14,17 +14,17 @@ from infra.database.queries import get_row
 from infra.errors import Conflict, Invalid, NotFound
 from infra.organisation.units import load_tree
 from services.membership.checks import reaches_all
-from services.membership.commitments.fact_counts import count_facts
 from services.membership.commitments.use_cases import fulfil_commitment
+from services.membership.facts.fact_counts import count_facts
 from services.membership.follow_ups.models import FollowUp
 from services.membership.follow_ups.queries import decrypt_follow_up, open_follow_ups
 from services.membership.follow_ups.schemas import FollowUpRequest
 from services.membership.follow_ups.support_needs import INACTIVE_AFTER, list_support_needs
 from services.membership.follow_ups.use_cases import create_follow_up
-from services.membership.members import joins as members_joins
+from services.membership.lifecycle import joins as members_joins
+from services.membership.lifecycle.use_cases import end_membership, transfer_member
 from services.membership.members.models import Member, PastMembership
 from services.membership.members.schemas import LeaveRequest, TransferRequest
-from services.membership.members.use_cases import end_membership, transfer_member
 from services.membership.personal_data.vault import Vault
 from services.membership.units.schemas import UnitPatch
 from services.membership.units.use_cases import change_unit, load_edition, lock_tree, register_unit

@@ -18,10 +18,10 @@ from services.membership.harassment.use_cases import (
     name_contacts,
     report_harassment,
 )
+from services.membership.lifecycle.use_cases import rejoin_member
 from services.membership.members.schemas import RejoinRequest
-from services.membership.members.use_cases import rejoin_member
-from services.membership.personal_data.erasure import erase_member
 from services.membership.personal_data.vault import Vault
+from services.membership.privacy.erasure import erase_member
 from tests.membership.assignments.sample_assignments import leave, member
 from tests.membership.sample_members import published
 

@@ -15,7 +15,8 @@ from infra import clock
 from infra.database import Database
 from infra.database.queries import get_row
 from infra.organisation.units import load_tree
-from services.membership.members import joins as members_joins
+from services.membership.lifecycle import joins as members_joins
+from services.membership.lifecycle.use_cases import end_membership, rejoin_member, transfer_member
 from services.membership.members.models import Member, PastMembership
 from services.membership.members.retention import retention_by_year
 from services.membership.members.schemas import (
@@ -24,7 +25,6 @@ from services.membership.members.schemas import (
     TransferRequest,
     YearResponse,
 )
-from services.membership.members.use_cases import end_membership, rejoin_member, transfer_member
 from services.membership.personal_data.vault import Vault
 from services.membership.units.organisation_file import reference_units
 from services.membership.units.use_cases import load_edition, lock_tree

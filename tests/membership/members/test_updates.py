@@ -13,7 +13,8 @@ from infra.database import Database
 from infra.database.queries import get_row
 from infra.errors import Conflict, Invalid, NotFound
 from infra.validation.schema import load
-from services.membership.members.joins import join
+from services.membership.lifecycle.joins import join
+from services.membership.lifecycle.use_cases import end_membership, rejoin_member
 from services.membership.members.models import PERSONAL_FIELDS, Member
 from services.membership.members.schemas import (
     LeaveRequest,
@@ -26,7 +27,6 @@ from services.membership.members.updates import (
     changes_personal_data,
     update_member,
 )
-from services.membership.members.use_cases import end_membership, rejoin_member
 from services.membership.personal_data.vault import Vault
 from services.membership.units.use_cases import lock_tree
 from tests.membership.sample_members import Row, clear_published, joining, number_of, published

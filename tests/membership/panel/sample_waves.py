@@ -7,7 +7,7 @@ from uuid import UUID, uuid4
 from infra import clock
 from infra.database import Database
 from infra.organisation.units import load_tree
-from services.membership.members.joins import join_all
+from services.membership.lifecycle.joins import join_all
 from services.membership.panel.models import Wave
 from services.membership.panel.sampling import invite_sample
 from services.membership.panel.schemas import InvitationsRequest, PanelRequest, WaveRequest

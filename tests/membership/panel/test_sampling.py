@@ -9,8 +9,8 @@ from sqlalchemy import select, text
 from infra import clock, context
 from infra.database import Database
 from infra.errors import Conflict, Invalid, NotFound
+from services.membership.lifecycle.use_cases import end_membership
 from services.membership.members.schemas import LeaveRequest
-from services.membership.members.use_cases import end_membership
 from services.membership.panel.models import Drawn, Invitation, Tally
 from services.membership.panel.sampling import draw_members
 from services.membership.panel.use_cases import hash_token

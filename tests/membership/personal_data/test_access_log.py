@@ -14,7 +14,7 @@ from infra.database import Database
 from infra.errors import Invalid
 from infra.validation.query_strings import Paging
 from services.membership.duplicates.queries import merged_ids_of
-from services.membership.members.joins import join
+from services.membership.lifecycle.joins import join
 from services.membership.members.models import Member
 from services.membership.personal_data.access_log import (
     ACCESS_KINDS,

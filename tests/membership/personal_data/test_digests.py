@@ -16,7 +16,7 @@ from infra.validation.schema import load
 from services.membership.checks import reaches_all
 from services.membership.follow_ups.schemas import FollowUpRequest
 from services.membership.follow_ups.use_cases import create_follow_up
-from services.membership.members.joins import join
+from services.membership.lifecycle.joins import join
 from services.membership.members.schemas import MemberRequest
 from services.membership.personal_data.vault import Vault
 from services.membership.prospects.schemas import ProspectRequest

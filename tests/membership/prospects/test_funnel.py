@@ -6,7 +6,7 @@ from typing import Any
 
 from infra.database import Database
 from infra.organisation.units import load_tree
-from services.membership.members.joins import join
+from services.membership.lifecycle.joins import join
 from services.membership.personal_data.vault import Vault
 from services.membership.prospects.funnel import recruitment_funnel
 from services.membership.units.use_cases import lock_tree

@@ -11,8 +11,8 @@ from sqlalchemy.orm import Session
 from infra.database import Database
 from infra.errors import Conflict
 from services.membership.checks import reaches_all
-from services.membership.members import joins as members_joins
-from services.membership.members.joins import join_all
+from services.membership.lifecycle import joins as members_joins
+from services.membership.lifecycle.joins import join_all
 from services.membership.personal_data.vault import Vault
 from services.membership.prospects.contacts import contact_prospect
 from services.membership.prospects.funnel import recruitment_funnel

@@ -11,15 +11,14 @@ from infra.database import Database
 from infra.errors import Conflict, Invalid, NotFound
 from infra.formats import json
 from infra.organisation.units import load_tree
-from services.membership.interest_form.models import InterestKey
 from services.membership.interest_form.schemas import InterestRequest
 from services.membership.interest_form.use_cases import register_interest
-from services.membership.members import joins as members_joins
+from services.membership.lifecycle import joins as members_joins
 from services.membership.members.models import Member
 from services.membership.personal_data.vault import Vault
 from services.membership.prospects.funnel import recruitment_funnel
 from services.membership.prospects.joins import reassign_prospect
-from services.membership.prospects.models import Prospect
+from services.membership.prospects.models import InterestKey, Prospect
 from services.membership.prospects.retention import (
     delete_old_prospects,
     delete_same_person,

@@ -8,10 +8,10 @@ from sqlalchemy import text
 
 from infra.database import Database
 from infra.organisation.units import load_tree
-from services.membership.members.joins import join
+from services.membership.lifecycle.joins import join
+from services.membership.lifecycle.use_cases import end_membership
 from services.membership.members.models import Member
 from services.membership.members.schemas import LeaveRequest
-from services.membership.members.use_cases import end_membership
 from services.membership.personal_data.vault import Vault
 from services.membership.prospects.schemas import ProspectsQuery
 from services.membership.prospects.to_contact import count_not_yet_asked, list_prospects_to_contact

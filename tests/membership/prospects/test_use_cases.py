@@ -11,7 +11,7 @@ from sqlalchemy import select, text
 from infra import clock
 from infra.database import Database
 from infra.errors import Conflict, Invalid, NotFound
-from services.membership.members.joins import join_all
+from services.membership.lifecycle.joins import join_all
 from services.membership.members.schemas import MemberRequest, UnionRequest
 from services.membership.personal_data.vault import Vault
 from services.membership.prospects.contacts import RecruitmentContact

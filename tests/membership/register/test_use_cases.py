@@ -18,8 +18,8 @@ from services.membership.duplicates.merge import merge_members
 from services.membership.members.models import Member
 from services.membership.members.schemas import MemberPatch
 from services.membership.members.updates import update_member
-from services.membership.personal_data.erasure import erase_member
 from services.membership.personal_data.vault import Vault
+from services.membership.privacy.erasure import erase_member
 from services.membership.register.schemas import RegisterRow
 from services.membership.register.use_cases import RegisterImport
 from services.membership.units.use_cases import lock_tree, register_unit

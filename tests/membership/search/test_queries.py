@@ -10,10 +10,10 @@ from infra import clock
 from infra.database import Database
 from infra.organisation.units import load_tree
 from infra.security.encryption import BlindIndex, Cipher
-from services.membership.members.joins import join_all
+from services.membership.lifecycle.joins import join_all
+from services.membership.personal_data.name_index import ProspectNameWord
 from services.membership.personal_data.vault import Vault
 from services.membership.prospects.retention import delete_old_prospects
-from services.membership.search.name_index import ProspectNameWord
 from services.membership.search.queries import search_members, search_prospects
 from services.membership.search.schemas import SearchRequest
 from services.membership.units.use_cases import lock_tree

@@ -8,8 +8,8 @@ from infra.validation.schema import load
 from services.membership.members.models import Member
 from services.membership.members.schemas import MemberPatch
 from services.membership.members.updates import update_member
-from services.membership.personal_data.export import export_member
 from services.membership.personal_data.vault import Vault
+from services.membership.privacy.export import export_member
 from services.membership.segments.genders import set_gender
 from tests.membership.assignments.sample_assignments import member
 

@@ -10,7 +10,7 @@ from sqlalchemy.orm import Session
 from infra import clock
 from infra.database import Database
 from infra.organisation.units import VersionCache, load_tree
-from services.membership.members.joins import join, join_all
+from services.membership.lifecycle.joins import join, join_all
 from services.membership.personal_data.vault import Vault
 from services.membership.segments.jobs import StandstillProvider
 from services.membership.segments.models import SegmentRun

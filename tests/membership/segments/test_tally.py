@@ -17,8 +17,9 @@ from infra.database import Database
 from infra.database.queries import get_row
 from infra.organisation.tree import Tree
 from infra.organisation.units import load_tree
-from services.membership.members.corrections import void_leave
-from services.membership.members.joins import join_all
+from services.membership.lifecycle.corrections import void_leave
+from services.membership.lifecycle.joins import join_all
+from services.membership.lifecycle.use_cases import end_membership, rejoin_member, transfer_member
 from services.membership.members.models import Member
 from services.membership.members.schemas import (
     LeaveRequest,
@@ -26,7 +27,6 @@ from services.membership.members.schemas import (
     TransferRequest,
     UnionRequest,
 )
-from services.membership.members.use_cases import end_membership, rejoin_member, transfer_member
 from services.membership.personal_data.vault import Vault
 from services.membership.segments import published_numbers
 from services.membership.segments.models import SegmentCount

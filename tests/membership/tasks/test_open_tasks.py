@@ -12,8 +12,8 @@ from infra.database import Database
 from infra.errors import Conflict, Invalid, NotFound
 from infra.organisation.units import load_tree
 from services.membership.assignments.use_cases import end_assignment
+from services.membership.lifecycle.use_cases import rejoin_member
 from services.membership.members.schemas import RejoinRequest
-from services.membership.members.use_cases import rejoin_member
 from services.membership.personal_data.vault import Vault
 from services.membership.tasks.consents import (
     TaskConsent,

@@ -13,8 +13,8 @@ from infra.database import Database
 from infra.errors import Conflict, Invalid
 from services.membership.assignments.schemas import AssignmentRequest
 from services.membership.assignments.use_cases import start_assignment
+from services.membership.lifecycle.use_cases import end_membership
 from services.membership.members.schemas import LeaveRequest
-from services.membership.members.use_cases import end_membership
 from services.membership.mentorships.schemas import MentorshipRequest
 from services.membership.mentorships.use_cases import start_mentorship
 from services.membership.personal_data.vault import Vault

@@ -10,9 +10,9 @@ import pytest
 from infra.database import Database
 from infra.errors import Invalid
 from infra.organisation.units import load_tree
+from services.membership.checks import SIDE_ORGANISATIONS
 from services.membership.units.organisation_file import (
     COLUMNS,
-    SIDE_ORGANISATIONS,
     check_organisation,
     parse_units,
     reference_units,

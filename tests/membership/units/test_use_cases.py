@@ -14,12 +14,13 @@ from infra.database.queries import get_row
 from infra.errors import Conflict, Invalid, NotFound
 from infra.organisation.units import TreeVersion, Unit, VersionCache, load_tree
 from services.membership.assignments.models import Assignment
-from services.membership.members import joins as members_joins
+from services.membership.checks import SIDE_ORGANISATIONS
+from services.membership.lifecycle import joins as members_joins
+from services.membership.lifecycle.use_cases import end_membership
 from services.membership.members.models import Member
 from services.membership.members.schemas import LeaveRequest
-from services.membership.members.use_cases import end_membership
 from services.membership.personal_data.vault import Vault
-from services.membership.units.organisation_file import SIDE_ORGANISATIONS, reference_units
+from services.membership.units.organisation_file import reference_units
 from services.membership.units.schemas import EditionResponse, EditionUnit, UnitPatch, UnitRequest
 from services.membership.units.use_cases import (
     change_unit,

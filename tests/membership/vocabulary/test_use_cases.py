@@ -12,7 +12,7 @@ from infra.organisation.topics import ALIASES
 from infra.validation.query_strings import Paging
 from infra.validation.schema import load
 from services.campaign.topics.use_cases import add_topics, list_topics
-from services.membership.members.joins import join_all
+from services.membership.lifecycle.joins import join_all
 from services.membership.members.schemas import MemberPatch
 from services.membership.personal_data.vault import Vault
 from services.membership.units.use_cases import lock_tree

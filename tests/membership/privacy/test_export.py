@@ -11,13 +11,13 @@ from sqlalchemy.orm import Session
 from infra.database import Database
 from infra.errors import NotFound
 from infra.formats import json
-from services.membership.members.joins import join
+from services.membership.lifecycle.joins import join
+from services.membership.lifecycle.use_cases import transfer_member
 from services.membership.members.models import PERSONAL_FIELDS, Member, PastMembership
 from services.membership.members.schemas import TransferRequest
-from services.membership.members.use_cases import transfer_member
 from services.membership.personal_data.access_log import log_access
-from services.membership.personal_data.export import EXPORTS, export_member
 from services.membership.personal_data.vault import Vault
+from services.membership.privacy.export import EXPORTS, export_member
 from services.membership.units.use_cases import lock_tree
 from tests.membership.personal_data.test_access_log import WHY, ask, joined
 from tests.membership.sample_members import joining
@@ -127,9 +127,7 @@ def test_export_calls_every_registered_export_function(
     def held(session: Session, vault: Vault, asked: UUID) -> list[dict[str, Any]]:
         return [{"of": asked}]
 
-    monkeypatch.setattr(
-        "services.membership.personal_data.export.EXPORTS", {**EXPORTS, "posts": held}
-    )
+    monkeypatch.setattr("services.membership.privacy.export.EXPORTS", {**EXPORTS, "posts": held})
     assert exported(database, vault, member_id)["posts"] == [{"of": str(member_id)}]
 
 

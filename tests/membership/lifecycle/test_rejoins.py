@@ -13,11 +13,11 @@ from infra import clock
 from infra.database import Database
 from infra.database.queries import get_row
 from infra.errors import Conflict, Invalid, NotFound
+from services.membership.lifecycle.joins import join
+from services.membership.lifecycle.use_cases import end_membership, rejoin_member, transfer_member
 from services.membership.members.events import LEAVE_REASONS
-from services.membership.members.joins import join
 from services.membership.members.models import Member, PastMembership
 from services.membership.members.schemas import LeaveRequest, RejoinRequest, TransferRequest
-from services.membership.members.use_cases import end_membership, rejoin_member, transfer_member
 from services.membership.personal_data.vault import Vault
 from services.membership.units.use_cases import lock_tree
 from tests.membership.sample_members import Row, clear_published, joining, published

@@ -6,9 +6,10 @@ from sqlalchemy import delete, func, select
 from sqlalchemy.orm import Session
 
 from infra.database import Database
-from services.membership.members.joins import join_all
+from services.membership.lifecycle.joins import join_all
+from services.membership.personal_data.name_index import NameWord, marks_of_name
 from services.membership.personal_data.vault import Vault
-from services.membership.search.name_index import NameWord, index_next_names, marks_of_name
+from services.membership.search.jobs import index_next_names
 from services.membership.units.use_cases import lock_tree
 from tests.membership.sample_members import joining
 from tests.switches import count_switches

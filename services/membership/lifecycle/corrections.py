@@ -21,10 +21,10 @@ from services.membership.assignments.models import Assignment
 from services.membership.assignments.queries import lock_open_assignments
 from services.membership.checks import CheckReach, check_open_unit
 from services.membership.journeys.use_cases import erase_owed_training
-from services.membership.members.memberships import corrected
+from services.membership.lifecycle.memberships import corrected
+from services.membership.lifecycle.use_cases import end_assignments_and_mentorships
 from services.membership.members.models import HOME_KINDS, Member, PastMembership, Transfer
 from services.membership.members.schemas import CorrectionRequest
-from services.membership.members.use_cases import end_assignments_and_mentorships
 from services.membership.mentorships.use_cases import resume_mentorships
 from services.membership.prospects.models import Prospect
 

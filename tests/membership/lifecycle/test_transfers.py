@@ -9,10 +9,10 @@ from sqlalchemy import select
 from infra import clock
 from infra.database import Database
 from infra.errors import Conflict, Invalid, NotFound
-from services.membership.members.joins import join
+from services.membership.lifecycle.joins import join
+from services.membership.lifecycle.use_cases import end_membership, transfer_member
 from services.membership.members.models import Member, Transfer
 from services.membership.members.schemas import LeaveRequest, TransferRequest
-from services.membership.members.use_cases import end_membership, transfer_member
 from services.membership.personal_data.vault import Vault
 from services.membership.units.schemas import UnitPatch
 from services.membership.units.use_cases import change_unit, lock_tree

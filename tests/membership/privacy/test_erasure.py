@@ -14,13 +14,13 @@ from infra.database.queries import get_row
 from infra.errors import Conflict, NotFound
 from services.membership.checks import reaches_all
 from services.membership.duplicates.merge import merge_members
-from services.membership.members import joins as members_joins
+from services.membership.lifecycle import joins as members_joins
+from services.membership.lifecycle.use_cases import end_membership, transfer_member
 from services.membership.members.models import PERSONAL_FIELDS, Member, Transfer
 from services.membership.members.queries import decrypt_member
 from services.membership.members.schemas import LeaveRequest, MemberRequest, TransferRequest
-from services.membership.members.use_cases import end_membership, transfer_member
-from services.membership.personal_data.erasure import erase_member
 from services.membership.personal_data.vault import Vault
+from services.membership.privacy.erasure import erase_member
 from services.membership.units.use_cases import lock_tree
 from tests.membership.concurrency import during
 from tests.membership.personal_data.test_access_log import ask, joined
@@ -220,7 +220,7 @@ def test_erase_functions_run_before_member_row_is_cleared(
     def forget(session: Session, member_id: UUID) -> None:
         seen.append((member_id, get_row(session, Member, member_id).recruited_by))
 
-    monkeypatch.setattr("services.membership.personal_data.erasure.ERASE_FUNCTIONS", (forget,))
+    monkeypatch.setattr("services.membership.privacy.erasure.ERASE_FUNCTIONS", (forget,))
     member_id = left(database, vault, request_to_join)
     for _ in range(2):
         erase(database, member_id)

@@ -18,13 +18,10 @@ from infra.errors import Problem
 from infra.organisation.units import load_tree
 from infra.security.encryption import BlindIndex, Cipher
 from services.membership.checks import reaches_all
-from services.membership.members import joins as members_joins
-from services.membership.members.models import Member
-from services.membership.members.schemas import LeaveRequest, MemberRequest
-from services.membership.members.use_cases import end_membership, personal_part
-from services.membership.personal_data.erased_people import Erased
-from services.membership.personal_data.erasure import erase_member
-from services.membership.personal_data.identity_indexes import (
+from services.membership.lifecycle import joins as members_joins
+from services.membership.lifecycle.use_cases import end_membership
+from services.membership.members.erased_people import Erased
+from services.membership.members.identity_indexes import (
     IDENTIFYING_INDEXES,
     LIKELY_INDEXES,
     Duplicate,
@@ -32,11 +29,15 @@ from services.membership.personal_data.identity_indexes import (
     identity_indexes_of,
     update_identity_indexes,
 )
+from services.membership.members.models import Member
+from services.membership.members.personal_details import personal_part
+from services.membership.members.schemas import LeaveRequest, MemberRequest
 from services.membership.personal_data.vault import PersonalData, Vault
+from services.membership.privacy.erasure import erase_member
 from services.membership.units.use_cases import load_edition, lock_tree
 from tests.databases import new_database
 from tests.example_counts import tried
-from tests.membership.members.test_use_cases import join, join_all, leave
+from tests.membership.lifecycle.test_use_cases import join, join_all, leave
 from tests.membership.sample_members import Row, joining, published, small_edition
 
 NUMBER = "198001021230"

@@ -4,42 +4,23 @@ Facts fulfil commitments and show that a unit is active.
 """
 
 from collections import Counter
-from collections.abc import Collection, Iterable, Iterator, Sequence
+from collections.abc import Collection, Iterable, Iterator
 from datetime import date
-from typing import Any
 
-from sqlalchemy import ScalarSelect, func, or_, select
+from sqlalchemy import ScalarSelect, func, select
 from sqlalchemy.orm import Session
 
 from infra.database import advisory_lock, increment_all, upsert_all
 from infra.events.event import Event
-from infra.organisation.commitments import CATALOGUE, level_of
 from infra.organisation.tree import ROOT
 from infra.organisation.units import Unit
-from services.membership.assignments.models import Assignment
-from services.membership.commitments.models import FactChange, FactCount
+from services.membership.facts.models import FactChange, FactCount
 
 Fact = tuple[str, str, date]
 """A tuple of unit code, fact name and day."""
 
 SIGNS_OF_LIFE = ("conversation", "activity", "course")
 
-ROLES_OF_FACT = {
-    "programme_officer": ("programme_officer",),
-    "union_leader": ("union_leader",),
-    "role_outside_board": (
-        "mentor",
-        "activity_leader",
-        "volunteer_organisation",
-        "volunteer_campaign",
-        "volunteer_administration",
-        "local",
-    ),
-}
-"""Facts that are true while a member holds one of these roles.
-
-They are read from the assignments.
-"""
 
 DIVIDED_GOALS = ("members_recruited", "members_total", "conversations")
 """Goals for which a district has no target until one is assigned to it."""
@@ -131,36 +112,6 @@ def target_facts(session: Session, events: Iterable[Event]) -> Iterator[Fact]:
             yield ROOT, "district_target", _within_year(event.day, data["year"])
 
 
-def fulfilled_by_facts(
-    session: Session, units: Sequence[str], year: int
-) -> Iterator[tuple[str, str, date]]:
-    """Yield (unit, key, first day) for each commitment that counted facts fulfil.
-
-    The result describes the state at the end of `year`.
-    """
-    first, last = date(year, 1, 1), date(year, 12, 31)
-    days = []
-    for kind in CATALOGUE.values():
-        if kind.fact in ROLES_OF_FACT:
-            days.append(_held_since(ROLES_OF_FACT[kind.fact], last).label(kind.key))
-        elif kind.fact is not None:
-            since = first if kind.yearly else date.min
-            days.append(_first_day(kind.fact, since, last).label(kind.key))
-    query = select(Unit.code, Unit.kind, *days).where(Unit.code.in_(units))
-    rows: Iterable[Any] = session.execute(query)
-    for unit, unit_kind, *first_days in rows:
-        for label, day in zip(days, first_days, strict=True):
-            if day is not None and level_of(label.name, unit_kind) is not None:
-                yield unit, label.name, day
-
-
-def last_end(session: Session, unit: str, key: str) -> date | None:
-    """Return the latest end date of the unit's assignments that fulfil the commitment."""
-    roles = ROLES_OF_FACT.get(CATALOGUE[key].fact or "", ())
-    query = select(func.max(Assignment.ended_on))
-    return session.scalar(query.where(Assignment.unit == unit, Assignment.role.in_(roles)))
-
-
 def last_day(fact: str, since: date) -> ScalarSelect[date]:
     """Build a subquery for the fact's latest day after `since`, correlated with `Unit`."""
     query = select(func.max(FactCount.day)).where(
@@ -175,23 +126,3 @@ def last_day(fact: str, since: date) -> ScalarSelect[date]:
 def _within_year(day: date, year: int) -> date:
     """Clamp the day to the year, because goals can be set before or after their year."""
     return min(max(day, date(year, 1, 1)), date(year, 12, 31))
-
-
-def _first_day(fact: str, since: date, until: date) -> ScalarSelect[date]:
-    query = select(func.min(FactCount.day)).where(
-        FactCount.unit == Unit.code,
-        FactCount.fact == fact,
-        FactCount.day.between(since, until),
-        FactCount.count > 0,
-    )
-    return query.scalar_subquery()
-
-
-def _held_since(roles: Sequence[str], day: date) -> ScalarSelect[date]:
-    query = select(func.min(Assignment.started_on)).where(
-        Assignment.unit == Unit.code,
-        Assignment.role.in_(roles),
-        Assignment.started_on <= day,
-        or_(Assignment.ended_on.is_(None), Assignment.ended_on > day),
-    )
-    return query.scalar_subquery()

@@ -15,18 +15,18 @@ from infra.database import Base, Database
 from infra.database.queries import get_row
 from infra.security.encryption import BlindIndex, Cipher
 from services.membership.checks import reaches_all
-from services.membership.members.joins import join
+from services.membership.lifecycle.joins import join
+from services.membership.members.erased_people import Erased
+from services.membership.members.identity_indexes import IDENTIFYING_INDEXES, LIKELY_INDEXES
 from services.membership.members.models import Member
-from services.membership.personal_data.erased_people import Erased
-from services.membership.personal_data.erasure import erase_member
-from services.membership.personal_data.identity_indexes import IDENTIFYING_INDEXES, LIKELY_INDEXES
-from services.membership.personal_data.key_rotation import (
+from services.membership.personal_data.vault import BlindKey, Vault, Vaults, WrongDataKey, check_key
+from services.membership.privacy.erasure import erase_member
+from services.membership.privacy.key_rotation import (
     ENCRYPTED_COLUMNS,
     RotatedBatch,
     count_encrypted_rows,
     rotate_rows,
 )
-from services.membership.personal_data.vault import BlindKey, Vault, Vaults, WrongDataKey, check_key
 from services.membership.units.use_cases import lock_tree
 from tests.membership.sample_members import joining
 
@@ -73,7 +73,7 @@ def total(chunks: list[RotatedBatch], what: str) -> int:
 def test_rotation_encrypts_every_row_with_first_key(
     either: Database, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    monkeypatch.setattr("services.membership.personal_data.key_rotation.BATCH_SIZE", 2)
+    monkeypatch.setattr("services.membership.privacy.key_rotation.BATCH_SIZE", 2)
     ids = [someone(either, OLD, f"Person {number}") for number in range(5)]
 
     list(rotate_rows(either, KEYS))
@@ -118,7 +118,7 @@ def test_rotation_reports_counts_and_is_idempotent(database: Database) -> None:
 def test_interrupted_rotation_can_be_restarted(
     database: Database, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    monkeypatch.setattr("services.membership.personal_data.key_rotation.BATCH_SIZE", 2)
+    monkeypatch.setattr("services.membership.privacy.key_rotation.BATCH_SIZE", 2)
     ids = [someone(database, OLD) for _ in range(5)]
     begun = rotate_rows(database, KEYS)
     while next(begun).column != "member.personal":

@@ -16,12 +16,12 @@ from infra.validation.query_strings import UnitPageQuery
 from services.membership.duplicates.merge import dismiss_duplicate, merge_members
 from services.membership.duplicates.queries import list_duplicates
 from services.membership.duplicates.schemas import DifferentRequest
-from services.membership.members import joins as members_joins
-from services.membership.members.joins import join_all
+from services.membership.lifecycle import joins as members_joins
+from services.membership.lifecycle.joins import join_all
+from services.membership.lifecycle.use_cases import end_membership, rejoin_member, transfer_member
+from services.membership.members.identity_indexes import Duplicate, update_identity_indexes
 from services.membership.members.models import Member
 from services.membership.members.schemas import LeaveRequest, RejoinRequest, TransferRequest
-from services.membership.members.use_cases import end_membership, rejoin_member, transfer_member
-from services.membership.personal_data.identity_indexes import Duplicate, update_identity_indexes
 from services.membership.personal_data.vault import PersonalData, Vault
 from services.membership.units.schemas import EditionResponse, UnitPatch
 from services.membership.units.use_cases import change_unit, load_edition, lock_tree

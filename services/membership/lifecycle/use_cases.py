@@ -1,27 +1,23 @@
 from datetime import date
-from typing import cast
 from uuid import UUID
 
 from sqlalchemy import exists, func, select
 from sqlalchemy.orm import Session
 
-from infra import clock
 from infra.database.queries import get_row
 from infra.events import outbox
 from infra.organisation.local_members import is_caller_local
 from infra.organisation.tree import Tree
-from infra.validation.date_checks import check_not_future
-from infra.validation.schema import from_attributes, provided_fields
+from infra.validation.schema import from_attributes
 from services.membership.assignments.models import Term
 from services.membership.assignments.queries import lock_open_assignments
 from services.membership.assignments.use_cases import end_assignments
 from services.membership.harassment.use_cases import remove_recipient
 from services.membership.members import schemas
 from services.membership.members.events import MemberJoined, MemberLeft, MemberTransferred
-from services.membership.members.models import PERSONAL_FIELDS, Member, PastMembership, Transfer
+from services.membership.members.models import Member, PastMembership, Transfer
 from services.membership.mentorships.queries import lock_open_mentorships
 from services.membership.mentorships.use_cases import end_mentorships
-from services.membership.personal_data.vault import PersonalData, UnionData
 from services.membership.tasks.consents import erase_consents
 
 
@@ -127,33 +123,6 @@ def rejoin_member(
     )
     outbox.append(session, event)
     return member, True
-
-
-def personal_part(request: schemas.MemberRequest | schemas.MemberPatch) -> PersonalData:
-    """Return the personal data fields provided in the request, as JSON values."""
-    provided = provided_fields(request)
-    personal = cast(
-        "PersonalData", {name: provided[name] for name in PERSONAL_FIELDS if name in provided}
-    )
-    if request.birth_date:
-        personal["birth_date"] = request.birth_date.isoformat()
-    if request.union:
-        personal["union"] = union_data(request.union)
-    return personal
-
-
-def union_data(union: schemas.UnionRequest) -> UnionData:
-    return {
-        "organisation": union.organisation,
-        "official": union.official,
-        "consent_at": clock.rfc3339(union.consent_at),
-    }
-
-
-def check_personal_dates(request: schemas.MemberRequest | schemas.MemberPatch) -> None:
-    check_not_future("birth_date", request.birth_date or None)
-    if request.union:
-        check_not_future("union.consent_at", clock.day_of(request.union.consent_at))
 
 
 def _is_rejoin_replay(session: Session, member: Member, request: schemas.RejoinRequest) -> bool:

@@ -13,7 +13,8 @@ from infra.database import Database
 from infra.database.idempotent_create import Outcome
 from infra.database.queries import get_row
 from infra.errors import Conflict, Invalid, NotFound
-from services.membership.members import joins as members_joins
+from services.membership.lifecycle import joins as members_joins
+from services.membership.lifecycle.use_cases import end_membership, transfer_member
 from services.membership.members.models import Member
 from services.membership.members.schemas import (
     LeaveRequest,
@@ -21,7 +22,6 @@ from services.membership.members.schemas import (
     TransferRequest,
     UnionRequest,
 )
-from services.membership.members.use_cases import end_membership, transfer_member
 from services.membership.personal_data.vault import Vault
 from services.membership.units.schemas import UnitPatch
 from services.membership.units.use_cases import change_unit, lock_tree, register_unit

@@ -6,18 +6,18 @@ from infra.database.paging import Page
 from infra.errors import Forbidden
 from infra.http import route
 from services.membership.duplicates.queries import merged_ids_of
+from services.membership.members.member_view import PersonalDataRoutesBase
 from services.membership.members.models import Member
 from services.membership.members.schemas import MemberResponse
 from services.membership.personal_data.access_log import Access, accesses_to_member
-from services.membership.personal_data.erasure import erase_member
-from services.membership.personal_data.export import export_member
-from services.membership.personal_data.member_view import PersonalDataRoutesBase
-from services.membership.personal_data.schemas import (
+from services.membership.personal_data.schemas import RequiredPurpose
+from services.membership.privacy.erasure import erase_member
+from services.membership.privacy.export import export_member
+from services.membership.privacy.schemas import (
     AccessQuery,
     AccessResponse,
     EraseRequest,
     ExportResponse,
-    RequiredPurpose,
 )
 
 

@@ -15,14 +15,14 @@ from services.membership.duplicates.queries import merged_ids_of
 from services.membership.fee_calls.use_cases import erase_fee_call
 from services.membership.harassment.use_cases import remove_recipient
 from services.membership.journeys.use_cases import erase_journey
+from services.membership.members.erased_people import keep_erased_indexes
 from services.membership.members.events import MemberErased
+from services.membership.members.identity_indexes import erase_identity_indexes
 from services.membership.members.models import Member
 from services.membership.mentorships.use_cases import erase_mentorships
 from services.membership.panel.use_cases import erase_panel
-from services.membership.personal_data.erased_people import keep_erased_indexes
-from services.membership.personal_data.identity_indexes import erase_identity_indexes
+from services.membership.personal_data.name_index import erase_name
 from services.membership.prospects.retention import delete_same_person, erase_prospects
-from services.membership.search.name_index import erase_name
 from services.membership.tasks.consents import erase_consents
 
 ERASE_FUNCTIONS: tuple[Callable[[Session, UUID], None], ...] = (

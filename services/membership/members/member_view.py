@@ -12,13 +12,12 @@ from sqlalchemy.orm import Session
 from infra.validation.schema import UNSET, from_attributes
 from services.membership.checks import Reaches
 from services.membership.dependencies import MembershipRoutesBase
+from services.membership.members.identity_indexes import Duplicate
 from services.membership.members.models import Member
 from services.membership.members.queries import decrypt_member
-from services.membership.members.schemas import MemberResponse
+from services.membership.members.schemas import MemberResponse, ShownMemberResponse
 from services.membership.personal_data.access_log import log_access
 from services.membership.personal_data.contacts import ContactResponse, contact_of
-from services.membership.personal_data.identity_indexes import Duplicate
-from services.membership.personal_data.schemas import ShownMemberResponse
 from services.membership.personal_data.scopes import PERSONAL_SCOPE
 from services.membership.personal_data.vault import Vault
 

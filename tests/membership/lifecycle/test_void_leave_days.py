@@ -3,11 +3,11 @@ from datetime import date
 from infra.database import Database
 from infra.database.queries import get_row
 from services.membership.assignments.use_cases import start_assignment
-from services.membership.members.corrections import void_leave
-from services.membership.members.joins import join
+from services.membership.lifecycle.corrections import void_leave
+from services.membership.lifecycle.joins import join
+from services.membership.lifecycle.use_cases import end_membership, rejoin_member
 from services.membership.members.models import Member
 from services.membership.members.schemas import LeaveRequest, RejoinRequest
-from services.membership.members.use_cases import end_membership, rejoin_member
 from services.membership.personal_data.vault import Vault
 from services.membership.units.use_cases import lock_tree
 from tests.membership.assignments.sample_assignments import assigning

@@ -3,15 +3,13 @@
 from collections.abc import Collection, Mapping
 from uuid import UUID
 
-from sqlalchemy import ColumnElement, LargeBinary, delete, exists, select
+from sqlalchemy import LargeBinary, delete
 from sqlalchemy.orm import Mapped, Session, mapped_column
 
 from infra.chunks import in_chunks
-from infra.database import Base, for_update, insert_ignore
-from services.membership.members.models import Member
+from infra.database import Base, insert_ignore
+from services.membership.personal_data.spelling import words_of_name
 from services.membership.personal_data.vault import Vault
-from services.membership.prospects.models import Prospect
-from services.membership.search.spelling import words_of_name
 
 SHORT_PREFIX, LONG_PREFIX = 2, 4
 """The indexed prefix lengths, in letters.
@@ -19,7 +17,6 @@ SHORT_PREFIX, LONG_PREFIX = 2, 4
 Indexing every prefix would leak too much about each name.
 """
 
-BATCH_SIZE = 500
 WORDS_PER_YIELD = 500
 """Index rows inserted between yields. A batch chunk can hold 200 names of up to 100 words each."""
 
@@ -50,26 +47,6 @@ def marks_of_name(vault: Vault, name: str) -> set[bytes]:
     return {vault.index("name_word", prefix) for prefix in prefixes}
 
 
-def may_have_name(
-    vault: Vault, model: type[Member | Prospect], typed: Collection[str]
-) -> list[ColumnElement[bool]]:
-    """Return SQL conditions that preselect people whose name may match the typed words.
-
-    If only single letters were typed, they match whole words only.
-    """
-    words = [word for word in typed if len(word) >= SHORT_PREFIX] or typed
-    prefixes = {word[: LONG_PREFIX if len(word) >= LONG_PREFIX else SHORT_PREFIX] for word in words}
-    owner, mark = (
-        (NameWord.member_id, NameWord.mark)
-        if model is Member
-        else (ProspectNameWord.prospect_id, ProspectNameWord.mark)
-    )
-    return [
-        model.id.in_(select(owner).where(mark == vault.index("name_word", prefix)))
-        for prefix in prefixes
-    ]
-
-
 def index_names(session: Session, vault: Vault, names: Mapping[UUID, str]) -> None:
     rows = (
         {"mark": mark, "member_id": member_id}
@@ -97,16 +74,3 @@ def replace_prospect_name(session: Session, vault: Vault, prospect_id: UUID, nam
 
 def erase_prospect_names(session: Session, prospect_ids: Collection[UUID]) -> None:
     session.execute(delete(ProspectNameWord).where(ProspectNameWord.prospect_id.in_(prospect_ids)))
-
-
-def index_next_names(session: Session, vault: Vault) -> bool:
-    """Index one batch of names that have no index yet. Returns whether there were any."""
-    is_indexed = exists().where(NameWord.member_id == Member.id)
-    query = select(Member.id, Member.personal).where(
-        Member.status.in_(("member", "left")), ~is_indexed
-    )
-    members = session.execute(for_update(session, query.limit(BATCH_SIZE))).all()
-    index_names(
-        session, vault, {member.id: vault.decrypt(member.personal)["name"] for member in members}
-    )
-    return bool(members)

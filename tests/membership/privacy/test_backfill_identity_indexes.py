@@ -7,21 +7,21 @@ import pytest
 from sqlalchemy import select, update
 
 from infra.database import Database
-from services.membership.members.joins import join
-from services.membership.members.models import Member
-from services.membership.members.schemas import MemberRequest
-from services.membership.members.use_cases import personal_part
-from services.membership.personal_data.backfill_identity_indexes import (
-    backfill_indexes,
-    count_without_indexes,
-)
-from services.membership.personal_data.identity_indexes import (
+from services.membership.lifecycle.joins import join
+from services.membership.members.identity_indexes import (
     IDENTIFYING_INDEXES,
     LIKELY_INDEXES,
     Duplicate,
     identity_indexes_of,
 )
+from services.membership.members.models import Member
+from services.membership.members.personal_details import personal_part
+from services.membership.members.schemas import MemberRequest
 from services.membership.personal_data.vault import Vault
+from services.membership.privacy.backfill_identity_indexes import (
+    backfill_indexes,
+    count_without_indexes,
+)
 from services.membership.units.use_cases import lock_tree
 from tests.membership.sample_members import joining
 
@@ -54,7 +54,7 @@ def marked(database: Database, member_id: UUID | None) -> dict[str, bytes | None
 def test_backfill_creates_same_indexes_as_join(
     either: Database, vault: Vault, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    monkeypatch.setattr("services.membership.personal_data.backfill_identity_indexes.BATCH_SIZE", 2)
+    monkeypatch.setattr("services.membership.privacy.backfill_identity_indexes.BATCH_SIZE", 2)
     requests = [stored(either, vault) for _ in range(5)]
 
     list(backfill_indexes(either, vault))

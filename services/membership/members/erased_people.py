@@ -12,13 +12,13 @@ from infra import clock
 from infra.database import Base
 from infra.errors import Conflict
 from infra.organisation.tree import Tree
-from services.membership.members.models import Member
-from services.membership.personal_data.identity_indexes import (
+from services.membership.members.identity_indexes import (
     IDENTIFYING_INDEXES,
     Indexes,
     blocks,
     identifying_indexes,
 )
+from services.membership.members.models import Member
 
 
 class ErasedIndex(Base):

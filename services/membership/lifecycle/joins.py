@@ -24,22 +24,22 @@ from infra.organisation.tree import Tree
 from infra.validation.date_checks import check_not_before, check_not_future
 from infra.validation.schema import from_attributes
 from services.membership.checks import Reaches, check_open_unit, reaches_all
+from services.membership.members.erased_people import Erased, ErasedPeople
 from services.membership.members.events import MemberJoined
-from services.membership.members.models import HOME_KINDS, Member
-from services.membership.members.schemas import MemberRequest
-from services.membership.members.use_cases import check_personal_dates, personal_part
-from services.membership.personal_data.erased_people import Erased, ErasedPeople
-from services.membership.personal_data.identity_indexes import (
+from services.membership.members.identity_indexes import (
     Duplicate,
     Matches,
     identifying_indexes,
     identity_indexes_of,
     lock_identities,
 )
+from services.membership.members.models import HOME_KINDS, Member
+from services.membership.members.personal_details import check_personal_dates, personal_part
+from services.membership.members.schemas import MemberRequest
+from services.membership.personal_data.name_index import index_names
 from services.membership.personal_data.normalisation import birth_date_of
 from services.membership.personal_data.vault import Vault
 from services.membership.prospects.joins import claim_prospect, lock_prospects, mark_joined
-from services.membership.search.name_index import index_names
 from services.membership.vocabulary.use_cases import check_known_words, known_words
 
 ORIGINAL_FIELDS = frozenset(

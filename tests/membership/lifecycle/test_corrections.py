@@ -12,10 +12,10 @@ from infra.database import Database
 from infra.database.queries import get_row
 from infra.errors import Conflict, Forbidden, Invalid
 from services.membership.assignments.queries import lock_open_assignments
-from services.membership.members.corrections import correct_membership, void_leave
+from services.membership.lifecycle.corrections import correct_membership, void_leave
+from services.membership.lifecycle.use_cases import rejoin_member
 from services.membership.members.models import Member
 from services.membership.members.schemas import CorrectionRequest, RejoinRequest
-from services.membership.members.use_cases import rejoin_member
 from services.membership.mentorships.queries import lock_open_mentorships
 from services.membership.personal_data.vault import Vault
 from services.membership.units.use_cases import lock_tree
@@ -32,7 +32,7 @@ from tests.membership.assignments.sample_assignments import (
     mentoring,
     start,
 )
-from tests.membership.members.test_departures import move
+from tests.membership.lifecycle.test_departures import move
 from tests.membership.sample_members import published
 
 LEFT = date(2024, 9, 1)

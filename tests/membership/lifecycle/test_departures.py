@@ -7,8 +7,8 @@ from infra.database import Database
 from services.membership.assignments.queries import lock_open_assignments
 from services.membership.assignments.schemas import AssignmentRequest
 from services.membership.assignments.use_cases import end_assignment
+from services.membership.lifecycle.use_cases import transfer_member
 from services.membership.members.schemas import TransferRequest
-from services.membership.members.use_cases import transfer_member
 from services.membership.mentorships.queries import lock_open_mentorships
 from services.membership.personal_data.vault import Vault
 from services.membership.units.use_cases import lock_tree

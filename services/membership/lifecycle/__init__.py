@@ -1,0 +1,1 @@
+"""Joining, leaving, transfers and corrections, with their effects on other features."""

@@ -1,0 +1,1 @@
+"""Work on all personal data at once: export, erasure and key rotation."""

@@ -17,6 +17,7 @@ FIRST_INSTANT = datetime(2015, 1, 1, tzinfo=STOCKHOLM)
 MAX_TOPIC_LENGTH = 50
 LETTER = "[A-Za-zÀ-ÖØ-öø-ɏ]"
 WORDS = rf"^{LETTER}+(?:[ -]{LETTER}+)*\Z"
+MAX_TOPICS = 20
 
 
 class ImpersonalText(Text):

@@ -1,23 +1,20 @@
 from infra.service.unit_handlers import UnitHandlers
+from services.campaign.activities.handlers import SignupHandlers
 from services.campaign.activities.routes import ActivityRoutes
-from services.campaign.activity_kinds.routes import ActivityKindRoutes
-from services.campaign.area_assignments.jobs import AreaAssignmentJobs
-from services.campaign.area_assignments.routes import AreaAssignmentRoutes
+from services.campaign.areas.jobs import AreaAssignmentJobs
 from services.campaign.areas.routes import AreaRoutes
 from services.campaign.calendars.routes import CalendarRoutes
 from services.campaign.campaigns.routes import CampaignRoutes
 from services.campaign.conferences.routes import ConferenceRoutes
 from services.campaign.consultations.jobs import ConsultationJob
 from services.campaign.consultations.routes import ConsultationRoutes
+from services.campaign.conversation_counts.routes import ConversationCountRoutes
 from services.campaign.conversations.routes import ConversationRoutes
 from services.campaign.guides.routes import GuideRoutes
-from services.campaign.households.routes import HouseholdRoutes
-from services.campaign.members.handlers import MemberHandlers
+from services.campaign.hand_outs.routes import HandOutRoutes
+from services.campaign.member_events.handlers import MemberHandlers
 from services.campaign.policy_inputs.routes import PolicyInputRoutes
-from services.campaign.signups.handlers import SignupHandlers
-from services.campaign.signups.routes import SignupRoutes
 from services.campaign.templates.routes import TemplateRoutes
-from services.campaign.topic_months.routes import TopicMonthRoutes
 from services.campaign.topics.routes import TopicRoutes
 from services.campaign.visits.jobs import VisitJobs
 from services.campaign.visits.routes import VisitRoutes
@@ -28,24 +25,21 @@ from services.campaign.workplaces.routes import WorkplaceRoutes
 
 class CampaignService(
     ActivityRoutes,
-    ActivityKindRoutes,
     AreaAssignmentJobs,
-    AreaAssignmentRoutes,
     AreaRoutes,
     CalendarRoutes,
     CampaignRoutes,
     ConferenceRoutes,
     ConsultationJob,
     ConsultationRoutes,
+    ConversationCountRoutes,
     ConversationRoutes,
     GuideRoutes,
-    HouseholdRoutes,
+    HandOutRoutes,
     MemberHandlers,
     PolicyInputRoutes,
     SignupHandlers,
-    SignupRoutes,
     TemplateRoutes,
-    TopicMonthRoutes,
     TopicRoutes,
     UnitHandlers,
     VisitJobs,

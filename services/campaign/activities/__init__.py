@@ -1,1 +1,1 @@
-"""Activities of the units, and their attendance."""
+"""Activities of the units, with their kinds, sign-ups and attendance."""

@@ -3,13 +3,24 @@ from uuid import UUID
 from sqlalchemy.orm import Session
 
 from infra.database.paging import Page
+from infra.errors import Forbidden
 from infra.http import Created, Raw, exports, route
+from infra.organisation.tree import ROOT
 from infra.service import Service
+from infra.validation.query_strings import Paging
 from infra.validation.schema import from_attributes
-from services.campaign.activities import queries, schemas, use_cases
-from services.campaign.activities.attendance import record_attendance
-from services.campaign.activities.models import Activity
-from services.campaign.signups.use_cases import count_signups
+from services.campaign.activities import queries, schemas, signup_schemas, use_cases
+from services.campaign.activities.attendance import attended_ids, record_attendance
+from services.campaign.activities.kinds import add_kind, list_kinds
+from services.campaign.activities.models import Activity, ActivityKind, Signup
+from services.campaign.activities.signups import (
+    cancel_signup,
+    count_signups,
+    get_signup,
+    list_signups,
+    sign_up,
+)
+from services.campaign.members.known_members import units_of_members
 
 
 class ActivityRoutes(Service):
@@ -132,6 +143,88 @@ class ActivityRoutes(Service):
             activity = self._lock_activity(session, activity_id)
             activity.evaluate(body.grade, body.worked, body.improve)
         return activity
+
+    @route("GET", "/activity-kinds", "campaign:read", response=schemas.ActivityKindRequest)
+    def list_activity_kinds(self, query: Paging) -> Page[ActivityKind]:
+        """List the kinds of activity."""
+        with self.database.read_only() as session:
+            return list_kinds(session, query)
+
+    @route("POST", "/activity-kinds", "campaign:write", response=schemas.ActivityKindRequest)
+    def add_activity_kind(self, body: schemas.ActivityKindRequest) -> Created[ActivityKind]:
+        """Add a kind of activity for the whole party."""
+        with self.database.transaction() as session:
+            self.authorise_unit(session, ROOT)
+            return Created(*add_kind(session, body))
+
+    @route(
+        "POST",
+        "/activities/<uuid:activity_id>/signups",
+        "campaign:write",
+        response=signup_schemas.SignupResponse,
+    )
+    def sign_up(self, activity_id: UUID, body: signup_schemas.SignupRequest) -> Created[Signup]:
+        """Sign up a member or a prospect. If the activity is full, they join the waiting list.
+
+        Callers can also sign up members of their own units for another unit's open activity.
+        """
+        with self.database.transaction() as session:
+            activity = queries.get_activity(session, activity_id, lock=True)
+            self._authorise_signup(session, activity, body.member_id)
+            return Created(*sign_up(session, activity, body))
+
+    @route(
+        "GET",
+        "/activities/<uuid:activity_id>/signups",
+        "campaign:read",
+        response=signup_schemas.ListedSignup,
+    )
+    def list_signups(
+        self, activity_id: UUID, query: signup_schemas.SignupsQuery
+    ) -> Page[signup_schemas.ListedSignup]:
+        """List an activity's sign-ups in sign-up order, with each person's attendance."""
+        with self.database.read_only() as session:
+            activity = self.get_reachable(session, Activity, activity_id)
+            page = list_signups(session, activity, query)
+            attended = attended_ids(session, activity)
+        items = []
+        for signup in page.items:
+            has_attended = not attended.isdisjoint((signup.member_id, signup.prospect_id))
+            items.append(
+                from_attributes(signup_schemas.ListedSignup, signup, attended=has_attended)
+            )
+        return Page(items, page.next)
+
+    @route(
+        "POST",
+        "/activities/<uuid:activity_id>/signups/<uuid:signup_id>/cancel",
+        "campaign:write",
+        response=signup_schemas.SignupResponse,
+    )
+    def cancel_signup(
+        self, activity_id: UUID, signup_id: UUID, body: signup_schemas.SignupCancelRequest
+    ) -> Signup:
+        """Cancel a sign-up. The place goes to the first person on the waiting list."""
+        with self.database.transaction() as session:
+            activity = queries.get_activity(session, activity_id, lock=True)
+            signup = get_signup(session, activity, signup_id)
+            self._authorise_signup(session, activity, signup.member_id)
+            return cancel_signup(session, activity, signup_id)
+
+    def _authorise_signup(
+        self, session: Session, activity: Activity, member_id: UUID | None
+    ) -> None:
+        """Raise Forbidden unless the token covers the activity's unit.
+
+        For an open activity, a token that covers the member's unit is enough.
+        """
+        tree = self.unit_tree(session)
+        if activity.open and not self.caller.reaches(tree, activity.unit) and member_id is not None:
+            unit = units_of_members(session, [member_id]).get(member_id)
+            if unit is None or not self.caller.reaches(tree, unit):
+                raise Forbidden("The token does not reach the member's unit. Use one that does.")
+        else:
+            self.caller.must_reach(tree, activity.unit)
 
     def _lock_activity(self, session: Session, activity_id: UUID) -> Activity:
         activity = queries.get_activity(session, activity_id, lock=True)

@@ -9,9 +9,8 @@ from infra.organisation.tree import ROOT
 from infra.validation.fields import Code, Count, Day, Flag, Id, Items, Moment, NewId, Text, Word
 from infra.validation.query_strings import DaysQuery, Paging, UnitQuery
 from infra.validation.schema import UNSET, nested
-from services.campaign.activities.events import MAX_GUESTS, MODES
+from services.campaign.activities.events import KIND_PATTERN, MAX_GUESTS, MAX_KIND_LENGTH, MODES
 from services.campaign.activities.models import CANCEL_REASONS, LEADER_GROUPS, PARTNERS, STATUSES
-from services.campaign.activity_kinds.schemas import KindWord
 from services.campaign.fields import FIRST_DAY, FIRST_INSTANT, ImpersonalText
 
 MAX_MEMBERS = 1000
@@ -20,6 +19,14 @@ MAX_OTHER_PARTNERS = 20
 MAX_AREAS = 100
 MAX_SIGNATURES = 10_000_000
 LAST_INSTANT = datetime(2100, 1, 1, tzinfo=UTC)
+
+
+class KindWord(Text):
+    def __init__(self, **kwargs: Any) -> None:
+        super().__init__(high=MAX_KIND_LENGTH, **kwargs)
+        pattern = KIND_PATTERN.replace("$", r"\Z")
+        message = "Write words in small letters, a to z, joined by _."
+        self.validators.append(validate.Regexp(pattern, error=message))
 
 
 class Time(Moment):
@@ -202,3 +209,9 @@ class ActivityEvaluationRequest:
     grade: Annotated[int, Count(1, 5, required=True)]
     worked: Annotated[str | None, ImpersonalText(high=1000, load_default=None)]
     improve: Annotated[str | None, ImpersonalText(high=1000, load_default=None)]
+
+
+@dataclass(frozen=True, kw_only=True)
+class ActivityKindRequest:
+    word: Annotated[str, KindWord(required=True)]
+    label: Annotated[str, ImpersonalText(high=100, required=True)]

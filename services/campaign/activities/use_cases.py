@@ -11,13 +11,13 @@ from infra.errors import invalid
 from infra.events import outbox
 from infra.organisation.tree import ROOT, Tree
 from infra.validation.schema import from_attributes, provided_fields
+from services.campaign.activities.conference_years import reserve_conference_year
+from services.campaign.activities.kinds import check_kind
 from services.campaign.activities.models import EVENT_OF_STATUS, Activity
 from services.campaign.activities.schemas import ActivityChange, ActivityRequest
-from services.campaign.activity_kinds.use_cases import check_kind
+from services.campaign.activities.signups import update_signups
 from services.campaign.areas.models import Area
 from services.campaign.campaigns.use_cases import check_campaign
-from services.campaign.conferences.models import reserve_conference_year
-from services.campaign.signups.use_cases import update_signups
 from services.campaign.wheel.models import WheelEntry
 
 MAX_DAYS = timedelta(days=14)

@@ -1,1 +1,1 @@
-"""Map areas for door-knocking. See `area_assignments` for their assignment to volunteers."""
+"""Areas for door-knocking, with their households, rounds and assignments."""

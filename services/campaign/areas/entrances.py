@@ -7,12 +7,11 @@ from sqlalchemy import delete, select
 from sqlalchemy.orm import Session
 
 from infra.errors import Conflict, invalid
-from services.campaign.area_assignments.queries import current_assignment
-from services.campaign.areas.models import Area
+from services.campaign.areas.household_schemas import MAX_HOUSEHOLDS
+from services.campaign.areas.households import AreaSummary, add_households
+from services.campaign.areas.models import Area, Household
+from services.campaign.areas.queries import current_assignment
 from services.campaign.areas.schemas import Entrance
-from services.campaign.households.models import Household
-from services.campaign.households.schemas import MAX_HOUSEHOLDS
-from services.campaign.households.use_cases import AreaSummary, add_households
 from services.campaign.visits.models import Visit
 
 DOORS_IN_USE = (

@@ -1,15 +1,31 @@
-from datetime import datetime
+from datetime import datetime, timedelta
 from typing import Any
 from uuid import UUID
 
-from sqlalchemy import JSON, Double, LargeBinary, String
+from sqlalchemy import JSON, Double, ForeignKey, LargeBinary, String
 from sqlalchemy.orm import Mapped, mapped_column
 
-from infra.database import Instant
+from infra.database import Base, Instant
 from infra.database.idempotent_create import Replayable
 
 REQUEST_FIELDS = ("unit", "name", "polygon", "households", "exclusive")
 MAX_ROUNDS = 100
+
+MAX_DURATION = timedelta(days=90)
+MAX_BACKDATING = timedelta(days=7)
+REMINDER_BEFORE = timedelta(hours=24)
+"""How long before expiry the reminder is sent.
+
+Shorter assignments get their reminder immediately.
+"""
+
+MIN_REMINDED_DURATION = timedelta(hours=1)
+RELEASE_REASONS = ("done", "unfinished", "mistake")
+ERASED_ASSIGNEE = "forgotten"
+"""The placeholder that replaces the id of an erased assignee."""
+
+RETURN_LATER = "return_later"
+OUTCOMES = ("no_answer", "declined", RETURN_LATER, "conversation")
 
 
 class Area(Replayable):
@@ -42,3 +58,52 @@ class Area(Replayable):
     campaign_id: Mapped[UUID | None]
     mode: Mapped[str] = mapped_column(String(10), server_default="tally")
     digest: Mapped[bytes] = mapped_column(LargeBinary)
+
+
+class AreaAssignment(Replayable):
+    """The assignment of an area to one volunteer.
+
+    It lasts from `assigned_at` to `until`, unless it is released earlier. A job sets `ended_at`
+    shortly after it expires.
+
+    `assignee` is an opaque reference. `activity_id` is the door-knocking activity where the area
+    was handed out. Visits and tallies count towards the campaign `campaign_id`.
+    """
+
+    __tablename__ = "area_assignment"
+
+    id: Mapped[UUID] = mapped_column(primary_key=True)
+    area_id: Mapped[UUID] = mapped_column(ForeignKey(Area.id))
+    unit: Mapped[str] = mapped_column(String(64))
+    assignee: Mapped[str] = mapped_column(String(64))
+    mode: Mapped[str] = mapped_column(String(10))
+    round: Mapped[int]
+    assigned_at: Mapped[datetime] = mapped_column(Instant)
+    until: Mapped[datetime] = mapped_column(Instant)
+    remind_at: Mapped[datetime | None] = mapped_column(Instant)
+    ended_at: Mapped[datetime | None] = mapped_column(Instant)
+    end_reason: Mapped[str | None] = mapped_column(String(10))
+    release_reason: Mapped[str | None] = mapped_column(String(20))
+    activity_id: Mapped[UUID | None]
+    campaign_id: Mapped[UUID | None]
+
+    def is_active(self, now: datetime) -> bool:
+        return self.ended_at is None and self.until > now
+
+
+class Household(Base):
+    """A household in an area.
+
+    `ordinal` is its position in the walking order, starting at 1 with no gaps. `round`, `outcome`
+    and `visited_at` describe the latest visit. `round` is 0 until the first visit.
+    """
+
+    __tablename__ = "household"
+
+    id: Mapped[UUID] = mapped_column(primary_key=True)
+    area_id: Mapped[UUID] = mapped_column(ForeignKey(Area.id))
+    reference: Mapped[str] = mapped_column(String(64))
+    ordinal: Mapped[int]
+    round: Mapped[int]
+    outcome: Mapped[str | None] = mapped_column(String(20))
+    visited_at: Mapped[datetime | None] = mapped_column(Instant)

@@ -11,9 +11,9 @@ from sqlalchemy.orm import Mapped, Session, mapped_column
 from infra.database import Base, increment_all
 from infra.database.queries import is_within
 from infra.organisation.tree import Tree
+from services.campaign.areas import household_schemas as schemas
+from services.campaign.areas.households import AreaSummary
 from services.campaign.areas.models import Area
-from services.campaign.households import schemas
-from services.campaign.households.use_cases import AreaSummary
 
 COUNTS = ("doors", "reached", "conversations")
 

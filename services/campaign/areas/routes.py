@@ -3,12 +3,23 @@ from uuid import UUID
 from sqlalchemy.orm import Session
 
 from infra.database.paging import Page
-from infra.http import Created, route
+from infra.http import MAX_BODY, Created, route
 from infra.service import Service
+from infra.validation.query_strings import UnitQuery
 from infra.validation.schema import from_attributes
-from services.campaign.areas import queries, schemas, use_cases
-from services.campaign.areas.models import Area
-from services.campaign.areas.progress import rounds_of_area
+from services.campaign.areas import household_schemas, queries, schemas, use_cases
+from services.campaign.areas.assignments import assign_area, release_area
+from services.campaign.areas.households import (
+    AreaSummary,
+    add_households,
+    get_area_summary,
+    list_next_doors,
+)
+from services.campaign.areas.models import Area, AreaAssignment
+from services.campaign.areas.progress import area_progress, rounds_of_area, unit_progress
+from services.campaign.members.former_members import lock_merges
+from services.campaign.volunteers.area_limits import check_done
+from services.campaign.volunteers.permissions import check_own
 
 
 class AreaRoutes(Service):
@@ -51,6 +62,89 @@ class AreaRoutes(Service):
             area = self.get_reachable(session, Area, area_id, lock=True)
             use_cases.begin_round(session, area, body.round)
             return _response(session, area)
+
+    @route(
+        "POST",
+        "/areas/<uuid:area_id>/assignments",
+        "campaign:write",
+        response=schemas.AreaAssignmentResponse,
+    )
+    def assign_area(
+        self, area_id: UUID, body: schemas.AreaAssignmentRequest
+    ) -> Created[AreaAssignment]:
+        """Assign a free area to a volunteer."""
+        with self.database.transaction() as session:
+            lock_merges(session)
+            area = self.get_reachable(session, Area, area_id, lock=True)
+            tree = self.units.tree(session)
+            return Created(*assign_area(session, tree, area, body))
+
+    @route(
+        "POST",
+        "/areas/<uuid:area_id>/release",
+        "campaign:report",
+        response=schemas.AreaAssignmentResponse,
+    )
+    def release_area(self, area_id: UUID, body: schemas.ReleaseRequest) -> AreaAssignment:
+        """Release an area before its assignment ends."""
+        with self.database.transaction() as session:
+            area = self.get_reachable(session, Area, area_id, lock=True)
+            assignment, was_active = release_area(session, area, body)
+            check_own(self.caller, assignment.assignee)
+            if was_active:
+                check_done(session, self.caller, assignment)
+        return assignment
+
+    @route("POST", "/areas/<uuid:area_id>/households", "campaign:write", max_body=MAX_BODY)
+    def list_households(
+        self, area_id: UUID, body: household_schemas.HouseholdsRequest
+    ) -> household_schemas.HouseholdsResponse:
+        """Append households to an area's list, in walking order."""
+        with self.database.transaction() as session:
+            area = self._get_area_summary(session, area_id, lock=True)
+            listed = add_households(session, area, body.references)
+        return household_schemas.HouseholdsResponse(
+            area_id=area.id, listed=listed, households=area.households
+        )
+
+    @route("GET", "/areas/<uuid:area_id>/next", "campaign:read")
+    def show_next_doors(
+        self, area_id: UUID, query: household_schemas.DoorsQuery
+    ) -> household_schemas.DoorsResponse:
+        """List the next households to visit in an area.
+
+        Households not yet visited in this round come first, followed by those marked
+        `return_later`.
+        """
+        with self.database.read_only() as session:
+            area = self._get_area_summary(session, area_id)
+            households = list_next_doors(session, area, query.limit + 1)
+        doors = [
+            from_attributes(household_schemas.DoorResponse, each, household=each.reference)
+            for each in households[: query.limit]
+        ]
+        return household_schemas.DoorsResponse(
+            area_id=area.id, round=area.round, doors=doors, truncated=len(households) > query.limit
+        )
+
+    @route("GET", "/areas/<uuid:area_id>/progress", "campaign:read")
+    def show_progress(self, area_id: UUID) -> household_schemas.AreaProgressResponse:
+        """Show the progress of an area by round."""
+        with self.database.read_only() as session:
+            return area_progress(session, self._get_area_summary(session, area_id))
+
+    @route("GET", "/areas/progress", "campaign:read")
+    def sum_up_progress(self, query: UnitQuery) -> household_schemas.UnitProgressResponse:
+        """Show the combined progress of all areas in a unit and the units below it, by round."""
+        with self.read_only_in(query.unit) as (session, tree):
+            return unit_progress(session, tree, query.unit)
+
+    def _get_area_summary(
+        self, session: Session, area_id: UUID, *, lock: bool = False
+    ) -> AreaSummary:
+        area = get_area_summary(session, area_id, lock=lock)
+        self.authorise_unit(session, area.unit)
+        return area
 
 
 def _response(session: Session, area: Area) -> schemas.AreaResponse:

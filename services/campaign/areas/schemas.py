@@ -14,17 +14,15 @@ from infra.validation.fields import (
     Moment,
     NewId,
     QueryFlag,
-    Text,
     Word,
 )
 from infra.validation.query_strings import UnitPageQuery
-from infra.validation.schema import UNSET, ListOf, nested
-from services.campaign.area_assignments.events import MODES
-from services.campaign.area_assignments.schemas import AreaAssignmentResponse
-from services.campaign.areas.models import MAX_ROUNDS
+from infra.validation.schema import UNSET, nested
+from services.campaign.areas.events import END_REASONS, MODES
+from services.campaign.areas.household_schemas import RoundResponse
+from services.campaign.areas.models import MAX_ROUNDS, RELEASE_REASONS
 from services.campaign.areas.polygons import MAX_POINTS
 from services.campaign.fields import ImpersonalText
-from services.campaign.households.schemas import DoorResponse, RoundResponse
 
 MAX_HOUSEHOLDS = 100_000
 MAX_ENTRANCES = 100
@@ -112,6 +110,41 @@ class AreaChange:
 
 
 @dataclass(frozen=True, kw_only=True)
+class AreaAssignmentRequest:
+    """`assigned_at` defaults to now and can be backdated by up to seven days.
+
+    `mode` defaults to the area's mode.
+    """
+
+    id: Annotated[UUID, NewId()]
+    assignee: Annotated[str, ImpersonalText(high=64, required=True)]
+    until: Annotated[datetime, Moment(required=True)]
+    mode: Annotated[str | None, Word(*MODES, load_default=None)]
+    assigned_at: Annotated[datetime | None, Moment(load_default=None)]
+
+
+@dataclass(frozen=True, kw_only=True)
+class AreaAssignmentResponse(AreaAssignmentRequest):
+    area_id: Annotated[UUID, Id()]
+    activity_id: Annotated[UUID | None, Id(allow_none=True)]
+    campaign_id: Annotated[UUID | None, Id(allow_none=True)]
+    unit: Annotated[str, Code()]
+    round: Annotated[int, Count(1)]
+    assigned_at: Annotated[datetime, Moment()]
+    ended_at: Annotated[datetime | None, Moment(allow_none=True)]
+    end_reason: Annotated[str | None, Word(*END_REASONS, allow_none=True)]
+    release_reason: Annotated[str | None, Word(*RELEASE_REASONS, allow_none=True)]
+
+
+@dataclass(frozen=True, kw_only=True)
+class ReleaseRequest:
+    """Without `assignment_id`, the area's latest assignment is released."""
+
+    assignment_id: Annotated[UUID | None, Id(load_default=None)]
+    reason: Annotated[str | None, Word(*RELEASE_REASONS, load_default=None)]
+
+
+@dataclass(frozen=True, kw_only=True)
 class AreaResponse(AreaRequest):
     households: Annotated[int, Count(1)]
     round: Annotated[int, Count(1)]
@@ -124,44 +157,6 @@ class AreaResponse(AreaRequest):
 @dataclass(frozen=True, kw_only=True)
 class AreaDoneResponse(AreaResponse):
     rounds: Annotated[list[RoundResponse], fields.List(nested(RoundResponse))]
-
-
-@dataclass(frozen=True, kw_only=True)
-class HeldCampaign:
-    """The campaign of an assigned area. `text` is shown to the door-knocking volunteers."""
-
-    id: Annotated[UUID, Id()]
-    name: Annotated[str, Text()]
-    text: Annotated[str | None, Text(allow_none=True)]
-
-
-@dataclass(frozen=True, kw_only=True)
-class HeldAreaResponse:
-    """An area that is currently assigned to a volunteer. The assignment expires at `until`.
-
-    `doors` lists the next doors to visit. `topics` lists the topics allowed in a conversation
-    report.
-    """
-
-    area_id: Annotated[UUID, Id()]
-    assignment_id: Annotated[UUID, Id()]
-    unit: Annotated[str, Code()]
-    name: Annotated[str, Text()]
-    mode: Annotated[str, Word(*MODES)]
-    until: Annotated[datetime, Moment()]
-    round: Annotated[int, Count(1)]
-    households: Annotated[int, Count(1)]
-    entrances: Annotated[list[Entrance], Entrances()]
-    doors: Annotated[list[DoorResponse], ListOf(DoorResponse)]
-    campaign: Annotated[HeldCampaign | None, nested(HeldCampaign, allow_none=True)]
-    topics: Annotated[list[str], fields.List(Text())]
-
-
-@dataclass(frozen=True, kw_only=True)
-class HeldAreasQuery:
-    """`assignee` defaults to the token's subject."""
-
-    assignee: Annotated[str | None, ImpersonalText(high=64, load_default=None)]
 
 
 @dataclass(frozen=True, kw_only=True)

@@ -13,10 +13,10 @@ from infra.errors import Conflict, invalid
 from infra.organisation.tree import Tree
 from infra.organisation.units import Unit
 from infra.validation.schema import provided_fields
-from services.campaign.area_assignments.queries import assigned_conflict, current_assignment
 from services.campaign.areas.entrances import add_doors, change_entrances, count_households
 from services.campaign.areas.models import REQUEST_FIELDS, Area
 from services.campaign.areas.polygons import find_overlap, read_polygon
+from services.campaign.areas.queries import assigned_conflict, current_assignment
 from services.campaign.areas.schemas import AreaChange, AreaRequest, GeoPolygon
 from services.campaign.campaigns.use_cases import check_campaign
 

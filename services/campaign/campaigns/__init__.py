@@ -1,1 +1,1 @@
-"""Campaigns and their progress."""
+"""Campaigns and their goals."""

@@ -4,12 +4,9 @@ from infra.database.paging import Page
 from infra.database.queries import get_row
 from infra.http import Created, route
 from infra.service import Service
-from infra.validation.query_strings import UnitQuery
 from services.campaign.campaigns import schemas, use_cases
 from services.campaign.campaigns.goals import set_campaign_goal
-from services.campaign.campaigns.inactive_branches import list_inactive_branches
 from services.campaign.campaigns.models import Campaign
-from services.campaign.campaigns.progress import campaign_progress
 
 
 class CampaignRoutes(Service):
@@ -70,22 +67,3 @@ class CampaignRoutes(Service):
         with self.transaction_in(unit) as (session, tree):
             campaign = get_row(session, Campaign, campaign_id)
             return set_campaign_goal(session, tree, campaign, unit, body.target)
-
-    @route("GET", "/campaigns/<uuid:campaign_id>/progress", "campaign:read")
-    def show_campaign_progress(
-        self, campaign_id: UUID, query: UnitQuery
-    ) -> schemas.CampaignProgressResponse:
-        """Show the campaign progress of a unit and its direct children."""
-        with self.read_only_in(query.unit) as (session, tree):
-            campaign = get_row(session, Campaign, campaign_id)
-            return campaign_progress(session, tree, campaign, query.unit)
-
-    @route("GET", "/campaigns/<uuid:campaign_id>/silent", "campaign:read")
-    def list_silent(
-        self, campaign_id: UUID, query: schemas.SilentQuery
-    ) -> Page[schemas.SilentResponse]:
-        """List a unit's branches that have no recent conversations in a campaign."""
-        with self.read_only_in(query.unit) as (session, tree):
-            campaign = get_row(session, Campaign, campaign_id)
-            branches = list_inactive_branches(session, tree, campaign, query.unit, query.days)
-        return Page(branches, None)

@@ -3,16 +3,11 @@ from datetime import date
 from typing import Annotated, Any
 from uuid import UUID
 
-from marshmallow import fields
-
-from infra.validation.fields import Code, Count, Day, Id, Items, NewId, QueryCount, Text, Word
-from infra.validation.query_strings import UnitPageQuery, UnitQuery
-from infra.validation.schema import UNSET, nested
+from infra.validation.fields import Code, Count, Day, Id, Items, NewId, Word
+from infra.validation.query_strings import UnitPageQuery
+from infra.validation.schema import UNSET
 from services.campaign.campaigns.models import MAX_TARGET, MAX_TEXT_LENGTH, METHODS
-from services.campaign.conversations.events import MAX_TOPICS
-from services.campaign.fields import FIRST_DAY, ImpersonalText, TopicWord
-
-MAX_INACTIVE_DAYS = 3660
+from services.campaign.fields import FIRST_DAY, MAX_TOPICS, ImpersonalText, TopicWord
 
 
 class OwnTopics(Items):
@@ -66,37 +61,3 @@ class CampaignGoalRequest:
 class CampaignGoalResponse(CampaignGoalRequest):
     campaign_id: Annotated[UUID, Id()]
     unit: Annotated[str, Code()]
-
-
-@dataclass(frozen=True, kw_only=True)
-class CampaignChildResponse:
-    """`share` is `conversations` divided by `target`. It can exceed 1."""
-
-    unit: Annotated[str, Code()]
-    name: Annotated[str, Text()]
-    target: Annotated[int | None, Count(1, allow_none=True)]
-    conversations: Annotated[int, Count()]
-    share: Annotated[float | None, fields.Float(allow_none=True)]
-
-
-@dataclass(frozen=True, kw_only=True)
-class CampaignProgressResponse(CampaignChildResponse):
-    campaign_id: Annotated[UUID, Id()]
-    volunteers: Annotated[int, Count()]
-    workplaces: Annotated[int, Count()]
-    children: Annotated[list[CampaignChildResponse], fields.List(nested(CampaignChildResponse))]
-
-
-@dataclass(frozen=True, kw_only=True)
-class SilentQuery(UnitQuery):
-    days: Annotated[int, QueryCount(1, MAX_INACTIVE_DAYS, load_default=14)]
-
-
-@dataclass(frozen=True, kw_only=True)
-class SilentResponse:
-    """`since` is the day of the last conversation, or null if there was none."""
-
-    unit: Annotated[str, Code()]
-    name: Annotated[str, Text()]
-    since: Annotated[date | None, Day(allow_none=True)]
-    days: Annotated[int, Count()]

@@ -10,11 +10,12 @@ from infra.database import insert_ignore
 from infra.errors import Conflict, NotFound, invalid
 from infra.events import outbox
 from infra.organisation.tree import Tree
+from services.campaign.activities.conference_years import ConferenceYear
 from services.campaign.activities.models import Activity
 from services.campaign.activities.queries import get_activity
 from services.campaign.activities.use_cases import publish_activity
 from services.campaign.conferences.events import ConferenceAttended
-from services.campaign.conferences.models import ConferenceYear, UnitPresent
+from services.campaign.conferences.models import UnitPresent
 from services.campaign.conferences.schemas import ConferenceReply
 from services.campaign.wheel.models import Wheel
 

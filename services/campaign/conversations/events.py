@@ -8,7 +8,6 @@ from services.campaign.events import CampaignFact
 
 ARENAS = ("door", "workplace", "neighbourhood", "online", "member_activity", "own_network", "phone")
 MAX_COUNT = 500
-MAX_TOPICS = 20
 Arena = Annotated[str, one_of(ARENAS)]
 ConversationCount = Annotated[int, between(1, MAX_COUNT)]
 

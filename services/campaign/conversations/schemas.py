@@ -11,9 +11,9 @@ from infra.validation.batch_results import BatchResponse, Result
 from infra.validation.fields import Code, Count, Day, Flag, Id, Items, Moment, NewId, Text, Word
 from infra.validation.query_strings import DaysQuery, Paging, UnitQuery
 from infra.validation.schema import UNSET, ListOf, from_attributes
-from services.campaign.conversations.events import ARENAS, MAX_COUNT, MAX_TOPICS
+from services.campaign.conversations.events import ARENAS, MAX_COUNT
 from services.campaign.conversations.models import VOID_REASONS, Conversation
-from services.campaign.fields import FIRST_DAY, ImpersonalText, TopicWord
+from services.campaign.fields import FIRST_DAY, MAX_TOPICS, ImpersonalText, TopicWord
 
 
 @dataclass(frozen=True, kw_only=True)

@@ -11,11 +11,11 @@ from infra.errors import Conflict, invalid
 from infra.events import outbox
 from infra.organisation.tree import Tree
 from infra.validation.schema import from_attributes
+from services.campaign.areas.households import area_summaries
 from services.campaign.conversations.events import ConversationVoided
 from services.campaign.conversations.models import Conversation
 from services.campaign.conversations.schemas import ConversationRequest, DoorConversations
 from services.campaign.conversations.use_cases import count_reports, log_conversation
-from services.campaign.households.use_cases import area_summaries
 from services.campaign.members.former_members import lock_merges
 
 

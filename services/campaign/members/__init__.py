@@ -1,1 +1,1 @@
-"""The campaign service's copy of member data: units, leaves, erasures and merges."""
+"""Looks up a member's unit, and whether the member left, was erased or was merged."""

@@ -20,8 +20,7 @@ from infra.validation.fields import (
 )
 from infra.validation.query_strings import UnitPageQuery
 from infra.validation.schema import nested
-from services.campaign.activities.schemas import Link
-from services.campaign.activity_kinds.schemas import KindWord
+from services.campaign.activities.schemas import KindWord, Link
 from services.campaign.fields import FIRST_DAY, ImpersonalText
 from services.campaign.templates.models import MAX_VERSIONS
 

@@ -10,7 +10,7 @@ from infra.database.idempotent_create import ID_IN_USE, create_one
 from infra.database.queries import get_row
 from infra.errors import Conflict
 from infra.organisation.tree import Tree
-from services.campaign.activity_kinds.use_cases import check_kind
+from services.campaign.activities.kinds import check_kind
 from services.campaign.templates.models import MAX_VERSIONS, Template, TemplateVersion
 from services.campaign.templates.schemas import TemplateRequest, VersionRequest
 

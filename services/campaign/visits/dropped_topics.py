@@ -4,8 +4,8 @@ from uuid import UUID
 from sqlalchemy.orm import Session
 
 from infra.database.queries import rows_by_id
-from services.campaign.area_assignments.history import campaigns_of
-from services.campaign.area_assignments.models import AreaAssignment
+from services.campaign.areas.models import AreaAssignment
+from services.campaign.areas.queries import campaigns_of
 from services.campaign.conversations.use_cases import allowed_topics
 from services.campaign.topics.use_cases import known_topics
 from services.campaign.visits.models import Tally, Visit

@@ -6,9 +6,7 @@ from sqlalchemy.orm import Mapped, mapped_column
 
 from infra.database import Instant
 from infra.database.idempotent_create import Replayable
-from services.campaign.area_assignments.models import AreaAssignment
-from services.campaign.areas.models import Area
-from services.campaign.households.models import Household
+from services.campaign.areas.models import Area, AreaAssignment, Household
 
 
 class Visit(Replayable):

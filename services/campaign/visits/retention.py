@@ -7,10 +7,9 @@ from uuid import UUID
 from sqlalchemy import delete, exists, func, select, update
 from sqlalchemy.orm import Session
 
-from services.campaign.area_assignments.models import AreaAssignment
+from services.campaign.areas.households import area_summaries
+from services.campaign.areas.models import AreaAssignment, Household
 from services.campaign.areas.progress import AreaRound
-from services.campaign.households.models import Household
-from services.campaign.households.use_cases import area_summaries
 from services.campaign.visits.models import Visit
 
 RETENTION = timedelta(days=30)

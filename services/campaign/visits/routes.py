@@ -12,10 +12,9 @@ from infra.http.batch import PART_ITEMS, Batch, LoadedItems
 from infra.organisation.tree import Tree
 from infra.service import Service
 from infra.validation.schema import from_attributes
-from services.campaign.area_assignments.models import AreaAssignment
+from services.campaign.areas.households import AreaSummary, area_summaries, get_area_summary
+from services.campaign.areas.models import AreaAssignment, Household
 from services.campaign.conversations.schemas import ReportsResponse, VoidRequest, name_dropped
-from services.campaign.households.models import Household
-from services.campaign.households.use_cases import AreaSummary, area_summaries, get_area_summary
 from services.campaign.visits import schemas, use_cases, void
 from services.campaign.visits.dropped_topics import find_dropped_topics
 from services.campaign.visits.models import Tally, Visit

@@ -7,11 +7,10 @@ from marshmallow import ValidationError, fields, validate
 
 from infra import clock
 from infra.validation.fields import Code, Count, Day, Id, Items, Moment, NewId, Text, Word
-from services.campaign.conversations.events import MAX_TOPICS
+from services.campaign.areas.household_schemas import MAX_REFERENCE_LENGTH
+from services.campaign.areas.models import OUTCOMES
 from services.campaign.conversations.schemas import VoidRequest
-from services.campaign.fields import FIRST_DAY, FIRST_INSTANT, ImpersonalText, TopicWord
-from services.campaign.households.models import OUTCOMES
-from services.campaign.households.schemas import MAX_REFERENCE_LENGTH
+from services.campaign.fields import FIRST_DAY, FIRST_INSTANT, MAX_TOPICS, ImpersonalText, TopicWord
 
 # Timestamps close to `datetime.max` cannot be converted to UTC.
 LAST_INSTANT = datetime(9000, 1, 1, tzinfo=UTC)

@@ -11,19 +11,18 @@ from infra.events import outbox
 from infra.organisation.tree import Tree
 from infra.validation.date_checks import check_not_future
 from infra.validation.schema import from_attributes
-from services.campaign.area_assignments.history import (
+from services.campaign.areas.households import AreaSummary
+from services.campaign.areas.models import OUTCOMES, AreaAssignment
+from services.campaign.areas.progress import RoundProgress, add_progress
+from services.campaign.areas.queries import campaigns_of
+from services.campaign.conversations.events import MAX_COUNT
+from services.campaign.conversations.use_cases import log_conversations
+from services.campaign.visits.assignment_history import (
     assignment_on,
     assignments_of_areas,
-    campaigns_of,
     check_campaign_day,
     door_report,
 )
-from services.campaign.area_assignments.models import AreaAssignment
-from services.campaign.areas.progress import RoundProgress, add_progress
-from services.campaign.conversations.events import MAX_COUNT
-from services.campaign.conversations.use_cases import log_conversations
-from services.campaign.households.models import OUTCOMES
-from services.campaign.households.use_cases import AreaSummary
 from services.campaign.visits.events import VisitsLogged
 from services.campaign.visits.models import Tally
 from services.campaign.visits.schemas import TallyRequest

@@ -15,19 +15,18 @@ from infra.database.queries import rows_by_id
 from infra.errors import Conflict, Problem, invalid
 from infra.events import outbox
 from infra.organisation.tree import Tree
-from services.campaign.area_assignments.history import (
+from services.campaign.areas.households import AreaSummary, household_id
+from services.campaign.areas.models import OUTCOMES, AreaAssignment
+from services.campaign.areas.progress import RoundProgress, add_progress
+from services.campaign.areas.queries import campaigns_of
+from services.campaign.conversations.use_cases import log_conversations
+from services.campaign.visits.assignment_history import (
     CLOCK_TOLERANCE,
     assignment_at,
     assignments_of_areas,
-    campaigns_of,
     check_campaign_day,
     door_report,
 )
-from services.campaign.area_assignments.models import AreaAssignment
-from services.campaign.areas.progress import RoundProgress, add_progress
-from services.campaign.conversations.use_cases import log_conversations
-from services.campaign.households.models import OUTCOMES
-from services.campaign.households.use_cases import AreaSummary, household_id
 from services.campaign.visits.events import VisitsLogged
 from services.campaign.visits.models import Visit
 from services.campaign.visits.retention import closed_rounds

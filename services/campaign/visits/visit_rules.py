@@ -11,15 +11,15 @@ from sqlalchemy.orm import Session
 
 from infra.database import upsert_all
 from infra.errors import Conflict, invalid
-from services.campaign.areas.progress import RoundProgress
-from services.campaign.households.models import Household
-from services.campaign.households.use_cases import (
+from services.campaign.areas.households import (
     TOO_MANY_HOUSEHOLDS,
     AreaSummary,
     count_households,
     household_id,
     new_household,
 )
+from services.campaign.areas.models import Household
+from services.campaign.areas.progress import RoundProgress
 from services.campaign.visits.models import Visit
 from services.campaign.visits.schemas import VisitRequest
 

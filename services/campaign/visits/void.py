@@ -14,13 +14,12 @@ from infra.database.queries import get_row, is_within
 from infra.events import outbox
 from infra.organisation.tree import Tree
 from infra.validation.schema import from_attributes
-from services.campaign.area_assignments.models import AreaAssignment
+from services.campaign.areas.households import AreaSummary, area_summaries
+from services.campaign.areas.models import OUTCOMES, AreaAssignment
 from services.campaign.areas.progress import RoundProgress, add_progress
 from services.campaign.conversations.events import MAX_COUNT
 from services.campaign.conversations.models import Conversation
 from services.campaign.conversations.void import void_conversation, void_door_reports
-from services.campaign.households.models import OUTCOMES
-from services.campaign.households.use_cases import AreaSummary, area_summaries
 from services.campaign.visits.events import VisitsVoided
 from services.campaign.visits.models import Tally, Visit
 from services.campaign.visits.schemas import DeviceVoidRequest

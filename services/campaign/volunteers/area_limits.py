@@ -8,10 +8,10 @@ from sqlalchemy.orm import Session
 from infra import clock
 from infra.errors import Conflict, Forbidden, invalid
 from infra.security.auth import Caller
-from services.campaign.area_assignments.models import AreaAssignment
-from services.campaign.area_assignments.queries import is_active
-from services.campaign.area_assignments.schemas import HandOutRequest
+from services.campaign.areas.models import AreaAssignment
 from services.campaign.areas.progress import AreaRound
+from services.campaign.areas.queries import is_active
+from services.campaign.hand_outs.schemas import HandOutRequest
 from services.campaign.volunteers.limits import lock_phone
 from services.campaign.volunteers.permissions import phone_session
 

@@ -17,11 +17,10 @@ from infra.database import advisory_lock
 from infra.database.idempotent_create import HasId
 from infra.errors import invalid
 from infra.security.auth import Caller
-from services.campaign.area_assignments.history import CLOCK_TOLERANCE
-from services.campaign.area_assignments.models import AreaAssignment
+from services.campaign.areas.models import OUTCOMES, AreaAssignment
 from services.campaign.conversations.models import Conversation
 from services.campaign.conversations.schemas import ConversationRequest
-from services.campaign.households.models import OUTCOMES
+from services.campaign.visits.assignment_history import CLOCK_TOLERANCE
 from services.campaign.visits.models import Tally, Visit
 from services.campaign.visits.schemas import TallyRequest, VisitRequest
 from services.campaign.volunteers.permissions import check_day, phone_session

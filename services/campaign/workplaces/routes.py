@@ -1,11 +1,10 @@
-from infra import clock
 from infra.database.paging import Page
 from infra.http import Created, route
 from infra.service import Service
 from infra.validation.query_strings import UnitPageQuery
 from services.campaign.workplaces import use_cases
 from services.campaign.workplaces.models import Workplace
-from services.campaign.workplaces.schemas import ReachedQuery, ReachedResponse, WorkplaceRequest
+from services.campaign.workplaces.schemas import WorkplaceRequest
 
 
 class WorkplaceRoutes(Service):
@@ -18,10 +17,3 @@ class WorkplaceRoutes(Service):
     def list_workplaces(self, query: UnitPageQuery) -> Page[Workplace]:
         """List the workplaces of a unit and the units above and below it, by name."""
         return self.list_page(use_cases.list_workplaces, query)
-
-    @route("GET", "/workplaces/reached", "campaign:read")
-    def count_workplaces(self, query: ReachedQuery) -> ReachedResponse:
-        """Count the workplaces that a unit and the units below it reached in a year."""
-        year = query.year or clock.today().year
-        with self.read_only_in(query.unit) as (session, tree):
-            return use_cases.workplaces_reached(session, tree, query.unit, year)

@@ -1,8 +1,6 @@
-"""Maintains the party's workplace list and counts the workplaces reached."""
+"""Maintains the party's workplace list."""
 
-from datetime import date
-
-from sqlalchemy import func, select
+from sqlalchemy import select
 from sqlalchemy.orm import Session
 
 from infra import clock
@@ -12,9 +10,8 @@ from infra.database.queries import is_related
 from infra.errors import Conflict
 from infra.organisation.tree import Tree
 from infra.validation.query_strings import UnitPageQuery
-from services.campaign.conversations.models import Conversation
 from services.campaign.workplaces.models import Workplace
-from services.campaign.workplaces.schemas import ReachedResponse, WorkplaceRequest
+from services.campaign.workplaces.schemas import WorkplaceRequest
 
 
 def add_workplace(
@@ -40,21 +37,3 @@ def list_workplaces(session: Session, tree: Tree, query: UnitPageQuery) -> Page[
     """Return the workplaces of a unit and the units above and below it, sorted by name."""
     statement = select(Workplace).where(is_related(Workplace.unit, tree, query.unit))
     return page(session, statement, (Workplace.name,), query, ascending=True)
-
-
-def workplaces_reached(session: Session, tree: Tree, unit: str, year: int) -> ReachedResponse:
-    """Count the workplaces reached in a year by a unit and the units below it."""
-    query = select(Conversation.workplace, func.sum(Conversation.count)).where(
-        # Filter on the unit even for the whole party, so that the query uses the index.
-        Conversation.unit.in_(tree.subtree(unit)),
-        Conversation.held_on.between(date(year, 1, 1), date(year, 12, 31)),
-        Conversation.workplace.is_not(None),
-        Conversation.voided_at.is_(None),
-    )
-    rows = session.execute(query.group_by(Conversation.workplace)).all()
-    return ReachedResponse(
-        unit=unit,
-        year=year,
-        workplaces=len(rows),
-        conversations=sum(conversations for _, conversations in rows),
-    )

@@ -14,14 +14,13 @@ from infra.database import Database, insert_ignore
 from infra.events.outbox import OutboxRow
 from infra.organisation import units
 from infra.organisation.units import Unit
+from services.campaign.activities import signups as activities_signups
 from services.campaign.activities.attendance import record_attendance
-from services.campaign.activities.models import Activity
+from services.campaign.activities.models import Activity, Signup
 from services.campaign.activities.schemas import ActivityRequest, AttendanceRequest
+from services.campaign.activities.signup_schemas import SignupRequest
 from services.campaign.activities.use_cases import plan_activity
 from services.campaign.members.known_members import MemberUnit
-from services.campaign.signups import use_cases as activities_signups
-from services.campaign.signups.models import Signup
-from services.campaign.signups.schemas import SignupRequest
 from tests.databases import new_database
 
 Row = dict[str, Any]

@@ -13,11 +13,10 @@ from infra import clock
 from infra.database import Database
 from infra.errors import Conflict, Invalid
 from infra.organisation import units
-from services.campaign.activities.models import Activity
+from services.campaign.activities.models import Activity, Signup
 from services.campaign.activities.schemas import ActivityChange, ActivityLeader
 from services.campaign.activities.use_cases import cancel_activity, change_activity, plan_activity
 from services.campaign.areas.use_cases import create_area
-from services.campaign.signups.models import Signup
 from tests.campaign.activities.sample_activities import (
     ANNA,
     NOW,

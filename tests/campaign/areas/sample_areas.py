@@ -19,21 +19,21 @@ from infra.events.event import Event
 from infra.events.outbox import OutboxRow
 from infra.organisation import units
 from services.campaign.activities.models import Activity
-from services.campaign.area_assignments.models import AreaAssignment
-from services.campaign.area_assignments.next_free_area import (
+from services.campaign.areas.assignments import assign_area, release_area
+from services.campaign.areas.models import Area, AreaAssignment
+from services.campaign.areas.queries import current_assignment
+from services.campaign.areas.schemas import (
+    AreaAssignmentRequest,
+    AreaRequest,
+    GeoPolygon,
+    ReleaseRequest,
+)
+from services.campaign.areas.use_cases import create_area
+from services.campaign.hand_outs.next_free_area import (
     hand_out_area_of_activity,
     hand_out_area_of_unit,
 )
-from services.campaign.area_assignments.queries import current_assignment
-from services.campaign.area_assignments.schemas import (
-    AreaAssignmentRequest,
-    HandOutRequest,
-    ReleaseRequest,
-)
-from services.campaign.area_assignments.use_cases import assign_area, release_area
-from services.campaign.areas.models import Area
-from services.campaign.areas.schemas import AreaRequest, GeoPolygon
-from services.campaign.areas.use_cases import create_area
+from services.campaign.hand_outs.schemas import HandOutRequest
 from tests.databases import copied, new_database
 from tests.servers import PostgresServer
 

@@ -13,11 +13,11 @@ from infra.database.queries import get_row
 from infra.errors import Conflict, Invalid
 from infra.organisation import units
 from infra.validation.schema import load
-from services.campaign.area_assignments.held_areas import list_held_areas
+from services.campaign.areas.households import get_area_summary, list_next_doors
 from services.campaign.areas.models import Area
 from services.campaign.areas.schemas import AreaChange, AreaRequest, Entrance
 from services.campaign.areas.use_cases import change_area
-from services.campaign.households.use_cases import get_area_summary, list_next_doors
+from services.campaign.hand_outs.held_areas import list_held_areas
 from tests.campaign.areas.sample_areas import (
     HOUR,
     NOW,

@@ -7,13 +7,13 @@ import pytest
 
 from infra.database import Database
 from infra.organisation import units
-from services.campaign.areas.progress import area_progress, unit_progress
-from services.campaign.households.schemas import (
+from services.campaign.areas.household_schemas import (
     AreaProgressResponse,
     RoundResponse,
     UnitProgressResponse,
 )
-from services.campaign.households.use_cases import AreaSummary, get_area_summary
+from services.campaign.areas.households import AreaSummary, get_area_summary
+from services.campaign.areas.progress import area_progress, unit_progress
 from tests.campaign.visits.sample_visits import (
     DAY,
     START,

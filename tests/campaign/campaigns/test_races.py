@@ -18,15 +18,17 @@ from infra.errors import Conflict
 from infra.organisation.units import load_tree
 from infra.validation.query_strings import UnitPageQuery
 from services.campaign.campaigns.goals import set_campaign_goal
-from services.campaign.campaigns.inactive_branches import list_inactive_branches
 from services.campaign.campaigns.models import Campaign
-from services.campaign.campaigns.progress import campaign_progress
-from services.campaign.campaigns.schemas import CampaignProgressResponse, CampaignsQuery
+from services.campaign.campaigns.schemas import CampaignsQuery
 from services.campaign.campaigns.use_cases import list_campaigns
+from services.campaign.conversation_counts.campaign_progress import campaign_progress
+from services.campaign.conversation_counts.inactive_branches import list_inactive_branches
+from services.campaign.conversation_counts.schemas import CampaignProgressResponse
+from services.campaign.conversation_counts.workplaces_reached import workplaces_reached
 from services.campaign.conversations.use_cases import log_conversation, log_conversations
 from services.campaign.conversations.void import void_conversation
 from services.campaign.volunteers.weekly_counts import count_week, weeks_to_count
-from services.campaign.workplaces.use_cases import list_workplaces, workplaces_reached
+from services.campaign.workplaces.use_cases import list_workplaces
 from tests.campaign.campaigns.sample_campaigns import (
     START,
     TODAY,

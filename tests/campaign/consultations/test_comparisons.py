@@ -22,9 +22,9 @@ from services.campaign.consultations import comparisons
 from services.campaign.consultations.models import Consultation
 from services.campaign.consultations.results import show_results
 from services.campaign.consultations.schedule import open_or_close_one
+from services.campaign.member_events.use_cases import erase_members
 from services.campaign.members.former_members import void_merge
 from services.campaign.members.known_members import LocallyRegisteredMember, MemberUnit
-from services.campaign.members.member_events import erase_members
 from services.campaign.service import CampaignService
 from tests.campaign.consultations.sample_consultations import (
     HOUR,

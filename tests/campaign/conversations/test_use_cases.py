@@ -22,7 +22,7 @@ from services.campaign.conversations.models import Conversation
 from services.campaign.conversations.schemas import dropped_topics
 from services.campaign.conversations.use_cases import log_conversation, log_conversations
 from services.campaign.conversations.void import correct_conversation, void_conversation
-from services.campaign.members.member_events import erase_members, merge_members
+from services.campaign.member_events.use_cases import erase_members, merge_members
 from tests.campaign.conversations.sample_conversations import DAY, log, made, published, report
 
 

@@ -16,13 +16,11 @@ from infra.database.idempotent_create import Outcome
 from infra.events.event import Event
 from infra.events.outbox import OutboxRow
 from infra.organisation import units
-from services.campaign.area_assignments.models import AreaAssignment
-from services.campaign.areas.models import Area
+from services.campaign.areas.households import area_summaries, get_area_summary, list_next_doors
+from services.campaign.areas.models import OUTCOMES, Area, AreaAssignment, Household
 from services.campaign.areas.progress import area_progress
 from services.campaign.areas.schemas import AreaRequest, GeoPolygon
 from services.campaign.areas.use_cases import create_area
-from services.campaign.households.models import OUTCOMES, Household
-from services.campaign.households.use_cases import area_summaries, get_area_summary, list_next_doors
 from services.campaign.visits.models import Visit
 from services.campaign.visits.schemas import VisitRequest
 from services.campaign.visits.use_cases import log_visits

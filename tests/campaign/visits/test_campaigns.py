@@ -11,9 +11,9 @@ from sqlalchemy import select
 from infra import clock
 from infra.database import Database
 from infra.organisation import units
-from services.campaign.campaigns.inactive_branches import list_inactive_branches
 from services.campaign.campaigns.models import Campaign
-from services.campaign.campaigns.progress import campaign_progress
+from services.campaign.conversation_counts.campaign_progress import campaign_progress
+from services.campaign.conversation_counts.inactive_branches import list_inactive_branches
 from services.campaign.conversations.models import TopicCount
 from services.campaign.visits.dropped_topics import find_dropped_topics
 from tests.campaign.campaigns import sample_campaigns

@@ -14,9 +14,9 @@ from sqlalchemy import select, text
 from infra.database import Database
 from infra.errors import Conflict
 from infra.organisation import units
+from services.campaign.areas.households import add_households, area_summaries, get_area_summary
 from services.campaign.conversations.models import Conversation
-from services.campaign.households.use_cases import add_households, area_summaries, get_area_summary
-from services.campaign.members.member_events import erase_members
+from services.campaign.member_events.use_cases import erase_members
 from services.campaign.visits.schemas import VisitRequest
 from services.campaign.visits.use_cases import log_visits
 from tests.campaign.visits.sample_visits import (

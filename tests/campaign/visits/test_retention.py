@@ -11,10 +11,9 @@ from infra import clock
 from infra.database import Database
 from infra.database.queries import get_row
 from infra.organisation import units
-from services.campaign.area_assignments.models import AreaAssignment
-from services.campaign.area_assignments.schemas import AreaAssignmentRequest
-from services.campaign.area_assignments.use_cases import assign_area
-from services.campaign.areas.models import Area
+from services.campaign.areas.assignments import assign_area
+from services.campaign.areas.models import Area, AreaAssignment
+from services.campaign.areas.schemas import AreaAssignmentRequest
 from services.campaign.conversations.models import Conversation
 from services.campaign.conversations.void import void_conversation
 from services.campaign.visits.models import Visit

@@ -11,8 +11,7 @@ from hypothesis import HealthCheck, given, settings
 from hypothesis import strategies as st
 
 from infra.database import Database
-from services.campaign.areas.models import Area
-from services.campaign.households.models import OUTCOMES
+from services.campaign.areas.models import OUTCOMES, Area
 from services.campaign.visits.schemas import VisitRequest
 from tests.campaign.campaigns import sample_campaigns
 from tests.campaign.visits.sample_visits import (

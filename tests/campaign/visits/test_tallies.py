@@ -13,7 +13,7 @@ from infra import clock
 from infra.database import Database
 from infra.errors import Conflict, Invalid
 from infra.organisation import units
-from services.campaign.households.use_cases import get_area_summary
+from services.campaign.areas.households import get_area_summary
 from services.campaign.visits.models import Tally
 from services.campaign.visits.schemas import TallyRequest
 from services.campaign.visits.tallies import log_tally

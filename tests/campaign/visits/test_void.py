@@ -14,7 +14,7 @@ from infra import clock
 from infra.database import Database
 from infra.organisation import units
 from services.campaign.campaigns.models import Campaign
-from services.campaign.campaigns.progress import campaign_progress
+from services.campaign.conversation_counts.campaign_progress import campaign_progress
 from services.campaign.conversations.models import Conversation
 from services.campaign.conversations.schemas import CorrectionRequest
 from services.campaign.conversations.use_cases import log_conversation

@@ -13,14 +13,11 @@ from infra import clock
 from infra.errors import Conflict, Invalid
 from infra.organisation.units import load_tree
 from infra.validation.query_strings import UnitPageQuery
+from services.campaign.conversation_counts.workplaces_reached import workplaces_reached
 from services.campaign.conversations.use_cases import log_conversations
 from services.campaign.conversations.void import void_conversation
 from services.campaign.workplaces.schemas import WorkplaceRequest
-from services.campaign.workplaces.use_cases import (
-    add_workplace,
-    list_workplaces,
-    workplaces_reached,
-)
+from services.campaign.workplaces.use_cases import add_workplace, list_workplaces
 from tests.campaign.campaigns.sample_campaigns import TODAY, log, made_in, report, workplace
 
 

@@ -1,0 +1,203 @@
+"""Sign-ups to activities, with a waiting list."""
+
+from collections.abc import Collection
+from operator import attrgetter
+from typing import NamedTuple
+from uuid import UUID
+
+from sqlalchemy import Select, func, select, update
+from sqlalchemy.orm import Session
+
+from infra import clock
+from infra.database.idempotent_create import create_one
+from infra.database.paging import Page, page
+from infra.database.queries import matches
+from infra.errors import Conflict, Invalid, NotFound, invalid
+from services.campaign.activities.models import Activity, Signup
+from services.campaign.activities.queries import get_activity
+from services.campaign.activities.signup_schemas import SignupRequest, SignupsQuery
+from services.campaign.members.former_members import has_left, is_erased
+from services.campaign.members.known_members import resolve_known_members
+
+
+class SignupCounts(NamedTuple):
+    members: int
+    prospects: int
+
+
+request_values = attrgetter("activity_id", "member_id", "prospect_id", "remote")
+
+
+def sign_up(session: Session, activity: Activity, request: SignupRequest) -> tuple[Signup, bool]:
+    """Create a sign-up, on the waiting list if the activity is full.
+
+    The caller must have locked the activity.
+    """
+    if request.remote is not None and activity.mode != "hybrid":
+        raise invalid("remote", "Only hybrid activities have a choice.")
+    member_id = request.member_id
+    if member_id is not None:
+        member_id = resolve_known_members(session, {"member_id": member_id})[member_id]
+        if member_id is None:
+            raise invalid("member_id", "The member was erased.")
+    signup = Signup(
+        id=request.id,
+        activity_id=activity.id,
+        number=_next_number(session, activity),
+        member_id=member_id,
+        prospect_id=request.prospect_id,
+        remote=activity.mode == "remote" or bool(request.remote),
+    )
+    is_full = signup.needs_place(activity.mode) and _free_places(session, activity) == 0
+    signup.status = "waiting" if is_full else "signed_up"
+    return create_one(
+        session,
+        signup,
+        check=lambda: _check_signup(session, activity, signup),
+        is_replay=lambda stored: request_values(stored) == request_values(signup),
+    )
+
+
+def sign_up_prospect(
+    session: Session, activity_id: UUID, prospect_id: UUID, signup_id: UUID
+) -> None:
+    """Sign up a prospect who registered for an activity on the public page.
+
+    The page is unauthenticated and accepts any ids, so invalid sign-ups are ignored.
+    """
+    if is_erased(session, prospect_id) or session.get(Activity, activity_id) is None:
+        return
+    activity = get_activity(session, activity_id, lock=True)
+    if session.get(Signup, signup_id) is not None:
+        return
+    # A new sign-up means that the prospect withdrew the earlier one. That withdrawal event may
+    # still be on its way.
+    replaced = (Signup.prospect_id == prospect_id) & Signup.public & (Signup.id < signup_id)
+    for earlier in session.scalars(_active_signups(activity).where(replaced)).all():
+        earlier.status = "cancelled"
+    signup = Signup(
+        id=signup_id,
+        activity_id=activity.id,
+        number=_next_number(session, activity),
+        prospect_id=prospect_id,
+        remote=activity.mode == "remote",
+        status="signed_up",
+        public=True,
+    )
+    try:
+        _check_signup(session, activity, signup)
+    except (Conflict, Invalid):
+        return
+    session.add(signup)
+
+
+def withdraw_public_signup(session: Session, activity_id: UUID, signup_id: UUID) -> None:
+    """Cancel a public sign-up, even if its sign-up event has not arrived yet."""
+    if session.get(Activity, activity_id) is None:
+        return
+    activity = get_activity(session, activity_id, lock=True)
+    signup = session.get(Signup, signup_id)
+    if signup is None:
+        number = _next_number(session, activity)
+        values = {"number": number, "remote": False, "public": True, "status": "cancelled"}
+        session.add(Signup(id=signup_id, activity_id=activity_id, **values))
+    elif activity.status == "planned":
+        signup.status = "cancelled"
+
+
+def _next_number(session: Session, activity: Activity) -> int:
+    last_number = select(func.max(Signup.number)).where(Signup.activity_id == activity.id)
+    return (session.scalar(last_number) or 0) + 1
+
+
+def _check_signup(session: Session, activity: Activity, signup: Signup) -> None:
+    activity.check_planned()
+    if activity.ends_at <= clock.now():
+        raise Conflict("The activity is over. Choose a later one.")
+    if signup.prospect_id is not None and not activity.open:
+        raise invalid("prospect_id", "The activity is for members only.")
+    if signup.member_id is not None and has_left(session, signup.member_id):
+        raise invalid("member_id", "The member has left the party. Only members can sign up.")
+    is_same_person = Signup.member_id == signup.member_id
+    if signup.member_id is None:
+        is_same_person = Signup.prospect_id == signup.prospect_id
+    if session.scalars(_active_signups(activity).where(is_same_person)).first() is not None:
+        raise Conflict("The person has signed up before.")
+
+
+def _active_signups(activity: Activity) -> Select[Signup]:
+    return select(Signup).where(Signup.activity_id == activity.id, Signup.status != "cancelled")
+
+
+def _free_places(session: Session, activity: Activity) -> int | None:
+    """Return the number of free places, or None if the activity has no limit."""
+    if activity.limit is None:
+        return None
+    signed_up = select(func.count()).where(
+        Signup.activity_id == activity.id, Signup.status == "signed_up", ~Signup.public
+    )
+    if activity.mode == "hybrid":
+        signed_up = signed_up.where(~Signup.remote)
+    return max(0, activity.limit - (session.scalar(signed_up) or 0))
+
+
+def get_signup(session: Session, activity: Activity, signup_id: UUID) -> Signup:
+    signup = session.get(Signup, signup_id)
+    if signup is None or signup.activity_id != activity.id:
+        raise NotFound("The activity has no such sign-up.")
+    return signup
+
+
+def cancel_signup(session: Session, activity: Activity, signup_id: UUID) -> Signup:
+    """Cancel a sign-up and give its place to the first person on the waiting list.
+
+    The caller must have locked the activity.
+    """
+    signup = get_signup(session, activity, signup_id)
+    if signup.status != "cancelled":
+        activity.check_planned()
+        signup.status = "cancelled"
+        fill_free_places(session, activity)
+    return signup
+
+
+def fill_free_places(session: Session, activity: Activity) -> None:
+    """Fill free places from the waiting list, in sign-up order.
+
+    The caller must have locked the activity.
+    """
+    session.flush()
+    waiting = _active_signups(activity).where(Signup.status == "waiting").order_by(Signup.number)
+    for signup in session.scalars(waiting.limit(_free_places(session, activity))):
+        signup.status = "signed_up"
+
+
+def update_signups(session: Session, activity: Activity) -> None:
+    """Update the sign-ups after the activity's mode or limit has changed.
+
+    The caller must have locked the activity.
+    """
+    if activity.mode != "hybrid":
+        is_remote = activity.mode == "remote"
+        of_activity = update(Signup).where(Signup.activity_id == activity.id)
+        session.execute(of_activity.where(Signup.remote != is_remote).values(remote=is_remote))
+    fill_free_places(session, activity)
+
+
+def count_signups(session: Session, activity_ids: Collection[UUID]) -> dict[UUID, SignupCounts]:
+    """Return the number of sign-ups for each activity, excluding the waiting list."""
+    counts = dict.fromkeys(activity_ids, SignupCounts(0, 0))
+    query = select(Signup.activity_id, func.count(Signup.member_id), func.count(Signup.prospect_id))
+    signed_up = Signup.activity_id.in_(activity_ids) & (Signup.status == "signed_up")
+    for activity_id, *numbers in session.execute(
+        query.where(signed_up).group_by(Signup.activity_id)
+    ):
+        counts[activity_id] = SignupCounts(*numbers)
+    return counts
+
+
+def list_signups(session: Session, activity: Activity, query: SignupsQuery) -> Page[Signup]:
+    statement = select(Signup).where(
+        Signup.activity_id == activity.id, *matches(Signup, query, "status")
+    )
+    return page(session, statement, (Signup.number, Signup.id), query, ascending=True)

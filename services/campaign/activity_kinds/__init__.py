@@ -1,1 +1,0 @@
-"""The party-wide list of activity kinds."""

@@ -1,1 +1,0 @@
-"""Assigning areas to volunteers, and releasing or expiring those assignments."""

@@ -1,0 +1,215 @@
+"""Assigns areas to volunteers, and ends the assignments."""
+
+from collections.abc import Collection, Sequence
+from datetime import UTC, datetime
+from uuid import UUID
+
+from sqlalchemy import ColumnElement, func, select, update
+from sqlalchemy.orm import Session
+
+from infra import clock
+from infra.database import for_update
+from infra.database.idempotent_create import create_one
+from infra.errors import Conflict, invalid
+from infra.events import outbox
+from infra.organisation.tree import Tree
+from infra.validation.fields import HEX_ID
+from infra.validation.schema import from_attributes
+from services.campaign.areas.events import AreaAssigned, AreaExpiring, AreaReleased
+from services.campaign.areas.models import (
+    ERASED_ASSIGNEE,
+    MAX_BACKDATING,
+    MAX_DURATION,
+    MIN_REMINDED_DURATION,
+    REMINDER_BEFORE,
+    Area,
+    AreaAssignment,
+)
+from services.campaign.areas.progress import AreaRound
+from services.campaign.areas.queries import assigned_conflict
+from services.campaign.areas.schemas import AreaAssignmentRequest, ReleaseRequest
+from services.campaign.campaigns.models import Campaign
+from services.campaign.members.former_members import has_left
+
+
+def assign_area(
+    session: Session,
+    tree: Tree,
+    area: Area,
+    request: AreaAssignmentRequest,
+    *,
+    activity_id: UUID | None = None,
+    campaign_id: UUID | None = None,
+) -> tuple[AreaAssignment, bool]:
+    """Assign a locked area. Raise Conflict if another assignment is active.
+
+    `campaign_id` is the activity's campaign, which takes precedence over the area's.
+    """
+    assigned_at = (request.assigned_at or clock.now()).astimezone(UTC)
+    assignment = AreaAssignment(
+        id=request.id,
+        area_id=area.id,
+        unit=area.unit,
+        assignee=request.assignee,
+        mode=request.mode or area.mode,
+        round=area.round,
+        assigned_at=assigned_at,
+        until=request.until,
+        activity_id=activity_id,
+        campaign_id=_unless_over(session, campaign_id or area.campaign_id, assigned_at),
+    )
+    stored, is_new = create_one(
+        session,
+        assignment,
+        check=lambda: _prepare(session, tree, area, assignment, request.assigned_at),
+        is_replay=lambda stored: stored.area_id == area.id and is_replay(stored, request),
+    )
+    if is_new:
+        outbox.append(session, from_attributes(AreaAssigned, stored, assignment_id=stored.id))
+        duration = stored.until - stored.assigned_at
+        is_soon_over = MIN_REMINDED_DURATION <= duration <= REMINDER_BEFORE
+        if is_soon_over and stored.is_active(clock.now()):
+            outbox.append(session, from_attributes(AreaExpiring, stored, assignment_id=stored.id))
+    return stored, is_new
+
+
+def _unless_over(session: Session, campaign_id: UUID | None, instant: datetime) -> UUID | None:
+    """Return the campaign id, or None if the campaign has ended by `instant`."""
+    campaign = session.get(Campaign, campaign_id) if campaign_id else None
+    return None if campaign is None or campaign.is_over(clock.day_of(instant)) else campaign.id
+
+
+def is_replay(assignment: AreaAssignment, request: AreaAssignmentRequest) -> bool:
+    names = ["assignee", "until"]
+    names += [name for name in ("mode", "assigned_at") if getattr(request, name)]
+    return all(getattr(assignment, name) == getattr(request, name) for name in names)
+
+
+def check_assignment(tree: Tree, unit: str, assigned_at: datetime | None, until: datetime) -> None:
+    now = clock.now()
+    tree.check_active_on(unit, clock.day_of(now))
+    if assigned_at is not None and not now - MAX_BACKDATING <= assigned_at <= now:
+        message = f"Not within the last {MAX_BACKDATING.days} days. Leave it out to begin now."
+        raise invalid("assigned_at", message)
+    if until <= (assigned_at or now):
+        raise invalid("until", "The assignment ends before it begins. Use a later instant.")
+    if until - now > MAX_DURATION:
+        raise invalid("until", f"More than {MAX_DURATION.days} days away. Use an earlier instant.")
+
+
+def _prepare(
+    session: Session,
+    tree: Tree,
+    area: Area,
+    assignment: AreaAssignment,
+    backdated_to: datetime | None,
+) -> None:
+    """Validate a new assignment, and end the area's previous one if it has expired."""
+    check_assignment(tree, assignment.unit, backdated_to, assignment.until)
+    if HEX_ID.match(assignment.assignee) and has_left(session, UUID(assignment.assignee)):
+        raise invalid("assignee", "The member has left the party. Choose another volunteer.")
+    open_assignment = select(AreaAssignment).where(
+        AreaAssignment.area_id == assignment.area_id, AreaAssignment.ended_at.is_(None)
+    )
+    previous = session.scalars(for_update(session, open_assignment)).one_or_none()
+    if previous is not None and previous.is_active(clock.now()):
+        raise assigned_conflict(previous)
+    if previous is not None:
+        end_assignments(session, [previous], "expired")
+    if backdated_to is not None:
+        _check_free_since(session, assignment.area_id, backdated_to)
+    current_round = session.get(AreaRound, (area.id, area.round))
+    if current_round is not None and current_round.outcomes_deleted:
+        area.round += 1
+        assignment.round = area.round
+    assignment.until = assignment.until.astimezone(UTC)
+    if assignment.until - assignment.assigned_at > REMINDER_BEFORE:
+        assignment.remind_at = assignment.until - REMINDER_BEFORE
+
+
+def _check_free_since(session: Session, area_id: UUID, instant: datetime) -> None:
+    end = select(func.max(AreaAssignment.ended_at)).where(AreaAssignment.area_id == area_id)
+    ended_at = session.scalar(end)
+    if ended_at is not None and ended_at > instant:
+        message = f"The area was assigned until {clock.rfc3339(ended_at)}. Begin then or later."
+        raise invalid("assigned_at", message)
+
+
+def release_area(
+    session: Session, area: Area, request: ReleaseRequest
+) -> tuple[AreaAssignment, bool]:
+    """End an assignment early. Return the assignment and whether it was still active.
+
+    The caller must have locked the area. Without `assignment_id`, the area's latest assignment is
+    released.
+    """
+    now = clock.now()
+    assignment = _find_assignment(session, area.id, request.assignment_id)
+    if assignment.is_active(now):
+        assignment.release_reason = request.reason
+        end_assignments(session, [assignment], "released", now)
+        return assignment, True
+    if assignment.end_reason != "released":
+        raise Conflict(
+            "The assignment has expired, and the area is free. There is nothing to release."
+        )
+    if assignment.release_reason != request.reason:
+        raise Conflict("The area was released before, for another reason. The first reason stays.")
+    return assignment, False
+
+
+def _find_assignment(session: Session, area_id: UUID, assignment_id: UUID | None) -> AreaAssignment:
+    query = select(AreaAssignment).where(AreaAssignment.area_id == area_id)
+    if assignment_id is not None:
+        query = query.where(AreaAssignment.id == assignment_id)
+    query = query.order_by(AreaAssignment.assigned_at.desc()).limit(1)
+    assignment = session.scalars(for_update(session, query)).one_or_none()
+    if assignment is not None:
+        return assignment
+    if assignment_id is None:
+        raise Conflict("The area was never assigned. There is nothing to release.")
+    raise invalid("assignment_id", "The area has no such assignment.")
+
+
+def end_assignments(
+    session: Session,
+    assignments: Sequence[AreaAssignment],
+    reason: str,
+    ended_at: datetime | None = None,
+) -> None:
+    """End the locked assignments and publish AreaReleased for each.
+
+    `ended_at` defaults to each assignment's `until`.
+    """
+    events = []
+    for assignment in assignments:
+        assignment.ended_at = ended_at or assignment.until
+        assignment.end_reason = reason
+        assignment.remind_at = None
+        events.append(
+            from_attributes(AreaReleased, assignment, assignment_id=assignment.id, reason=reason)
+        )
+    outbox.append(session, *events)
+
+
+def release_areas_of(session: Session, member_ids: Collection[UUID]) -> None:
+    query = select(AreaAssignment).where(_of_members(member_ids), AreaAssignment.ended_at.is_(None))
+    assignments = session.scalars(for_update(session, query.order_by(AreaAssignment.id))).all()
+    now = clock.now()
+    end_assignments(session, [each for each in assignments if each.is_active(now)], "released", now)
+
+
+def erase_assignees(session: Session, member_ids: Collection[UUID]) -> None:
+    """Release these members' areas and remove their ids from all assignments."""
+    release_areas_of(session, member_ids)
+    of_members = update(AreaAssignment).where(_of_members(member_ids))
+    session.execute(of_members.values(assignee=ERASED_ASSIGNEE))
+
+
+def _of_members(member_ids: Collection[UUID]) -> ColumnElement[bool]:
+    return AreaAssignment.assignee.in_([str(member_id) for member_id in member_ids])
+
+
+def reassign_areas(session: Session, member_id: UUID, into_id: UUID) -> None:
+    of_member = update(AreaAssignment).where(AreaAssignment.assignee == str(member_id))
+    session.execute(of_member.values(assignee=str(into_id)))

@@ -1,0 +1,160 @@
+"""The households of an area, in walking order."""
+
+from collections.abc import Collection, Iterable, Sequence
+from dataclasses import dataclass
+from functools import cache
+from typing import Any, cast
+from uuid import UUID, uuid5
+
+from sqlalchemy import (
+    ColumnElement,
+    CompoundSelect,
+    Row,
+    Select,
+    Table,
+    bindparam,
+    func,
+    literal,
+    select,
+    union_all,
+)
+from sqlalchemy.orm import Session
+
+from infra.database import for_update, insert_ignore
+from infra.errors import NotFound, invalid
+from services.campaign.areas.models import RETURN_LATER, Area, Household
+from services.campaign.members.former_members import lock_merges
+
+TOO_MANY_HOUSEHOLDS = "The area has fewer households. Change the number of its households first."
+
+
+# Phones run these queries constantly, and Core tables are faster than ORM classes.
+AREAS = cast("Table", Area.__table__).c
+HOUSEHOLDS = cast("Table", Household.__table__).c
+
+
+@dataclass(frozen=True, slots=True)
+class AreaSummary:
+    """An area without its polygon, which is large."""
+
+    id: UUID
+    unit: str
+    households: int
+    round: int
+
+
+AREA_SUMMARIES = (
+    select(AREAS.id, AREAS.unit, AREAS.households, AREAS.round)
+    .where(AREAS.id.in_(bindparam("area_ids", expanding=True)))
+    # Lock rows in a fixed order to avoid deadlocks.
+    .order_by(AREAS.id)
+)
+
+
+def area_summaries(
+    session: Session, area_ids: Collection[UUID], *, lock: bool = False
+) -> dict[UUID, AreaSummary]:
+    """Return the areas by id.
+
+    With `lock`, visits to these areas and member merges are blocked until the commit.
+    """
+    if lock:
+        lock_merges(session)
+    query = for_update(session, AREA_SUMMARIES) if lock else AREA_SUMMARIES
+    rows = session.execute(query, {"area_ids": area_ids})
+    return {row.id: AreaSummary(*row) for row in rows}
+
+
+def get_area_summary(session: Session, area_id: UUID, *, lock: bool = False) -> AreaSummary:
+    area = area_summaries(session, [area_id], lock=lock).get(area_id)
+    if area is None:
+        raise NotFound("There is no such area.")
+    return area
+
+
+def household_id(area_id: UUID, reference: str) -> UUID:
+    return uuid5(area_id, reference)
+
+
+def new_household(area_id: UUID, reference: str, ordinal: int) -> Household:
+    return Household(
+        id=household_id(area_id, reference),
+        area_id=area_id,
+        reference=reference,
+        ordinal=ordinal,
+        round=0,
+        outcome=None,
+        visited_at=None,
+    )
+
+
+def add_households(session: Session, area: AreaSummary, references: Sequence[str]) -> int:
+    """Append new households to an area's list and return the list's new length.
+
+    The caller must have locked the area.
+    """
+    references_by_id = {household_id(area.id, reference): reference for reference in references}
+    query = select(Household.id).where(Household.id.in_(references_by_id))
+    listed_ids = set(session.scalars(query))
+    count = count_households(session, [area.id])[area.id]
+    households = []
+    for key, reference in references_by_id.items():
+        if key not in listed_ids:
+            count += 1
+            households.append(new_household(area.id, reference, count))
+    if count > area.households:
+        raise invalid("references", TOO_MANY_HOUSEHOLDS)
+    insert_ignore(session, Household, households)
+    return count
+
+
+def count_households(session: Session, area_ids: Iterable[UUID]) -> dict[UUID, int]:
+    """Return the number of listed households in each area."""
+    # Reading the highest ordinal from the index is faster than counting rows.
+    last = select(func.max(Household.ordinal)).where(Household.area_id == Area.id)
+    query = select(Area.id, last.scalar_subquery().label("last")).where(Area.id.in_(area_ids))
+    return {row.id: row.last or 0 for row in session.execute(query)}
+
+
+def list_next_doors(session: Session, area: AreaSummary, limit: int) -> list[Row[Any]]:
+    """Return the next households to visit, in walking order.
+
+    Households not yet visited in this round come first, followed by those marked `return_later`.
+    """
+    parameters = {"area_id": area.id, "limit": limit}
+    doors = list(session.execute(_not_visited(area.round), parameters))
+    if len(doors) < limit:
+        parameters = {"area_id": area.id, "round": area.round, "limit": limit - len(doors)}
+        doors += session.execute(_to_return_to(), parameters)
+    return doors
+
+
+# Cached, because building a statement takes as long as running it.
+@cache
+def _not_visited(current_round: int) -> CompoundSelect[Any]:
+    # Use one subquery per earlier round, so that each reads the index in order, even in a large
+    # area.
+    rounds = [_last_visited_in(literal(number)).subquery() for number in range(current_round)]
+    households = union_all(*(select(each) for each in rounds))
+    return households.order_by("ordinal").limit(bindparam("limit"))
+
+
+@cache
+def _to_return_to() -> Select[Any]:
+    return _last_visited_in(bindparam("round")).where(HOUSEHOLDS.outcome == RETURN_LATER)
+
+
+def _last_visited_in(number: ColumnElement[int]) -> Select[Any]:
+    columns = (
+        HOUSEHOLDS.reference,
+        HOUSEHOLDS.ordinal,
+        HOUSEHOLDS.round,
+        HOUSEHOLDS.outcome,
+        HOUSEHOLDS.visited_at,
+    )
+    return (
+        select(*columns)
+        .where(HOUSEHOLDS.area_id == bindparam("area_id"), HOUSEHOLDS.round == number)
+        .order_by(HOUSEHOLDS.ordinal)
+        .limit(bindparam("limit"))
+    )

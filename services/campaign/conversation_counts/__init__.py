@@ -1,0 +1,1 @@
+"""Counts of conversations by campaign, topic and workplace."""

@@ -1,0 +1,51 @@
+from typing import Any
+from uuid import UUID
+
+from infra import clock
+from infra.database.paging import Page
+from infra.database.queries import get_row
+from infra.http import route
+from infra.service import Service
+from infra.validation.query_strings import UnitQuery
+from services.campaign.campaigns.models import Campaign
+from services.campaign.conversation_counts import schemas
+from services.campaign.conversation_counts.campaign_progress import campaign_progress
+from services.campaign.conversation_counts.inactive_branches import list_inactive_branches
+from services.campaign.conversation_counts.topic_months import list_topic_months
+from services.campaign.conversation_counts.workplaces_reached import workplaces_reached
+
+
+class ConversationCountRoutes(Service):
+    @route("GET", "/conversations/topics", "campaign:read", response=schemas.TopicMonthReply)
+    def list_topic_months(self, query: schemas.TopicMonthsQuery) -> Page[Any]:
+        """List the number of conversations by topic and month.
+
+        Reports that are logged or voided today change the counts tomorrow.
+        """
+        return self.list_page(list_topic_months, query)
+
+    @route("GET", "/campaigns/<uuid:campaign_id>/progress", "campaign:read")
+    def show_campaign_progress(
+        self, campaign_id: UUID, query: UnitQuery
+    ) -> schemas.CampaignProgressResponse:
+        """Show the campaign progress of a unit and its direct children."""
+        with self.read_only_in(query.unit) as (session, tree):
+            campaign = get_row(session, Campaign, campaign_id)
+            return campaign_progress(session, tree, campaign, query.unit)
+
+    @route("GET", "/campaigns/<uuid:campaign_id>/silent", "campaign:read")
+    def list_silent(
+        self, campaign_id: UUID, query: schemas.SilentQuery
+    ) -> Page[schemas.SilentResponse]:
+        """List a unit's branches that have no recent conversations in a campaign."""
+        with self.read_only_in(query.unit) as (session, tree):
+            campaign = get_row(session, Campaign, campaign_id)
+            branches = list_inactive_branches(session, tree, campaign, query.unit, query.days)
+        return Page(branches, None)
+
+    @route("GET", "/workplaces/reached", "campaign:read")
+    def count_workplaces(self, query: schemas.ReachedQuery) -> schemas.ReachedResponse:
+        """Count the workplaces that a unit and the units below it reached in a year."""
+        year = query.year or clock.today().year
+        with self.read_only_in(query.unit) as (session, tree):
+            return workplaces_reached(session, tree, query.unit, year)

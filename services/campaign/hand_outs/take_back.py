@@ -1,0 +1,39 @@
+"""Takes back all of a volunteer's areas, such as when a phone's access is revoked."""
+
+from datetime import UTC
+
+from sqlalchemy import select
+from sqlalchemy.orm import Session
+
+from infra import clock
+from infra.database import for_update
+from infra.database.queries import is_within
+from infra.organisation.tree import Tree
+from services.campaign.areas.assignments import end_assignments
+from services.campaign.areas.models import AreaAssignment
+from services.campaign.areas.queries import is_active
+from services.campaign.hand_outs.schemas import TakeBackRequest, TakeBackResponse
+
+
+def take_back_areas(session: Session, tree: Tree, request: TakeBackRequest) -> TakeBackResponse:
+    now = clock.now()
+    query = (
+        select(AreaAssignment)
+        .order_by(AreaAssignment.id)
+        .where(
+            AreaAssignment.assignee == request.assignee,
+            is_within(AreaAssignment.unit, tree, request.unit),
+        )
+    )
+    held = session.scalars(for_update(session, query.where(is_active(now)))).all()
+    end_assignments(session, held, "released", now)
+    if request.done_since is None:
+        return TakeBackResponse(released=len(held), reopened=0)
+    query = query.where(
+        AreaAssignment.release_reason == "done",
+        AreaAssignment.ended_at >= request.done_since.astimezone(UTC),
+    )
+    done = session.scalars(for_update(session, query)).all()
+    for assignment in done:
+        assignment.release_reason = "mistake"
+    return TakeBackResponse(released=len(held), reopened=len(done))

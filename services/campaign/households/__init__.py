@@ -1,1 +1,0 @@
-"""The households of an area, in walking order."""

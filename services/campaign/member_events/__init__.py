@@ -1,0 +1,1 @@
+"""Applies joins, leaves, erasures and merges to every feature that refers to a member."""

@@ -1,0 +1,98 @@
+"""Applies leaves, erasures and merges to everything that refers to a member."""
+
+from collections.abc import Collection, Sequence
+from uuid import UUID
+
+from sqlalchemy.orm import Session
+
+from infra.events.event import Event
+from services.campaign.activities.attendance import erase_attendance, reassign_attendance
+from services.campaign.areas.assignments import erase_assignees, reassign_areas, release_areas_of
+from services.campaign.consultations.use_cases import erase_respondents, reassign_answers
+from services.campaign.conversations.former_volunteers import (
+    erase_volunteers,
+    reassign_conversations,
+)
+from services.campaign.member_events.signups import (
+    erase_signups,
+    make_cancellations_final,
+    reassign_signups,
+    release_signups,
+    restore_signups,
+    transfer_prospect_signups,
+)
+from services.campaign.members.former_members import (
+    has_left,
+    is_merge_void,
+    lock_merges,
+    resolve_member_ids,
+    store_erased,
+    store_joins_and_leaves,
+    store_merge,
+)
+from services.campaign.members.known_members import delete_known_members
+
+
+def follow_memberships(session: Session, events: Sequence[Event]) -> None:
+    """Apply join and leave events.
+
+    Voiding a leave restores the member's sign-ups, but not their areas. Rejoining restores neither.
+    """
+    changes = store_joins_and_leaves(session, events)
+    if changes.left:
+        _release(session, changes.left)
+    if changes.reinstated:
+        restore_signups(session, changes.reinstated)
+    if changes.rejoined:
+        make_cancellations_final(session, changes.rejoined)
+    for event in events:
+        if prospect_id := event.data.get("prospect_id"):
+            _follow_prospect(session, prospect_id, event.data["member_id"])
+
+
+def _follow_prospect(session: Session, prospect_id: UUID, member_id: UUID) -> None:
+    """The member may have left, or been merged or erased, before the join arrives."""
+    lock_merges(session)
+    current_id = resolve_member_ids(session, [member_id])[member_id]
+    if current_id is None:
+        erase_signups(session, {prospect_id})
+        return
+    transfer_prospect_signups(session, prospect_id, current_id)
+    if has_left(session, current_id):
+        release_signups(session, {current_id})
+
+
+def erase_members(session: Session, member_ids: Collection[UUID]) -> None:
+    """Remove all references to these members or prospects, but keep the totals."""
+    store_erased(session, member_ids)
+    delete_known_members(session, member_ids)
+    erase_assignees(session, member_ids)
+    erase_attendance(session, member_ids)
+    erase_respondents(session, member_ids)
+    erase_volunteers(session, member_ids)
+    erase_signups(session, member_ids)
+
+
+def merge_members(session: Session, member_id: UUID, into_id: UUID, revision: int = 0) -> None:
+    """Move a merged member's records to the target member.
+
+    If the target was erased, the merged member is erased too.
+    """
+    if is_merge_void(session, member_id, revision):
+        return
+    current_id = store_merge(session, member_id, into_id, revision)
+    if current_id is None:
+        erase_members(session, {member_id})
+        return
+    reassign_areas(session, member_id, current_id)
+    reassign_attendance(session, member_id, current_id)
+    reassign_answers(session, member_id, current_id)
+    reassign_conversations(session, member_id, current_id)
+    reassign_signups(session, member_id, current_id)
+    if has_left(session, current_id):
+        _release(session, {current_id})
+
+
+def _release(session: Session, member_ids: Collection[UUID]) -> None:
+    release_areas_of(session, member_ids)
+    release_signups(session, member_ids)

@@ -1,1 +1,0 @@
-"""Sign-ups to activities."""

@@ -1,1 +1,0 @@
-"""Conversations by topic and month."""

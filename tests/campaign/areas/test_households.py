@@ -1,0 +1,95 @@
+"""Tests for an area's household list and the next doors to visit."""
+
+from collections.abc import Iterator, Sequence
+from pathlib import Path
+from uuid import UUID, uuid4
+
+import pytest
+
+from infra.database import Database
+from infra.errors import Invalid, NotFound
+from services.campaign.areas.households import add_households, get_area_summary
+from tests.campaign.visits.sample_visits import (
+    DAY,
+    START,
+    area,
+    assign,
+    assigned,
+    doors,
+    logged,
+    made,
+    next_doors,
+    visit,
+)
+
+
+@pytest.fixture
+def database(tmp_path: Path) -> Iterator[Database]:
+    """Yield a campaign database with the sample units."""
+    database = made(tmp_path)
+    yield database
+    database.close()
+
+
+def add(database: Database, area_id: UUID, references: Sequence[str]) -> int:
+    """Add households as the route does, and return the length of the list."""
+    with database.transaction() as session:
+        return add_households(session, get_area_summary(session, area_id, lock=True), references)
+
+
+def test_households_are_listed_in_order_without_duplicates(database: Database) -> None:
+    area_id, other = assigned(database), assigned(database)
+
+    assert add(database, area_id, ["c", "a", "c"]) == 2
+    assert add(database, area_id, ["a", "b"]) == 3
+    assert add(database, area_id, ["a", "b"]) == 3
+    assert add(database, other, ["a"]) == 1
+
+    assert list(doors(database, area_id)) == ["c", "a", "b"]
+    assert [ordinal for ordinal, *_ in doors(database, area_id).values()] == [1, 2, 3]
+    assert next_doors(database, area_id) == ["c", "a", "b"]
+    assert next_doors(database, area_id, limit=2) == ["c", "a"]
+
+
+def test_request_exceeding_household_count_adds_no_households(database: Database) -> None:
+    area_id = assigned(database, 3)
+    add(database, area_id, ["a", "b"])
+
+    with pytest.raises(Invalid) as refused:
+        add(database, area_id, ["b", "c", "d"])
+
+    assert set(refused.value.errors) == {"references"}
+    assert list(doors(database, area_id)) == ["a", "b"]
+    assert add(database, area_id, ["b", "c"]) == 3
+
+
+def test_unknown_area_raises_not_found(database: Database) -> None:
+    with pytest.raises(NotFound), database.read_only() as session:
+        get_area_summary(session, uuid4())
+
+
+def test_next_doors_lists_unvisited_households_before_return_visits(database: Database) -> None:
+    area_id = assigned(database, 6)
+    add(database, area_id, ["a", "b", "c", "d", "e", "f"])
+
+    outcomes = {"a": "return_later", "b": "no_answer", "d": "return_later", "e": "conversation"}
+    logged(database, *(visit(area_id, door, outcome) for door, outcome in outcomes.items()))
+    assert next_doors(database, area_id) == ["c", "f", "a", "d"]
+    assert next_doors(database, area_id, limit=3) == ["c", "f", "a"]
+
+    logged(database, visit(area_id, "a", "declined", 2), visit(area_id, "c", "no_answer", 2))
+    assert next_doors(database, area_id) == ["f", "d"]
+
+
+def test_new_round_offers_all_doors_again(database: Database) -> None:
+    with database.transaction() as session:
+        area_id = area(session, 3, current=2)
+        assign(session, area_id)
+        assign(session, area_id, START + DAY, round=2)
+    add(database, area_id, ["a", "b", "c"])
+
+    logged(database, *(visit(area_id, door, "conversation") for door in "abc"))
+    assert next_doors(database, area_id) == ["a", "b", "c"]
+
+    logged(database, visit(area_id, "a", "return_later", 25), visit(area_id, "b", "declined", 25))
+    assert next_doors(database, area_id) == ["c", "a"]

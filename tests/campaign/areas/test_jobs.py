@@ -1,0 +1,50 @@
+"""Tests for the jobs that expire assignments and send reminders."""
+
+from collections.abc import Iterator
+from pathlib import Path
+from typing import Any
+
+import pytest
+
+from infra.database import Database
+from services.campaign.areas.jobs import AreaAssignmentJobs
+from tests.campaign.areas.sample_areas import DAY, NOW, assign, at, drawn, made, names_published
+
+
+@pytest.fixture
+def service(tmp_path: Path) -> Iterator[Any]:
+    """An in-process service instance with its own database."""
+    jobs: Any = AreaAssignmentJobs()
+    jobs.name = "campaign"
+    jobs.database = made(tmp_path)
+    yield jobs
+    jobs.database.close()
+
+
+def test_jobs_process_all_due_assignments_in_batches(
+    service: Any, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.setattr("services.campaign.areas.jobs.BATCH_SIZE", 2)
+    at(monkeypatch, NOW)
+    for column in range(5):
+        assign(service.database, drawn(service.database, column), until=NOW + 3 * DAY)
+    for days in (2, 2, 3, 3):
+        at(monkeypatch, NOW + days * DAY)
+        run(service)
+
+    event_names = ["area_assigned", "area_expiring", "area_released"]
+    assert names_published(service.database) == [name for name in event_names for _ in range(5)]
+
+
+def test_jobs_survive_database_outage(service: Any, tmp_path: Path) -> None:
+    original = service.database
+    service.database = Database(f"sqlite:///{tmp_path}/nowhere/campaign.db", "campaign")
+    run(service)
+    service.database = original
+    run(service)
+
+
+def run(service: Any) -> None:
+    """Run the reminder job and the expiry job once each."""
+    service.send_reminders()
+    service.expire_assignments()

@@ -1,0 +1,305 @@
+"""Tests for race conditions when areas are created, assigned and released."""
+
+from collections import Counter
+from collections.abc import Callable, Iterator, Sequence
+from concurrent.futures import Future, ThreadPoolExecutor
+from functools import partial
+from pathlib import Path
+from threading import Barrier
+from typing import Any
+from uuid import uuid4
+
+import pytest
+from sqlalchemy import text
+
+from infra import clock
+from infra.database import Database
+from infra.database.queries import get_row
+from infra.errors import Conflict, Invalid, Problem
+from infra.organisation import units
+from services.campaign.areas.assignments import assign_area, release_area
+from services.campaign.areas.expiry import expire_assignments
+from services.campaign.areas.models import Area
+from services.campaign.areas.queries import assigned_conflict
+from services.campaign.areas.schemas import AreaAssignmentRequest, ReleaseRequest
+from services.campaign.areas.use_cases import begin_round, create_area
+from tests.campaign.activities import sample_activities
+from tests.campaign.areas.sample_areas import (
+    DAY,
+    HOUR,
+    area_request,
+    asking,
+    assign,
+    draw,
+    drawn,
+    hand_out,
+    holder,
+    made,
+    made_on_server,
+    published,
+    release,
+    square,
+)
+from tests.example_counts import examples
+from tests.process import eventually
+from tests.servers import PostgresServer
+
+NAME = "campaign_area_races"
+CROWD = 200
+TIMES = examples(3)
+WAITING = """
+SELECT count(*) FROM pg_stat_activity
+WHERE wait_event_type = 'Lock' AND datname = current_database()
+"""
+
+
+@pytest.fixture(scope="module")
+def server(databases: PostgresServer) -> Iterator[Database]:
+    """Yield a PostgreSQL campaign database shared by this module's tests."""
+    database = made_on_server(databases, NAME)
+    yield database
+    database.close()
+
+
+@pytest.fixture
+def postgresql(server: Database) -> Database:
+    """The shared PostgreSQL database, with its areas and outbox emptied."""
+    with server.transaction() as session:
+        session.execute(text("TRUNCATE area, outbox CASCADE"))
+    return server
+
+
+@pytest.fixture
+def sqlite(tmp_path: Path) -> Iterator[Database]:
+    """Yield a campaign database on SQLite."""
+    database = made(tmp_path)
+    yield database
+    database.close()
+
+
+@pytest.fixture(params=["sqlite", "postgresql"])
+def either(request: pytest.FixtureRequest) -> Database:
+    """A database without areas. Each test runs on both SQLite and PostgreSQL."""
+    result: Database = request.getfixturevalue(request.param)
+    return result
+
+
+def at_once(works: Sequence[Callable[[], Any]]) -> list[Any]:
+    """Run the callables concurrently. Return each one's result, or the Problem it raised."""
+    barrier = Barrier(len(works))
+
+    def begin(work: Callable[[], Any]) -> Any:
+        barrier.wait(timeout=90)
+        try:
+            return work()
+        except Problem as problem:
+            return problem
+
+    with ThreadPoolExecutor(len(works)) as pool:
+        return list(pool.map(begin, works))
+
+
+def during(
+    database: Database, first: Callable[[Any], Any], second: Callable[[], Any]
+) -> Future[Any]:
+    """Run `second` while the transaction of `first` is still open.
+
+    The transaction commits once `second` blocks on a lock. Returns the future of `second`.
+    """
+    with ThreadPoolExecutor(1) as pool:
+        with database.transaction() as session:
+            first(session)
+            later = pool.submit(second)
+            eventually(lambda: later.done() or _waits(database), "the second waits")
+            assert not later.done()
+        later.exception(timeout=90)
+    return later
+
+
+def _waits(database: Database) -> bool:
+    with database.read_only() as session:
+        return bool(session.scalar(text(WAITING)))
+
+
+def soon(**changes: Any) -> dict[str, Any]:
+    """Return the fields of an assignment request that ends three hours from now."""
+    return asking(until=clock.now() + 3 * HOUR, **changes)
+
+
+def test_exactly_one_concurrent_request_gets_the_area(either: Database) -> None:
+    for column in range(TIMES):
+        area_id = drawn(either, column)
+        requests = [soon(assignee=f"v-{number}") for number in range(CROWD)]
+
+        result = at_once([partial(assign, either, area_id, **each) for each in requests])
+
+        lost = [each for each in result if isinstance(each, Problem)]
+        ((won, new),) = [each for each in result if not isinstance(each, Problem)]
+        assert (len(lost), new) == (CROWD - 1, True)
+        assert {type(each) for each in lost} == {Conflict}
+        assert {each.detail for each in lost} == {assigned_conflict(won).detail}
+        assert holder(either, area_id).id == won.id
+    assert len(published(either, "area_assigned")) == TIMES
+
+
+def test_concurrent_replays_create_one_assignment(either: Database) -> None:
+    area_id, request = drawn(either), soon()
+
+    result = at_once([lambda: assign(either, area_id, **request)] * 50)
+
+    assert Counter(new for _, new in result) == {True: 1, False: 49}
+    assert {assignment.id for assignment, _ in result} == {request["id"]}
+
+
+def test_concurrent_hand_outs_assign_each_area_once(either: Database) -> None:
+    ids = {drawn(either, column) for column in range(30)}
+
+    result = at_once([lambda: hand_out(either, **soon()) for _ in range(60)])
+
+    assigned_ids = [each[0].area_id for each in result if not isinstance(each, Problem)]
+    assert len(assigned_ids) == len(ids)
+    assert set(assigned_ids) == ids
+
+
+def test_concurrent_activity_and_unit_hand_outs_never_share_areas(either: Database) -> None:
+    ids = [drawn(either, column) for column in range(20)]
+    with either.transaction() as session:
+        fields: dict[str, Any] = {"unit": "skane", "kind": "door_knocking", "areas": ids}
+        evening = sample_activities.plan(session, **fields).id
+    requests = [soon(activity_id=evening), soon()] * 20
+
+    result = at_once([partial(hand_out, either, **{**each, "id": uuid4()}) for each in requests])
+
+    assigned_ids = [each[0].area_id for each in result if not isinstance(each, Problem)]
+    assert len(assigned_ids) == len(ids)
+    assert set(assigned_ids) == set(ids)
+
+
+def test_concurrent_hand_out_replays_assign_one_area(either: Database) -> None:
+    for column in range(4):
+        drawn(either, column)
+    request = soon(unit="1280")
+
+    result = at_once([lambda: hand_out(either, **request)] * 8)
+
+    assert len({assignment.area_id for assignment, _ in result}) == 1
+    assert Counter(new for _, new in result) == {True: 1, False: 7}
+    assert len(published(either, "area_assigned")) == 1
+
+
+def test_only_one_of_concurrent_overlapping_areas_is_created(either: Database) -> None:
+    squares = [square(shift / 100) for shift in range(20)]
+
+    result = at_once([partial(draw, either, polygon=each) for each in squares])
+
+    lost = [each for each in result if isinstance(each, Problem)]
+    assert len(lost) == 19
+    assert {type(each) for each in lost} == {Invalid}
+    assert {tuple(each.errors) for each in lost} == {("polygon",)}
+
+
+def test_adjacent_areas_can_be_created_concurrently(either: Database) -> None:
+    result = at_once([partial(drawn, either, column) for column in range(20)])
+
+    assert len(set(result)) == 20
+
+
+def test_overlap_check_waits_for_uncommitted_area(postgresql: Database) -> None:
+    first = area_request()
+
+    def draw_first(session: Any) -> None:
+        create_area(session, units.load_tree(session), first)
+
+    later = during(postgresql, draw_first, lambda: draw(postgresql, polygon=square(0.5)))
+
+    assert isinstance(later.exception(), Invalid)
+
+
+def test_area_can_be_assigned_while_expiry_job_runs(
+    postgresql: Database, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    area_id = drawn(postgresql)
+    first, _ = assign(postgresql, area_id, **soon())
+    monkeypatch.setattr(clock, "now", lambda: first.until)
+
+    later = during(
+        postgresql,
+        lambda session: expire_assignments(session, first.until, 100),
+        lambda: assign(postgresql, area_id, until=first.until + DAY),
+    )
+
+    assert later.result()[1]
+    (released,) = [data["assignment_id"] for _, data in published(postgresql, "area_released")]
+    assert released == str(first.id)
+
+
+def test_expiry_job_skips_assignment_locked_by_request(
+    postgresql: Database, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    area_id, other = drawn(postgresql), drawn(postgresql, 1)
+    first, _ = assign(postgresql, area_id, **soon())
+    assign(postgresql, other, **soon())
+    monkeypatch.setattr(clock, "now", lambda: first.until + HOUR)
+
+    with postgresql.transaction() as session:
+        area = get_row(session, Area, area_id, lock=True)
+        request = AreaAssignmentRequest(**asking(until=first.until + DAY))
+        assign_area(session, units.load_tree(session), area, request)
+        with postgresql.transaction() as timer:
+            assert expire_assignments(timer, clock.now(), 100) == 1
+
+    with postgresql.transaction() as timer:
+        assert expire_assignments(timer, clock.now(), 100) == 0
+    assert len(published(postgresql, "area_released")) == 2
+
+
+def test_two_replicas_never_expire_the_same_assignment(postgresql: Database) -> None:
+    for column in range(2):
+        assign(postgresql, drawn(postgresql, column), **soon())
+    over = clock.now() + 4 * HOUR
+
+    with postgresql.transaction() as session:
+        assert expire_assignments(session, over, 1) == 1
+        with postgresql.transaction() as other:
+            assert expire_assignments(other, over, 100) == 1
+
+    released = [data["assignment_id"] for _, data in published(postgresql, "area_released")]
+    assert len(set(released)) == len(released) == 2
+
+
+def test_assignment_racing_with_round_change_gets_new_round(postgresql: Database) -> None:
+    area_id = drawn(postgresql)
+
+    def begin(session: Any) -> None:
+        begin_round(session, get_row(session, Area, area_id, lock=True), 2)
+
+    assignment, _ = during(
+        postgresql, begin, lambda: assign(postgresql, area_id, **soon())
+    ).result()
+
+    assert assignment.round == 2
+
+
+def test_concurrent_releases_publish_one_event(postgresql: Database) -> None:
+    area_id = drawn(postgresql)
+    assign(postgresql, area_id, **soon())
+    request = ReleaseRequest(assignment_id=None, reason=None)
+
+    def release_first(session: Any) -> None:
+        area = get_row(session, Area, area_id, lock=True)
+        release_area(session, area, request)
+
+    _, new = during(postgresql, release_first, lambda: release(postgresql, area_id)).result()
+
+    assert not new
+    assert len(published(postgresql, "area_released")) == 1
+
+
+def test_concurrent_requests_cannot_reuse_id_for_different_areas(postgresql: Database) -> None:
+    request = {**soon(), "id": uuid4()}
+    ids = [drawn(postgresql, column) for column in range(2)]
+
+    result = at_once([partial(assign, postgresql, area_id, **request) for area_id in ids])
+
+    assert sorted(isinstance(each, Conflict) for each in result) == [False, True]
+    assert len(published(postgresql, "area_assigned")) == 1

@@ -56,7 +56,7 @@ def fulfilled_by_facts(
 def last_end(session: Session, unit: str, key: str) -> date | None:
     """Return the latest end date of the unit's assignments that fulfil the commitment."""
     roles = ROLES_OF_FACT.get(CATALOGUE[key].fact or "", ())
-    query = select(func.max(Assignment.ended_on))
+    query = select(func.max(Assignment.ended_on)).where(~Assignment.voided)
     return session.scalar(query.where(Assignment.unit == unit, Assignment.role.in_(roles)))
 
 

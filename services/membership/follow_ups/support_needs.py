@@ -100,7 +100,9 @@ def _last_signs_of_life(session: Session, units: Collection[str], since: date) -
     )
     # An assignment can start in the future.
     appointed = select(func.max(Assignment.started_on)).where(
-        Assignment.unit == Unit.code, Assignment.started_on.between(since, since + YEAR)
+        Assignment.unit == Unit.code,
+        ~Assignment.voided,
+        Assignment.started_on.between(since, since + YEAR),
     )
     days = [fulfilled.scalar_subquery(), appointed.scalar_subquery()]
     days += (last_day(fact, since) for fact in SIGNS_OF_LIFE)

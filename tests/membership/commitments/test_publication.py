@@ -7,6 +7,7 @@ import pytest
 from sqlalchemy import delete
 
 from infra.database import Database
+from services.membership.assignments.corrections import void_assignment
 from services.membership.assignments.use_cases import end_assignment
 from services.membership.commitments.publication import publish_commitments
 from services.membership.facts.fact_counts import EVER, count_facts, note_changes
@@ -102,6 +103,21 @@ def test_role_commitment_stays_fulfilled_until_last_assignment_ends(
     ]
     end(second, date(2025, 10, 1))
     assert changes(database) == [("reopened", OFFICER, "2025-10-01")]
+
+
+def test_voided_assignment_does_not_delay_reopening(database: Database, vault: Vault) -> None:
+    requests = [
+        assigning(member(database, vault), role="programme_officer", started_on=day)
+        for day in (EARLY, LATER)
+    ]
+    real, mistake = (start(database, request)[0].id for request in requests)
+    assert changes(database) == [("fulfilled", OFFICER, "2025-02-01")]
+
+    with database.transaction() as session:
+        void_assignment(session, mistake)
+        end_assignment(session, real, DAY)
+
+    assert changes(database) == [("reopened", OFFICER, "2025-03-01")]
 
 
 def test_note_changes_publishes_commitments_for_existing_assignments(

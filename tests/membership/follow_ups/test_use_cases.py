@@ -13,6 +13,7 @@ from infra.database import Database
 from infra.database.queries import get_row
 from infra.errors import Conflict, Invalid, NotFound
 from infra.organisation.units import load_tree
+from services.membership.assignments.corrections import void_assignment
 from services.membership.checks import reaches_all
 from services.membership.commitments.use_cases import fulfil_commitment
 from services.membership.facts.fact_counts import count_facts
@@ -155,6 +156,15 @@ def test_new_assignment_updates_heard_on(database: Database, vault: Vault) -> No
     start(database, request)
 
     assert seen(database, "skane")["1280"]["heard_on"] == LATELY
+
+
+def test_voided_assignment_does_not_update_heard_on(database: Database, vault: Vault) -> None:
+    request = assigning(join(database, vault, "1280", LONG_AGO), started_on=LATELY)
+    assignment, _ = start(database, request)
+    with database.transaction() as session:
+        void_assignment(session, assignment.id)
+
+    assert seen(database, "skane")["1280"]["heard_on"] is None
 
 
 def test_units_are_sorted_by_need_then_member_loss(

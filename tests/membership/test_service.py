@@ -157,8 +157,13 @@ def test_member_can_join_transfer_and_leave(membership: Running) -> None:
     first, again = (post(membership, "/members", body) for _ in range(2))
     conflict = post(membership, "/members", {**body, "name": "Other"})
     path = f"/members/{body['id']}"
-    moved = [post(membership, f"{path}/transfer", {"unit": "0114", "on": "2024-08-01"})] * 2
-    gone = [post(membership, f"{path}/leave", {"left_on": "2024-09-01", "reason": "unpaid"})] * 2
+    moved = [
+        post(membership, f"{path}/transfer", {"unit": "0114", "on": "2024-08-01"}) for _ in range(2)
+    ]
+    gone = [
+        post(membership, f"{path}/leave", {"left_on": "2024-09-01", "reason": "unpaid"})
+        for _ in range(2)
+    ]
     other = post(membership, f"{path}/leave", {"left_on": "2024-09-02", "reason": "unpaid"})
 
     assert (first[0], again[0], conflict[0], other[0]) == (201, 200, 409, 409)

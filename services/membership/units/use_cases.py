@@ -23,20 +23,13 @@ from services.membership.checks import check_open_unit
 from services.membership.members.models import Member
 from services.membership.units import schemas
 from services.membership.units.events import UnitChanged, UnitRegistered
-from services.membership.units.history import (
-    parent_history,
-    store_versions,
-    versions_after_move,
-)
+from services.membership.units.history import parent_history, store_versions, versions_after_move
 from services.membership.units.organisation_file import PARENT_KIND, check_organisation
 
 FIRST_DAY = date(1900, 1, 1)
-MUNICIPALITY_CODE = re.compile(r"[0-9]{4}\Z")
-"""Matches a municipality code.
+"""The first edition is valid from this day, so that events from any year can find their unit."""
 
-The first edition of the units is valid from FIRST_DAY, so that events from any year can find their
-unit.
-"""
+MUNICIPALITY_CODE = re.compile(r"[0-9]{4}\Z")
 
 EDITION_FIELDS = ("name", "kind", "parent", "population")
 CLOSED_WHEN_MISSING = ("district", "branch")

@@ -1,7 +1,6 @@
 """Merges one member into another, or records that two are different people."""
 
-from collections.abc import Callable, Mapping
-from typing import Any
+from collections.abc import Callable
 from uuid import UUID
 
 from sqlalchemy import select
@@ -12,13 +11,19 @@ from infra.errors import Conflict, NotFound, invalid
 from infra.events import outbox
 from services.membership.assignments.use_cases import reassign_assignments
 from services.membership.checks import CheckReach
-from services.membership.duplicates.merge_details import MOVED_FIELDS, moved_values, store_details
+from services.membership.duplicates.merge_details import store_details
 from services.membership.duplicates.models import DifferentMembers
 from services.membership.duplicates.schemas import DifferentRequest
 from services.membership.journeys.use_cases import merge_journeys
 from services.membership.lifecycle.memberships import published_memberships
 from services.membership.lifecycle.use_cases import end_assignments_and_mentorships
 from services.membership.members.events import MemberMerged
+from services.membership.members.field_rules import (
+    combine,
+    erase_columns,
+    mergeable_values,
+    merged_values,
+)
 from services.membership.members.identity_indexes import (
     LIKELY_INDEXES,
     erase_identity_indexes,
@@ -33,18 +38,6 @@ from services.membership.prospects.joins import reassign_prospect
 from services.membership.tasks.consents import reassign_consents
 
 MERGEABLE_STATUSES = ("member", "left")
-ERASED_VALUES: Mapping[str, object] = {
-    "personal": b"",
-    "interests": [],
-    "competences": [],
-    "recruited_by": None,
-    "prospect_id": None,
-    "paid_until": None,
-}
-"""The values that overwrite a merged member's columns.
-
-The digest is not erased, so that a replayed join request is still recognised.
-"""
 
 REASSIGN_FUNCTIONS: tuple[Callable[[Session, UUID, UUID], None], ...] = (
     reassign_prospect,
@@ -130,23 +123,7 @@ def _move_details(
     erase_name(session, member.id)
     update_identity_indexes(session, vault, target.id, personal, apart_from=member.id)
     target.personal = vault.encrypt(personal)
-    for name, value in merged_values(moved_values(target), moved_values(member)).items():
+    for name, value in merged_values(mergeable_values(target), mergeable_values(member)).items():
         setattr(target, name, value)
-    for name, value in ERASED_VALUES.items():
-        setattr(member, name, value)
-
-
-def merged_values(target: Mapping[str, Any], member: Mapping[str, Any]) -> dict[str, Any]:
-    """Combine both members' non-personal values into the target's values after a merge."""
-    values = {name: combine(target[name], member[name]) for name in MOVED_FIELDS}
-    paid_days = [day for day in (target["paid_until"], member["paid_until"]) if day is not None]
-    values["paid_until"] = max(paid_days, default=None)
-    values["protected"] = target["protected"] or member["protected"]
-    return values
-
-
-def combine(value: Any, other: Any) -> Any:
-    """Return the union of two lists, or else the first value that is not None."""
-    if isinstance(value, list) and isinstance(other, list):
-        return value + [word for word in other if word not in value]
-    return other if value is None else value
+    # The digest stays, so that a replayed join request is still recognised.
+    erase_columns(member, keep="digest")

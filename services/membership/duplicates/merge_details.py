@@ -11,12 +11,12 @@ from sqlalchemy.orm import Mapped, Session, mapped_column
 from infra import clock
 from infra.database import Base
 from services.membership.assignments.models import Assignment
-from services.membership.members.models import LIST_FIELDS, Member
+from services.membership.members.field_rules import mergeable_values
+from services.membership.members.models import Member
 from services.membership.mentorships.models import Mentorship
 from services.membership.personal_data.vault import Vault
 
 RETENTION = timedelta(days=30)
-MOVED_FIELDS = (*LIST_FIELDS, "recruited_by", "prospect_id", "paid_until", "protected")
 
 REFERENCES = {
     "assignments": Assignment.member_id,
@@ -57,10 +57,6 @@ def store_details(session: Session, vault: Vault, member: Member, target: Member
     session.add(row)
 
 
-def moved_values(member: Member) -> dict[str, Any]:
-    return {name: getattr(member, name) for name in MOVED_FIELDS}
-
-
 def delete_old_details(session: Session) -> None:
     is_old = MergeDetails.merged_on < clock.today() - RETENTION
     session.execute(delete(MergeDetails).where(is_old))
@@ -80,4 +76,4 @@ def erase_details(session: Session, member_id: UUID) -> None:
 
 
 def _details_of(vault: Vault, member: Member) -> dict[str, Any]:
-    return {"personal": vault.decrypt(member.personal), **moved_values(member)}
+    return {"personal": vault.decrypt(member.personal), **mergeable_values(member)}

@@ -5,7 +5,7 @@ from datetime import date
 from typing import Any
 from uuid import UUID
 
-from sqlalchemy import select, update
+from sqlalchemy import Date, Uuid, select, update
 from sqlalchemy.orm import Session
 
 from infra.database import for_update
@@ -20,17 +20,13 @@ from services.membership.assignments.corrections import (
 )
 from services.membership.assignments.models import Assignment
 from services.membership.checks import CheckReach
-from services.membership.duplicates.merge import (
-    MERGEABLE_STATUSES,
-    combine,
-    dismiss_duplicate,
-    merged_values,
-)
+from services.membership.duplicates.merge import MERGEABLE_STATUSES, dismiss_duplicate
 from services.membership.duplicates.merge_details import REFERENCES, MergeDetails
 from services.membership.duplicates.schemas import DifferentRequest
 from services.membership.lifecycle.corrections import update_days_since_joined
 from services.membership.lifecycle.memberships import publish_memberships, published_memberships
 from services.membership.members.events import MembershipVoided, MergeVoided
+from services.membership.members.field_rules import combine, merged_values
 from services.membership.members.identity_indexes import (
     erase_identity_indexes,
     lock_identities,
@@ -123,8 +119,12 @@ def _restore_details(
 def _with_types(details: Mapping[str, Any]) -> dict[str, Any]:
     """Return the non-personal details, with ids and dates parsed from their JSON strings."""
     values = {name: value for name, value in details.items() if name != "personal"}
-    values["prospect_id"] = values["prospect_id"] and UUID(values["prospect_id"])
-    values["paid_until"] = values["paid_until"] and date.fromisoformat(values["paid_until"])
+    for name, value in values.items():
+        column_type = Member.__table__.columns[name].type
+        if value is not None and isinstance(column_type, Uuid):
+            values[name] = UUID(value)
+        elif value is not None and isinstance(column_type, Date):
+            values[name] = date.fromisoformat(value)
     return values
 
 

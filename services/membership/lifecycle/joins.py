@@ -26,6 +26,7 @@ from infra.validation.schema import from_attributes
 from services.membership.checks import Reaches, check_open_unit, reaches_all
 from services.membership.members.erased_people import Erased, ErasedPeople
 from services.membership.members.events import MemberJoined
+from services.membership.members.field_rules import UPDATABLE_COLUMNS
 from services.membership.members.identity_indexes import (
     Duplicate,
     Matches,
@@ -237,20 +238,16 @@ def _new_member(join: Join, vault: Vault) -> Member:
         joined_unit=request.unit,
         joined_on=request.joined_on,
         source=request.source,
-        recruited_by=request.recruited_by,
         prospect_id=request.prospect_id,
-        paid_until=request.paid_until,
-        interests=request.interests,
-        competences=request.competences,
         registered_by=caller_unit(),
         identified_by=caller_unit(),
         status="member" if request.left_on is None else "left",
         left_on=request.left_on,
         leave_reason=request.reason,
         unpublished_until=request.left_on,
-        protected=request.protected,
         personal=vault.encrypt(personal),
         digest=join.digest,
+        **{name: getattr(request, name) for name in UPDATABLE_COLUMNS},
         **identity_indexes_of(vault, personal),
     )
 

@@ -12,6 +12,7 @@ from sqlalchemy.orm import Session
 from infra.validation.schema import UNSET, from_attributes
 from services.membership.checks import Reaches
 from services.membership.dependencies import MembershipRoutesBase
+from services.membership.members.field_rules import hidden_values
 from services.membership.members.identity_indexes import Duplicate
 from services.membership.members.models import Member
 from services.membership.members.queries import decrypt_member
@@ -21,15 +22,12 @@ from services.membership.personal_data.contacts import ContactResponse, contact_
 from services.membership.personal_data.scopes import PERSONAL_SCOPE
 from services.membership.personal_data.vault import Vault
 
-HIDDEN_VALUES: Mapping[str, Any] = {"interests": [], "competences": [], "recruited_by": None}
-"""Placeholders shown for a protected member to callers outside the member's own unit."""
-
 Response = TypeVar("Response", bound=MemberResponse)
 
 
 def describe_member(cls: type[Response], member: Member, **others: Any) -> Response:
-    """Build a `cls` response, masked with HIDDEN_VALUES if the member is hidden."""
-    return from_attributes(cls, member, **others, **(HIDDEN_VALUES if member.is_hidden else {}))
+    """Build a `cls` response, without the hidden fields if the member is hidden."""
+    return from_attributes(cls, member, **others, **(hidden_values() if member.is_hidden else {}))
 
 
 @dataclass(frozen=True)

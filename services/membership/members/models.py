@@ -16,28 +16,15 @@ STATUSES = ("member", "left", "erased", "merged")
 HOME_KINDS = ("branch", "association", "club")
 """The kinds of unit that members belong to."""
 
-LIST_FIELDS = ("interests", "competences")
-PERSONAL_FIELDS = (
-    "name",
-    "email",
-    "phone",
-    "personal_number",
-    "birth_date",
-    "union",
-    "affiliations",
-    "member_number",
-)
-"""Fields of a join that are stored encrypted, in `Member.personal`."""
-
 
 class Member(Base):
-    """A current or former member, with their latest membership.
+    """A current or former member, with their latest membership. See also `field_rules.py`.
 
     `joined_unit` is the unit they joined on `joined_on`. `unit` is their current unit, and
     `moved_on` is the day of their latest transfer. `previous_left_on` is the end of the previous
     membership.
 
-    `personal` holds the encrypted PERSONAL_FIELDS, and is empty once the member is erased. `digest`
+    `personal` holds the encrypted fields, and is empty once the member is erased. `digest`
     identifies the request that created the member. Columns ending in `_mark` are blind indexes.
     Only the member's own unit can see a `protected` member's personal data.
 

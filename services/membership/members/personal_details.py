@@ -6,7 +6,7 @@ from infra import clock
 from infra.validation.date_checks import check_not_future
 from infra.validation.schema import provided_fields
 from services.membership.members import schemas
-from services.membership.members.models import PERSONAL_FIELDS
+from services.membership.members.field_rules import PERSONAL_FIELDS
 from services.membership.personal_data.vault import PersonalData, UnionData
 
 

@@ -10,7 +10,8 @@ from infra.database.queries import agrees, is_within, matches
 from infra.errors import invalid
 from infra.organisation.tree import Tree
 from infra.validation.date_checks import check_not_before, check_not_future
-from services.membership.members.models import PERSONAL_FIELDS, Member
+from services.membership.members.field_rules import PERSONAL_FIELDS
+from services.membership.members.models import Member
 from services.membership.members.schemas import MembersQuery
 from services.membership.personal_data.vault import Vault
 from services.membership.vocabulary.filters import WordsQuery, has_word

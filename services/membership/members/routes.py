@@ -14,9 +14,10 @@ from services.membership.lifecycle import corrections
 from services.membership.lifecycle.joins import JOINING, check_recent_join, join
 from services.membership.lifecycle.use_cases import end_membership, rejoin_member, transfer_member
 from services.membership.members import queries
+from services.membership.members.field_rules import scope_to_update
 from services.membership.members.identity_indexes import Duplicate, lock_identities
 from services.membership.members.member_view import PersonalDataRoutesBase, describe_member
-from services.membership.members.models import LIST_FIELDS, Member
+from services.membership.members.models import Member
 from services.membership.members.retention import retention_by_year
 from services.membership.members.schemas import (
     CorrectionRequest,
@@ -141,8 +142,8 @@ class MemberRoutes(PersonalDataRoutesBase):
         Changing personal data needs the scope `membership:personal` and an `X-Purpose` header. A
         caller with only `membership:welcome` can change interests and competences.
         """
-        if provided_fields(body).keys() - LIST_FIELDS:
-            self.caller.require("membership:write")
+        for name in provided_fields(body):
+            self.caller.require(scope_to_update(name))
         purpose = None
         if changes_personal_data(body):
             self.caller.require(PERSONAL_SCOPE)

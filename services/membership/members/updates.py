@@ -9,16 +9,15 @@ from infra.database.queries import get_row
 from infra.errors import Conflict, invalid
 from infra.validation.date_checks import check_not_before
 from infra.validation.schema import provided_fields
+from services.membership.members.field_rules import PERSONAL_FIELDS, UPDATABLE_COLUMNS
 from services.membership.members.identity_indexes import update_identity_indexes
-from services.membership.members.models import LIST_FIELDS, PERSONAL_FIELDS, Member, PastMembership
+from services.membership.members.models import Member, PastMembership
 from services.membership.members.personal_details import check_personal_dates, personal_part
 from services.membership.members.schemas import MemberPatch
 from services.membership.personal_data.name_index import replace_name
 from services.membership.personal_data.normalisation import birth_date_of
 from services.membership.personal_data.vault import Vault
 from services.membership.vocabulary.use_cases import check_words
-
-UPDATABLE_FIELDS = (*LIST_FIELDS, "recruited_by", "paid_until", "protected")
 
 
 def update_member(session: Session, member_id: UUID, changes: MemberPatch, vault: Vault) -> Member:
@@ -38,7 +37,7 @@ def update_member(session: Session, member_id: UUID, changes: MemberPatch, vault
     )
     _check_birth_date(session, member, changes)
     for name, value in provided_fields(changes).items():
-        if name in UPDATABLE_FIELDS:
+        if name in UPDATABLE_COLUMNS:
             setattr(member, name, value)
     if changes_personal_data(changes):
         stored = vault.decrypt(member.personal)

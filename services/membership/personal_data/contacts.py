@@ -1,5 +1,5 @@
 from collections.abc import Mapping
-from dataclasses import dataclass
+from dataclasses import dataclass, fields
 from typing import Annotated, Any
 
 from infra.validation.fields import Text
@@ -18,9 +18,11 @@ class ContactResponse:
 Contact = Annotated[ContactResponse, nested(ContactResponse)]
 """Contact details in a list item.
 
-They require the `X-Purpose` header and the `membership:personal` scope.
+They require the `X-Purpose` header and the `membership:contacts` scope.
 """
 
 
 def contact_of(personal: Mapping[str, Any]) -> ContactResponse:
-    return ContactResponse(**{name: personal.get(name) for name in ("name", "phone", "email")})
+    return ContactResponse(
+        **{each.name: personal.get(each.name) for each in fields(ContactResponse)}
+    )

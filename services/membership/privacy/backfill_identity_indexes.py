@@ -8,12 +8,13 @@ from sqlalchemy import ColumnElement, Row, and_, func, select
 from sqlalchemy.orm import Session
 
 from infra.database import Database, for_update, update_all
+from services.membership.members.field_rules import PERSONAL_FIELDS
 from services.membership.members.identity_indexes import (
     IDENTIFYING_INDEXES,
     LIKELY_INDEXES,
     identity_indexes_of,
 )
-from services.membership.members.models import PERSONAL_FIELDS, Member
+from services.membership.members.models import Member
 from services.membership.personal_data.vault import Vault
 
 BATCH_SIZE = 500

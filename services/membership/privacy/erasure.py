@@ -17,6 +17,7 @@ from services.membership.harassment.use_cases import remove_recipient
 from services.membership.journeys.use_cases import erase_journey
 from services.membership.members.erased_people import keep_erased_indexes
 from services.membership.members.events import MemberErased
+from services.membership.members.field_rules import erase_columns
 from services.membership.members.identity_indexes import erase_identity_indexes
 from services.membership.members.models import Member
 from services.membership.mentorships.use_cases import erase_mentorships
@@ -73,6 +74,4 @@ def _erase(session: Session, member: Member) -> None:
         erase(session, member.id)
     if member.status == "left":
         member.status = "erased"
-    member.personal, member.digest = b"", None
-    member.interests, member.competences = [], []
-    member.recruited_by = member.prospect_id = member.paid_until = None
+    erase_columns(member)

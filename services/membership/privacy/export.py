@@ -3,7 +3,7 @@
 from collections.abc import Callable, Mapping
 from uuid import UUID
 
-from sqlalchemy import LargeBinary, inspect, select
+from sqlalchemy import select
 from sqlalchemy.orm import Session
 
 from infra.database import Base
@@ -13,8 +13,8 @@ from services.membership.duplicates.merge_details import export_details
 from services.membership.duplicates.queries import merged_ids_of
 from services.membership.fee_calls.use_cases import export_fee_call
 from services.membership.journeys.use_cases import export_journey
+from services.membership.members.field_rules import COLUMNS, ENCRYPTED
 from services.membership.members.models import Member, PastMembership, Transfer
-from services.membership.members.queries import decrypt_member
 from services.membership.mentorships.use_cases import export_mentorships
 from services.membership.panel.use_cases import export_panel
 from services.membership.personal_data.access_log import export_accesses
@@ -56,12 +56,7 @@ EXPORTS: Mapping[str, ExportRows] = {
 def export_member(session: Session, vault: Vault, member_id: UUID) -> Mapping[str, object]:
     """Return all data on a member and their merged records, shaped like ExportResponse."""
     ids = merged_ids_of(session, member_id)
-    members = []
-    for each in ids:
-        member = get_row(session, Member, each)
-        gender = vault.decrypt(member.personal).get("gender")
-        personal = {**decrypt_member(vault, member), "gender": gender}
-        members.append({**_columns(member), "personal": personal})
+    members = [_member_fields(vault, get_row(session, Member, each)) for each in ids]
     rows = {
         name: [row for each in ids for row in export_rows(session, vault, each)]
         for name, export_rows in EXPORTS.items()
@@ -69,10 +64,14 @@ def export_member(session: Session, vault: Vault, member_id: UUID) -> Mapping[st
     return {"member": members[0], "merged": members[1:], **rows}
 
 
-def _columns(row: Base) -> Mapping[str, object]:
-    """Return the row as a dict, without binary columns (ciphertext and blind indexes)."""
+def _member_fields(vault: Vault, member: Member) -> Mapping[str, object]:
+    names = [column.key for column in Member.__table__.columns if COLUMNS[column.key].exported]
+    personal = vault.decrypt(member.personal)
     return {
-        attribute.key: getattr(row, attribute.key)
-        for attribute in inspect(type(row)).column_attrs
-        if not isinstance(attribute.columns[0].type, LargeBinary)
+        **{name: getattr(member, name) for name in names},
+        "personal": {name: personal.get(name) for name in ENCRYPTED},
     }
+
+
+def _columns(row: Base) -> Mapping[str, object]:
+    return {column.key: getattr(row, column.key) for column in row.__table__.columns}

@@ -8,7 +8,8 @@ from infra.organisation.tree import Tree
 from services.membership.checks import Reaches
 from services.membership.lifecycle.corrections import correct_membership
 from services.membership.lifecycle.use_cases import end_membership, rejoin_member, transfer_member
-from services.membership.members.models import PERSONAL_FIELDS, Member
+from services.membership.members.field_rules import PERSONAL_FIELDS, UPDATABLE_COLUMNS
+from services.membership.members.models import Member
 from services.membership.members.schemas import (
     CorrectionRequest,
     LeaveRequest,
@@ -16,7 +17,7 @@ from services.membership.members.schemas import (
     RejoinRequest,
     TransferRequest,
 )
-from services.membership.members.updates import UPDATABLE_FIELDS, update_member
+from services.membership.members.updates import update_member
 from services.membership.personal_data.vault import Vault
 from services.membership.register.differences import differences, is_return
 from services.membership.register.schemas import RegisterRow
@@ -38,9 +39,8 @@ def apply_row(
     if member.status == "member":
         _move_and_leave(session, tree, member, row)
     fields = differences(member, vault.decrypt(member.personal), row)
-    details = {
-        name: getattr(row, name) for name in fields if name in (*PERSONAL_FIELDS, *UPDATABLE_FIELDS)
-    }
+    updatable = (*PERSONAL_FIELDS, *UPDATABLE_COLUMNS)
+    details = {name: getattr(row, name) for name in fields if name in updatable}
     if remaining := [name for name in fields if name not in details]:
         text = "An import cannot change this field of the member. Correct the row, or the member."
         raise Invalid("Some fields cannot be changed.", {name: [text] for name in remaining})

@@ -4,7 +4,8 @@ from typing import Any
 
 from infra.errors import invalid
 from infra.validation.date_checks import check_not_before
-from services.membership.members.models import PERSONAL_FIELDS, Member
+from services.membership.members.field_rules import PERSONAL_FIELDS
+from services.membership.members.models import Member
 from services.membership.members.personal_details import personal_part
 from services.membership.personal_data.normalisation import birth_date_of, fold_name
 from services.membership.personal_data.vault import PersonalData

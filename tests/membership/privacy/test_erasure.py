@@ -16,7 +16,8 @@ from services.membership.checks import reaches_all
 from services.membership.duplicates.merge import merge_members
 from services.membership.lifecycle import joins as members_joins
 from services.membership.lifecycle.use_cases import end_membership, transfer_member
-from services.membership.members.models import PERSONAL_FIELDS, Member, Transfer
+from services.membership.members.field_rules import PERSONAL_FIELDS
+from services.membership.members.models import Member, Transfer
 from services.membership.members.queries import decrypt_member
 from services.membership.members.schemas import LeaveRequest, MemberRequest, TransferRequest
 from services.membership.personal_data.vault import Vault

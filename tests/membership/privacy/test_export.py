@@ -13,7 +13,8 @@ from infra.errors import NotFound
 from infra.formats import json
 from services.membership.lifecycle.joins import join
 from services.membership.lifecycle.use_cases import transfer_member
-from services.membership.members.models import PERSONAL_FIELDS, Member, PastMembership
+from services.membership.members.field_rules import PERSONAL_FIELDS
+from services.membership.members.models import Member, PastMembership
 from services.membership.members.schemas import TransferRequest
 from services.membership.personal_data.access_log import log_access
 from services.membership.personal_data.vault import Vault

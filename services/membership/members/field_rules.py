@@ -1,0 +1,126 @@
+"""Declares how each field of a member is updated, merged, hidden, exported and erased."""
+
+from collections.abc import Callable, Mapping
+from dataclasses import dataclass
+from operator import or_
+from typing import Any
+
+from services.membership.members.models import Member
+
+WELCOME, WRITE = "membership:welcome", "membership:write"
+
+
+def combine(value: Any, other: Any) -> Any:
+    """Return the union of two lists, or else the first value that is not None."""
+    if isinstance(value, list) and isinstance(other, list):
+        return value + [word for word in other if word not in value]
+    return other if value is None else value
+
+
+def latest(value: Any, other: Any) -> Any:
+    return max((day for day in (value, other) if day is not None), default=None)
+
+
+@dataclass(frozen=True, kw_only=True)
+class Column:
+    """A column of `Member`."""
+
+    update: str | None = None
+    """The scope that PATCH needs. A join sets such a column too. None if PATCH cannot change it."""
+
+    merge: Callable[[Any, Any], Any] | None = None
+    """Combines the target's value with the merged member's. None if each keeps its own."""
+
+    hidden: bool = False
+    """Whether other units see `empty` in place of a protected member's value."""
+
+    exported: bool = True
+
+    erased: bool = False
+    """Whether erasure sets it to `empty`. A merge does the same to the merged member."""
+
+    empty: Callable[[], Any] = lambda: None
+
+
+@dataclass(frozen=True, kw_only=True)
+class Encrypted:
+    """A key in `Member.personal`. It is always merged by `combine`, hidden, exported and erased."""
+
+    in_requests: bool = True
+    """Whether a join and PATCH set it, and `personal` in responses shows it."""
+
+
+FIELDS: Mapping[str, Column | Encrypted] = {
+    "name": Encrypted(),
+    "email": Encrypted(),
+    "phone": Encrypted(),
+    "personal_number": Encrypted(),
+    "birth_date": Encrypted(),
+    "union": Encrypted(),
+    "affiliations": Encrypted(),
+    "member_number": Encrypted(),
+    "gender": Encrypted(in_requests=False),
+    "interests": Column(update=WELCOME, merge=combine, hidden=True, erased=True, empty=list),
+    "competences": Column(update=WELCOME, merge=combine, hidden=True, erased=True, empty=list),
+    "recruited_by": Column(update=WRITE, merge=combine, hidden=True, erased=True),
+    "paid_until": Column(update=WRITE, merge=latest, erased=True),
+    "protected": Column(update=WRITE, merge=or_),
+    "prospect_id": Column(merge=combine, erased=True),
+    "personal": Column(exported=False, erased=True, empty=bytes),
+    "digest": Column(exported=False, erased=True),
+    # The membership itself outlives erasure, because the counts need it.
+    "id": Column(),
+    "unit": Column(),
+    "joined_unit": Column(),
+    "status": Column(),
+    "joined_on": Column(),
+    "source": Column(),
+    "registered_by": Column(),
+    "identified_by": Column(),
+    "moved_on": Column(),
+    "left_on": Column(),
+    "leave_reason": Column(),
+    "previous_left_on": Column(),
+    "merged_into": Column(),
+    "revision": Column(),
+    "unpublished_until": Column(),
+    # `identity_indexes.py` derives the blind indexes from the encrypted fields, and erases them.
+    "personal_number_mark": Column(exported=False),
+    "name_email_mark": Column(exported=False),
+    "name_phone_mark": Column(exported=False),
+    "email_mark": Column(exported=False),
+    "phone_mark": Column(exported=False),
+    "name_birth_mark": Column(exported=False),
+    "member_number_mark": Column(exported=False),
+}
+
+COLUMNS = {name: rule for name, rule in FIELDS.items() if isinstance(rule, Column)}
+ENCRYPTED = {name: rule for name, rule in FIELDS.items() if isinstance(rule, Encrypted)}
+PERSONAL_FIELDS = tuple(name for name, rule in ENCRYPTED.items() if rule.in_requests)
+UPDATABLE_COLUMNS = tuple(name for name, rule in COLUMNS.items() if rule.update)
+
+
+def scope_to_update(name: str) -> str:
+    """Return the scope that PATCH needs. Encrypted fields also need `membership:personal`."""
+    return (COLUMNS[name].update if name in COLUMNS else None) or WRITE
+
+
+def mergeable_values(member: Member) -> dict[str, Any]:
+    return {name: getattr(member, name) for name, rule in COLUMNS.items() if rule.merge}
+
+
+def merged_values(target: Mapping[str, Any], member: Mapping[str, Any]) -> dict[str, Any]:
+    """Combine both members' `mergeable_values` into the target's values after a merge."""
+    return {
+        name: rule.merge(target[name], member[name]) for name, rule in COLUMNS.items() if rule.merge
+    }
+
+
+def hidden_values() -> dict[str, Any]:
+    return {name: rule.empty() for name, rule in COLUMNS.items() if rule.hidden}
+
+
+def erase_columns(member: Member, *, keep: str | None = None) -> None:
+    for name, rule in COLUMNS.items():
+        if rule.erased and name != keep:
+            setattr(member, name, rule.empty())

@@ -1,0 +1,62 @@
+"""Tests that the table of a member's fields agrees with the model, requests and responses."""
+
+from dataclasses import fields
+from typing import Any
+
+from sqlalchemy import LargeBinary
+
+from services.membership.members.field_rules import (
+    COLUMNS,
+    ENCRYPTED,
+    PERSONAL_FIELDS,
+    UPDATABLE_COLUMNS,
+    hidden_values,
+)
+from services.membership.members.models import Member
+from services.membership.members.schemas import (
+    MemberPatch,
+    MemberRequest,
+    MemberResponse,
+    PersonalResponse,
+)
+from services.membership.personal_data.contacts import ContactResponse
+from services.membership.personal_data.vault import PersonalData
+
+SET_BY_JOIN_ONLY = {"id", "unit", "joined_on", "source", "prospect_id", "left_on", "leave_reason"}
+
+
+def field_names(schema: Any) -> set[str]:
+    """Return the schema's field names, with `reason` under the name of its column."""
+    return {"leave_reason" if each.name == "reason" else each.name for each in fields(schema)}
+
+
+def test_every_column_is_declared() -> None:
+    assert set(COLUMNS) == {column.key for column in Member.__table__.columns}
+
+
+def test_every_typed_personal_key_is_declared() -> None:
+    assert set(PersonalData.__annotations__) <= set(ENCRYPTED)
+
+
+def test_patch_has_exactly_the_updatable_fields() -> None:
+    assert field_names(MemberPatch) == {*PERSONAL_FIELDS, *UPDATABLE_COLUMNS}
+
+
+def test_join_request_has_only_fields_that_are_stored() -> None:
+    assert field_names(MemberRequest) == {*PERSONAL_FIELDS, *UPDATABLE_COLUMNS, *SET_BY_JOIN_ONLY}
+
+
+def test_responses_show_only_declared_fields() -> None:
+    assert field_names(MemberResponse) <= set(COLUMNS)
+    assert field_names(ContactResponse) <= set(PERSONAL_FIELDS)
+
+
+def test_responses_show_every_updatable_field() -> None:
+    assert field_names(PersonalResponse) == {*PERSONAL_FIELDS, "protected"}
+    assert {*UPDATABLE_COLUMNS, *hidden_values()} - field_names(MemberResponse) == {"protected"}
+
+
+def test_only_binary_columns_are_left_out_of_export() -> None:
+    binary = {each.key for each in Member.__table__.columns if isinstance(each.type, LargeBinary)}
+
+    assert {name for name, rule in COLUMNS.items() if not rule.exported} == binary

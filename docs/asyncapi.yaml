@@ -4698,6 +4698,7 @@ components:
           - physical
           - remote
           - hybrid
+          description: This list may grow within the version. Accept values that you do not know.
         open:
           type: boolean
         held_on:
@@ -4759,6 +4760,7 @@ components:
           - physical
           - remote
           - hybrid
+          description: This list may grow within the version. Accept values that you do not know.
         open:
           type: boolean
         held_on:
@@ -4820,6 +4822,7 @@ components:
           - physical
           - remote
           - hybrid
+          description: This list may grow within the version. Accept values that you do not know.
         open:
           type: boolean
         held_on:
@@ -4873,6 +4876,7 @@ components:
           enum:
           - visits
           - tally
+          description: This list may grow within the version. Accept values that you do not know.
         round:
           type: integer
           minimum: 1
@@ -4913,6 +4917,7 @@ components:
           enum:
           - visits
           - tally
+          description: This list may grow within the version. Accept values that you do not know.
         round:
           type: integer
           minimum: 1
@@ -4953,6 +4958,7 @@ components:
           enum:
           - visits
           - tally
+          description: This list may grow within the version. Accept values that you do not know.
         round:
           type: integer
           minimum: 1
@@ -4962,6 +4968,7 @@ components:
           enum:
           - released
           - expired
+          description: This list may grow within the version. Accept values that you do not know.
       required:
       - area_id
       - unit
@@ -5142,6 +5149,7 @@ components:
           - member_activity
           - own_network
           - phone
+          description: This list may grow within the version. Accept values that you do not know.
         online:
           type: boolean
         held_on:
@@ -5189,6 +5197,7 @@ components:
           - member_activity
           - own_network
           - phone
+          description: This list may grow within the version. Accept values that you do not know.
         online:
           type: boolean
         held_on:
@@ -5240,6 +5249,7 @@ components:
           - meeting
           - consultation
           - member
+          description: This list may grow within the version. Accept values that you do not know.
         answered_on:
           type: string
           format: date
@@ -5248,6 +5258,7 @@ components:
       - unit
       - topic
       - from
+      - answered_on
     campaign.policy_input_received.v1:
       title: campaign.policy_input_received.v1
       description: A unit submitted a proposal or an opinion. The event does not include the text.
@@ -5280,6 +5291,7 @@ components:
           - meeting
           - consultation
           - member
+          description: This list may grow within the version. Accept values that you do not know.
       required:
       - input_id
       - unit
@@ -5501,11 +5513,13 @@ components:
           - volunteer_campaign
           - volunteer_administration
           - local
+          description: This list may grow within the version. Accept values that you do not know.
         sphere:
           type: string
           enum:
           - party
           - public
+          description: This list may grow within the version. Accept values that you do not know.
         ended_on:
           type: string
           format: date
@@ -5564,11 +5578,13 @@ components:
           - volunteer_campaign
           - volunteer_administration
           - local
+          description: This list may grow within the version. Accept values that you do not know.
         sphere:
           type: string
           enum:
           - party
           - public
+          description: This list may grow within the version. Accept values that you do not know.
         started_on:
           type: string
           format: date
@@ -5627,11 +5643,13 @@ components:
           - volunteer_campaign
           - volunteer_administration
           - local
+          description: This list may grow within the version. Accept values that you do not know.
         sphere:
           type: string
           enum:
           - party
           - public
+          description: This list may grow within the version. Accept values that you do not know.
         started_on:
           type: string
           format: date
@@ -5759,6 +5777,7 @@ components:
           - activity
           - union
           - import
+          description: This list may grow within the version. Accept values that you do not know.
         rejoined:
           type: boolean
         previous_left_on:
@@ -5810,6 +5829,7 @@ components:
           - unpaid
           - death
           - exclusion
+          description: This list may grow within the version. Accept values that you do not know.
         revision:
           type: integer
           minimum: 1
@@ -5856,6 +5876,7 @@ components:
           - activity
           - union
           - import
+          description: This list may grow within the version. Accept values that you do not know.
         transfers:
           type: array
           items:
@@ -5908,6 +5929,7 @@ components:
           - unpaid
           - death
           - exclusion
+          description: This list may grow within the version. Accept values that you do not know.
         revision:
           type: integer
           minimum: 1
@@ -5990,6 +6012,7 @@ components:
           - activity
           - union
           - import
+          description: This list may grow within the version. Accept values that you do not know.
         transfers:
           type: array
           items:
@@ -6048,6 +6071,7 @@ components:
           - unpaid
           - death
           - exclusion
+          description: This list may grow within the version. Accept values that you do not know.
       required:
       - member_id
       - unit
@@ -6260,6 +6284,7 @@ components:
           - activity
           - union
           - import
+          description: This list may grow within the version. Accept values that you do not know.
         registered_on:
           type: string
           format: date
@@ -6267,6 +6292,7 @@ components:
       - prospect_id
       - unit
       - source
+      - registered_on
     membership.prospect_signed_up.v1:
       title: membership.prospect_signed_up.v1
       description: A person signed up for an activity on the public page. The sign-up is unverified. If
@@ -6335,6 +6361,7 @@ components:
           - activity
           - union
           - import
+          description: This list may grow within the version. Accept values that you do not know.
         registered_on:
           type: string
           format: date
@@ -6375,6 +6402,7 @@ components:
           - young_recruited
           - union_active_recruited
           - union_official_recruited
+          description: This list may grow within the version. Accept values that you do not know.
         count:
           type: integer
           minimum: 5
@@ -6414,6 +6442,7 @@ components:
           - association
           - club
           - side_organisation
+          description: This list may grow within the version. Accept values that you do not know.
         parent:
           type: string
           pattern: ^[A-Za-z0-9](?:[A-Za-z0-9-]{0,62}[A-Za-z0-9])?$
@@ -6473,6 +6502,7 @@ components:
           - association
           - club
           - side_organisation
+          description: This list may grow within the version. Accept values that you do not know.
         parent:
           type: string
           pattern: ^[A-Za-z0-9](?:[A-Za-z0-9-]{0,62}[A-Za-z0-9])?$
@@ -6539,6 +6569,7 @@ components:
           - missed
           - no_target
           - no_baseline
+          description: This list may grow within the version. Accept values that you do not know.
         previous:
           type: string
           enum:
@@ -6548,6 +6579,7 @@ components:
           - missed
           - no_target
           - no_baseline
+          description: This list may grow within the version. Accept values that you do not know.
         version:
           type: integer
           minimum: 1
@@ -6620,6 +6652,7 @@ components:
           - academy
           - study_circle
           - argument_training
+          description: This list may grow within the version. Accept values that you do not know.
         member_id:
           type: string
           format: uuid
@@ -6668,6 +6701,7 @@ components:
           - academy
           - study_circle
           - argument_training
+          description: This list may grow within the version. Accept values that you do not know.
         member_id:
           type: string
           format: uuid
@@ -6717,6 +6751,7 @@ components:
           - digital_introduction
           - member_education
           - leader_education
+          description: This list may grow within the version. Accept values that you do not know.
         opened_on:
           type: string
           format: date
@@ -6740,6 +6775,7 @@ components:
           - met_late
           - overdue
           - cancelled
+          description: This list may grow within the version. Accept values that you do not know.
       required:
       - obligation_id
       - member_id
@@ -6775,6 +6811,7 @@ components:
           - digital_introduction
           - member_education
           - leader_education
+          description: This list may grow within the version. Accept values that you do not know.
         opened_on:
           type: string
           format: date
@@ -6798,6 +6835,7 @@ components:
           - met_late
           - overdue
           - cancelled
+          description: This list may grow within the version. Accept values that you do not know.
         days:
           type: integer
           minimum: 7
@@ -6837,6 +6875,7 @@ components:
           - digital_introduction
           - member_education
           - leader_education
+          description: This list may grow within the version. Accept values that you do not know.
         opened_on:
           type: string
           format: date
@@ -6860,6 +6899,7 @@ components:
           - met_late
           - overdue
           - cancelled
+          description: This list may grow within the version. Accept values that you do not know.
       required:
       - obligation_id
       - member_id
@@ -6895,6 +6935,7 @@ components:
           - digital_introduction
           - member_education
           - leader_education
+          description: This list may grow within the version. Accept values that you do not know.
         opened_on:
           type: string
           format: date
@@ -6918,6 +6959,7 @@ components:
           - met_late
           - overdue
           - cancelled
+          description: This list may grow within the version. Accept values that you do not know.
       required:
       - obligation_id
       - member_id
@@ -6952,6 +6994,7 @@ components:
           - digital_introduction
           - member_education
           - leader_education
+          description: This list may grow within the version. Accept values that you do not know.
         opened_on:
           type: string
           format: date
@@ -6975,6 +7018,7 @@ components:
           - met_late
           - overdue
           - cancelled
+          description: This list may grow within the version. Accept values that you do not know.
       required:
       - obligation_id
       - member_id
@@ -7009,6 +7053,7 @@ components:
           - digital_introduction
           - member_education
           - leader_education
+          description: This list may grow within the version. Accept values that you do not know.
         opened_on:
           type: string
           format: date
@@ -7032,6 +7077,7 @@ components:
           - met_late
           - overdue
           - cancelled
+          description: This list may grow within the version. Accept values that you do not know.
       required:
       - obligation_id
       - member_id
@@ -7067,6 +7113,7 @@ components:
           - digital_introduction
           - member_education
           - leader_education
+          description: This list may grow within the version. Accept values that you do not know.
         opened_on:
           type: string
           format: date
@@ -7090,6 +7137,7 @@ components:
           - met_late
           - overdue
           - cancelled
+          description: This list may grow within the version. Accept values that you do not know.
       required:
       - obligation_id
       - member_id

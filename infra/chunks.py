@@ -2,7 +2,7 @@
 
 import time
 from collections.abc import Iterable, Iterator
-from itertools import chain, islice
+from itertools import islice
 from typing import TypeVar
 
 Item = TypeVar("Item")
@@ -21,8 +21,3 @@ def in_chunks(items: Iterable[Item], size: int) -> Iterator[list[Item]]:
         if chunk := list(islice(remaining, size)):
             # In a service, eventlet's `sleep` switches to another green thread.
             time.sleep(0)
-
-
-def one_by_one(items: Iterable[Item], per_yield: int = 1) -> Iterator[Item]:
-    """Yield the items in order, letting other requests run after every `per_yield` items."""
-    return chain.from_iterable(in_chunks(items, per_yield))

@@ -43,9 +43,6 @@ MODULES = {
 }
 """The modules of commands whose module name differs from the command name."""
 
-RENAMED = {"dead": "dead-letters", "restored": "begin-epoch", "topology": "broker-definitions"}
-"""Deprecated command names. Remove them in the release after the next."""
-
 
 class Commands(click.Group):
     """Imports command modules lazily, because most commands do not need the service code."""
@@ -54,10 +51,6 @@ class Commands(click.Group):
         return list(COMMANDS)
 
     def get_command(self, ctx: click.Context, cmd_name: str) -> click.Command | None:
-        if cmd_name in RENAMED:
-            new_name = RENAMED[cmd_name]
-            click.echo(f"samtal {cmd_name} is deprecated. Use: samtal {new_name}", err=True)
-            cmd_name = new_name
         if cmd_name not in COMMANDS:
             return None
         module = import_module(f"samtal.{MODULES.get(cmd_name, cmd_name.replace('-', '_'))}")

@@ -11,11 +11,6 @@ from samtal.migrate import first_line, open_database
 from samtal.terminal import progress
 from samtal.webhook import store
 from samtal.webhook.store import Webhook
-from services.membership.personal_data.vault import Vault, Vaults
-from services.membership.privacy.backfill_identity_indexes import (
-    backfill_indexes,
-    count_without_indexes,
-)
 from services.membership.privacy.key_rotation import count_encrypted_rows, rotate_rows
 
 
@@ -28,14 +23,12 @@ def command() -> None:
     2. Run this command with the same keys. The services keep running.
     3. Remove the old key.
 
-    If the command is interrupted, run it again. It also indexes members from older versions, so
-    that duplicates are found.
+    If the command is interrupted, run it again.
     """
     settings = config.load(decrypts=True)
     cipher = Cipher(settings.secrets.data_keys)
     with open_database(settings, "membership") as database:
         count = _rotate_members(database, cipher, "Encrypting")
-        _backfill_indexes(database, Vaults(cipher).open(database))
         late_count = _rotate_members(database, cipher, "Checking")
     if late_count:
         raise click.ClickException(
@@ -61,15 +54,6 @@ def _rotate_members(database: Database, cipher: Cipher, title: str) -> int:
             f"No key decrypts {unreadable} rows. Do not remove any key, and add the missing one."
         )
     return count
-
-
-def _backfill_indexes(database: Database, vault: Vault) -> None:
-    with database.read_only() as session:
-        total = count_without_indexes(session)
-    with progress() as bars:
-        task = bars.add_task("Indexing members", total=total)
-        for count in backfill_indexes(database, vault):
-            bars.update(task, advance=count)
 
 
 def _rotate_webhooks(settings: Config, cipher: Cipher) -> int:

@@ -74,10 +74,8 @@ def command() -> None:
 @command.command("add")
 @NAME
 @EVENTS
-# Remove --most in the release after the next.
 @click.option(
     "--max-events",
-    "--most",
     default=MAX_EVENTS,
     type=click.IntRange(1),
     help="Queue limit, in events.",

@@ -37,8 +37,8 @@ MAX_TRANSACTIONS = 20
 
 POOL_TIMEOUT_SECONDS = 10.0
 
-SQLITE_SLICE_SECONDS = 0.003
-"""Time after which a transaction on SQLite lets other green threads run."""
+SQLITE_SLICE_SECONDS = 0.02
+"""Time after which a connection to SQLite lets other green threads run."""
 
 READ_ONLY_SQLSTATE = "25006"
 """PostgreSQL's error for a write on a standby, as during a failover."""
@@ -197,7 +197,6 @@ def _enable_wal(cursor: DBAPICursor) -> None:
 
 
 def _begin_sqlite(connection: Connection) -> None:
-    connection.info["yield_at"] = time.monotonic() + SQLITE_SLICE_SECONDS
     writing = connection.get_execution_options().get("writing", False)
     connection.exec_driver_sql("BEGIN IMMEDIATE" if writing else "BEGIN")
 

@@ -1,6 +1,5 @@
 """Idempotent creation with client-chosen ids: a repeated request changes nothing."""
 
-import time
 from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass
 from functools import lru_cache
@@ -15,7 +14,6 @@ from infra import context
 from infra.database import Base, insert_ignore
 from infra.errors import Conflict, Problem
 
-LONG_LIST = 50
 ID_IN_USE = "The id is taken by something else."
 
 
@@ -23,7 +21,7 @@ class Replayable(Base):
     """Base class of rows whose create request only the original caller can replay.
 
     Other callers get a conflict for the same id. `sender` is a hash of the caller. It is None if
-    the row was not created by a request, or was created by an earlier release.
+    the row was not created by a request.
     """
 
     __abstract__ = True
@@ -84,20 +82,14 @@ class Outcome(Generic[Item]):
         return self.thing, self.created
 
 
-def digest(request: object, names: Sequence[str], later: Sequence[str] = ()) -> bytes:
-    """Hash the named attributes, to recognise a replay even after the row has changed.
-
-    `later` lists fields added in later releases. They are included only when set, so older requests
-    keep their digest.
-    """
-    names = [*names, *(name for name in later if getattr(request, name))]
-    return digest_of({name: getattr(request, name) for name in names}, names)
+def digest(request: object, names: Sequence[str]) -> bytes:
+    """Hash the named attributes, to recognise a replay even after the row has changed."""
+    return digest_of([getattr(request, name) for name in names])
 
 
-def digest_of(values: Mapping[str, object], names: Sequence[str]) -> bytes:
-    """Like `digest`, but for a mapping of values. A released migration depends on it."""
-    ordered = [values[name] for name in names]
-    return sha256(orjson.dumps(ordered, option=orjson.OPT_SORT_KEYS)).digest()
+def digest_of(values: object) -> bytes:
+    """Hash a JSON value. The order of keys does not matter."""
+    return sha256(orjson.dumps(values, option=orjson.OPT_SORT_KEYS)).digest()
 
 
 def matches_request(row: object, request: object) -> bool:
@@ -155,9 +147,7 @@ def create_all(
     for request, problem in zip(requests, problems, strict=True):
         if problem is None:
             valid.setdefault(request.id, request)
-    _yield_after(requests)
     inserted = insert(list(valid.values()))
-    _yield_after(requests)
     refused = {key: each for key, each in inserted.items() if isinstance(each, Problem)}
     things = {key: each for key, each in inserted.items() if not isinstance(each, Problem)}
     new = set(things)
@@ -176,12 +166,6 @@ def create_all(
             reason = problem or (refused.get(key) if request == valid[key] else None)
             outcomes.append(Outcome(key, problem=reason or Conflict(ID_IN_USE)))
     return outcomes
-
-
-def _yield_after(requests: Sequence[object]) -> None:
-    """Let other requests run if the list is long."""
-    if len(requests) >= LONG_LIST:
-        time.sleep(0)
 
 
 def _find_problem(check: Callable[[Request], None], request: Request) -> Problem | None:

@@ -10,6 +10,7 @@ from typing import Annotated, Any
 
 CODE = re.compile(r"^[A-Za-z0-9](?:[A-Za-z0-9-]{0,62}[A-Za-z0-9])?\Z")
 CODE_PATTERN = CODE.pattern.replace(r"\Z", "$")
+GROWING_ENUM = "This list may grow within the version. Accept values that you do not know."
 
 
 @dataclass(frozen=True, eq=False)
@@ -19,16 +20,9 @@ class SchemaHint:
     keywords: Mapping[str, Any]
 
 
-@dataclass(frozen=True)
-class AddedLater:
-    """Marks a field that was added later, so older events in the feed lack it."""
-
-
-ADDED_LATER = AddedLater()
-
-
 def one_of(words: Sequence[str]) -> SchemaHint:
-    return SchemaHint({"enum": list(words)})
+    """An enum. It may gain values within a version, but never lose one."""
+    return SchemaHint({"enum": list(words), "description": GROWING_ENUM})
 
 
 def between(low: int, high: int | None = None) -> SchemaHint:

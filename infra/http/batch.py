@@ -6,7 +6,6 @@ from dataclasses import dataclass
 from typing import Annotated, Any, Generic, TypeVar
 from uuid import UUID
 
-from eventlet import sleep
 from marshmallow import ValidationError, fields
 
 from infra.database.idempotent_create import Outcome
@@ -20,8 +19,6 @@ MAX_ITEMS = 1000
 PART_ITEMS = 200
 """The number of items stored per transaction."""
 
-ITEMS_PER_YIELD = 50
-"""The number of items validated before yielding to other requests."""
 
 Item = TypeVar("Item")
 
@@ -107,8 +104,6 @@ def load_items(cls: type[Item], items: Sequence[Any], max_errors: int) -> Loaded
     loaded: LoadedItems[Item] = LoadedItems(items, {}, {})
     schema = schema_of(cls)
     for index, item in enumerate(items):
-        if index % ITEMS_PER_YIELD == 0:
-            sleep(0)
         try:
             loaded.valid[index] = schema.load(item)
         except ValidationError as error:

@@ -13,7 +13,6 @@ from apispec.ext.marshmallow import MarshmallowPlugin
 from eventlet.semaphore import Semaphore
 from nameko.extensions import ENTRYPOINT_EXTENSIONS_ATTR
 
-from infra.chunks import one_by_one
 from infra.errors import NotFound
 from infra.http.route import HttpEntrypoint, Route
 from infra.validation.fields import Code, Day, Id, Word
@@ -75,7 +74,7 @@ def _build_document(service_cls: type) -> dict[str, Any]:
     bearer = {"type": "http", "scheme": "bearer", "bearerFormat": "JWT"}
     spec.components.security_scheme("token", bearer)
     spec.components.schema("Problem", _problem_schema())
-    for method, route in one_by_one(list_routes(service_cls)):
+    for method, route in list_routes(service_cls):
         spec.path(PATH_VARIABLE.sub(r"{\2}", route.url), operations=_operation(route, method))
     return spec.to_dict()
 
@@ -178,5 +177,4 @@ def _problem_schema() -> dict[str, Any]:
 
 def _schema_name(schema: Any) -> str:
     cls = schema if isinstance(schema, type) else type(schema)
-    # Keep the first release's schema names, because generated clients depend on them.
-    return cls.__name__.replace("Response", "Answer")
+    return cls.__name__

@@ -13,7 +13,6 @@ from werkzeug.exceptions import HTTPException, MethodNotAllowed
 from werkzeug.exceptions import NotFound as NoSuchRoute
 from werkzeug.wrappers import Request, Response
 
-from infra.chunks import one_by_one
 from infra.database import DATABASE_ERRORS
 from infra.database.paging import Page
 from infra.errors import Malformed, NotAllowed, NotFound, Problem, Unavailable
@@ -22,7 +21,6 @@ from infra.validation.schema import dump
 
 log = structlog.get_logger("infra.http")
 
-ITEMS_PER_YIELD = 100
 
 Body = TypeVar("Body")
 
@@ -131,7 +129,7 @@ def response_to(result: Any, response_cls: type[Any] | None = None) -> Response:
         status = 201 if result.new else 200
         result = result.body
     if isinstance(result, Page):
-        items = [_dumped(item, response_cls) for item in one_by_one(result.items, ITEMS_PER_YIELD)]
+        items = [_dumped(item, response_cls) for item in result.items]
         body = {"items": items, "next": result.next}
     else:
         body = _dumped(result, response_cls)

@@ -38,17 +38,6 @@ DRAIN_TIMEOUT_SECONDS = 8.0
 """How long shutdown waits for running requests. Supervisors kill after ten seconds."""
 
 
-class MatchingRule(Rule):
-    """A werkzeug rule that only matches URLs and cannot build them."""
-
-    def _compile_builder(self, append_unknown: bool = True) -> Any:
-        # werkzeug compiles two URL builders per rule, which took a tenth of the startup time.
-        return MatchingRule._refuse_to_build
-
-    def _refuse_to_build(self, **_: Any) -> None:
-        raise NotImplementedError
-
-
 class HttpServer(SharedExtension):
     """Accepts connections, and answers their requests with the routes of the service."""
 
@@ -60,7 +49,7 @@ class HttpServer(SharedExtension):
 
     def add_route(self, method: str, url: str, endpoint: Any) -> None:
         """Route requests for `method` and `url` to `endpoint`. See `Application`."""
-        self._rules.append(MatchingRule(url, methods=[method], endpoint=endpoint))
+        self._rules.append(Rule(url, methods=[method], endpoint=endpoint))
 
     def start(self) -> None:
         container = self.container

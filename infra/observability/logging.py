@@ -24,31 +24,6 @@ TRACEBACKS = structlog.processors.ExceptionRenderer(
 )
 ERRORS_ONLY = ("nameko", "eventlet", "amqp", "kombu", "alembic", "sqlalchemy", "urllib3")
 DEDUPLICATOR = LogDeduplicator()
-FORMER_NAMES = {
-    "call_answered": "call",
-    "call_dropped": "rpc_dropped",
-    "database_connection_lost": "database_away",
-    "event_dead_lettered": "event_kept",
-    "event_retry_failed": "event_failed_again",
-    "events_unroutable": "events_returned",
-    "feed_reading_paused": "feed_waiting",
-    "lag_check_failed": "freshness_unknown",
-    "library_warned": "library",
-    "rebuild_completed": "rebuild_done",
-    "rebuild_delayed": "rebuild_waiting",
-    "rebuild_status_lost": "rebuild_not_noted",
-    "relay_paused": "relay_waiting",
-    "relay_recovered": "relay_flowing",
-    "request_answered": "request",
-    "rpc_disconnected": "rpc_waiting",
-    "shutdown_completed": "stopped",
-    "shutdown_started": "stopping",
-    "shutdown_timed_out": "stopped_unfinished",
-    "subscription_paused": "subscription_waiting",
-    "subscription_recovered": "subscription_flowing",
-    "webhook_paused": "webhook_waiting",
-}
-"""Old names of the log events renamed in this release. They are logged as `formerly`."""
 
 log = structlog.get_logger(__name__)
 
@@ -87,7 +62,7 @@ class StderrLogger:
 
 
 class AddContext:
-    """Adds the timestamp, replica, request context and former event name to each log line."""
+    """Adds the timestamp, replica and request context to each log line."""
 
     def __init__(self, replica: str, service: str | None) -> None:
         self._replica = replica
@@ -101,7 +76,6 @@ class AddContext:
             "timestamp": datetime.now(UTC).isoformat(timespec="microseconds")[:-6] + "Z",
             "level": method,
             "event": line["event"],
-            "formerly": FORMER_NAMES.get(line["event"]),
             "service": about.service or self._service,
             "replica": self._replica,
             "correlation_id": about.correlation_id,

@@ -9,11 +9,7 @@ import structlog
 log = structlog.get_logger(__name__)
 
 ALGORITHMS: tuple[str, ...] = ("RS256", "ES256", "EdDSA")
-FILE_ALGORITHMS = (*ALGORITHMS, "HS256")
-"""A key file may also hold the HS256 secret of older tokens.
-
-This is not allowed over HTTP, where anyone could read the secret.
-"""
+"""Asymmetric only: anyone who can read a symmetric key could sign tokens."""
 
 MAX_AGE_SECONDS = 300.0
 """How often the keys are reloaded, so that a withdrawn key stops working."""
@@ -68,8 +64,8 @@ class PublicKeys:
     def _read(self) -> list[jwt.PyJWK]:
         if self._source.startswith(("https://", "http://")):
             client = jwt.PyJWKClient(self._source, cache_jwk_set=False, timeout=TIMEOUT_SECONDS)
-            key_set, allowed = client.get_jwk_set(), ALGORITHMS
+            key_set = client.get_jwk_set()
         else:
             text = Path(self._source).read_text(encoding="utf-8")
-            key_set, allowed = jwt.PyJWKSet.from_json(text), FILE_ALGORITHMS
-        return [key for key in key_set.keys if key.algorithm_name in allowed]
+            key_set = jwt.PyJWKSet.from_json(text)
+        return [key for key in key_set.keys if key.algorithm_name in ALGORITHMS]

@@ -10,7 +10,6 @@ from marshmallow import EXCLUDE, Schema, ValidationError, fields, validate
 
 from infra.events.schema_hints import CODE, CODE_PATTERN
 from infra.ids import new_id
-from infra.organisation.tree import KINDS
 
 DAY = re.compile(r"^\d{4}-\d{2}-\d{2}\Z")
 INSTANT = re.compile(
@@ -220,9 +219,8 @@ class UnitData(Data):
     """The fields of `unit_registered` and `unit_changed` that services copy locally."""
 
     code = Code(required=True)
-    # This is not a `Text` field, because names from earlier releases may contain line breaks.
-    name = fields.String(required=True, validate=validate.Length(1, 200))
-    kind = Word(*KINDS, required=True)
+    name = Text(high=200, required=True)
+    kind = Text(high=20, required=True)
     parent = Code(load_default=None)
     population = Count(load_default=None)
     open = Flag(required=True)

@@ -5,11 +5,10 @@ and its OpenAPI schema.
 """
 
 import sys
-import time
 from collections.abc import Callable, Iterator, Mapping
 from dataclasses import fields as dataclass_fields
 from dataclasses import is_dataclass
-from itertools import count, islice
+from itertools import islice
 from typing import Any, TypeVar, get_args, get_type_hints
 
 from marshmallow import RAISE, Schema, ValidationError, fields, missing, post_load, validate
@@ -30,11 +29,6 @@ MAX_ERRORS = 100
 MAX_UNKNOWN_FIELDS = 10
 """An object with more surplus fields than this is rejected without listing them."""
 
-LOADS_PER_YIELD = 5
-"""Yield to other requests after validating this many objects or items (about 1 ms)."""
-
-_loads = count(1)
-
 
 class TypedSchema(Schema):
     loads_into: type[Any]
@@ -44,7 +38,6 @@ class TypedSchema(Schema):
 
     def load(self, data: Any, **kwargs: Any) -> Any:
         """Load `data`, rejecting oversized objects early because unknown fields are slow."""
-        _let_others_run()
         if isinstance(data, dict) and len(data) > len(self.fields) + MAX_UNKNOWN_FIELDS:
             raise ValidationError(
                 f"Has {len(data)} fields. Send only the {len(self.fields)} that are documented."
@@ -72,30 +65,20 @@ def _build_schema(cls: type[Any]) -> Schema:
     return schema
 
 
-def _let_others_run() -> None:
-    if next(_loads) % LOADS_PER_YIELD == 0:
-        # In a service, eventlet's `sleep` switches to another green thread.
-        time.sleep(0)
-
-
-def _check_length_first(field: fields.Field[Any], *, is_item: bool = False) -> None:
+def _check_length_first(field: fields.Field[Any]) -> None:
     """Make a field check its maximum length first, as other checks are slow on long input."""
     if isinstance(field, fields.List):
-        _check_length_first(field.inner, is_item=True)
+        _check_length_first(field.inner)
     kind = list if isinstance(field, fields.List) else str
     lengths = [each for each in field.validators if isinstance(each, validate.Length)]
-    checks = [_length_check(kind, each, is_item=is_item) for each in lengths]
+    checks = [_length_check(kind, each) for each in lengths]
     field.pre_load = [*checks, *field.pre_load]
 
 
-def _length_check(
-    kind: type[Any], length: validate.Length, *, is_item: bool
-) -> Callable[[Any], Any]:
+def _length_check(kind: type[Any], length: validate.Length) -> Callable[[Any], Any]:
     high = sys.maxsize if length.max is None else length.max
 
     def check(value: Any) -> Any:
-        if is_item:
-            _let_others_run()
         # Calling the `length` validator raises its ValidationError.
         return length(value) if isinstance(value, kind) and len(value) > high else value
 
@@ -135,10 +118,7 @@ class ListOf(fields.List[Any]):
 
 
 def load(cls: type[Loaded], values: Any) -> Loaded:
-    """Validate JSON values and build a `cls`. Raises Invalid with the invalid fields.
-
-    This may yield to other requests, so do not call it inside a transaction.
-    """
+    """Validate JSON values and build a `cls`. Raises Invalid with the invalid fields."""
     try:
         loaded: Loaded = schema_of(cls).load(values)
     except ValidationError as error:

@@ -39,10 +39,8 @@ command.add_command(broker_queue.command)
 @command.command("list")
 @SUBSCRIPTION
 @click.option("--type", "event_type", help="Only events of this type.")
-# Remove --set-aside in the release after the next.
 @click.option(
     "--exhausted",
-    "--set-aside",
     is_flag=True,
     help="Only events that are not retried automatically.",
 )

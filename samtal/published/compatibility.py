@@ -1,7 +1,7 @@
 """Detects breaking changes to published event schemas.
 
-A published version may only gain optional fields, because the feed keeps older events that lack
-them.
+A published version may only gain optional fields and enum values. A new field is optional because
+the feed keeps the events that lack it.
 """
 
 import json
@@ -41,16 +41,24 @@ def _compare(old: Schema, new: Schema) -> Iterator[str]:
             continue
         was = _describe(schema, name in old["required"])
         now = _describe(after[name], name in new["required"])
-        if was != now:
+        if was != _describe(_without_new_values(after[name], schema), name in new["required"]):
             yield f"{name} was {was} and is {now}. {REMEDY}"
     for name in after.keys() - before.keys():
         if name in new["required"]:
-            yield (
-                f"{name} is new and required, but older events in the feed lack it. Annotate it "
-                "with infra.events.schema_hints.ADDED_LATER, or let it be None."
-            )
+            yield f"{name} is new and required, but stored events lack it. Let it be None."
     if _without_fields(old) != _without_fields(new):
         yield f"the event was {_without_fields(old)} and is {_without_fields(new)}. {REMEDY}"
+
+
+def _without_new_values(new: Schema, old: Schema) -> Schema:
+    """Return `new` without the enum values that `old` lacks, at any depth."""
+    reduced = dict(new)
+    for key in new.keys() & old.keys():
+        if isinstance(new[key], dict) and isinstance(old[key], dict):
+            reduced[key] = _without_new_values(new[key], old[key])
+        elif key == "enum":
+            reduced[key] = [value for value in new[key] if value in old[key]]
+    return reduced
 
 
 def _without_fields(schema: Schema) -> Schema:

@@ -24,9 +24,10 @@ its `data`. An optional field without a value is left out, and never null.
 
 ## Versions
 
-A published version may only get new optional fields: ignore fields that you do not know. Any other
-change, such as a new word in a list, is published as a new version. It has the routing key
-`<event>.v2` and its own schema, and the first version is still published beside it.
+A published version may get new optional fields, and new values in its lists, such as a new role.
+Ignore fields that you do not know, and accept values that you do not know. Any other change is
+published as a new version. It has the routing key `<event>.v2` and its own schema, and the first
+version is still published beside it.
 
 `make check` compares the code with the JSON Schemas in `docs/events`, and refuses changes that
 break them. To change an event that was never released, delete its schema first.

@@ -9,7 +9,7 @@ from typing import Any
 from uuid import UUID
 
 from infra.events.event import Fact, as_published
-from infra.events.schema_hints import AddedLater, SchemaHint
+from infra.events.schema_hints import SchemaHint
 
 Schema = dict[str, Any]
 
@@ -112,18 +112,13 @@ def _value(hint: Any, path: str) -> tuple[Schema, bool]:
 
 
 def _unwrap(hint: Any) -> tuple[Any, dict[str, Any], bool]:
-    """Split a type hint into its bare type, its schema keywords and a required flag.
-
-    A field marked as added later is not required, because older events lack it.
-    """
+    """Split a type hint into its bare type, its schema keywords and a required flag."""
     if typing.get_origin(hint) is typing.Annotated:
         inner, *annotations = typing.get_args(hint)
         kind, keywords, is_required = _unwrap(inner)
         for annotation in annotations:
             if isinstance(annotation, SchemaHint):
                 keywords.update(annotation.keywords)
-            if isinstance(annotation, AddedLater):
-                is_required = False
         return kind, keywords, is_required
     if isinstance(hint, types.UnionType) or typing.get_origin(hint) is typing.Union:
         kinds = [kind for kind in typing.get_args(hint) if kind is not type(None)]

@@ -20,7 +20,6 @@ from services.membership.privacy.routes import PersonalRoutes
 from services.membership.prospects.jobs import ProspectJob
 from services.membership.prospects.routes import ProspectRoutes
 from services.membership.register.routes import RegisterRoutes
-from services.membership.search.jobs import SearchJob
 from services.membership.search.routes import SearchRoutes
 from services.membership.segments.jobs import SegmentJobs
 from services.membership.segments.routes import SegmentRoutes
@@ -42,7 +41,6 @@ class MembershipService(
     InterestRoutes,
     ProspectJob,
     ProspectRoutes,
-    SearchJob,
     SearchRoutes,
     SegmentJobs,
     SegmentRoutes,

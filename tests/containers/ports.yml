@@ -1,5 +1,5 @@
 # Last of the compose files in tests: free ports, so that nothing else on the machine is in the way.
-# On a slow one, a release with impatient health checks would not start.
+# On a slow one, the health checks would time out.
 x-patient: &patient
   healthcheck: {timeout: 60s, retries: 60}
 

@@ -67,11 +67,11 @@ class Site:
 
     @classmethod
     @contextmanager
-    def cloned(cls, folder: Path, code: Path = PROJECT) -> Iterator["Site"]:
+    def cloned(cls, folder: Path) -> Iterator["Site"]:
         """Clone the project and generate secrets. On exit, remove the containers and their data."""
         site = cls(folder / "samtal")
         site.folder.mkdir()
-        site.copy(code)
+        site.copy()
         subprocess.run([site.folder / "scripts" / "secrets"], check=True, capture_output=True)
         token = site.tokens().sign("test", " ".join(SCOPES), "SE", 7200)
         site.http.headers["Authorization"] = f"Bearer {token}"
@@ -81,12 +81,10 @@ class Site:
             site.files = CLUSTER
             site.compose("down", "--volumes", "--timeout", "5")
 
-    def copy(self, code: Path) -> None:
-        """Replace the clone's files with those from `code`, but keep its secrets."""
-        for path in [path for pattern in CLONED for path in code.glob(pattern)]:
+    def copy(self) -> None:
+        """Copy the project's files into the clone."""
+        for path in [path for pattern in CLONED for path in PROJECT.glob(pattern)]:
             if path.is_dir():
-                # Remove files that exist only in the previously copied version.
-                shutil.rmtree(self.folder / path.name, ignore_errors=True)
                 ignored = shutil.ignore_patterns("__pycache__", "node_modules")
                 shutil.copytree(path, self.folder / path.name, ignore=ignored)
             else:
@@ -142,9 +140,7 @@ class Site:
         return (self.folder / "secrets" / name).read_text("utf-8").strip()
 
     def tokens(self) -> Tokens:
-        """Return a token signer with the operator's key. Version 0.2.0 uses one shared key."""
-        if (self.folder / "secrets" / "token_key").exists():
-            return Tokens(Secrets(token_key=self.secret("token_key")))
+        """Return a token signer with the operator's key."""
         return Tokens(Secrets(signing_key=self.secret("signing_key")))
 
     def url(self, service: str = "gateway") -> str:

@@ -202,7 +202,7 @@ EVENTS: dict[str, Body] = {
         "prospect_id": "id",
         "unit": "unit",
         "source": SOURCES,
-        "registered_on?": "day",
+        "registered_on": "day",
     },
     "membership.prospect_asked.v1": {"prospect_id": "id", "unit": "unit", "asked_on": "day"},
     "membership.prospect_signed_up.v1": {
@@ -267,7 +267,7 @@ EVENTS: dict[str, Body] = {
         "results": list,
     },
     "campaign.policy_input_received.v1": POLICY_INPUT,
-    "campaign.policy_input_answered.v1": {**POLICY_INPUT, "answered_on?": "day"},
+    "campaign.policy_input_answered.v1": {**POLICY_INPUT, "answered_on": "day"},
     "campaign.conference_attended.v1": {"activity_id": "id", "unit": "unit", "held_on": "day"},
     "campaign.conversation_voided.v1": CONVERSATION,
     "campaign.activity_planned.v1": ACTIVITY,

@@ -11,9 +11,9 @@ from jsonschema import Draft202012Validator, FormatChecker
 
 from infra.config import SERVICES
 from infra.events.event import Event, Fact, decode
-from infra.events.schema_hints import ADDED_LATER, UnitCode, between, characters, one_of
+from infra.events.schema_hints import UnitCode, between, characters, one_of
 from infra.service import subscribe
-from infra.validation.fields import Code, Count, Data, Day, Flag, Id, Moment, Text, Word
+from infra.validation.fields import Code, Count, Data, Day, Id, Moment, Text, Word
 from samtal.catalogue import facts
 from samtal.published import schema
 from samtal.published.samples import bodies
@@ -86,7 +86,6 @@ class ThingHappened(SampleFact, subject="thing/{thing_id}"):
     count: Annotated[int, between(0, 9)]
     on: date
     note: Annotated[str, characters(1, 80)] | None
-    later: Annotated[bool, ADDED_LATER]
 
 
 def subscribed(**fields: object) -> Subscribed:
@@ -101,7 +100,6 @@ def test_compatible_consumer_schema_passes_check() -> None:
         kind=Text(high=40, required=True),
         count=Count(required=True),
         note=Text(load_default=None),
-        later=Flag(load_default=None),
     )
     assert list(wrong(reads, {ThingHappened.type(): ThingHappened})) == []
 
@@ -112,7 +110,6 @@ def test_compatible_consumer_schema_passes_check() -> None:
         ({"color": Text(load_default=None)}, "color is not in the event"),
         ({"unit": Code(data_key="branch", required=True)}, "branch is not in the event"),
         ({"note": Text(required=True)}, "note is required, but may be left out"),
-        ({"later": Text(required=True)}, "later is required, but may be left out"),
         ({"note": Text(high=80)}, "note may be left out, and has no load_default"),
         ({"unit": Id(required=True)}, "Not a valid UUID"),
         ({"on": Count(required=True)}, "Not a whole number"),

@@ -19,10 +19,9 @@ from infra import config
 from infra.config import SERVICES, Config
 from infra.errors import ConfigError, Unauthorized
 from infra.security.auth import Tokens
-from infra.security.secrets import Secrets
 from samtal.migrate import open_database
 from tests.fork_server import samtal
-from tests.process import DATA_KEY, PROJECT, TOKEN_KEY
+from tests.process import PROJECT
 from tests.servers import PostgresServer, postgres
 from tests.servers.postgres import SUPERUSER
 from tests.servers.postgres import command as command_of_postgresql
@@ -232,40 +231,3 @@ def test_service_owns_tables_created_by_operator_migration(
     settings = load("metrics", folder, monkeypatch)
     with open_database(settings, "metrics") as database, database.transaction() as session:
         session.execute(text("DROP TABLE outbox"))
-
-
-@pytest.mark.long
-def test_shared_secrets_of_old_installation_can_be_replaced(
-    folder: Path, server: PostgresServer, monkeypatch: pytest.MonkeyPatch
-) -> None:
-    shared = "postgresql://{service}:old@postgres:5432/{service}"
-    old = {"token_key": TOKEN_KEY, "data_key": DATA_KEY, "database_password": "old"}
-    create_roles(server, folder)
-    for path in folder.iterdir():
-        path.unlink()
-    for name, value in (old | {"database_url": shared}).items():
-        (folder / name).write_text(f"{value}\n")
-    server.execute(*(f"ALTER ROLE {name} PASSWORD 'old'" for name in DATABASES))
-    server.execute("CREATE TABLE kept AS SELECT 1 AS id", database="membership")
-    old_token = Tokens(Secrets(token_key=TOKEN_KEY)).sign("atlas", "events:read", "SE", 60)
-
-    assert "still share secrets" in make(folder)
-    create_roles(server, folder)
-    assert (folder / "data_key").read_text().strip() == DATA_KEY
-    # Replicas of 0.2.0 keep using the old secrets until they are replaced.
-    for url in (shared, (folder / "metrics_database_url").read_text().strip()):
-        assert opens(server, url, "metrics")
-    upgraded = Tokens(load("metrics", folder, monkeypatch).secrets)
-    assert upgraded.caller(f"Bearer {old_token}").subject == "atlas"
-
-    for path in [*folder.glob("*database_password"), folder / "token_key"]:
-        path.unlink()
-    assert "share" not in make(folder)
-    create_roles(server, folder)
-    assert not opens(server, shared, "metrics")
-    url = (folder / "metrics_database_url").read_text().strip()
-    assert [name for name in DATABASES if opens(server, url, name)] == ["metrics"]
-    separated = Tokens(load("metrics", folder, monkeypatch).secrets)
-    with pytest.raises(Unauthorized):
-        separated.caller(f"Bearer {old_token}")
-    assert server.execute("SELECT id FROM kept", database="membership") == "1"

@@ -15,11 +15,10 @@ from uuid import uuid4
 
 import click
 import pytest
-from click.testing import CliRunner
 
 from infra import clock
 from infra.config import SERVICES
-from samtal.main import COMMANDS, RENAMED, cli
+from samtal.main import COMMANDS, cli
 from tests import fork_server, process
 from tests.process import Running, eventually
 from tests.servers import free_ports
@@ -115,14 +114,6 @@ def test_help_lists_all_commands_without_importing_them(tmp_path: Path) -> None:
         assert cli.get_command(click.Context(cli), name)
     assert "samtal.main" in result.stderr
     assert "samtal.doctor" not in result.stderr
-
-
-@pytest.mark.parametrize("old", RENAMED)
-def test_deprecated_command_name_works_and_prints_warning(old: str) -> None:
-    result = CliRunner().invoke(cli, [old, "--help"])
-    assert result.exit_code == 0
-    assert result.stderr == f"samtal {old} is deprecated. Use: samtal {RENAMED[old]}\n"
-    assert f"\n  {old} " not in CliRunner().invoke(cli, ["--help"]).stdout
 
 
 def test_conversation_import_reports_rejects_and_is_idempotent(

@@ -106,7 +106,9 @@ def test_subscriber_can_only_consume_its_own_queue(operator: Operator) -> None:
 def test_full_queue_drops_oldest_events_without_blocking_publisher(
     operator: Operator,
 ) -> None:
-    settings = operator.add("sleeper", "--most", "3", events=f"{LOGGED},campaign.area_assigned")
+    settings = operator.add(
+        "sleeper", "--max-events", "3", events=f"{LOGGED},campaign.area_assigned"
+    )
     operator.publish("area_assigned", 5)
     eventually(lambda: "full, drops the oldest" in operator.says("list").stdout, "told of", 90)
     assert taken(settings["AMQP_URI"], "sleeper", 3) == [b"2", b"3", b"4"]
@@ -121,7 +123,9 @@ def test_adding_subscriber_again_binds_more_events_and_keeps_password(operator: 
     assert taken(settings["AMQP_URI"], "beacon", 1) == [b"0"]
     renewed = operator.add("beacon", "--new-password")
     assert renewed["AMQP_URI"] != settings["AMQP_URI"]
-    result = operator.says("add", "beacon", "--events", LOGGED, "--most", "9", ok=False).stderr
+    result = operator.says(
+        "add", "beacon", "--events", LOGGED, "--max-events", "9", ok=False
+    ).stderr
     assert "has another limit" in result
 
 

@@ -38,8 +38,9 @@ REQUEST_FIELDS = (
     "areas",
     "starts_at",
     "ends_at",
+    "description",
+    "campaign_id",
 )
-NEW_FIELDS = ("description", "campaign_id")
 PUBLISHED_FIELDS = {"mode", "open", "held_on"}
 
 
@@ -49,7 +50,7 @@ def plan_activity(session: Session, tree: Tree, request: ActivityRequest) -> tup
     if request.open is None:
         activity.open = request.kind != "decision_meeting"
     activity.held_on = clock.day_of(request.starts_at)
-    activity.digest = digest(activity, REQUEST_FIELDS, later=NEW_FIELDS)
+    activity.digest = digest(activity, REQUEST_FIELDS)
     stored, is_new = create_one(
         session,
         activity,
@@ -68,13 +69,12 @@ def change_activity(
 
     Participants who have already signed up keep their seats.
     """
-    names = (*REQUEST_FIELDS, *NEW_FIELDS)
-    changed = Activity(**{name: getattr(activity, name) for name in names})
+    changed = Activity(**{name: getattr(activity, name) for name in REQUEST_FIELDS})
     for name, value in _columns(request).items():
         setattr(changed, name, value)
     changed.held_on = clock.day_of(changed.starts_at)
     changes = {}
-    for name in (*names, "held_on"):
+    for name in (*REQUEST_FIELDS, "held_on"):
         if getattr(changed, name) != getattr(activity, name):
             changes[name] = getattr(changed, name)
     if not changes:

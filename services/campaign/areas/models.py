@@ -8,7 +8,16 @@ from sqlalchemy.orm import Mapped, mapped_column
 from infra.database import Base, Instant
 from infra.database.idempotent_create import Replayable
 
-REQUEST_FIELDS = ("unit", "name", "polygon", "households", "exclusive")
+REQUEST_FIELDS = (
+    "unit",
+    "name",
+    "polygon",
+    "households",
+    "exclusive",
+    "campaign_id",
+    "entrances",
+    "mode",
+)
 MAX_ROUNDS = 100
 
 MAX_DURATION = timedelta(days=90)

@@ -38,10 +38,7 @@ def create_area(session: Session, tree: Tree, request: AreaRequest) -> tuple[Are
         round=1,
         created_at=clock.now(),
     )
-    # Earlier releases had no `mode`. Leave the default out of the digest, so that their requests
-    # still match as replays.
-    later = ("campaign_id", "entrances", *(("mode",) if area.mode != "tally" else ()))
-    area.digest = digest(area, REQUEST_FIELDS, later)
+    area.digest = digest(area, REQUEST_FIELDS)
 
     def check() -> None:
         tree.check_active_on(area.unit, clock.today())

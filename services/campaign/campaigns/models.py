@@ -10,7 +10,7 @@ from infra.organisation.tree import Tree
 from infra.validation.date_checks import check_not_future
 
 METHODS = ("social_media", "listen", "petition", "mobilise", "door_knocking")
-REQUEST_FIELDS = ("unit", "method", "starts_on", "name", "ends_on", "topics")
+REQUEST_FIELDS = ("unit", "method", "starts_on", "name", "ends_on", "topics", "text")
 MAX_TARGET = 1_000_000_000
 MAX_TEXT_LENGTH = 2000
 

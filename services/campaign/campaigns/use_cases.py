@@ -21,7 +21,7 @@ def create_campaign(
     session: Session, tree: Tree, request: CampaignRequest
 ) -> tuple[Campaign, bool]:
     check_topics(session, request.topics)
-    request_digest = digest(request, REQUEST_FIELDS, later=("text",))
+    request_digest = digest(request, REQUEST_FIELDS)
     campaign = Campaign(**vars(request), digest=request_digest)
     return create_one(
         session,

@@ -3,7 +3,7 @@ from datetime import date
 from typing import Annotated
 from uuid import UUID
 
-from infra.events.schema_hints import ADDED_LATER, UnitCode, characters, one_of
+from infra.events.schema_hints import UnitCode, characters, one_of
 from services.campaign.events import CampaignFact
 from services.campaign.fields import MAX_TOPIC_LENGTH
 
@@ -30,4 +30,4 @@ class PolicyInputAnswered(CampaignFact, subject="policy_input/{input_id}"):
     unit: UnitCode
     topic: TopicWord
     from_: Origin
-    answered_on: Annotated[date, ADDED_LATER]
+    answered_on: date

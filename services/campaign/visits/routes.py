@@ -2,7 +2,6 @@ from collections import Counter
 from collections.abc import Mapping
 from uuid import UUID
 
-from eventlet import sleep
 from sqlalchemy.orm import Session
 
 from infra import clock
@@ -121,13 +120,11 @@ class VisitRoutes(Service):
         for area_id in area_ids:
             with self.database.transaction() as session:
                 voided.update(void.void_in_area(session, area_id, body))
-            sleep(0)
         count = PART_ITEMS
         while count == PART_ITEMS:
             with self.database.transaction() as session:
                 count = void.void_conversations(session, tree, body, PART_ITEMS)
             voided["conversations"] += count
-            sleep(0)
         return schemas.DeviceVoidResponse(**voided)
 
     def _check_own(self, session: Session, report: Visit | Tally) -> None:

@@ -1,12 +1,12 @@
 """Voids visits and tallies, along with their conversations."""
 
 from collections import Counter, defaultdict
-from collections.abc import Iterable, Mapping, Sequence
+from collections.abc import Mapping, Sequence
 from datetime import UTC, date, datetime, time, timedelta
 from typing import TypeVar
-from uuid import UUID, uuid5
+from uuid import UUID
 
-from sqlalchemy import select, update
+from sqlalchemy import select
 from sqlalchemy.orm import Session
 
 from infra import clock
@@ -17,7 +17,6 @@ from infra.validation.schema import from_attributes
 from services.campaign.areas.households import AreaSummary, area_summaries
 from services.campaign.areas.models import OUTCOMES, AreaAssignment
 from services.campaign.areas.progress import RoundProgress, add_progress
-from services.campaign.conversations.events import MAX_COUNT
 from services.campaign.conversations.models import Conversation
 from services.campaign.conversations.void import void_conversation, void_door_reports
 from services.campaign.visits.events import VisitsVoided
@@ -53,7 +52,6 @@ def void_visits(
         visit.voided_at = clock.now()
         day = clock.day_of(min(visit.visited_at, visit.logged_at))
         counts[change.area_id, day][visit.outcome] += 1
-        _link_conversations(session, visit, change.area_id, ["conversation"])
     doors.save()
     add_progress(session, progress)
     void_door_reports(session, [visit.id for visit in valid], reason)
@@ -73,27 +71,9 @@ def void_tally(session: Session, area: AreaSummary, tally: Tally, reason: str | 
     add_progress(
         session, [RoundProgress(area.id, tally.round, -tally.no_answer - reached, -reached, 0)]
     )
-    parts = range(0, tally.conversation, MAX_COUNT)
-    names = [f"conversation {number}" for number, _ in enumerate(parts)]
-    _link_conversations(session, tally, area.id, names)
     void_door_reports(session, [tally.id], reason)
     event = from_attributes(VisitsVoided, tally, unit=area.unit, visited_on=tally.on)
     outbox.append(session, event)
-
-
-def _link_conversations(
-    session: Session, report: Visit | Tally, area_id: UUID, names: Iterable[str]
-) -> None:
-    """Link old conversation reports to their visit or tally.
-
-    Releases up to 0.2 did not store this link.
-    """
-    unlinked = update(Conversation).where(
-        Conversation.id.in_([uuid5(report.id, name) for name in names]),
-        Conversation.door_report_id.is_(None),
-    )
-    link = {"area_id": area_id, "round": report.round, "door_report_id": report.id}
-    session.execute(unlinked.values(link))
 
 
 def void_conversation_at_door(

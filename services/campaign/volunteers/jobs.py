@@ -1,5 +1,3 @@
-from eventlet import sleep
-
 from infra import clock
 from infra.service import Service
 from infra.service.job import job
@@ -15,7 +13,6 @@ class VolunteerJobs(Service):
         for week in weeks:
             with self.database.transaction() as session:
                 count_week(session, self.units.tree(session), week)
-            sleep(0)
         return False
 
     @job(600)
@@ -25,5 +22,4 @@ class VolunteerJobs(Service):
         for year in years:
             with self.database.transaction() as session:
                 count_year(session, year)
-            sleep(0)
         return False

@@ -44,7 +44,7 @@ def copy_wheel(
         conference_id=request.conference_id,
         previous_id=wheel.id,
         created_at=clock.now(),
-        digest=digest_of(source, list(source)),
+        digest=digest_of(source),
     )
     stored, is_new = create_wheel(session, tree, copy)
     if is_new:

@@ -101,8 +101,7 @@ def breakdown_facts(events: Iterable[Event]) -> Iterator[Fact]:
 def target_facts(session: Session, events: Iterable[Event]) -> Iterator[Fact]:
     """Yield a `district_target` fact for the party when a district has a target.
 
-    A district's target shows that the party has broken down that year's goals. This also covers
-    events from before `target_broken_down` existed.
+    A district's target shows that the party has broken down that year's goals.
     """
     districts = set(session.scalars(select(Unit.code).where(Unit.kind == "district")))
     for event in events:

@@ -3,7 +3,6 @@
 A replayed request returns the stored member.
 """
 
-import time
 from collections.abc import Sequence
 from datetime import timedelta
 from typing import NamedTuple
@@ -42,19 +41,6 @@ from services.membership.personal_data.normalisation import birth_date_of
 from services.membership.personal_data.vault import Vault
 from services.membership.prospects.joins import claim_prospect, lock_prospects, mark_joined
 from services.membership.vocabulary.use_cases import check_known_words, known_words
-
-ORIGINAL_FIELDS = frozenset(
-    {"unit", "joined_on", "source", "recruited_by", "prospect_id", "paid_until"}
-    | {"name", "email", "phone", "personal_number", "birth_date", "union"}
-    | {"interests", "competences", "affiliations"}
-)
-"""Fields that the request digest includes even when they are empty.
-
-Do not change this set, or stored digests will no longer match.
-"""
-
-MEMBERS_PER_YIELD = 50
-"""The number of members to encrypt before yielding to other requests."""
 
 JOINING = "Registering a member"
 """The purpose written to a member's access log on a duplicate registration."""
@@ -177,24 +163,16 @@ def _identifies_person(request: MemberRequest) -> bool:
 
 
 def _digest(vault: Vault, request: MemberRequest) -> bytes:
-    """Hash every field of the request except `id`.
-
-    Empty fields outside ORIGINAL_FIELDS are skipped, so that older digests still match.
-    """
+    """Hash every field of the request except `id`."""
     values = vars(request) | personal_part(request)
     del values["id"]
-    fields = {name: value for name, value in values.items() if value or name in ORIGINAL_FIELDS}
-    return vault.digest("join", fields)
+    return vault.digest("join", values)
 
 
 def _insert(
     session: Session, tree: Tree, joins: list[Join], vault: Vault
 ) -> dict[UUID, Member | Problem]:
-    members = []
-    for join in joins:
-        members.append(_new_member(join, vault))
-        if len(members) % MEMBERS_PER_YIELD == 0:
-            time.sleep(0)
+    members = [_new_member(join, vault) for join in joins]
     refused = _refuse_known_people(session, tree, members)
     new = insert_ignore(session, Member, [each for each in members if each.id not in refused])
     created = [member for member in members if member.id in new]

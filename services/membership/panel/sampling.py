@@ -10,7 +10,7 @@ from sqlalchemy import BigInteger, ForeignKey, exists, func, select
 from sqlalchemy.orm import Mapped, Session, mapped_column
 
 from infra import clock
-from infra.chunks import in_chunks, one_by_one
+from infra.chunks import in_chunks
 from infra.database import Base, insert_ignore
 from infra.database.queries import get_row
 from infra.errors import Conflict, invalid
@@ -75,8 +75,7 @@ def draw_members(seed: int, size: int, members: MembersByDistrict) -> MembersByD
         return blake2b(member_id.bytes, key=key, digest_size=16).digest()
 
     return {
-        district: sorted(ids, key=order)[: sizes[district]]
-        for district, ids in one_by_one(members.items())
+        district: sorted(ids, key=order)[: sizes[district]] for district, ids in members.items()
     }
 
 
@@ -114,7 +113,7 @@ def _invite(session: Session, wave: Wave, members: MembersByDistrict) -> MemberT
     tokens: MemberTokens = []
     invitations = []
     local = _locally_registered(session)
-    for district, ids in one_by_one(members.items()):
+    for district, ids in members.items():
         # Answers from a small district count for the party, because they could identify a member.
         unit_of_district = district if len(set(ids) - local) >= MIN_PANEL_ANSWERS else ROOT
         for member_id in ids:

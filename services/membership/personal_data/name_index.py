@@ -17,8 +17,7 @@ SHORT_PREFIX, LONG_PREFIX = 2, 4
 Indexing every prefix would leak too much about each name.
 """
 
-WORDS_PER_YIELD = 500
-"""Index rows inserted between yields. A batch chunk can hold 200 names of up to 100 words each."""
+WORDS_PER_INSERT = 5000
 
 
 class NameWord(Base):
@@ -38,11 +37,8 @@ class ProspectNameWord(Base):
 
 
 def marks_of_name(vault: Vault, name: str) -> set[bytes]:
-    """Return the blind indexes of the name's word prefixes.
-
-    A name without letters still gets one index, so that the backfill knows it was processed.
-    """
-    words = words_of_name(name) or {""}
+    """Return the blind indexes of the name's word prefixes."""
+    words = words_of_name(name)
     prefixes = {word[:length] for word in words for length in (SHORT_PREFIX, LONG_PREFIX)}
     return {vault.index("name_word", prefix) for prefix in prefixes}
 
@@ -53,7 +49,7 @@ def index_names(session: Session, vault: Vault, names: Mapping[UUID, str]) -> No
         for member_id, name in names.items()
         for mark in marks_of_name(vault, name)
     )
-    for part in in_chunks(rows, WORDS_PER_YIELD):
+    for part in in_chunks(rows, WORDS_PER_INSERT):
         insert_ignore(session, NameWord, part, "member_id")
 
 

@@ -1,9 +1,8 @@
 from dataclasses import dataclass
 from datetime import date
-from typing import Annotated
 from uuid import UUID
 
-from infra.events.schema_hints import ADDED_LATER, UnitCode
+from infra.events.schema_hints import UnitCode
 from services.membership.events import MembershipFact
 from services.membership.members.events import Source
 
@@ -15,7 +14,7 @@ class ProspectRegistered(MembershipFact, subject="prospect/{prospect_id}"):
     prospect_id: UUID
     unit: UnitCode
     source: Source
-    registered_on: Annotated[date, ADDED_LATER]
+    registered_on: date
 
 
 @dataclass(frozen=True)

@@ -10,7 +10,7 @@ from typing import TypeVar
 from sqlalchemy import ColumnElement, select
 from sqlalchemy.orm import Session
 
-from infra.chunks import one_by_one
+from infra.chunks import in_chunks
 from infra.database.queries import is_within
 from infra.organisation.tree import Tree
 from services.membership.members.models import Member
@@ -25,7 +25,7 @@ from services.membership.personal_data.vault import Vault
 from services.membership.prospects.models import Prospect
 from services.membership.search.schemas import MAX_FOUND, PersonSearchRequest, SearchRequest
 
-DECRYPTIONS_PER_YIELD = 100
+CANDIDATES_PER_PART = 1000
 
 Person = TypeVar("Person", Member, Prospect)
 
@@ -71,7 +71,8 @@ def _search(
     # The index only holds word prefixes, so confirm each candidate against the decrypted name.
     ids = (
         row.id
-        for row in one_by_one(candidates, DECRYPTIONS_PER_YIELD)
+        for part in in_chunks(candidates, CANDIDATES_PER_PART)
+        for row in part
         if matches_name(vault.decrypt(row.personal).get("name") or "", typed)
     )
     hits = select(model).where(model.id.in_(list(islice(ids, MAX_FOUND + 1))))

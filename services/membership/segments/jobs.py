@@ -4,7 +4,6 @@ from typing import Any
 from uuid import UUID
 
 import structlog
-from eventlet import sleep
 from nameko.extensions import DependencyProvider
 
 from infra import clock
@@ -23,9 +22,6 @@ log = structlog.get_logger("membership")
 
 PAGE_MEMBERS = 200
 """The number of members read per query."""
-
-MEMBERS_PER_YIELD = 20
-"""Members decrypted before yielding to other requests. This many take about two milliseconds."""
 
 
 class StoppingProvider(DependencyProvider):
@@ -66,7 +62,6 @@ class SegmentJobs(MembershipRoutesBase):
                     with self.database.transaction() as session:
                         abandon_run(session, run)
                     break
-                sleep(0)
         return False
 
     @job(20, at_start=False)
@@ -79,7 +74,7 @@ class SegmentJobs(MembershipRoutesBase):
         return False
 
     def _count(self, run: int, tally: Tally) -> Iterator[None]:
-        """Count all segments, yielding after each step so that other requests can run."""
+        """Count all segments, yielding after each step so that a shutdown can interrupt."""
         started = time.monotonic()
         yield from self._count_members(tally)
         with self.database.read_only() as session:
@@ -101,9 +96,8 @@ class SegmentJobs(MembershipRoutesBase):
         while True:
             with self.database.read_only() as session:
                 members = next_members(session, last_id, PAGE_MEMBERS)
-            for start in range(0, len(members), MEMBERS_PER_YIELD):
-                tally.count(members[start : start + MEMBERS_PER_YIELD], vault)
-                yield
+            tally.count(members, vault)
+            yield
             if len(members) < PAGE_MEMBERS:
                 return
             last_id = members[-1].id

@@ -9,8 +9,7 @@ from infra.database.idempotent_create import Replayable
 class LocalTask(Replayable):
     """A task defined by a unit. Its holder has an open assignment with the task's id.
 
-    `digest` identifies the request that created the task. It is None for tasks created by an
-    earlier release.
+    `digest` identifies the request that created the task.
     """
 
     __tablename__ = "local_task"
@@ -20,4 +19,4 @@ class LocalTask(Replayable):
     title: Mapped[str] = mapped_column(String(80))
     interests: Mapped[list[str]] = mapped_column(JSON)
     withdrawn: Mapped[bool]
-    digest: Mapped[bytes | None] = mapped_column(LargeBinary)
+    digest: Mapped[bytes] = mapped_column(LargeBinary)

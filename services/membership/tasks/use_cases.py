@@ -3,7 +3,7 @@ from uuid import UUID
 from sqlalchemy import exists, select
 from sqlalchemy.orm import Session
 
-from infra.database.idempotent_create import create_one, digest, matches_request
+from infra.database.idempotent_create import create_one, digest
 from infra.errors import Conflict, invalid
 from infra.organisation.tree import Tree
 from infra.validation.schema import provided_fields
@@ -26,7 +26,7 @@ def add_task(session: Session, tree: Tree, request: TaskRequest) -> tuple[LocalT
         session,
         task,
         check=check,
-        is_replay=lambda stored: stored.digest == task.digest or matches_request(stored, request),
+        is_replay=lambda stored: stored.digest == task.digest,
     )
 
 

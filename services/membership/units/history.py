@@ -12,7 +12,7 @@ from infra.organisation.units import Unit
 
 
 class UnitVersion(Base):
-    """A unit's parent in one version. Versions older than this table are not recorded."""
+    """A unit's parent in one version."""
 
     __tablename__ = "unit_version"
 

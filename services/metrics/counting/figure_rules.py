@@ -10,7 +10,7 @@ from services.metrics.counting import prospects_asked
 
 def prospect_registered(event: Event) -> Iterator[Increment]:
     data = event.data
-    day = data["registered_on"] or event.day
+    day = data["registered_on"]
     yield Increment(data["unit"], f"prospects.{data['source']}", day, 1)
 
 
@@ -48,7 +48,7 @@ def policy_input_received(event: Event) -> Iterator[Increment]:
 
 def policy_input_answered(event: Event) -> Iterator[Increment]:
     data = event.data
-    day = data["answered_on"] or event.day
+    day = data["answered_on"]
     yield Increment(data["unit"], f"policy_inputs_answered.{data['origin']}", day, 1)
 
 

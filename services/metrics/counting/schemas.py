@@ -125,8 +125,7 @@ class PanelData(UnitFact):
 
 class ProspectData(UnitFact):
     source = Text(high=40, required=True)
-    # Older events lack this field, so the event's date is used instead.
-    registered_on = Day(load_default=None)
+    registered_on = Day(required=True)
 
 
 class WithdrawnProspectData(ProspectData):
@@ -160,8 +159,7 @@ class PolicyInputData(UnitFact):
 
 
 class PolicyAnswerData(PolicyInputData):
-    # Older events lack this field, so the event's date is used instead.
-    answered_on = Day(load_default=None)
+    answered_on = Day(required=True)
 
 
 class SegmentData(UnitFact):

@@ -6,7 +6,7 @@ import orjson
 from sqlalchemy.orm import Session
 
 from infra import clock
-from infra.chunks import in_chunks, one_by_one
+from infra.chunks import in_chunks
 from infra.database import insert_ignore
 from infra.errors import Conflict, NotFound
 from infra.organisation.tree import ROOT, Tree
@@ -49,7 +49,7 @@ def redact_snapshot(snapshot: Snapshot, caller: Caller, tree: Tree) -> schemas.S
     if leavers.may_read(caller, leavers.GOAL_KEY, [ROOT]):
         return from_attributes(schemas.SnapshotResponse, snapshot)
     content = orjson.loads(snapshot.content)
-    for unit in one_by_one(content["units"]):
+    for unit in content["units"]:
         path = tree.path(unit["unit"])
         unit["goals"] = [g for g in unit["goals"] if leavers.may_read(caller, g["key"], path)]
     body = orjson.dumps(content, option=orjson.OPT_SORT_KEYS)
@@ -61,7 +61,7 @@ def redact_snapshot(snapshot: Snapshot, caller: Caller, tree: Tree) -> schemas.S
 def store_snapshot(
     session: Session, request: schemas.SnapshotRequest, content: schemas.FrozenResponse, by: str
 ) -> tuple[Snapshot, bool]:
-    units = [orjson.Fragment(_sorted_json(unit)) for unit in one_by_one(content.units)]
+    units = [orjson.Fragment(_sorted_json(unit)) for unit in content.units]
     body = orjson.dumps({**vars(content), "units": units}, option=orjson.OPT_SORT_KEYS)
     snapshot = Snapshot(
         name=request.name,

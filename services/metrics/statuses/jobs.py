@@ -1,13 +1,12 @@
 """The periodic job that publishes goal status changes."""
 
-from eventlet import sleep
-
 from infra import clock
+from infra.chunks import in_chunks
 from infra.service.job import job
 from services.metrics.dependencies import WithLag
 from services.metrics.statuses import use_cases
 
-UNITS_PER_BATCH = 20  # the job yields to requests between batches
+UNITS_PER_BATCH = 20
 
 
 class StatusJob(WithLag):
@@ -21,9 +20,8 @@ class StatusJob(WithLag):
         if self.lag_watch.lag.current:
             with self.database.read_only() as session:
                 units = use_cases.watched_units(self.units.tree(session))
-            for start in range(0, len(units), UNITS_PER_BATCH):
-                self._watch(units[start : start + UNITS_PER_BATCH])
-                sleep(0)
+            for batch in in_chunks(units, UNITS_PER_BATCH):
+                self._watch(batch)
         return False
 
     def _watch(self, units: list[str]) -> None:

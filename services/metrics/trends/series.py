@@ -8,7 +8,6 @@ from typing import NamedTuple
 from sqlalchemy import func, select
 from sqlalchemy.orm import Session
 
-from infra.chunks import one_by_one
 from infra.errors import invalid
 from infra.formats import csv
 from infra.organisation.tree import Tree
@@ -20,7 +19,6 @@ from services.metrics.trends.schemas import PointResponse, SeriesResponse
 
 MAX_POINTS = 3_660  # ten years of daily points
 ONE_DAY = timedelta(days=1)
-STEPS_PER_YIELD = 500
 COLUMNS = ("label", "from", "to", "value", "total", "due", "on_time", "expected")
 ByDay = Mapping[date, int]
 
@@ -58,7 +56,7 @@ def goal_series(
     }
     values_of_steps = StepReader(session, unit, steps, today).values(goal)
     points = []
-    for step, values in one_by_one(zip(steps, values_of_steps, strict=True), STEPS_PER_YIELD):
+    for step, values in zip(steps, values_of_steps, strict=True):
         year, target = step.last.year, targets[step.last.year]
         point = PointResponse(
             label=step.label,

@@ -12,8 +12,7 @@ from infra.security.url_keys import digest
 class ParticipantCalendar(Replayable):
     """A member's calendar, readable by anyone who has its key.
 
-    Only the key's hash is stored. `unit` is the unit of the token that created the calendar. It is
-    None for calendars created by an earlier release.
+    Only the key's hash is stored. `unit` is the unit of the token that created the calendar.
     """
 
     __tablename__ = "participant_calendar"
@@ -23,7 +22,7 @@ class ParticipantCalendar(Replayable):
     digest: Mapped[bytes] = mapped_column(LargeBinary)
     made_at: Mapped[datetime] = mapped_column(Instant)
     revoked_at: Mapped[datetime | None] = mapped_column(Instant)
-    unit: Mapped[str | None] = mapped_column(String(64))
+    unit: Mapped[str] = mapped_column(String(64))
 
     def is_opened_by(self, key: str) -> bool:
         return self.revoked_at is None and self.digest == digest(key)

@@ -60,9 +60,8 @@ def check_key(session: Session, tree: Tree, calendar: ParticipantCalendar, key: 
     The key stops working when the member leaves the party or moves out of the unit that created the
     calendar. Otherwise that unit could keep tracking the member.
     """
-    created_in = calendar.unit or ROOT
     unit = _unit_of_member(session, calendar.member_id) or ROOT
-    has_moved = created_in != ROOT and not tree.within(unit, created_in)
+    has_moved = calendar.unit != ROOT and not tree.within(unit, calendar.unit)
     if has_moved or _has_left(session, calendar.member_id) or not calendar.is_opened_by(key):
         raise Unauthorized("The key is wrong or no longer valid. Create a new calendar.")
 

@@ -11,7 +11,6 @@ from sqlalchemy import select
 from sqlalchemy.orm import Session
 
 from infra import clock
-from infra.chunks import in_chunks
 from infra.database import for_update, insert_ignore
 from infra.database.idempotent_create import Outcome, is_of_caller
 from infra.database.queries import get_row
@@ -31,9 +30,6 @@ from services.training.obligations.queries import Reaches, units_of_members
 from services.training.obligations.recompute import recompute_members
 from services.training.records.models import Completion
 from services.training.sessions.models import CourseSession
-
-COMPLETIONS_PER_PART = 2
-"""Chunks are small because each completion runs many SQL statements."""
 
 
 def complete_course(
@@ -99,7 +95,7 @@ def complete_courses(
             return Outcome(request.id or new_id(), problem=problem)
         return Outcome(completion.id, completion, created=new)
 
-    return [complete(each) for part in in_chunks(requests, COMPLETIONS_PER_PART) for each in part]
+    return [complete(each) for each in requests]
 
 
 def void_completion(session: Session, reaches: Reaches, completion_id: UUID) -> Completion:

@@ -7,7 +7,6 @@ from sqlalchemy import or_, select
 from sqlalchemy.orm import Session
 
 from infra import clock
-from infra.chunks import one_by_one
 from infra.database.paging import Page, page
 from infra.database.queries import matches
 from infra.organisation.tree import Tree
@@ -41,7 +40,7 @@ def find_coverage(session: Session, tree: Tree, query: CoverageQuery) -> Page[Co
     )
     local, remote = _next_sessions(session, tree, query)
     items = []
-    for branch in one_by_one(branches.items):
+    for branch in branches.items:
         distances = municipalities_within(branch.code, query.within)
         items.append(
             CoverageResponse(unit=branch.code, offers=list(_offers(distances, local, remote)))

@@ -44,7 +44,7 @@ class Leave(Base):
 
 
 class MergedMember(Merge, Base):
-    """A merged member. `into_id` is null for merges stored before that column existed."""
+    """A member who was merged into another."""
 
     __tablename__ = "double_seen"
 

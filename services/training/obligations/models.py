@@ -45,7 +45,7 @@ class Obligation(Base):
     id: Mapped[UUID] = mapped_column(primary_key=True)
     member_id: Mapped[UUID]
     unit: Mapped[str] = mapped_column(String(64))
-    opened_in: Mapped[str | None] = mapped_column(String(64))
+    opened_in: Mapped[str] = mapped_column(String(64))
     kind: Mapped[str] = mapped_column(String(40))
     opened_on: Mapped[date]
     previous_left_on: Mapped[date | None]
@@ -150,8 +150,7 @@ class Obligation(Base):
             if member.office is not None:
                 self.unit, self.opened_on = member.office.unit, member.office.since
             return
-        # `opened_in` is null for obligations created before that column existed.
-        self.unit = self.opened_in or self.unit
+        self.unit = self.opened_in
         end = self._membership_end(member)
         for transfer in member.transfers:
             if self.opened_on <= transfer.moved_on <= end:

@@ -1,8 +1,6 @@
 import sys
 from typing import Any
 
-from eventlet import sleep
-
 from infra import clock
 from infra.database.paging import Page
 from infra.http import Raw, exports, route
@@ -80,4 +78,3 @@ class ObligationRoutes(Service):
             opened += batch.changed
             if batch.selected < size or opened == limit:
                 return schemas.OpeningResponse(opened=opened)
-            sleep(0)

@@ -100,7 +100,7 @@ def open_introductions(
     introductions = [
         _new_obligation(
             each.member_id,
-            each.opened_in or each.unit,
+            each.opened_in,
             INTRODUCTION,
             each.opened_on,
             each.previous_left_on,

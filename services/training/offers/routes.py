@@ -1,8 +1,6 @@
 from functools import partial
 from uuid import UUID
 
-from eventlet import sleep
-
 from infra.database.idempotent_create import Outcome
 from infra.http import Created, batch, route
 from infra.http.batch import Batch, LoadedItems
@@ -47,7 +45,6 @@ class OfferRoutes(Service):
             offered += batch_result.changed
             if batch_result.selected < BATCH_SIZE:
                 return schemas.UnitOfferResponse(offered=offered)
-            sleep(0)
 
     @route(
         "POST", "/offers/<uuid:offer_id>/withdraw", "training:offer", response=schemas.OfferResponse

@@ -8,7 +8,7 @@ from typing import Any
 from uuid import UUID, uuid4
 
 import pytest
-from sqlalchemy import select, update
+from sqlalchemy import select
 
 from infra import clock
 from infra.database import Database
@@ -153,22 +153,6 @@ def test_voiding_tally_reverts_totals(database: Database, campaign_id: UUID) -> 
     assert rounds(database, area_id) == [(1, 11, 7, 2)]
     assert conversations(database, campaign_id) == (2, 2)
     assert log_tally(database, area_id, mistake)[1] is False
-
-
-def test_voiding_visit_also_voids_unlinked_legacy_report(
-    database: Database, campaign_id: UUID
-) -> None:
-    area_id = assigned(database, campaign_id=campaign_id)
-    sent = visit(area_id, "a", "conversation")
-    logged(database, sent)
-    with database.transaction() as session:
-        unlinked = {"area_id": None, "round": None, "door_report_id": None}
-        session.execute(update(Conversation).values(unlinked))
-
-    void(database, sent.id)
-
-    assert rounds(database, area_id) == [(1, 0, 0, 0)]
-    assert conversations(database, campaign_id) == (0, 0)
 
 
 def test_bulk_void_is_limited_to_device_unit_and_day(database: Database, campaign_id: UUID) -> None:

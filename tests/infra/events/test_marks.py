@@ -48,7 +48,7 @@ def test_merge_marks_adds_to_existing_marks(database: Database) -> None:
         with database.transaction() as session:
             inbox.lock_marks(session)
             copied = session.scalars(select(Handled).where(Handled.subscription == "copy")).all()
-            # Blocks must stay 128 bytes long, as in earlier releases.
+            # Stored blocks are 128 bytes long.
             assert {len(row.bits) for row in copied} == {128}
             inbox.merge_marks(session, "sub", copied)
         assert marked(database, "sub", 1, 2, 3, 4, 1024, 1025) == [1, 2, 3, 1025]

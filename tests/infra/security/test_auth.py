@@ -184,9 +184,10 @@ def test_service_verifies_operator_tokens_but_cannot_sign(
     assert service.caller(f"Bearer {token}").subject == "kim"
     with pytest.raises(ConfigError, match="SAMTAL_SIGNING_KEY"):
         service.sign("kim", "ops", "SE", 60)
-    # A JWKS file may also hold the shared key that signed older tokens.
+    # A symmetric key in the file is ignored.
     token = Tokens(Secrets(token_key=TOKEN_KEY)).sign("atlas", "ops", "SE", 60)
-    assert service.caller(f"Bearer {token}").subject == "atlas"
+    with pytest.raises(Unauthorized):
+        service.caller(f"Bearer {token}")
 
 
 def test_symmetric_key_in_remote_jwks_is_ignored(

@@ -30,7 +30,6 @@ class Settings:
 def service(database: Database, vault: Vault, monkeypatch: pytest.MonkeyPatch) -> Any:
     """The service with its dependencies and 45 members, 15 of them young."""
     monkeypatch.setattr("services.membership.segments.jobs.PAGE_MEMBERS", 10)
-    monkeypatch.setattr("services.membership.segments.jobs.MEMBERS_PER_YIELD", 4)
     instance: Any = MembershipService()
     instance.database, instance.tree, instance.settings = (
         database,

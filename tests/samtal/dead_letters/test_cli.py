@@ -89,7 +89,7 @@ def test_list_filters_by_subscription_type_and_exhausted_retries(running: Runnin
     shown = samtal(running, "list").stdout
     assert letter_id in shown
     assert all(text in shown for text in ("metrics", "none", LOGGED, "the data is wrong"))
-    assert letter_id in samtal(running, "list", "--subscription", "metrics", "--set-aside").stdout
+    assert letter_id in samtal(running, "list", "--subscription", "metrics", "--exhausted").stdout
     assert letter_id in samtal(running, "list", "--type", LOGGED).stdout
     for other in (("--subscription", "training"), ("--type", "campaign.conversation_voided.v1")):
         assert "no dead letters" in samtal(running, "list", *other).stdout

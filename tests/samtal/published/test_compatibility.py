@@ -12,7 +12,7 @@ import pytest
 from infra import clock
 from infra.events.event import Fact
 from infra.events.outbox import encode
-from infra.events.schema_hints import ADDED_LATER, SchemaHint, UnitCode, between, one_of
+from infra.events.schema_hints import SchemaHint, UnitCode, between, one_of
 from infra.ids import new_id
 from samtal.published import schema
 from samtal.published.compatibility import breaking_changes
@@ -81,7 +81,7 @@ BREAKING: dict[str, tuple[Callable[[Schema], Any], str]] = {
     "required, then optional": (lambda f: f["required"].remove("count"), "and is optional"),
     "optional, then required": (lambda f: f["required"].append("note"), "note was optional"),
     "a word less": (field("kind", enum=["good"]), "kind was"),
-    "a word more": (field("kind", enum=["good", "bad", "ugly"]), "kind was"),
+    "an enum value replaced": (field("kind", enum=["good", "ugly"]), "kind was"),
     "a lower most": (field("count", maximum=8), "count was"),
     "a higher most": (field("count", maximum=10), "count was"),
     "a higher least": (field("count", minimum=2), "count was"),
@@ -100,6 +100,8 @@ ALLOWED: dict[str, Callable[[Schema], Any]] = {
     "another description": lambda found: found.update(description="It happened."),
     "a field's description": field("unit", description="Where."),
     "other examples": field("unit", examples=["SE"]),
+    "a new enum value": field("kind", enum=["good", "bad", "ugly"]),
+    "a new enum value in a list": field("topics", items={"type": "string", "enum": list("abc")}),
     "words in another order": field("kind", enum=["bad", "good"]),
     "required in another order": lambda found: found["required"].reverse(),
 }
@@ -120,7 +122,7 @@ def test_breaking_change_is_reported(kind: str) -> None:
     assert len([sentence for sentence in found if expected_message in sentence]) == 1
     for sentence in found:
         assert sentence.startswith(f"{TYPE}: ")
-        assert "new version" in sentence or "ADDED" in sentence
+        assert "new version" in sentence or "Let it be None" in sentence
 
 
 @pytest.mark.parametrize("kind", ALLOWED)
@@ -134,19 +136,6 @@ def test_removing_event_is_breaking_but_adding_is_not() -> None:
         f"{TYPE} is gone. Put it back: other systems subscribe to it."
     ]
     assert breaking_changes({}, found) == []
-
-
-def test_field_added_later_is_optional_in_schema() -> None:
-    @dataclass(frozen=True)
-    class More(ThingHappened):
-        """The sample event with one extra field."""
-
-        more: Annotated[bool, ADDED_LATER] = False
-
-    found = schema.of(More)
-    assert "more" in found["properties"]
-    assert "more" not in found["required"]
-    assert breaking_changes({TYPE: schema.of(ThingHappened)}, {TYPE: found}) == []
 
 
 def test_second_version_has_own_type_and_routing_key() -> None:

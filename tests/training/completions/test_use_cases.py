@@ -9,15 +9,12 @@ from sqlalchemy.orm import Session
 from infra import clock
 from infra.errors import Conflict, Invalid
 from infra.organisation.tree import Tree
-from services.training.completions.schemas import SessionCompletionRequest
-from services.training.completions.use_cases import complete_courses
 from services.training.courses.models import Course
 from services.training.enrolments.use_cases import cancel_session, fit_capacity, withdraw_enrolment
 from services.training.obligations.queries import describe_obligations, obligations_of_member
 from services.training.sessions.models import CourseSession
 from services.training.sessions.schemas import SessionChange
 from services.training.sessions.use_cases import change_session
-from tests.switches import count_switches
 from tests.training.sample_courses import NOW, course, done, enrol, plan, plan_day
 from tests.training.sample_events import (
     EDUCATION,
@@ -211,13 +208,3 @@ def test_completion_for_merged_member_goes_to_target_member(
     completion, new = done(session, held, MEMBER, ENDS)
     assert (completion.member_id, new) == (OTHER, True)
     assert done(session, held, OTHER, ENDS)[1] is False
-
-
-def test_completion_batch_yields_to_other_requests(session: Session, held: CourseSession) -> None:
-    request = SessionCompletionRequest(
-        id=KEY, session_id=held.id, member_id=MEMBER, completed_on=ENDS
-    )
-    with count_switches() as switches:
-        outcomes = complete_courses(session, lambda _: True, [request] * 5)
-    assert [each.status for each in outcomes] == ["created", *["exists"] * 4]
-    assert switches.call_count == 2

@@ -6,7 +6,7 @@ import { formatEnd, switchLanguage } from "../common/words.js";
 import { areaProgress, doorReport, getArea, isDone, outcomeButtons, releaseArea } from "./area.js";
 import { afterConversation, hideCode, reportForm } from "./conversations.js";
 import { notices, queueState, refusedReports, unreachable } from "./notices.js";
-import { addReports, changeQueue, dayOf, deleteAll, ownDay, readQueue, readState, readToday, saveState, setTopics, undoReports } from "./queue.js";
+import { addReports, changeQueue, dayOf, deleteAll, ownDay, readQueue, readState, saveState, setTopics, undoReports } from "./queue.js";
 import { sendSoon, start, status } from "./sender.js";
 import { text } from "./texts.js";
 
@@ -237,7 +237,7 @@ function changeLanguage() {
 const workers = navigator.serviceWorker;
 if (workers?.controller) workers.addEventListener("controllerchange", () => workers.controller && location.reload());
 document.body.replaceChildren();
-const [stored, session] = await Promise.all([readToday(), readState("session")]);
+const [stored, session] = await Promise.all([readState("today"), readState("session")]);
 today = stored ?? today;
 form.arena = today.arena ?? form.arena;
 await loadStairwell(today.area);

@@ -26,13 +26,6 @@ export async function readState(name) {
   return (await database).get("state", name);
 }
 
-/** Earlier versions of the page had areas for numbers only, and one id for the last report. */
-export async function readToday() {
-  const today = await readState("today");
-  const { area, last } = today ?? {};
-  return today && { ...today, area: area && { mode: "tally", ...area }, last: last?.ids ? last : null };
-}
-
 export async function saveState(name, value) {
   await (await database).put("state", value, name);
 }

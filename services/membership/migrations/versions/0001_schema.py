@@ -269,7 +269,7 @@ def upgrade() -> None:
         sa.Column("interests", sa.JSON, nullable=False),
         sa.Column("sender", sa.LargeBinary),
         sa.Column("withdrawn", sa.Boolean, nullable=False, server_default=sa.false()),
-        sa.Column("digest", sa.LargeBinary),
+        sa.Column("digest", sa.LargeBinary, nullable=False),
         sa.Index("local_task_by_unit", "unit"),
     )
     op.create_table(

@@ -131,7 +131,7 @@ def upgrade() -> None:
         sa.Column("status", sa.String(20), nullable=False),
         sa.Column("version", sa.Integer, nullable=False),
         sa.Column("due_order", sa.Date, nullable=False),
-        sa.Column("opened_in", sa.String(64)),
+        sa.Column("opened_in", sa.String(64), nullable=False),
         sa.Column("remind_on", sa.Date),
         sa.Column("remind_last_on", sa.Date),
         sa.Column("revision", sa.Integer, nullable=False, server_default="0"),
@@ -168,7 +168,7 @@ def upgrade() -> None:
         sa.Column("digest", sa.LargeBinary, nullable=False),
         sa.Column("made_at", INSTANT, nullable=False),
         sa.Column("revoked_at", INSTANT),
-        sa.Column("unit", sa.String(64)),
+        sa.Column("unit", sa.String(64), nullable=False),
         sa.Column("sender", sa.LargeBinary),
         sa.Index("participant_calendar_by_member", "member_id"),
     )

@@ -130,7 +130,12 @@ def upgrade() -> None:
         sa.Column("offered_on", sa.Date),
         sa.Column("status", sa.String(20), nullable=False),
         sa.Column("version", sa.Integer, nullable=False),
-        sa.Column("due_order", sa.Date, nullable=False),
+        sa.Column(
+            "due_order",
+            sa.Date,
+            sa.Computed("coalesce(due_on, '9999-12-31')", persisted=True),
+            nullable=False,
+        ),
         sa.Column("opened_in", sa.String(64), nullable=False),
         sa.Column("remind_on", sa.Date),
         sa.Column("remind_last_on", sa.Date),

@@ -28,7 +28,7 @@ def delete_outcomes(session: Session, now: datetime, limit: int) -> int:
     area_ids = session.scalars(due.with_only_columns(AreaRound.area_id).limit(limit)).all()
     area_summaries(session, area_ids, lock=True)
     # Query again, because an area may have been reassigned before it was locked.
-    rounds = session.scalars(due.where(AreaRound.area_id.in_(area_ids))).all()
+    rounds = session.scalars(due.where(AreaRound.area_id.in_(area_ids)).limit(limit)).all()
     for area_round in rounds:
         _delete_visits(session, area_round.area_id, area_round.round)
         area_round.outcomes_deleted = True

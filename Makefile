@@ -37,7 +37,7 @@ test-all: setup ## run all tests, including upgrades and faults; with Docker, al
 containers: setup ## test the Compose files with Docker
 	@scripts/tag-releases
 	@docker compose version
-	@TMPDIR=$(TMPDIR) .venv/bin/pytest tests/containers $(PYTEST_ARGS)
+	@TMPDIR=$(TMPDIR) TEST_CLOCK_OFFSET_SECONDS=0 .venv/bin/pytest tests/containers $(PYTEST_ARGS)
 
 mutants: setup ## run mutation tests on the risky modules; MUTANTS_ARGS="--far"
 	@scripts/servers-install

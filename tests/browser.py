@@ -1,10 +1,13 @@
 """Drives the installed Chromium with Playwright, to avoid downloading another browser."""
 
 import shutil
-from collections.abc import Iterator, Sequence
+from collections.abc import Callable, Iterator, Sequence
 from contextlib import contextmanager
+from typing import Any
 
-from playwright.sync_api import Browser, sync_playwright
+from playwright.sync_api import Browser, BrowserContext, Page, sync_playwright
+
+from tests.fixed_clock.sitecustomize import offset_seconds
 
 HEADLESS_SHELL = "chromium-headless-shell"
 """Chromium without a user interface. It opens a page in half the CPU time."""
@@ -16,6 +19,30 @@ OPTIONS = ["--disable-features=WebUIOmniboxPopup,WebUIOmniboxAimPopup,PaintHoldi
 
 That loading would distort timing measurements.
 """
+
+SHIFT_DATE = """offset => {
+  if (globalThis.MachineDate) return;
+  globalThis.MachineDate = Date;
+  globalThis.Date = class extends MachineDate {
+    static now() { return MachineDate.now() + offset; }
+    constructor(...parts) { super(...(parts.length ? parts : [MachineDate.now() + offset])); }
+  };
+}"""
+"""Shifts only `Date`. Playwright's clock also replaces timers, and libfaketime hangs Chromium."""
+
+
+def _on_fixed_clock(new_page: Callable[..., Page]) -> Callable[..., Page]:
+    def new_shifted_page(*args: Any, **kwargs: Any) -> Page:
+        page = new_page(*args, **kwargs)
+        page.context.add_init_script(f"({SHIFT_DATE})({offset_seconds() * 1000})")
+        return page
+
+    return new_shifted_page
+
+
+# Patch Playwright, so that no test can open a page on another clock than the services.
+for owner in (Browser, BrowserContext):
+    owner.new_page = _on_fixed_clock(owner.new_page)  # type: ignore[method-assign]
 
 
 def installed(names: Sequence[str] = (HEADLESS_SHELL, *WHOLE_BROWSERS)) -> str | None:

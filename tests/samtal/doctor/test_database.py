@@ -13,6 +13,7 @@ from samtal.doctor.finding import NAME_WIDTH
 from tests import fork_server, process
 from tests.chaos.clock import Clock
 from tests.databases import copied_for_all
+from tests.fixed_clock import MACHINE_CLOCK
 from tests.process import Running
 from tests.servers import PostgresServer
 
@@ -29,8 +30,8 @@ class Site(NamedTuple):
         """Run the doctor and return its output line for the check named `what`."""
         url = url or self.server.url("aches_{service}")
         variables = {"SAMTAL_AMQP_URI": NOBODY, "SAMTAL_DATABASE_URL": url, **env}
-        # LD_PRELOAD is only read at program start, so it needs a new process instead of a fork.
-        samtal = process.samtal if "LD_PRELOAD" in env else fork_server.samtal
+        # A fork keeps its parent's clock, so another clock needs a new process.
+        samtal = process.samtal if MACHINE_CLOCK.keys() <= env.keys() else fork_server.samtal
         output = samtal(["doctor"], self.home, variables, ok=False).stdout.splitlines()
         return next(line for line in output if f"  {what:<{NAME_WIDTH}}  " in line)
 
@@ -47,8 +48,9 @@ def site(tmp_path_factory: pytest.TempPathFactory, databases: PostgresServer) ->
 
 
 def test_healthy_database_is_reported_ok(site: Site) -> None:
-    for what in ("database", "database access", "publishing", "database disk", "database clock"):
+    for what in ("database", "database access", "publishing", "database disk"):
         assert site.says(f"metrics {what}").startswith("ok ")
+    assert site.says("metrics database clock", **MACHINE_CLOCK).startswith("ok ")
 
 
 @pytest.mark.parametrize(
@@ -110,7 +112,7 @@ def test_stalled_outbox_is_reported(site: Site) -> None:
 def test_database_clock_skew_is_reported(site: Site) -> None:
     ours = Clock(site.home)
     with ours.moved(2):
-        line = site.says("metrics database clock", **ours.env)
+        line = site.says("metrics database clock", **MACHINE_CLOCK, **ours.env)
     assert line.startswith("not ok")
     assert "s behind this machine's." in line
 
@@ -120,7 +122,7 @@ def late(tmp_path: Path) -> Iterator[Running]:
     """Running services whose clock is one hour behind."""
     ours = Clock(tmp_path)
     with ours.moved(-1):
-        # Start a new process, because a fork would keep the real clock.
+        # Start a new process, because a fork would keep its parent's clock.
         running = process.start(SERVICES, tmp_path / "home", ours.env)
         yield running
         running.close()

@@ -29,6 +29,7 @@ from samtal.webhook.deliverer import RETRY_DELAYS_SECONDS, Deliverer, Key
 from samtal.webhook.sender import SendFailed, send, sign
 from samtal.webhook.store import FeedPosition, Webhook
 from samtal.webhook.url_policy import UrlRefused, parse, resolve
+from tests.fixed_clock.sitecustomize import offset_seconds
 from tests.process import eventually
 from tests.samtal.webhook.sample_site import LOGGED, SECRET, Site, site, with_atlas
 
@@ -300,7 +301,8 @@ def certificate(folder: Path, name: str) -> Path:
     """Write a self-signed certificate and its key for `name`, and return the file's path."""
     key = ec.generate_private_key(ec.SECP256R1())
     subject = x509.Name([x509.NameAttribute(NameOID.COMMON_NAME, name)])
-    now = datetime.now(UTC)
+    # OpenSSL checks the dates against the machine's clock.
+    now = datetime.now(UTC) - timedelta(seconds=offset_seconds())
     signed = (
         x509.CertificateBuilder()
         .subject_name(subject)

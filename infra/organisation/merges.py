@@ -51,8 +51,8 @@ class ChainEnd(NamedTuple):
 def follow_merges(session: Session, model: Any, members: Collection[UUID]) -> dict[UUID, ChainEnd]:
     """Follow each member's chain of merges to its end. `model` has the columns of `Merge`.
 
-    A chain can loop if a reverse merge arrives before the void of the original merge. Decision 0063
-    says which member each service then picks.
+    A chain can loop if a reverse merge arrives before the void of the original merge. Campaign and
+    training then pick the target of the latest merge, and metrics picks the smallest id.
     """
     query = select(model.member_id, model.into_id)
     into_ids: dict[UUID, UUID | None] = {}

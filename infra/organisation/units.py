@@ -87,7 +87,7 @@ class Units:
 class VersionCache(Generic[T]):
     """Caches a value computed from the unit tree, per database, until the tree changes.
 
-    Unlike `Units`, it checks the tree version on every call, so it is never stale (decision 0063).
+    Unlike `Units`, it checks the tree version on every call, so it is never stale.
     """
 
     def __init__(self, load: Callable[[Session], T]) -> None:

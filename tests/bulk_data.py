@@ -96,7 +96,7 @@ def fill_campaign(server: PostgresServer, name: str, years: Years) -> None:
         f"UPDATE feed_head SET head = {years.count}",
         f"UPDATE published SET position = {years.count}",
         # Mark campaign's own counts as done, or its jobs would read all reports during the tests.
-        "UPDATE volunteer_week SET next = date_trunc('week', now())",
+        f"UPDATE volunteer_week SET next = date_trunc('week', date '{clock.today()}')",
         "VACUUM ANALYZE conversation",
         "ANALYZE feed",
         database=name,

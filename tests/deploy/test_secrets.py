@@ -4,6 +4,7 @@ import json
 import os
 import shutil
 import subprocess
+import sys
 import time
 from collections.abc import Iterator
 from pathlib import Path
@@ -61,7 +62,8 @@ def server() -> Iterator[PostgresServer]:
 
 
 def make(folder: Path) -> str:
-    command = [str(PROJECT / "scripts" / "secrets"), str(folder)]
+    # The script signs tokens, and the system's Python is not on the tests' clock.
+    command = [sys.executable, str(PROJECT / "scripts" / "secrets"), str(folder)]
     return subprocess.run(command, check=True, capture_output=True, text=True).stdout
 
 

@@ -1,12 +1,14 @@
 """Tests that `samtal doctor` detects database, clock and disk problems."""
 
 from collections.abc import Iterator
+from datetime import timedelta
 from pathlib import Path
 from typing import NamedTuple
 
 import click
 import pytest
 
+from infra import clock
 from infra.config import SERVICES
 from samtal.doctor import machine
 from samtal.doctor.finding import NAME_WIDTH
@@ -89,16 +91,17 @@ def test_outdated_and_newer_schemas_get_different_advice(site: Site) -> None:
 
     table, database = "schema_version_service", "aches_campaign"
     current = site.server.execute(f"SELECT version_num FROM {table}", database=database)
-    site.server.execute(f"UPDATE {table} SET version_num = '0001'", database=database)
+    site.server.execute(f"DELETE FROM {table}", database=database)
     assert "missing or old. Run: samtal migrate" in says()
-    site.server.execute(f"UPDATE {table} SET version_num = '9999'", database=database)
+    site.server.execute(f"INSERT INTO {table} VALUES ('9999')", database=database)
     assert "newer than this Samtal. Install that version" in says()
     site.server.execute(f"UPDATE {table} SET version_num = '{current}'", database=database)
     assert says().startswith("ok ")
 
 
 def test_stalled_outbox_is_reported(site: Site) -> None:
-    event = "gen_random_uuid(), 'thing_happened', now() - interval '5 minutes', '{}'"
+    appended_at = clock.now() - timedelta(minutes=5)
+    event = f"gen_random_uuid(), 'thing_happened', '{appended_at}', '{{}}'"
     insert = f"INSERT INTO outbox (event_id, name, time, body) VALUES ({event})"
     site.server.execute(insert, database="aches_campaign")
     line = site.says("campaign publishing")

@@ -1,1 +1,1 @@
-"""Shared infrastructure of all services. The party's shared rules are in `organisation`."""
+"""What all services build on. CONTRIBUTING.md lists the party rules that live here."""

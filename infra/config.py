@@ -9,7 +9,6 @@ from environs import Env, EnvError
 from marshmallow.validate import OneOf, Range, Regexp
 
 from infra.errors import ConfigError
-from infra.map_tiles import MapTiles, read_map_tiles
 from infra.security.origins import PROTECTED_ORIGIN, PROTECTED_URL
 from infra.security.secrets import Secrets, embedded_secrets
 
@@ -27,6 +26,16 @@ DEMO_FILE = "demo.json"
 """The file that holds the state of `samtal demo`, in the embedded mode's data folder."""
 
 ADDRESS = Regexp(r"[^:/\s]+:\d+$", error="Write it as host:port, such as 127.0.0.1:9001.")
+TILES_ADDRESS = re.compile(f"(?P<origin>{PROTECTED_ORIGIN})/\\S+", re.ASCII)
+
+
+@dataclass(frozen=True)
+class MapTiles:
+    """A tile server: its URL template (`address`), its origin and its attribution text."""
+
+    address: str
+    origin: str
+    attribution: str
 
 
 @dataclass(frozen=True)
@@ -212,3 +221,22 @@ def _read_secret(env: Env, name: str) -> str | None:
         return Path(path).read_text(encoding="utf-8").strip()
     except OSError as error:
         raise ConfigError(f"{name}_FILE cannot be read: {error.strerror}") from error
+
+
+def read_map_tiles(address: str | None, attribution: str | None) -> MapTiles | None:
+    """Parse the tile server settings. In the address, `{r}` is for high-resolution screens."""
+    if not address and not attribution:
+        return None
+    if not address or not attribution:
+        raise ConfigError(
+            "SAMTAL_MAP_TILES and SAMTAL_MAP_ATTRIBUTION go together: "
+            "set both, or neither for pages without maps"
+        )
+    match = TILES_ADDRESS.fullmatch(address)
+    placeholders = set(re.findall(r"\{(.*?)\}", address))
+    if match is None or placeholders - {"r"} != {"z", "x", "y"}:
+        raise ConfigError(
+            "SAMTAL_MAP_TILES must be an https address with {z}, {x} and {y}, "
+            "such as https://tiles.party.example/{z}/{x}/{y}.png"
+        )
+    return MapTiles(address, match["origin"], attribution)

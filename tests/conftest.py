@@ -6,15 +6,13 @@ from collections.abc import Iterator
 from contextlib import ExitStack
 from dataclasses import dataclass
 from pathlib import Path
-from typing import Any
 
 import pytest
 import requests
 from hypothesis import HealthCheck, settings
-from xdist.scheduler import LoadFileScheduling
 
 from infra.config import SERVICES
-from tests import fork_server, process, statement_cache
+from tests import fork_server, process
 from tests.process import Running, eventually
 from tests.servers import PostgresServer, RabbitServer, free_ports, managed, postgres
 
@@ -24,7 +22,6 @@ settings.load_profile("unhurried")
 
 # Use the same thresholds as `samtal`. By default, garbage collection took a seventh of the time.
 gc.set_threshold(50_000, 20, 20)
-statement_cache.share_between_engines()
 
 SHARED_SYSTEMS = {
     "platform": re.compile(r"tests/e2e/test_(deaths|losses|outages|real|repeats)\.py"),
@@ -51,21 +48,15 @@ A test that is missing here still passes, but makes the run slower.
 """
 
 
-class Scheduling(LoadFileScheduling):
-    """Assigns each file, and each group of tests that share a system, to a single worker.
+@pytest.hookimpl(tryfirst=True)
+def pytest_collection_modifyitems(items: list[pytest.Item]) -> None:
+    """Assign each file, and each group of tests that share a system, to a single xdist worker.
 
     Each system then starts only once, and its tests run in the same order every time.
     """
-
-    def _split_scope(self, nodeid: str) -> str:
-        systems = (name for name, tests in SHARED_SYSTEMS.items() if tests.match(nodeid))
-        return next(systems, super()._split_scope(nodeid))
-
-
-@pytest.hookimpl(optionalhook=True)
-def pytest_xdist_make_scheduler(config: pytest.Config, log: Any) -> Scheduling:
-    """Use `Scheduling`, regardless of --dist."""
-    return Scheduling(config, log)
+    for item in items:
+        systems = (name for name, tests in SHARED_SYSTEMS.items() if tests.match(item.nodeid))
+        item.add_marker(pytest.mark.xdist_group(next(systems, item.nodeid.partition("::")[0])))
 
 
 @pytest.fixture(scope="session")

@@ -1,7 +1,7 @@
 """Database access with SQLAlchemy: SQLite in WAL mode, or PostgreSQL.
 
 Neither blocks the event loop for long. psycopg2 waits through eventlet, and SQLite runs one write
-transaction at a time. A long one yields between its statements, while other writers wait.
+transaction at a time. It yields between statements, while other writers wait.
 """
 
 from infra.database.bulk import (

@@ -1,1 +1,1 @@
-"""Events from commit to handler: outbox, feed, relay, subscription. No broker code here."""
+"""Events from commit to handler: outbox, feed, relay, inbox, dead letters. No broker code."""

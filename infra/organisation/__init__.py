@@ -1,1 +1,1 @@
-"""Each service's copy of the organisation."""
+"""Party rules that services share: units, posts, departures, merges, commitments and topics."""

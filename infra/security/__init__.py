@@ -1,1 +1,1 @@
-"""Tokens, keys and encryption."""
+"""Tokens and their scopes, keys, encryption, safe origins and small-cell suppression."""

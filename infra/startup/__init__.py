@@ -1,1 +1,1 @@
-"""Starts a process that hosts services."""
+"""Checks the machine and the data, then starts a process that hosts services."""

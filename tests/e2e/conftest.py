@@ -4,28 +4,13 @@ from collections.abc import Iterator
 
 import pytest
 
-from infra.config import SERVICES
-from tests import fork_server, process
-from tests.conftest import migrate
-from tests.e2e.shared import Platform
-from tests.servers import postgres, rabbitmq
+from tests.e2e.shared import Platform, started_platform
 
 
 @pytest.fixture(scope="package")
 def platform(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Platform]:
-    home = tmp_path_factory.mktemp("platform")
-    with rabbitmq() as broker, postgres() as server:
-        server.create_databases(SERVICES)
-        found = Platform(home, broker, server)
-        try:
-            migrate(home, found.env)
-            found.start(*SERVICES)
-            organisation = ["import", "units", str(process.ORGANISATION)]
-            fork_server.samtal(organisation, home, found.running["membership"].env)
-            found.settle()
-            yield found
-        finally:
-            found.close()
+    with started_platform(tmp_path_factory.mktemp("platform")) as started:
+        yield started
 
 
 @pytest.fixture

@@ -1,7 +1,8 @@
 """A dedicated real-mode platform that the end-to-end tests can break."""
 
 import json
-from contextlib import closing
+from collections.abc import Iterator
+from contextlib import closing, contextmanager
 from pathlib import Path
 from typing import Any
 from uuid import uuid4
@@ -12,8 +13,8 @@ from infra.config import SERVICES
 from tests import fork_server
 from tests.chaos.proxy import Network
 from tests.outbox import is_published
-from tests.process import Running, eventually
-from tests.servers import PostgresServer, RabbitServer, free_ports
+from tests.process import ORGANISATION, Running, eventually
+from tests.servers import PostgresServer, RabbitServer, free_ports, postgres, rabbitmq
 
 
 class Platform:
@@ -146,3 +147,20 @@ class Platform:
         for running in self.all:
             running.close()
         self.network.close()
+
+
+@contextmanager
+def started_platform(home: Path) -> Iterator[Platform]:
+    """Start the servers and all services, and import the organisation."""
+    with rabbitmq() as broker, postgres() as server:
+        server.create_databases(SERVICES)
+        platform = Platform(home, broker, server)
+        try:
+            fork_server.samtal(["migrate"], home, platform.env)
+            platform.start(*SERVICES)
+            organisation = ["import", "units", str(ORGANISATION)]
+            fork_server.samtal(organisation, home, platform.running["membership"].env)
+            platform.settle()
+            yield platform
+        finally:
+            platform.close()

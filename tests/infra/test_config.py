@@ -8,8 +8,8 @@ from pathlib import Path
 import pytest
 
 from infra import config
+from infra.config import read_map_tiles
 from infra.errors import ConfigError
-from infra.map_tiles import read_map_tiles
 from tests.process import DATA_KEY, TOKEN_KEY
 
 REAL = {

@@ -8,10 +8,10 @@ from html import escape
 from operator import attrgetter
 from pathlib import Path
 
+from infra.config import MapTiles
 from infra.database.paging import Page
 from infra.errors import NotFound
 from infra.http import Raw, files, route
-from infra.map_tiles import MapTiles
 from infra.service import Service
 from services.access.pages.schemas import Branch
 

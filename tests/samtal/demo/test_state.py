@@ -36,8 +36,8 @@ def test_scale_and_seed_default_to_first_run(tmp_path: Path) -> None:
     assert (loaded.scale, loaded.seed) == (0.1, 0)
 
 
-def test_state_from_earlier_release_is_refused(tmp_path: Path) -> None:
-    """An earlier release generated different data with the same ids."""
+def test_state_of_another_demo_version_is_refused(tmp_path: Path) -> None:
+    """Another version generates different data with the same ids."""
     old = '{"scale": 0.05, "seed": 1, "first_year": 2025, "imported_on": "2026-11-23"}'
     (tmp_path / DEMO_FILE).write_text(old)
     with pytest.raises(click.ClickException, match="Delete that folder"):

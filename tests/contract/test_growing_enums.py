@@ -1,0 +1,41 @@
+"""Tests that an enum in an event can gain a value without a new version."""
+
+from copy import deepcopy
+from typing import Any
+
+from infra.events.event import decode
+from infra.events.schema_hints import GROWING_ENUM
+from samtal.catalogue import facts
+from samtal.published import documents
+from samtal.published.compatibility import breaking_changes
+from samtal.published.samples import bodies
+from samtal.published.subscriptions import subscriptions
+
+NEW_VALUE = "study_organiser"
+
+
+def enums_of(schema: dict[str, Any]) -> dict[str, Any]:
+    return {name: field for name, field in schema["properties"].items() if "enum" in field}
+
+
+def test_new_post_needs_no_new_event_version() -> None:
+    published = documents.schemas()
+    current = deepcopy(published)
+    for name in ("started", "ended", "voided"):
+        role = current[f"membership.assignment_{name}.v1"]["properties"]["role"]
+        role["enum"].append(NEW_VALUE)
+        assert role["description"] == GROWING_ENUM
+
+    assert breaking_changes(published, current) == []
+    assert len(breaking_changes(current, published)) == 3
+
+
+def test_every_subscriber_schema_accepts_unknown_enum_values() -> None:
+    schemas, by_type = documents.schemas(), {fact.type(): fact for fact in facts()}
+    errors = {}
+    for each in subscriptions():
+        data = decode(next(bodies(by_type[each.event_type]))).data
+        unknown = dict.fromkeys(enums_of(schemas[each.event_type]), NEW_VALUE)
+        errors[each.service, each.event_type] = each.reads().validate({**data, **unknown})
+
+    assert {key: messages for key, messages in errors.items() if messages} == {}

@@ -1,0 +1,123 @@
+"""Tests the rolling upgrade of docs/operating/upgrade.md, with a made-up next release."""
+
+import shutil
+import subprocess
+import sys
+import threading
+from collections import Counter
+from collections.abc import Iterator
+from concurrent.futures import ThreadPoolExecutor
+from contextlib import contextmanager
+from pathlib import Path
+from typing import Any
+
+import pytest
+
+from infra.config import SERVICES
+from tests.e2e.shared import Platform, started_platform
+from tests.process import PROJECT, Running, environment, eventually
+
+REPORT = {"unit": "1280", "arena": "door", "held_on": "2026-03-03", "count": 1}
+JOIN = {"unit": "1280", "joined_on": "2026-03-03", "source": "digital", "name": "Kim Öst"}
+REQUESTS: dict[str, tuple[str, str, Any, int]] = {
+    "membership": ("POST", "/members", JOIN, 201),
+    "campaign": ("POST", "/conversations", REPORT, 201),
+    "training": ("GET", "/courses", None, 200),
+    "metrics": ("GET", "/goals/conversations?unit=SE&year=2026", None, 200),
+    "access": ("GET", "/freshness", None, 200),
+}
+"""One request per service: its method, path, body and expected status."""
+
+NEXT_MIGRATION = """
+from runpy import run_path
+
+import sqlalchemy as sa
+from alembic import op
+
+revision = "next"
+down_revision = run_path({last!r})["revision"]
+
+
+def upgrade():
+    op.add_column({table!r}, sa.Column("added", sa.Integer, nullable=False, server_default="0"))
+"""
+CHANGED_TABLES = {
+    "infra/database": "unit",
+    "services/membership": "member",
+    "services/campaign": "conversation",
+    "services/training": "obligation",
+    "services/metrics": "day_counter",
+}
+
+
+class Traffic:
+    """Sends requests to one replica of each service, as the gateway does."""
+
+    def __init__(self, replicas: dict[str, Running]) -> None:
+        self.statuses: Counter[tuple[str, int]] = Counter()
+        self._replicas = dict(replicas)
+        self._lock = threading.Lock()
+
+    @contextmanager
+    def flowing(self) -> Iterator[None]:
+        is_over = threading.Event()
+        with ThreadPoolExecutor(1) as threads:
+            sender = threads.submit(self._send_until, is_over)
+            try:
+                yield
+            finally:
+                is_over.set()
+                sender.result()
+
+    def switch(self, service: str, replica: Running) -> None:
+        """Send to `replica` from now on, and stop the previous one."""
+        with self._lock:
+            previous, self._replicas[service] = self._replicas[service], replica
+            sent = self.statuses.total()
+        assert previous.stop() == 0
+        eventually(lambda: self.statuses.total() > sent, f"the new {service} has answered")
+
+    def _send_until(self, is_over: threading.Event) -> None:
+        while not is_over.wait(0.05):
+            with self._lock:
+                for service, (method, path, body, _) in REQUESTS.items():
+                    response = self._replicas[service].call(method, service, path, body)
+                    self.statuses[service, response.status_code] += 1
+
+
+def write_next_release(folder: Path) -> None:
+    """Copy the code, and add migrations that add a column to tables in use."""
+    for package in ("infra", "samtal", "services"):
+        shutil.copytree(PROJECT / package, folder / package, ignore=shutil.ignore_patterns("web"))
+    for part, table in CHANGED_TABLES.items():
+        versions = folder / part / "migrations" / "versions"
+        migration = NEXT_MIGRATION.format(last=str(max(versions.glob("*.py"))), table=table)
+        (versions / "next.py").write_text(migration, encoding="utf-8")
+
+
+def restart(platform: Platform, traffic: Traffic, service: str) -> None:
+    """Restart a service at its own address, while a second replica answers."""
+    traffic.switch(service, platform.replica(service))
+    platform.start(service)
+    traffic.switch(service, platform.running[service])
+
+
+@pytest.mark.long
+@pytest.mark.timeout(600)
+def test_rolling_upgrade_fails_no_request_and_counts_exactly(tmp_path: Path) -> None:
+    write_next_release(tmp_path / "next")
+    with started_platform(tmp_path / "home") as platform:
+        traffic = Traffic(platform.running)
+        with traffic.flowing():
+            env = environment(platform.home, {}, platform.env)
+            migrate = [sys.executable, "-m", "samtal", "migrate"]
+            subprocess.run(migrate, cwd=tmp_path / "next", env=env, check=True)
+            for service in SERVICES:
+                restart(platform, traffic, service)
+
+        assert set(traffic.statuses) == {(name, each[-1]) for name, each in REQUESTS.items()}
+        platform.counts(traffic.statuses["campaign", 201])
+        assert platform.kept() == 0
+        query = "SELECT count(added) FROM conversation"
+        stored = platform.database.execute(query, database="campaign")
+        assert int(stored) == traffic.statuses["campaign", 201]

@@ -8,6 +8,7 @@ from uuid import UUID
 
 from marshmallow import ValidationError, fields
 
+from infra.chunks import in_chunks
 from infra.database.idempotent_create import Outcome
 from infra.errors import Problem
 from infra.validation.batch_results import BatchResponse, Result
@@ -18,6 +19,9 @@ MAX_ITEMS = 1000
 
 PART_ITEMS = 200
 """The number of items stored per transaction."""
+
+VALIDATION_CHUNK_ITEMS = 50
+"""Checking the texts of one item for contact details can take three milliseconds."""
 
 
 Item = TypeVar("Item")
@@ -103,12 +107,13 @@ def load_items(cls: type[Item], items: Sequence[Any], max_errors: int) -> Loaded
     """Validate each item. After `max_errors` errors, report only one error per item."""
     loaded: LoadedItems[Item] = LoadedItems(items, {}, {})
     schema = schema_of(cls)
-    for index, item in enumerate(items):
-        try:
-            loaded.valid[index] = schema.load(item)
-        except ValidationError as error:
-            loaded.errors[index] = first_errors(error.messages, max(1, max_errors))
-            max_errors -= len(loaded.errors[index])
+    for chunk in in_chunks(enumerate(items), VALIDATION_CHUNK_ITEMS):
+        for index, item in chunk:
+            try:
+                loaded.valid[index] = schema.load(item)
+            except ValidationError as error:
+                loaded.errors[index] = first_errors(error.messages, max(1, max_errors))
+                max_errors -= len(loaded.errors[index])
     return loaded
 
 

@@ -1964,8 +1964,7 @@ operations:
     - $ref: '#/channels/membership.member_joined.v1/messages/event'
     tags:
     - name: campaign
-    description: Reads `member_id`, `revision`, `unit`, `joined_on`, `previous_left_on`, `registered_locally`,
-      `prospect_id`.
+    description: Reads `member_id`, `revision`, `unit`, `joined_on`, `previous_left_on`, `prospect_id`.
   metrics.count.membership.member_joined.v1:
     action: receive
     channel:
@@ -1983,7 +1982,7 @@ operations:
     - $ref: '#/channels/membership.member_joined.v1/messages/event'
     tags:
     - name: training
-    description: Reads `member_id`, `revision`, `unit`, `joined_on`, `source`, `previous_left_on`, `registered_locally`.
+    description: Reads `member_id`, `revision`, `unit`, `joined_on`, `source`, `previous_left_on`.
   campaign.store_leaves.membership.member_left.v1:
     action: receive
     channel:
@@ -2805,7 +2804,7 @@ components:
             results:
             - unit: '1280'
               option: 0
-              count: 5
+              count: 0
           position: 9007199254740991
           epoch: 0b9f7f0e-6a54-4d0e-9a51-5f0a6d0c7f11
     campaign.consultation_opened.v1:
@@ -3476,7 +3475,6 @@ components:
             previous_left_on: '2026-05-01'
             was_prospect: false
             revision: 1
-            registered_locally: false
             prospect_id: 019ac0de-5a2a-7111-9d00-2b6f3c1e7a90
           position: 9007199254740991
           epoch: 0b9f7f0e-6a54-4d0e-9a51-5f0a6d0c7f11
@@ -5025,8 +5023,9 @@ components:
       - unit
     campaign.consultation_closed.v1:
       title: campaign.consultation_closed.v1
-      description: A consultation has closed. `results` covers the whole party and each district. Counts
-        below 5 are suppressed, as are counts that would reveal them by subtraction.
+      description: A consultation has closed. `results` covers the whole party and each district. A unit
+        with fewer than 5 answers is left out. So is the next smallest, if subtraction would reveal the
+        small one.
       x-subject: consultation/{consultation_id}
       type: object
       properties:
@@ -5066,7 +5065,7 @@ components:
                 maximum: 9
               count:
                 type: integer
-                minimum: 5
+                minimum: 0
                 maximum: 9007199254740991
             required:
             - unit
@@ -5747,9 +5746,8 @@ components:
     membership.member_joined.v1:
       title: membership.member_joined.v1
       description: A person joined the party, or rejoined it. `rejoined` marks a former member, and `was_prospect`
-        a person who was known as a prospect. `registered_locally` says that the caller who registered
-        them has access to only a part of the party. `prospect_id` names the prospect, in the first event
-        of the join only.
+        a person who was known as a prospect. `prospect_id` names the prospect, in the first event of
+        the join only.
       x-subject: member/{member_id}
       type: object
       properties:
@@ -5789,8 +5787,6 @@ components:
           type: integer
           minimum: 1
           maximum: 9007199254740991
-        registered_locally:
-          type: boolean
         prospect_id:
           type: string
           format: uuid

@@ -13,9 +13,7 @@ GRADED = ("voice_matters", "influence_local", "influence_regional", "influence_n
 def answered_wave(system: System, unit: str, members: int, **answer: object) -> str:
     """Create an open wave in which new members of `unit` give `answer`, and return its id.
 
-    `members` is the number of new members. All members are invited, but only the new ones answer. A
-    smaller draw could pick members registered by a branch, whose answers do not count towards the
-    minimum for publishing.
+    `members` is the number of new members. All members are invited, but only the new ones answer.
     """
 
     def post(path: str, body: dict[str, object]) -> Any:

@@ -177,7 +177,6 @@ EVENTS: dict[str, Body] = {
         "was_prospect?": bool,
         "prospect_id?": "id",
         "revision?": int,
-        "registered_locally?": bool,
     },
     "membership.membership_voided.v1": {**MEMBERSHIP, "was_prospect?": bool, "revision": int},
     "membership.merge_voided.v1": {"member_id": "id", "into_id": "id", "revision": int},

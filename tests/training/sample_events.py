@@ -68,7 +68,6 @@ def joined(
     unit: str = "1280",
     source: str = "digital",
     previous_left_on: date | None = None,
-    registered_locally: bool = False,
     time: str = "2026-03-01T12:00:00.000000Z",
 ) -> Event:
     return membership_event(
@@ -79,7 +78,6 @@ def joined(
             "joined_on": joined_on,
             "source": source,
             "previous_left_on": previous_left_on,
-            "registered_locally": registered_locally,
         },
         time,
     )

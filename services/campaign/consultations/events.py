@@ -3,7 +3,6 @@ from typing import Annotated
 from uuid import UUID
 
 from infra.events.schema_hints import SchemaHint, UnitCode, between
-from infra.security.cell_suppression import MIN_PEOPLE
 from services.campaign.events import CampaignFact
 
 MAX_OPTIONS = 10
@@ -49,14 +48,15 @@ class OptionCount:
 
     unit: UnitCode
     option: Option
-    count: Annotated[int, between(MIN_PEOPLE)]
+    count: Annotated[int, between(0)]
 
 
 @dataclass(frozen=True)
 class ConsultationClosed(CampaignFact, subject="consultation/{consultation_id}"):
     """A consultation has closed. `results` covers the whole party and each district.
 
-    Counts below 5 are suppressed, as are counts that would reveal them by subtraction.
+    A unit with fewer than 5 answers is left out. So is the next smallest, if subtraction would
+    reveal the small one.
     """
 
     consultation_id: UUID

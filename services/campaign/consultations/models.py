@@ -1,7 +1,7 @@
 from datetime import datetime, timedelta
 from uuid import UUID
 
-from sqlalchemy import JSON, ForeignKey, String, false
+from sqlalchemy import JSON, ForeignKey, String
 from sqlalchemy.orm import Mapped, mapped_column
 
 from infra import clock
@@ -15,7 +15,7 @@ MAX_DURATION = timedelta(days=366)
 Results = dict[str, list[int | None]]
 """Maps each unit with answers to a list: its total, then its count per option.
 
-Suppressed counts are None.
+The counts of a suppressed unit are None.
 """
 
 
@@ -86,11 +86,7 @@ class AskedUnit(Base):
 
 
 class Answer(Base):
-    """A member's answer. `member_id` is None once the member is erased.
-
-    `independent` becomes False when the answer loses its member. Whether a unit-scoped token
-    registered or merged the member is checked later, when the answers are counted.
-    """
+    """A member's answer. `member_id` is None once the member is erased."""
 
     __tablename__ = "consultation_answer"
 
@@ -99,5 +95,4 @@ class Answer(Base):
     member_id: Mapped[UUID | None]
     unit: Mapped[str] = mapped_column(String(64))
     option: Mapped[int]
-    independent: Mapped[bool] = mapped_column(server_default=false())
     answered_at: Mapped[datetime] = mapped_column(Instant)

@@ -1,5 +1,4 @@
 from collections import Counter, defaultdict
-from collections.abc import Mapping, Sequence
 
 from sqlalchemy import exists, func, select
 from sqlalchemy.orm import Session
@@ -9,12 +8,10 @@ from infra.database.paging import Page, page
 from infra.database.queries import agrees, is_related
 from infra.formats import csv
 from infra.organisation.tree import ROOT, Node, Tree
-from infra.security.cell_suppression import add, total
 from infra.validation.schema import from_attributes
-from services.campaign.consultations.comparisons import Origin, count_others, is_independent
 from services.campaign.consultations.models import Answer, AskedUnit, Consultation, Results
 from services.campaign.consultations.schemas import ConsultationsQuery, ResultsReply, UnitResult
-from services.campaign.consultations.suppression import CountsBySource, suppress_small_counts
+from services.campaign.consultations.suppression import units_to_show
 
 
 def list_consultations(
@@ -41,13 +38,13 @@ def list_consultations(
 
 
 def final_results(session: Session, tree: Tree, consultation: Consultation) -> Results:
-    """Compute the results to store on closing, with small counts suppressed."""
+    """Compute the results to store on closing. A suppressed unit has only its total."""
     counts = _count_answers(session, tree, consultation)
-    others = {origin: (count,) for origin, count in count_others(session, consultation).items()}
-    published_counts = suppress_small_counts(tree, counts, _subtree_totals(tree, others))
-    suppressed = (None,) * len(consultation.options)
+    answers = {unit: sum(of_unit) for unit, of_unit in counts.items()}
+    shown = units_to_show(tree, answers)
+    suppressed = [None] * len(consultation.options)
     return {
-        unit: [sum(total(of_unit)), *published_counts.get(unit, suppressed)]
+        unit: [answers[unit], *(of_unit if unit in shown else suppressed)]
         for unit, of_unit in counts.items()
     }
 
@@ -96,29 +93,16 @@ def _count_by_unit(session: Session, tree: Tree, consultation: Consultation) -> 
 
 def _count_answers(
     session: Session, tree: Tree, consultation: Consultation
-) -> dict[str, CountsBySource]:
+) -> dict[str, list[int]]:
     """Count the answers per unit and option, including each unit's descendants."""
-    counts: dict[Origin, list[int]] = {}
-    columns = (Answer.unit, is_independent().label("independent"), Answer.option)
-    query = select(*columns, func.count()).group_by(*columns)
-    for unit, independent, option, count in session.execute(
+    counts: dict[str, list[int]] = defaultdict(lambda: [0] * len(consultation.options))
+    query = select(Answer.unit, Answer.option, func.count()).group_by(Answer.unit, Answer.option)
+    for unit, option, count in session.execute(
         query.where(Answer.consultation_id == consultation.id)
     ):
-        counts.setdefault((unit, independent), [0] * len(consultation.options))[option] = count
-    return _subtree_totals(tree, counts)
-
-
-def _subtree_totals(
-    tree: Tree, numbers: Mapping[Origin, Sequence[int]]
-) -> dict[str, CountsBySource]:
-    """Sum the counts up the tree, so that each unit's total includes its descendants."""
-    sums: dict[str, CountsBySource] = defaultdict(dict)
-    for (unit, independent), each in numbers.items():
-        path = tree.path(unit)
-        source = None if independent else path[-2:][0]
-        for ancestor in {*path, ROOT}:
-            sums[ancestor] = add(sums[ancestor], {source: tuple(each)})
-    return sums
+        for ancestor in {*tree.path(unit), ROOT}:
+            counts[ancestor][option] += count
+    return counts
 
 
 def _unit_result(node: Node, answers: int | None, *counts: int | None) -> UnitResult:

@@ -80,7 +80,7 @@ class ConsultationRoutes(Service):
 
     @route("GET", "/consultations/<uuid:consultation_id>/results", "campaign:read")
     def show_results(self, consultation_id: UUID, query: UnitQuery) -> schemas.ResultsReply:
-        """Show the results for a unit and its direct children, with small counts suppressed."""
+        """Show the results for a unit and its direct children, with small units suppressed."""
         return self._results(consultation_id, query.unit)
 
     @route("GET", "/consultations/<uuid:consultation_id>/results.csv", "campaign:read")

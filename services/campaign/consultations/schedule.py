@@ -53,14 +53,8 @@ def _close_one(session: Session, tree: Tree, now: datetime) -> bool:
 
 
 def _lock_first(session: Session, due: Select[Any]) -> Consultation | None:
-    """Lock and return the first due consultation, or None if it is already locked.
-
-    Consultations are processed strictly one at a time, because each one's results are compared with
-    those of earlier ones.
-    """
-    first_id = due.with_only_columns(Consultation.id).limit(1).scalar_subquery()
-    is_first = due.where(Consultation.id == first_id)
-    return session.scalars(is_first.with_for_update(skip_locked=True)).one_or_none()
+    """Lock and return the first due consultation that is not already locked."""
+    return session.scalars(due.limit(1).with_for_update(skip_locked=True)).one_or_none()
 
 
 def _closed_event(tree: Tree, consultation: Consultation, results: Results) -> ConsultationClosed:

@@ -68,7 +68,7 @@ class QuestionReply:
     """A consultation as a member sees it. `unit_name` names the unit that asks the question.
 
     `answers` and `counts` are the results across all consulted members. Both are null until the
-    results are published. Suppressed counts stay null.
+    results are published. With fewer than 5 answers, each count stays null.
     """
 
     question: Annotated[str, Text(high=MAX_QUESTION_LENGTH)]
@@ -92,7 +92,8 @@ class ConsultationsQuery(UnitPageQuery):
 class UnitResult:
     """`counts` holds the number of answers for each option.
 
-    All counts are null until the consultation closes. Suppressed counts stay null.
+    All counts are null until the consultation closes. They stay null in a unit with fewer than 5
+    answers, and in the next smallest if subtraction would reveal the small one.
     """
 
     unit: Annotated[str, Code()]

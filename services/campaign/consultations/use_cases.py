@@ -108,7 +108,6 @@ def answer_consultation(
         id=uuid5(request.id, context.current().sender or ""),
         consultation_id=consultation_id,
         member_id=current_id,
-        independent=True,
         # After a merge, the target member's join event may not have arrived yet. Fall back to the
         # merged member's unit.
         unit=units.get(current_id) or units.get(member_id, ROOT),
@@ -153,13 +152,9 @@ def _check_answer(session: Session, tree: Tree, consultation: Consultation, answ
 
 
 def erase_respondents(session: Session, member_ids: Collection[UUID]) -> None:
-    """Anonymise these members' answers by clearing the member id.
-
-    The answers are no longer marked independent, because an erased member could rejoin and answer
-    again.
-    """
+    """Anonymise these members' answers by clearing the member id."""
     of_members = update(Answer).where(Answer.member_id.in_(member_ids))
-    session.execute(of_members.values(member_id=None, independent=False))
+    session.execute(of_members.values(member_id=None))
 
 
 def reassign_answers(session: Session, member_id: UUID, into_id: UUID) -> None:
@@ -167,9 +162,6 @@ def reassign_answers(session: Session, member_id: UUID, into_id: UUID) -> None:
 
     If both answered the same consultation, the merged member's answer is deleted. If that
     consultation is closed, its results are already published, so the answer is anonymised instead.
-
-    An anonymised answer is not independent. If the merge were voided, comparisons would count the
-    member as a different person.
     """
     is_theirs = Answer.member_id == member_id
     answered = select(Answer.consultation_id).where(is_theirs)
@@ -181,9 +173,7 @@ def reassign_answers(session: Session, member_id: UUID, into_id: UUID) -> None:
     for consultation in session.scalars(query).all():
         is_duplicate = is_theirs & (Answer.consultation_id == consultation.id)
         if consultation.status == "closed":
-            session.execute(
-                update(Answer).where(is_duplicate).values(member_id=None, independent=False)
-            )
+            session.execute(update(Answer).where(is_duplicate).values(member_id=None))
         else:
             session.execute(delete(Answer).where(is_duplicate))
     session.execute(update(Answer).where(is_theirs).values(member_id=into_id))

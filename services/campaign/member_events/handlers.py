@@ -1,7 +1,6 @@
 from sqlalchemy.orm import Session
 
 from infra.events.event import Event
-from infra.organisation.local_members import store_local_members, store_merged_members
 from infra.service import Service, subscribe
 from services.campaign.member_events.schemas import (
     ErasedData,
@@ -18,7 +17,7 @@ from services.campaign.member_events.use_cases import (
     merge_members,
 )
 from services.campaign.members.former_members import void_merge
-from services.campaign.members.known_members import LocallyRegisteredMember, store_units
+from services.campaign.members.known_members import store_units
 
 
 class MemberHandlers(Service):
@@ -26,7 +25,6 @@ class MemberHandlers(Service):
     def store_joins(self, session: Session, events: list[Event]) -> None:
         follow_memberships(session, events)
         store_units(session, events, "joined_on", "unit")
-        store_local_members(session, LocallyRegisteredMember, events)
 
     @subscribe("membership.member_left.v1", LeftData)
     def store_leaves(self, session: Session, events: list[Event]) -> None:
@@ -46,7 +44,6 @@ class MemberHandlers(Service):
 
     @subscribe("membership.member_merged.v1", MergedData)
     def merge_members(self, session: Session, events: list[Event]) -> None:
-        store_merged_members(session, LocallyRegisteredMember, events)
         for event in events:
             merge_members(session, **event.data)
 

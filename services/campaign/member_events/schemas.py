@@ -20,7 +20,6 @@ class JoinedData(VoidedMergeData):
     unit = Code(required=True)
     joined_on = Day(required=True)
     previous_left_on = Day(load_default=None)
-    registered_locally = Flag(load_default=False, allow_none=True)
     prospect_id = Id(load_default=None)
 
 

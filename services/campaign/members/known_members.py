@@ -10,7 +10,6 @@ from sqlalchemy.orm import Mapped, Session, mapped_column
 from infra.database import Base, insert_ignore
 from infra.errors import Invalid
 from infra.events.event import Event
-from infra.organisation.local_members import LocalMember
 from services.campaign.members.former_members import MemberDeparture, resolve_member_ids
 
 
@@ -30,10 +29,6 @@ class MemberUnit(Base):
     unit: Mapped[str] = mapped_column(String(64))
 
 
-class LocallyRegisteredMember(LocalMember, Base):
-    __tablename__ = "local_member"
-
-
 def store_units(session: Session, events: Sequence[Event], day_field: str, unit_field: str) -> None:
     rows = [
         {
@@ -49,7 +44,7 @@ def store_units(session: Session, events: Sequence[Event], day_field: str, unit_
 
 
 def delete_known_members(session: Session, member_ids: Collection[UUID]) -> None:
-    for model in (MemberUnit, LocallyRegisteredMember, MemberDeparture):
+    for model in (MemberUnit, MemberDeparture):
         session.execute(delete(model).where(model.member_id.in_(member_ids)))
 
 

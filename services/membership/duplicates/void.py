@@ -70,7 +70,6 @@ def void_merge(
     _restore_details(session, vault, member, target, details)
     member.status, member.merged_into = "member" if member.left_on is None else "left", None
     member.revision = (member.revision or 0) + 1
-    member.record_caller()
     session.delete(merge)
     session.flush()
     outbox.append(session, MergeVoided(member_id, into_id, member.revision))

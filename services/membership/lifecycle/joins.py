@@ -18,7 +18,6 @@ from infra.database.queries import rows_by_id
 from infra.errors import Problem, invalid
 from infra.events import outbox
 from infra.ids import new_id
-from infra.organisation.local_members import caller_unit, is_caller_local
 from infra.organisation.tree import Tree
 from infra.validation.date_checks import check_not_before, check_not_future
 from infra.validation.schema import from_attributes
@@ -29,6 +28,7 @@ from services.membership.members.field_rules import UPDATABLE_COLUMNS
 from services.membership.members.identity_indexes import (
     Duplicate,
     Matches,
+    caller_unit,
     identifying_indexes,
     identity_indexes_of,
     lock_identities,
@@ -217,7 +217,6 @@ def _new_member(join: Join, vault: Vault) -> Member:
         joined_on=request.joined_on,
         source=request.source,
         prospect_id=request.prospect_id,
-        registered_by=caller_unit(),
         identified_by=caller_unit(),
         status="member" if request.left_on is None else "left",
         left_on=request.left_on,
@@ -237,5 +236,4 @@ def _joined(member: Member) -> MemberJoined:
         member_id=member.id,
         rejoined=False,
         was_prospect=True if member.prospect_id else None,
-        registered_locally=is_caller_local() or None,
     )

@@ -10,7 +10,6 @@ from sqlalchemy.orm import Session
 
 from infra.events import outbox
 from infra.events.event import Fact
-from infra.organisation.local_members import is_caller_local
 from infra.validation.schema import from_attributes
 from services.membership.members.events import (
     MemberJoined,
@@ -33,24 +32,18 @@ def corrected(session: Session, member: Member) -> Iterator[None]:
     The member must be locked.
     """
     member.revision = (member.revision or 0) + 1
-    member.record_caller()
     published = _present_memberships(session, member)
     outbox.append(session, *published)
     yield
     session.flush()
-    # An imported former member was never published, so this is the first event that subscribers
-    # get.
-    registered_locally = not published and is_caller_local()
-    publish_memberships(session, _present_memberships(session, member), registered_locally)
+    publish_memberships(session, _present_memberships(session, member))
 
 
-def publish_memberships(
-    session: Session, memberships: list[MembershipVoided], registered_locally: bool = False
-) -> None:
+def publish_memberships(session: Session, memberships: list[MembershipVoided]) -> None:
     """Publish all memberships of a member, the earliest first."""
     for each in memberships:
         has_rejoined = each is not memberships[-1]
-        outbox.append(session, *_facts(each, registered_locally, has_rejoined=has_rejoined))
+        outbox.append(session, *_facts(each, has_rejoined=has_rejoined))
 
 
 def published_memberships(
@@ -108,17 +101,13 @@ def _memberships(session: Session, member: Member) -> list[PastMembership]:
     return [*session.scalars(query.order_by(PastMembership.number)), latest]
 
 
-def _facts(
-    membership: MembershipVoided, registered_locally: bool, *, has_rejoined: bool
-) -> Iterator[Fact]:
+def _facts(membership: MembershipVoided, *, has_rejoined: bool) -> Iterator[Fact]:
     """Yield the join, transfer and leave events for a membership."""
     member_id, revision = membership.member_id, membership.revision
     yield from_attributes(
         MemberJoined,
         membership,
         rejoined=membership.previous_left_on is not None,
-        # If the flag is omitted, subscribers use the value from an earlier event.
-        registered_locally=registered_locally or None,
         prospect_id=None,
     )
     for each in membership.transfers:

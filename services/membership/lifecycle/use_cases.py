@@ -6,7 +6,6 @@ from sqlalchemy.orm import Session
 
 from infra.database.queries import get_row
 from infra.events import outbox
-from infra.organisation.local_members import is_caller_local
 from infra.organisation.tree import Tree
 from infra.validation.schema import from_attributes
 from services.membership.assignments.models import Term
@@ -106,7 +105,6 @@ def rejoin_member(
         reason=member.leave_reason,
     )
     member.rejoin(tree, request.unit, request.joined_on, request.source)
-    member.record_caller()
     # Consents and the harassment contact role ended with the earlier membership. They were only
     # stored in case that leave was voided.
     erase_consents(session, member.id)
@@ -119,7 +117,6 @@ def rejoin_member(
         rejoined=True,
         was_prospect=None,
         prospect_id=None,
-        registered_locally=is_caller_local() or None,
     )
     outbox.append(session, event)
     return member, True

@@ -22,8 +22,7 @@ class MemberJoined(MembershipFact, subject="member/{member_id}"):
     """A person joined the party, or rejoined it.
 
     `rejoined` marks a former member, and `was_prospect` a person who was known as a prospect.
-    `registered_locally` says that the caller who registered them has access to only a part of the
-    party. `prospect_id` names the prospect, in the first event of the join only.
+    `prospect_id` names the prospect, in the first event of the join only.
     """
 
     member_id: UUID
@@ -34,7 +33,6 @@ class MemberJoined(MembershipFact, subject="member/{member_id}"):
     previous_left_on: date | None = None
     was_prospect: bool | None = None
     revision: Revision | None = None
-    registered_locally: bool | None = None
     prospect_id: UUID | None = None
 
 

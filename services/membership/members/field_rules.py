@@ -75,7 +75,6 @@ FIELDS: Mapping[str, Column | Encrypted] = {
     "status": Column(),
     "joined_on": Column(),
     "source": Column(),
-    "registered_by": Column(),
     "identified_by": Column(),
     "moved_on": Column(),
     "left_on": Column(),

@@ -8,11 +8,11 @@ from uuid import UUID
 from sqlalchemy import or_, select, update
 from sqlalchemy.orm import Session, undefer
 
+from infra import context
 from infra.database import advisory_lock
 from infra.database.queries import get_row
 from infra.errors import Conflict
-from infra.organisation.local_members import caller_unit
-from infra.organisation.tree import Tree
+from infra.organisation.tree import ROOT, Tree
 from infra.organisation.units import load_tree
 from services.membership.members.models import Member
 from services.membership.personal_data.normalisation import birth_date_of, fold_name
@@ -124,6 +124,12 @@ class Matches:
             for name, member in self.of(indexes)
             if member.status != "merged" and blocks(tree, member, unit)
         ]
+
+
+def caller_unit() -> str | None:
+    """Return the unit of the caller's token, or None for a party-wide token or a job."""
+    unit = context.current().unit
+    return None if unit == ROOT else unit
 
 
 def blocks(tree: Tree, record: Record, unit: str) -> bool:

@@ -7,7 +7,6 @@ from sqlalchemy.orm import Mapped, mapped_column
 from infra import context
 from infra.database import Base, BigKey
 from infra.errors import Conflict, Forbidden, invalid
-from infra.organisation.local_members import caller_unit
 from infra.organisation.tree import Tree
 from infra.validation.date_checks import check_not_before, check_not_future
 from services.membership.checks import check_open_unit
@@ -28,9 +27,8 @@ class Member(Base):
     identifies the request that created the member. Columns ending in `_mark` are blind indexes.
     Only the member's own unit can see a `protected` member's personal data.
 
-    `registered_by` is the unit of the unit-scoped token, if any, that registered the member or
-    restored or corrected a membership. `identified_by` is the same for the token that set the name,
-    a number or an address.
+    `identified_by` is the unit of the unit-scoped token, if any, that set the name, a number or an
+    address.
 
     `revision` counts how often the published memberships have been voided. Memberships that ended
     on or before `unpublished_until` were imported from another register and never published.
@@ -45,7 +43,6 @@ class Member(Base):
     joined_on: Mapped[date]
     source: Mapped[str] = mapped_column(String(20))
     recruited_by: Mapped[str | None] = mapped_column(String(64))
-    registered_by: Mapped[str | None] = mapped_column(String(64))
     identified_by: Mapped[str | None] = mapped_column(String(64))
     prospect_id: Mapped[UUID | None]
     moved_on: Mapped[date | None]
@@ -90,10 +87,6 @@ class Member(Base):
     def reason(self) -> str | None:
         """Alias of `leave_reason`, as the field is named in responses."""
         return self.leave_reason
-
-    def record_caller(self) -> None:
-        """Set `registered_by` to the caller's unit if the token is unit-scoped."""
-        self.registered_by = caller_unit() or self.registered_by
 
     def leave(self, left_on: date, reason: str) -> bool:
         """End the membership. Returns False if this same leave is already recorded."""

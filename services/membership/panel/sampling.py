@@ -19,7 +19,6 @@ from infra.organisation.tree import ROOT, Tree
 from infra.security.cell_suppression import MIN_PANEL_ANSWERS
 from services.membership.members.models import Member
 from services.membership.panel.models import Drawn, Invitation, Tally, Wave
-from services.membership.panel.publication import LOCAL
 from services.membership.panel.schemas import InvitationsRequest
 from services.membership.panel.use_cases import hash_token
 
@@ -103,21 +102,13 @@ def _members_to_draw(session: Session, tree: Tree, wave: Wave) -> MembersByDistr
     return by_district
 
 
-def _locally_registered(session: Session) -> set[UUID]:
-    """Return the ids of members registered with a unit-scoped token, who could be fake."""
-    query = select(Member.id).where(Member.status == "member", Member.registered_by.is_not(None))
-    return set(session.scalars(query))
-
-
 def _invite(session: Session, wave: Wave, members: MembersByDistrict) -> MemberTokens:
     tokens: MemberTokens = []
     invitations = []
-    local = _locally_registered(session)
     for district, ids in members.items():
         # Answers from a small district count for the party, because they could identify a member.
-        unit_of_district = district if len(set(ids) - local) >= MIN_PANEL_ANSWERS else ROOT
+        unit = district if len(ids) >= MIN_PANEL_ANSWERS else ROOT
         for member_id in ids:
-            unit = LOCAL if member_id in local else unit_of_district
             token = secrets.token_urlsafe(32)
             tokens.append((member_id, token))
             invitation = Invitation(token=hash_token(token), wave_id=wave.id, unit=unit, used=False)

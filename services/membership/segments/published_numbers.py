@@ -1,11 +1,10 @@
 """Published counts of young members and union members, for the party and districts.
 
-Small-cell suppression prevents learning about individuals by comparing counts. See
-docs/decisions/0023.
+Small-cell suppression prevents learning about individuals by comparing two days' counts.
 """
 
 from collections import Counter, defaultdict
-from collections.abc import Callable, Iterable, Mapping
+from collections.abc import Iterable, Mapping
 from typing import NamedTuple
 
 from sqlalchemy import JSON, String, select
@@ -13,19 +12,11 @@ from sqlalchemy.orm import Mapped, Session, mapped_column
 
 from infra.database import Base, Row
 from infra.organisation.tree import ROOT
-from infra.security.cell_suppression import (
-    KNOWN_BRANCHES,
-    Numbers,
-    add,
-    are_large,
-    can_replace,
-    is_large,
-    total,
-)
+from infra.security.cell_suppression import MIN_PEOPLE, Numbers, subtract, total
 from services.membership.segments.events import SEGMENTS
 
 MIN_MEMBERS = 500
-"""The minimum size of a separately published district. Its two largest branches are not counted."""
+"""The minimum size of a separately published district."""
 
 MIN_MOVES = 10
 """How many members must join or leave before the counts are reconsidered."""
@@ -42,29 +33,17 @@ class Cell(NamedTuple):
     segment: str
 
 
-class Place(NamedTuple):
-    """A group of members that a single caller may know completely, usually a branch.
-
-    For members registered with a unit-scoped token, `branch` is that token's district.
-    """
-
-    district: str
-    branch: str
-
-
-NumbersByCell = Mapping[Cell, Mapping[Place, Numbers]]
-"""Counts by cell and place.
+NumbersByCell = Mapping[Cell, Mapping[str, Numbers]]
+"""Counts by cell and district.
 
 Each tuple starts with the members in the segment, followed by the other parts.
 """
 
-Comparison = Callable[[Mapping[Place, Numbers], Mapping[Place, Numbers]], bool]
-
 
 class PublishedNumbers(Base):
-    """One place's contribution to the published counts.
+    """One district's contribution to the published counts.
 
-    `alone` is true if its district is published separately. These rows are never exposed.
+    `alone` is true if the district is published separately. These rows are never exposed.
     """
 
     __tablename__ = "segment_published"
@@ -72,7 +51,6 @@ class PublishedNumbers(Base):
     population: Mapped[str] = mapped_column(String(10), primary_key=True)
     segment: Mapped[str] = mapped_column(String(40), primary_key=True)
     district: Mapped[str] = mapped_column(String(64), primary_key=True)
-    branch: Mapped[str] = mapped_column(String(64), primary_key=True)
     alone: Mapped[bool]
     numbers: Mapped[list[int]] = mapped_column(JSON)
 
@@ -81,11 +59,10 @@ class Publication:
     """All published counts. Each district is published separately or pooled with the rest."""
 
     def __init__(self, rows: Iterable[PublishedNumbers] = ()) -> None:
-        self._numbers: dict[Cell, dict[Place, Numbers]] = defaultdict(dict)
+        self._numbers: dict[Cell, dict[str, Numbers]] = defaultdict(dict)
         self._alone: set[str] = set()
         for row in rows:
-            place = Place(row.district, row.branch)
-            self._numbers[Cell(row.population, row.segment)][place] = tuple(row.numbers)
+            self._numbers[Cell(row.population, row.segment)][row.district] = tuple(row.numbers)
             if row.alone:
                 self._alone.add(row.district)
 
@@ -94,25 +71,24 @@ class Publication:
         return [
             {
                 **cell._asdict(),
-                **place._asdict(),
-                "alone": place.district in self._alone,
+                "district": district,
+                "alone": district in self._alone,
                 "numbers": list(numbers),
             }
-            for cell, by_place in self._numbers.items()
-            for place, numbers in by_place.items()
+            for cell, by_district in self._numbers.items()
+            for district, numbers in by_district.items()
         ]
 
     def sums(self, unit: str, *cells: Cell) -> Numbers:
         """Return the totals for the party or a district, or () if they are not published."""
         if unit not in {ROOT, *self._alone}:
             return ()
-        rows = {
-            (cell, place): numbers
+        return total(
+            numbers
             for cell in cells
-            for place, numbers in self._numbers[cell].items()
-            if unit in (ROOT, place.district)
-        }
-        return total(rows)
+            for district, numbers in self._numbers[cell].items()
+            if unit in (ROOT, district)
+        )
 
     def counts(self) -> list[tuple[str, str, int]]:
         """Return each published count as (unit, segment, count)."""
@@ -129,77 +105,82 @@ class Publication:
     def begin_year(self) -> None:
         """Move last year's recruits into the `earlier` population."""
         for cell in [cell for cell in self._numbers if cell.population == "recruited"]:
-            earlier = Cell("earlier", cell.segment)
-            self._numbers[earlier] = add(self._numbers[earlier], self._numbers.pop(cell))
+            earlier = self._numbers[Cell("earlier", cell.segment)]
+            for district, numbers in self._numbers.pop(cell).items():
+                earlier[district] = total([numbers, earlier.get(district, (0,) * len(numbers))])
 
     def update(self, current: NumbersByCell) -> None:
         """Publish the current counts, except where the change could reveal individuals."""
         self._separate_districts(current)
-        groups = {ROOT, *self._alone}
-        for everybody in [cell for cell in current if not cell.segment]:
-            # Joins and departures are already visible to callers, so using them to time an update
-            # reveals nothing new.
-            compared = self._replace(everybody, current, groups, have_moved)
-            for cell in current:
-                if cell.segment and cell.population == everybody.population:
-                    self._replace(cell, current, compared, can_replace)
+        for group in (ROOT, *self._alone):
+            for population in {cell.population for cell in current}:
+                self._update_population(group, population, current)
 
-    def _replace(
-        self, cell: Cell, current: NumbersByCell, groups: set[str], is_replaceable: Comparison
-    ) -> set[str]:
-        """Update each group that passes `is_replaceable`, and return those groups."""
-        old, new = self._by_group(self._numbers[cell]), self._by_group(current[cell])
-        replaced = {group for group in groups if is_replaceable(old[group], new[group])}
-        old.update({group: new[group] for group in replaced})
-        self._numbers[cell] = {place: n for numbers in old.values() for place, n in numbers.items()}
-        return replaced
+    def _update_population(self, group: str, population: str, current: NumbersByCell) -> None:
+        everybody = Cell(population, "")
+        before = sum(total(self._of_group(group, self._numbers[everybody]).values()))
+        now = sum(total(self._of_group(group, current[everybody]).values()))
+        # Joins and departures are already visible to callers, so using them to time an update
+        # reveals nothing new.
+        moves = abs(now - before)
+        if moves < MIN_MOVES:
+            return
+        for cell in [cell for cell in current if cell.population == population]:
+            published = self._numbers[cell]
+            old, new = self._of_group(group, published), self._of_group(group, current[cell])
+            if cell == everybody or can_replace(old.values(), total(new.values()), moves):
+                self._numbers[cell] = {d: n for d, n in published.items() if d not in old} | new
 
-    def _by_group(self, numbers: Mapping[Place, Numbers]) -> dict[str, dict[Place, Numbers]]:
-        """Group the counts by separately published district, with all others under ROOT."""
-        groups: dict[str, dict[Place, Numbers]] = defaultdict(dict)
-        for place, each in numbers.items():
-            groups[place.district if place.district in self._alone else ROOT][place] = each
-        return groups
+    def _of_group(self, group: str, numbers: Mapping[str, Numbers]) -> dict[str, Numbers]:
+        """Return the counts of a separately published district, or of all others for ROOT."""
+        return {
+            district: each
+            for district, each in numbers.items()
+            if group == (district if district in self._alone else ROOT)
+        }
 
     def _separate_districts(self, current: NumbersByCell) -> None:
         """Choose the districts to publish separately, largest first.
 
         A district qualifies only if both it and the remaining pool are large enough.
         """
-        members = add(current[Cell("earlier", "")], current[Cell("recruited", "")])
         sizes: Counter[str] = Counter()
-        for place, (count,) in self._by_group(members)[ROOT].items():
-            sizes[place.district] += count
-        together = set(sizes)
+        for population in ("earlier", "recruited"):
+            for district, (count,) in self._of_group(ROOT, current[Cell(population, "")]).items():
+                sizes[district] += count
+        pool = set(sizes)
         for district, _ in sizes.most_common():
-            if all(self._can_stand(part, members) for part in ({district}, together - {district})):
+            if all(self._can_stand(part, sizes) for part in ({district}, pool - {district})):
                 self._alone.add(district)
-                together.remove(district)
+                pool.remove(district)
 
-    def _can_stand(self, districts: set[str], members: Mapping[Place, Numbers]) -> bool:
+    def _can_stand(self, districts: set[str], sizes: Counter[str]) -> bool:
         """Return whether these districts are large enough to be published as their own group."""
-        counts = [count for place, (count,) in members.items() if place.district in districts]
         published = [
-            {place: each for place, each in numbers.items() if place.district in districts}
+            total(each for district, each in numbers.items() if district in districts)
             for cell, numbers in self._numbers.items()
             if cell.segment
         ]
-        return is_large(counts, MIN_MEMBERS) and all(
-            are_large(numbers) for numbers in published if numbers
-        )
+        is_large = sum(sizes[district] for district in districts) >= MIN_MEMBERS
+        return is_large and all(count >= MIN_PEOPLE for each in published for count in each)
 
 
-def have_moved(compared: Mapping[Place, Numbers], current: Mapping[Place, Numbers]) -> bool:
-    """Return whether enough members have joined or left since the last comparison.
+def can_replace(published: Iterable[Numbers], current: Numbers, moves: int) -> bool:
+    """Return whether the current counts can be shown to callers who saw the published ones.
 
-    The check ignores KNOWN_BRANCHES + 1 branches, because the branches that a caller knows may not
-    include the largest one.
+    Either every part has grown by a large group, or every part has shrunk by one. Otherwise the
+    difference could reveal the part of a member who joined or left.
+
+    `moves` is the net number of members who joined or left since the last comparison.
     """
-    changes = [change for (change,) in add(current, compared, times=-1).values()]
-    return any(
-        is_large([sign * change for change in changes], MIN_MOVES, KNOWN_BRANCHES + 1)
-        for sign in (1, -1)
-    )
+    if not current or min(current) < MIN_PEOPLE:
+        return False
+    change = subtract(current, published)
+    # A part that held back the last update had changed by MIN_PEOPLE - 1 at most. Exactly that plus
+    # `moves` would show that all who moved since belong to it.
+    if moves + MIN_PEOPLE - 1 in map(abs, change):
+        return False
+    return min(change) >= MIN_PEOPLE or max(change) <= -MIN_PEOPLE
 
 
 def share_of_holders(session: Session, unit: str, segment: str) -> float | None:

@@ -16,7 +16,7 @@ from services.membership.personal_data.normalisation import is_younger
 from services.membership.personal_data.vault import PersonalData, Vault
 from services.membership.prospects.to_contact import count_not_yet_asked
 from services.membership.segments.genders import GENDERS
-from services.membership.segments.published_numbers import Cell, NumbersByCell, Place
+from services.membership.segments.published_numbers import Cell, NumbersByCell
 
 SEGMENT_PARTS = {"": 1, "young": 2, "union_active": 2, "union_official": 3, "women": 2}
 """The number of parts that each segment splits members into.
@@ -28,7 +28,7 @@ Part 0 holds the members in the segment.
 
 POPULATIONS = ("recruited", "earlier", "holders")
 
-MemberRow = Row[UUID, str, str | None, date, date | None, list[str], list[str], bytes]
+MemberRow = Row[UUID, str, date, date | None, list[str], list[str], bytes]
 """The columns that `next_members` selects."""
 
 Words = tuple[str, str]
@@ -47,7 +47,7 @@ class Tally:
         self.members = 0
         self._young_age = young_age
         self._holders = holders
-        self._parts: Counter[tuple[Cell, str, str | None, int]] = Counter()
+        self._parts: Counter[tuple[Cell, str, int]] = Counter()
         self._words: defaultdict[Words, Counter[str]] = defaultdict(Counter)
 
     def count(self, members: Iterable[MemberRow], vault: Vault) -> None:
@@ -63,7 +63,7 @@ class Tally:
             for population, parts_of_population in populations.items():
                 for segment, part in parts_of_population.items():
                     cell = Cell(population, segment)
-                    self._parts[cell, member.unit, member.registered_by, part] += 1
+                    self._parts[cell, member.unit, part] += 1
             for kind, words in (("interest", member.interests), ("competence", member.competences)):
                 for word in words:
                     self._words[kind, word][member.unit] += 1
@@ -72,18 +72,16 @@ class Tally:
         self._words["not_yet_asked", ""] = Counter(count_not_yet_asked(session, tree))
 
     def numbers(self, tree: Tree) -> NumbersByCell:
-        """Return the member counts by cell and place."""
-        counts: Counter[tuple[Cell, Place, int]] = Counter()
-        for (cell, unit, registered_by, part), count in self._parts.items():
-            district = tree.path(unit)[-2]
-            branch = tree.path(registered_by)[-2] if registered_by else tree.path(unit)[-3:][0]
-            counts[cell, Place(district, branch), part] += count
-        numbers: dict[Cell, dict[Place, Numbers]] = {
+        """Return the member counts by cell and district."""
+        counts: Counter[tuple[Cell, str, int]] = Counter()
+        for (cell, unit, part), count in self._parts.items():
+            counts[cell, tree.path(unit)[-2], part] += count
+        numbers: dict[Cell, dict[str, Numbers]] = {
             Cell(population, segment): {} for population in POPULATIONS for segment in SEGMENT_PARTS
         }
-        for cell, place, _ in counts:
+        for cell, district, _ in counts:
             parts = range(SEGMENT_PARTS[cell.segment])
-            numbers[cell][place] = tuple(counts[cell, place, part] for part in parts)
+            numbers[cell][district] = tuple(counts[cell, district, part] for part in parts)
         return numbers
 
     def word_rows(self, tree: Tree) -> Iterator[list[dict[str, object]]]:
@@ -127,7 +125,6 @@ def next_members(session: Session, last_id: UUID, limit: int) -> Sequence[Member
     query = select(
         Member.id,
         Member.unit,
-        Member.registered_by,
         Member.joined_on,
         Member.previous_left_on,
         Member.interests,

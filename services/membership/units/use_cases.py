@@ -5,15 +5,14 @@ from datetime import date
 from sqlalchemy import Select, func, select
 from sqlalchemy.orm import Session
 
-from infra import clock
+from infra import clock, context
 from infra.chunks import in_chunks
 from infra.database import for_update
 from infra.database.paging import Page, page
 from infra.database.queries import matches
 from infra.errors import Conflict, Invalid, NotFound, invalid
 from infra.events import outbox
-from infra.organisation.local_members import is_caller_local
-from infra.organisation.tree import KINDS, Tree
+from infra.organisation.tree import KINDS, ROOT, Tree
 from infra.organisation.unit_history import Place
 from infra.organisation.units import TreeVersion, Unit, changed, load_tree
 from infra.validation.date_checks import check_not_before, check_not_future
@@ -110,7 +109,8 @@ def register_unit(session: Session, tree: Tree, request: schemas.UnitRequest) ->
             "code", "Four digits are the code of a municipality's branch. Choose another code."
         )
     prefix = f"{request.parent}-"
-    if request.kind != "branch" and is_caller_local() and not request.code.startswith(prefix):
+    is_unit_scoped = context.current().unit not in (None, ROOT)
+    if request.kind != "branch" and is_unit_scoped and not request.code.startswith(prefix):
         # Require the prefix, so that one branch cannot take codes that another unit needs.
         raise invalid("code", f"Begin the code with `{prefix}`, the code of the unit above.")
     day = request.on or clock.today()

@@ -12,7 +12,7 @@ from sqlalchemy.orm import Mapped, Session, mapped_column
 from infra.database import Base, advisory_lock, increment_all, update_all
 from infra.events.event import Event
 from infra.organisation.tree import ROOT
-from infra.security.cell_suppression import MIN_PANEL_ANSWERS, Numbers, parts_to_show, total
+from infra.security.cell_suppression import MIN_PANEL_ANSWERS, Numbers, parts_to_show
 from services.metrics.programme.goals import ratio
 
 PANEL_LOCK = 20181201
@@ -116,9 +116,9 @@ def _suppress_small_counts(session: Session, waves: Collection[UUID]) -> None:
     This is needed because earlier releases published waves with very few answers in some units.
     """
     query = select(PanelCount.wave_id, PanelCount.goal, PanelCount.unit, PanelCount.answers)
-    cells: dict[tuple[UUID, str], dict[str, Mapping[str, Numbers]]] = defaultdict(dict)
+    cells: dict[tuple[UUID, str], dict[str, Numbers]] = defaultdict(dict)
     for wave_id, goal, unit, answers in session.execute(query.where(PanelCount.wave_id.in_(waves))):
-        cells[wave_id, goal][unit] = {ROOT: (answers,)}
+        cells[wave_id, goal][unit] = (answers,)
     rows = []
     for (wave_id, goal), answers_of_unit in cells.items():
         party = answers_of_unit.pop(ROOT)
@@ -132,5 +132,5 @@ def _suppress_small_counts(session: Session, waves: Collection[UUID]) -> None:
     update_all(session, PanelCount, rows, "shown")
 
 
-def _is_enough(numbers: Mapping[str, Numbers]) -> bool:
-    return sum(total(numbers)) >= MIN_PANEL_ANSWERS
+def _is_enough(numbers: Numbers) -> bool:
+    return sum(numbers) >= MIN_PANEL_ANSWERS

@@ -1,11 +1,10 @@
 """Participants' grades for a session.
 
-The mean is first shown, and later updated, only after enough new grades arrive. Grades that a
-caller could have forged do not count towards that threshold. This prevents callers from inferring
-an individual grade from a change in the mean.
+The mean is first shown, and later updated, only after enough new grades arrive. This prevents
+callers from inferring an individual grade from a change in the mean.
 """
 
-from collections.abc import Collection, Sequence
+from collections.abc import Collection
 from typing import NamedTuple
 from uuid import UUID, uuid5
 
@@ -14,12 +13,10 @@ from sqlalchemy.orm import Session
 
 from infra import context
 from infra.errors import Conflict, invalid
-from infra.organisation.local_members import is_independent
 from infra.security.cell_suppression import MIN_PEOPLE
 from services.training.enrolments import queries
 from services.training.enrolments.models import Enrolment
 from services.training.enrolments.schemas import SessionReviewRequest
-from services.training.members.models import LocallyRegisteredMember
 from services.training.members.queries import resolve_merged_ids
 from services.training.sessions.models import CourseSession
 
@@ -57,28 +54,10 @@ def grade_session(
     enrolment.grade, enrolment.review_id = request.grade, review_id
     course_session.grades += 1
     course_session.grade_sum += request.grade
-    if is_independent(session, LocallyRegisteredMember, member_id):
-        course_session.new_independent_grades += 1
-    if course_session.new_independent_grades >= MIN_PEOPLE:
-        course_session.new_independent_grades = 0
+    if course_session.grades - course_session.shown_grades >= MIN_PEOPLE:
         course_session.shown_grades = course_session.grades
         course_session.shown_grade_sum = course_session.grade_sum
     return enrolment, True
-
-
-def discount_independent_grades(
-    session: Session, course_sessions: Sequence[CourseSession], members: Collection[UUID]
-) -> None:
-    """Subtract these members' grades from each session's count of new independent grades.
-
-    Call this before erasing members, because an erased member could rejoin and grade the same
-    session twice.
-    """
-    by_id = {each.id: each for each in course_sessions}
-    for enrolment in queries.enrolments_of_members(session, course_sessions, members):
-        if enrolment.grade is not None:
-            graded = by_id[enrolment.session_id]
-            graded.new_independent_grades = max(0, graded.new_independent_grades - 1)
 
 
 def grade_of_session(course_session: CourseSession) -> Grade:

@@ -11,8 +11,6 @@ from infra.database import for_update
 from services.training.completions.use_cases import reassign_completions
 from services.training.enrolments import queries, use_cases
 from services.training.enrolments.models import STATES, Enrolment
-from services.training.enrolments.reviews import discount_independent_grades
-from services.training.members.models import LocallyRegisteredMember
 from services.training.members.queries import former_members
 from services.training.records.queries import has_completions
 from services.training.sessions.models import CourseSession
@@ -28,24 +26,9 @@ def release_places(session: Session, members: Collection[UUID]) -> None:
 
 def erase_participants(session: Session, members: Collection[UUID]) -> None:
     """Withdraw these members from unfinished sessions, and anonymise their enrolments."""
-    course_sessions = _lock_sessions(session, members)
-    discount_independent_grades(session, course_sessions, members)
-    _withdraw(session, course_sessions, members)
+    release_places(session, members)
     enrolments = update(Enrolment).where(Enrolment.member_id.in_(members))
     session.execute(enrolments.values(member_id=None))
-
-
-def doubt_grades(session: Session, members: Collection[UUID]) -> None:
-    """Stop counting the grades of merged or locally registered members as independent.
-
-    The caller must have locked the members. Their sessions are locked together in id order, to
-    avoid deadlocks.
-    """
-    known = select(LocallyRegisteredMember.member_id)
-    query = known.where(LocallyRegisteredMember.member_id.in_(members))
-    new = set(members).difference(session.scalars(query))
-    if new:
-        discount_independent_grades(session, _lock_sessions(session, members), new)
 
 
 def reassign_enrolments(session: Session, current_ids: Mapping[UUID, UUID]) -> None:

@@ -3,11 +3,10 @@
 from sqlalchemy.orm import Session
 
 from infra.events.event import Event
-from infra.organisation.local_members import store_local_members, store_merged_members
 from infra.service import Service, subscribe
 from services.training.calendars.use_cases import delete_calendars
 from services.training.member_changes import schemas
-from services.training.member_changes.enrolments import doubt_grades, erase_participants
+from services.training.member_changes.enrolments import erase_participants
 from services.training.member_changes.member_events import (
     apply_leaves,
     apply_merges,
@@ -16,9 +15,6 @@ from services.training.member_changes.member_events import (
     void_merges,
 )
 from services.training.members.elected_posts import store_posts
-from services.training.members.locks import lock_members
-from services.training.members.models import LocallyRegisteredMember
-from services.training.members.queries import resolve_merged_ids
 from services.training.obligations.use_cases import open_obligations, recompute_leader_education
 from services.training.offers.use_cases import erase_offer_details
 
@@ -27,9 +23,6 @@ class MemberHandlers(Service):
     @subscribe("membership.member_joined.v1", schemas.JoinedData)
     def open_obligations(self, session: Session, events: list[Event]) -> None:
         open_obligations(session, events)
-        local = {each.data["member_id"] for each in events if each.data["registered_locally"]}
-        doubt_grades(session, local)
-        store_local_members(session, LocallyRegisteredMember, events)
         follow_memberships(session, events)
 
     @subscribe("membership.member_left.v1", schemas.LeftData)
@@ -42,13 +35,6 @@ class MemberHandlers(Service):
 
     @subscribe("membership.member_merged.v1", schemas.MergedData)
     def merge_members(self, session: Session, events: list[Event]) -> None:
-        members = {each.data[name] for each in events for name in ("member_id", "into_id")}
-        # Lock every member that the merges change before `doubt_grades` locks their sessions.
-        lock_members(session, members)
-        current_ids = set(resolve_merged_ids(session, members).values())
-        lock_members(session, current_ids - members)
-        doubt_grades(session, members | current_ids)
-        store_merged_members(session, LocallyRegisteredMember, events)
         apply_merges(session, events)
 
     @subscribe("membership.merge_voided.v1", schemas.MergedData)

@@ -15,7 +15,6 @@ class JoinedData(MemberData):
     joined_on = Day(required=True)
     source = Text(high=40, required=True)
     previous_left_on = Day(load_default=None)
-    registered_locally = Flag(load_default=False, allow_none=True)
 
 
 class LeftData(MemberData):

@@ -11,7 +11,6 @@ from sqlalchemy.orm import Mapped, mapped_column
 
 from infra.database import Base
 from infra.organisation.departures import Departure
-from infra.organisation.local_members import LocalMember
 from infra.organisation.merges import Merge
 
 
@@ -25,10 +24,6 @@ class KnownMember(Base):
 
     member_id: Mapped[UUID] = mapped_column(primary_key=True)
     revision: Mapped[int] = mapped_column(server_default="0")
-
-
-class LocallyRegisteredMember(LocalMember, Base):
-    __tablename__ = "local_trainee"
 
 
 class MemberDeparture(Departure, Base):

@@ -33,7 +33,7 @@ class CourseSession(Replayable):
     other units can attend if the session is `open`. Each change increments `version`.
 
     `grades` counts all grades received. The published mean uses `shown_grades`, which is updated
-    only after enough `new_independent_grades` arrive.
+    only after MIN_PEOPLE new grades arrive.
     """
 
     __tablename__ = "course_session"
@@ -54,7 +54,6 @@ class CourseSession(Replayable):
     cancel_reason: Mapped[str | None] = mapped_column(String(20))
     version: Mapped[int] = mapped_column(server_default="1")
     grades: Mapped[int] = mapped_column(server_default="0")
-    new_independent_grades: Mapped[int] = mapped_column(server_default="0")
     grade_sum: Mapped[int] = mapped_column(server_default="0")
     shown_grades: Mapped[int] = mapped_column(server_default="0")
     shown_grade_sum: Mapped[int] = mapped_column(server_default="0")

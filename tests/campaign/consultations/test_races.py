@@ -121,22 +121,6 @@ def test_consultation_closes_once_after_pending_answer_commits(
     assert told(postgresql)[1:] == ["consultation_answered", "consultation_closed"]
 
 
-def test_replicas_do_not_close_two_consultations_concurrently(
-    postgresql: Database, monkeypatch: pytest.MonkeyPatch
-) -> None:
-    """If two consultations closed concurrently, their results would never be compared."""
-    for _ in range(2):
-        asked(postgresql)
-    monkeypatch.setattr(clock, "now", lambda: NOW + HOUR)
-    with postgresql.transaction() as session, postgresql.transaction() as other:
-        assert turn(session)
-        assert not turn(other)
-    with postgresql.transaction() as session:
-        assert turn(session)
-
-    assert sorted(told(postgresql)) == ["consultation_closed"] * 2 + ["consultation_opened"] * 2
-
-
 def test_answer_is_refused_if_consultation_closes_concurrently(
     postgresql: Database, monkeypatch: pytest.MonkeyPatch
 ) -> None:

@@ -5,24 +5,19 @@ import io
 from collections.abc import Iterator
 from pathlib import Path
 from typing import Any
-from uuid import uuid4
 
 import pytest
 from sqlalchemy.orm import Session
 
 from infra import clock
-from infra.database import Database, insert_ignore
+from infra.database import Database
 from infra.errors import Invalid
-from infra.events.event import Event
 from infra.organisation import units
 from services.campaign.consultations.models import Consultation
 from services.campaign.consultations.results import list_consultations, results_as_csv, show_results
 from services.campaign.consultations.schedule import open_or_close_one
 from services.campaign.consultations.schemas import ConsultationsQuery
 from services.campaign.member_events.use_cases import erase_members
-from services.campaign.members.former_members import void_merge
-from services.campaign.members.known_members import LocallyRegisteredMember
-from services.campaign.service import CampaignService
 from tests.campaign.consultations.sample_consultations import (
     HOUR,
     NOW,
@@ -85,18 +80,19 @@ def test_open_consultation_shows_only_answer_totals(session: Session, asked: Con
     }
 
 
-def test_closed_consultation_suppresses_small_counts(
+def test_closed_consultation_suppresses_small_unit_and_next_smallest(
     session: Session, asked: Consultation, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    answer_all(session, asked.id, "0002", (7, 8))
+    answer_all(session, asked.id, "0002", (3, 1))
     close(session, asked, monkeypatch)
 
     assert shown(session, asked, "SE") == {
-        "SE": (46, 27, 19),
-        "norr": (38, None, None),
-        "syd": (8, None, None),
+        "SE": (35, 23, 12),
+        "norr": (27, 17, 10),
+        "syd": (8, 6, 2),
     }
-    assert shown(session, asked, "0001") == {"0001": (23, None, None), "0001-by": (5, None, None)}
+    assert shown(session, asked, "0002") == {"0002": (4, None, None)}
+    assert shown(session, asked, "0001") == {"0001": (23, None, None), "0001-by": (5, 5, 0)}
 
 
 def test_published_results_do_not_change_when_units_move(
@@ -183,86 +179,13 @@ def test_list_filters_by_current_status(session: Session, monkeypatch: pytest.Mo
     assert listed(session, "SE", "withdrawn") == [now]
 
 
-def test_branch_cannot_expose_an_answer_by_adding_fake_members(
+def test_answer_of_erased_member_still_counts(
     session: Session, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     asked = ask(session, unit="0001", options=OPTIONS)
-    answer_all(session, asked.id, "0001", (1, 0))
-    fake = [someone("0001") for _ in range(27)]
-    rows = [{"member_id": each} for each in fake]
-    insert_ignore(session, LocallyRegisteredMember, rows, "member_id")
-    for number, each in enumerate(fake):
-        answer(session, asked.id, member_id=each, option=number % 2)
+    answer_all(session, asked.id, "0001", (4, 0))
+    erased = someone("0001")
+    answer(session, asked.id, member_id=erased, option=1)
+    erase_members(session, {erased})
     close(session, asked, monkeypatch)
-    assert shown(session, asked, "0001")["0001"] == (28, None, None)
-
-
-def test_late_join_event_still_marks_answer_as_possibly_forged(
-    session: Session, monkeypatch: pytest.MonkeyPatch
-) -> None:
-    asked = ask(session, unit="0001", options=OPTIONS)
-    answer_all(session, asked.id, "0001", (5, 4))
-    fake = someone("0001")
-    answer(session, asked.id, member_id=fake, option=1)
-    insert_ignore(session, LocallyRegisteredMember, [{"member_id": fake}], "member_id")
-    close(session, asked, monkeypatch)
-    assert shown(session, asked, "0001")["0001"] == (10, None, None)
-
-
-@pytest.mark.parametrize(
-    ("new", "gone", "counts"),
-    [
-        pytest.param(0, 0, (None, None), id="the same people"),
-        pytest.param(1, 0, (None, None), id="one more"),
-        pytest.param(2, 2, (None, None), id="two others instead of two"),
-        pytest.param(5, 0, (25, 20), id="enough more"),
-        pytest.param(3, 2, (21, 20), id="enough others"),
-    ],
-)
-def test_repeat_consultation_is_suppressed_unless_enough_respondents_differ(
-    session: Session,
-    monkeypatch: pytest.MonkeyPatch,
-    new: int,
-    gone: int,
-    counts: tuple[int | None, ...],
-) -> None:
-    first = ask(session, unit="0001", options=OPTIONS)
-    second = ask(session, unit="0001", options=OPTIONS, closes_at=NOW + 2 * HOUR)
-    members = [someone("0001") for _ in range(40)]
-    newer = [someone("0001") for _ in range(new)]
-    for number, member in enumerate(members):
-        answer(session, first.id, member_id=member, option=number % 2)
-    for number, member in enumerate(members[gone * 2 :: 2] + members[1::2]):
-        answer(session, second.id, member_id=member, option=number >= 20 - gone)
-    for member in newer:
-        answer(session, second.id, member_id=member, option=0)
-    close(session, first, monkeypatch)
-    close(session, second, monkeypatch)
-    assert shown(session, first, "0001")["0001"] == (40, 20, 20)
-    assert shown(session, second, "0001")["0001"] == (40 + new - gone, *counts)
-
-
-def test_answering_repeatedly_through_merges_cannot_defeat_suppression(
-    session: Session, monkeypatch: pytest.MonkeyPatch
-) -> None:
-    asked = ask(session, unit="0001", options=OPTIONS)
-    friend, service = someone("0001"), CampaignService()
-    for revision, option in enumerate([0, 1] * 5):
-        answer(session, asked.id, member_id=friend, option=option)
-        data = {"member_id": friend, "into_id": someone("0001"), "revision": revision}
-        service.merge_members(session, [Event(uuid4(), "membership", "", "", data, 1, "one")])
-        void_merge(session, friend, revision + 1)
-    close(session, asked, monkeypatch)
-    assert shown(session, asked, "0001")["0001"] == (10, None, None)
-
-
-def test_suppression_threshold_ignores_answers_of_erased_members(
-    session: Session, monkeypatch: pytest.MonkeyPatch
-) -> None:
-    asked = ask(session, unit="0001", options=OPTIONS)
-    answer_all(session, asked.id, "0001", (5, 4))
-    before = someone("0001")
-    answer(session, asked.id, member_id=before, option=1)
-    erase_members(session, {before})
-    close(session, asked, monkeypatch)
-    assert shown(session, asked, "0001")["0001"] == (10, None, None)
+    assert shown(session, asked, "0001")["0001"] == (5, 4, 1)

@@ -87,19 +87,19 @@ def test_closing_publishes_results_for_party_and_districts(
     assert told(session, "consultation_closed") == [closed]
 
 
-def test_small_count_suppresses_its_district_and_next_smallest(
+def test_closed_event_omits_small_district_and_next_smallest(
     session: Session, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     consultation = ask(session, options=["Ja", "Nej"])
     answer_all(session, consultation.id, "0001", (9, 9))
     answer_all(session, consultation.id, "0002", (8, 9))
-    answer_all(session, consultation.id, "0003", (6, 2))
+    answer_all(session, consultation.id, "0003", (2, 2))
     monkeypatch.setattr(clock, "now", lambda: consultation.closes_at)
     turn(session)
 
     (closed,) = told(session, "consultation_closed")
     assert {cell["unit"] for cell in closed["results"]} == {"SE"}
-    assert [cell["count"] for cell in closed["results"]] == [23, 20]
+    assert [cell["count"] for cell in closed["results"]] == [19, 20]
 
 
 def test_overdue_consultation_is_opened_and_then_closed(

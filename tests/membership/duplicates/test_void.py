@@ -5,7 +5,7 @@ from uuid import UUID
 
 import pytest
 
-from infra import clock, context
+from infra import clock
 from infra.database import Database
 from infra.database.queries import get_row
 from infra.errors import Conflict
@@ -155,15 +155,6 @@ def test_erasing_target_deletes_merge_details(database: Database, vault: Vault) 
         assert session.get(MergeDetails, anna) is None
     with pytest.raises(Conflict):
         void(database, vault, anna)
-
-
-def test_voiding_merge_sets_registered_by(database: Database, vault: Vault) -> None:
-    anna, bo = member(database, vault), member(database, vault)
-    merge(database, vault, anna, bo)
-    with context.working_on(context.current().of("an office", "skane")):
-        assert void(database, vault, anna)
-    with database.read_only() as session:
-        assert get_row(session, Member, anna).registered_by == "skane"
 
 
 def test_merge_into_former_member_ends_tasks_until_voided(database: Database, vault: Vault) -> None:

@@ -7,7 +7,6 @@ from uuid import UUID
 import pytest
 
 from infra import clock
-from infra.context import Context, working_on
 from infra.database import Database
 from infra.database.queries import get_row
 from infra.errors import Conflict, Forbidden, Invalid
@@ -262,13 +261,3 @@ def test_corrections_do_not_publish_imported_past_membership(
 
     joins = [data["joined_on"] for name, data in published(database) if name == "member_joined"]
     assert joins == [str(LATER)] * 2
-
-
-def test_member_restored_by_branch_is_flagged_registered_locally(
-    database: Database, vault: Vault
-) -> None:
-    with working_on(Context(caller="branch", unit="1280")):
-        invented = member(database, vault, left_on=LEFT, reason="own_request")
-        stay(database, invented)
-    ((_, joined),) = published(database)
-    assert joined["registered_locally"]

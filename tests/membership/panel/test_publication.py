@@ -27,11 +27,8 @@ def units(**answers: int) -> Counter[str]:
         ({"skane": 9}, {}),
         ({}, {}),
         ({"skane": 20, "dalarna": 25, "gotland": 1}, {"dalarna": 25, "SE": 21}),
+        ({"skane": 20, "dalarna": 25, "SE": 1}, {"dalarna": 25, "SE": 21}),
         ({"skane": 20, "gotland": 6, "SE": 4}, {"skane": 20, "SE": 10}),
-        ({"skane": 20, "SE": 10, "local": 30}, {"skane": 20, "SE": 40}),
-        ({"skane": 20, "dalarna": 25, "SE": 1, "local": 9}, {"dalarna": 25, "SE": 30}),
-        ({"skane": 20, "dalarna": 25, "local": 30}, {"dalarna": 25, "SE": 50}),
-        ({"skane": 9, "local": 30}, {}),
     ],
 )
 def test_small_groups_are_pooled_with_next_smallest_district(
@@ -47,26 +44,17 @@ def test_question_with_too_few_answers_is_omitted() -> None:
     assert Counter((event.unit, event.rewarding) for event in events) == {("skane", None): 18}
 
 
-@given(
-    st.dictionaries(st.sampled_from(["SE", "local", *"abcd"]), st.tuples(*[st.integers(0, 25)] * 2))
-)
+@given(st.dictionaries(st.sampled_from(["SE", *"abcd"]), st.tuples(*[st.integers(0, 25)] * 2)))
 @tried(200)
 def test_each_published_unit_has_enough_answers_per_question(
     counts: dict[str, tuple[int, int]],
 ) -> None:
-    """Local answers are not counted, because a caller who faked them could subtract them."""
     answers = {unit: [TOOK_PART] * n + [DID_NOT] * m for unit, (n, m) in counts.items()}
     events = answers_to_publish(uuid4(), answers)
-    took_part, did_not = counts.get("local", (0, 0))
-    independent = sum(map(len, answers.values())) - took_part - did_not
 
     published = Counter(event.unit for event in events)
     rewarding = Counter(event.unit for event in events if event.rewarding is not None)
     everybody = sum(map(len, answers.values()))
-    assert published.total() == (everybody if independent >= MIN_PANEL_ANSWERS else 0)
-    if events:
-        published["SE"] -= took_part + did_not
-    if rewarding:
-        rewarding["SE"] -= took_part
+    assert published.total() == (everybody if everybody >= MIN_PANEL_ANSWERS else 0)
     assert all(n == 0 or n >= MIN_PANEL_ANSWERS for n in published.values())
     assert all(n == 0 or n >= MIN_PANEL_ANSWERS for n in rewarding.values())

@@ -170,7 +170,7 @@ def test_district_with_few_invitations_is_tallied_under_party(
     assert [tuple(row) for row in rows] == [("SE", 9), ("skane", 10)]
 
 
-def test_members_registered_by_district_token_are_tallied_separately(
+def test_members_registered_by_district_token_count_for_their_district(
     database: Database, vault: Vault
 ) -> None:
     people(database, vault, 12, "1280")
@@ -179,7 +179,7 @@ def test_members_registered_by_district_token_are_tallied_separately(
     tokens(database, wave(database).id, 20)
     with database.read_only() as session:
         invited = session.execute(select(Tally.unit, Tally.invited)).all()
-    assert dict(invited) == {"skane": 12, "local": 8}
+    assert dict(invited) == {"skane": 20}
 
 
 def test_chunked_draw_stores_rows_in_key_order(

@@ -1,7 +1,6 @@
 """Tests the daily counting, small-cell suppression and publication of segments."""
 
 from collections import Counter
-from collections.abc import Callable, Sequence
 from contextlib import AbstractContextManager
 from dataclasses import asdict, replace
 from datetime import UTC, date, datetime, timedelta
@@ -10,27 +9,23 @@ from uuid import UUID
 
 import pytest
 from sqlalchemy import func, select
-from sqlalchemy.orm import Session
 
 from infra import context
 from infra.database import Database
 from infra.database.queries import get_row
-from infra.organisation.tree import Tree
 from infra.organisation.units import load_tree
-from services.membership.lifecycle.corrections import void_leave
 from services.membership.lifecycle.joins import join_all
-from services.membership.lifecycle.use_cases import end_membership, rejoin_member, transfer_member
+from services.membership.lifecycle.use_cases import end_membership, transfer_member
 from services.membership.members.models import Member
 from services.membership.members.schemas import (
     LeaveRequest,
-    RejoinRequest,
     TransferRequest,
     UnionRequest,
 )
 from services.membership.personal_data.vault import Vault
 from services.membership.segments import published_numbers
 from services.membership.segments.models import SegmentCount
-from services.membership.segments.published_numbers import Cell, Place
+from services.membership.segments.published_numbers import Cell
 from services.membership.segments.runs import begin_run, finish_run, segments_of_unit, store_counts
 from services.membership.segments.tally import Tally, holders_of_posts, next_members
 from services.membership.units.use_cases import lock_tree
@@ -157,7 +152,7 @@ def test_every_segment_is_counted_for_the_party(database: Database, vault: Vault
 def test_large_district_is_published_separately_but_branches_are_not(
     database: Database, vault: Vault, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    monkeypatch.setattr(published_numbers, "MIN_MEMBERS", 20)
+    monkeypatch.setattr(published_numbers, "MIN_MEMBERS", 40)
     join(database, vault, 10)
     join(database, vault, 3, **YOUNG)
     for unit in ("0114", "0115", "0117", "0120"):
@@ -177,7 +172,7 @@ def test_large_district_is_published_separately_but_branches_are_not(
 
 
 def test_small_segment_or_small_complement_is_suppressed(database: Database, vault: Vault) -> None:
-    join(database, vault, 1, **YOUNG, union=ACTIVE)
+    join(database, vault, 4, unit="1280", **YOUNG, union=ACTIVE)
     join(database, vault, 5, union=ACTIVE)
 
     count(database, vault)
@@ -187,33 +182,14 @@ def test_small_segment_or_small_complement_is_suppressed(database: Database, vau
     assert facts(database) == {}
 
 
-def test_segment_concentrated_in_one_branch_is_suppressed(database: Database, vault: Vault) -> None:
-    join(database, vault, 9)
-    join(database, vault, 30, unit="1280", **YOUNG)
-    join(database, vault, 1, unit="1281", **YOUNG)
+def test_members_registered_by_branch_token_are_counted(database: Database, vault: Vault) -> None:
+    with working_for("1280"):
+        join(database, vault, 5, unit="1280")
+        join(database, vault, 5, unit="1280", union=ACTIVE)
 
     count(database, vault)
 
-    assert shown(database)["young"] is None
-
-
-@pytest.mark.parametrize("callers", [["skane"], BRANCHES], ids=["district", "all its branches"])
-def test_members_added_by_unit_scoped_tokens_cannot_lift_suppression(
-    database: Database, vault: Vault, callers: Sequence[str]
-) -> None:
-    join(database, vault, 9)
-    join(database, vault, 1, unit="1281", union=ACTIVE)
-    for caller in callers:
-        with working_for(caller):
-            join(database, vault, 9, union=ACTIVE)
-    count(database, vault)
-    assert shown(database)["union_active"] is None
-
-    with working_for("SE"):
-        join(database, vault, 9)
-        join(database, vault, 9, union=ACTIVE)
-    count(database, vault, TODAY + timedelta(days=1))
-    assert shown(database)["union_active"] == 46 + 45 * len(callers)
+    assert shown(database)["union_active"] == 5
 
 
 def test_former_members_are_not_counted(database: Database, vault: Vault) -> None:
@@ -260,7 +236,7 @@ def test_tally_is_independent_of_page_size(database: Database, vault: Vault) -> 
         tree = load_tree(session)
     tallies = [tallied(database, vault, limit=limit) for limit in (1, 4, 17, 100)]
 
-    assert tallies[0].numbers(tree)[Cell("earlier", "young")][Place("skane", "1280")] == (2, 3)
+    assert tallies[0].numbers(tree)[Cell("earlier", "young")]["skane"] == (10, 15)
     assert all(tally.numbers(tree) == tallies[0].numbers(tree) for tally in tallies)
     words = [list(tally.word_rows(tree)) for tally in tallies]
     assert words[0]
@@ -371,34 +347,3 @@ def test_transfers_between_branches_do_not_trigger_count_update(
     join(database, vault, 1, unit="1281", union=ACTIVE)
     count(database, vault, TODAY + timedelta(days=1))
     assert shown(database)["union_active"] == 69
-
-
-def void(session: Session, tree: Tree, member_id: UUID) -> None:
-    member = get_row(session, Member, member_id, lock=True)
-    void_leave(session, tree, member, TODAY, lambda _: None)
-
-
-def rejoin(session: Session, tree: Tree, member_id: UUID) -> None:
-    request = RejoinRequest(unit="1280", joined_on=TODAY, source="import")
-    rejoin_member(session, tree, member_id, request)
-
-
-@pytest.mark.parametrize("restore", [void, rejoin])
-def test_members_restored_by_district_do_not_trigger_count_update(
-    database: Database, vault: Vault, restore: Callable[[Session, Tree, UUID], None]
-) -> None:
-    join(database, vault, 9)
-    join(database, vault, 9, union=ACTIVE)
-    leaving = join(database, vault, 5) + join(database, vault, 5, union=ACTIVE)
-    count(database, vault)
-    with database.transaction() as session:
-        for member in leaving:
-            end_membership(session, member.id, LeaveRequest(left_on=TODAY, reason="unpaid"))
-    count(database, vault, TODAY + timedelta(days=1))
-    assert shown(database)["union_active"] == 45
-
-    with working_for("skane"), database.transaction() as session:
-        for each in leaving[:-1]:
-            restore(session, lock_tree(session), each.id)
-    count(database, vault, TODAY + timedelta(days=2))
-    assert shown(database)["union_active"] == 45

@@ -22,8 +22,7 @@ from services.training.enrolments.reviews import (
 from services.training.enrolments.schemas import SessionReviewRequest
 from services.training.enrolments.use_cases import cancel_session, withdraw_enrolment
 from services.training.sessions.models import CourseSession
-from tests.training.sample_courses import LONG_AGO, NOW, course, enrol, join, people, plan
-from tests.training.sample_events import deliver, erased, joined, merged
+from tests.training.sample_courses import NOW, course, enrol, join, people, plan
 
 DAY = {"starts_on": date(2026, 5, 20), "starts_at": None, "ends_at": None}
 
@@ -103,62 +102,10 @@ def test_mean_updates_only_after_five_new_grades(session: Session, held: CourseS
     assert grade_of_session(held) == Grade(3.0, 10)
 
 
-def test_grades_that_branch_could_forge_do_not_lift_suppression(
-    session: Session, held: CourseSession
-) -> None:
-    invented = people(20)[12:]
-    deliver(session, [joined(LONG_AGO, each, registered_locally=True) for each in invented])
-    graded(session, held, people(1) + invented, 5)
+def test_grades_sent_with_branch_token_are_shown(session: Session, held: CourseSession) -> None:
     with working_on(Context(caller="bo", unit="1280")):
-        graded(session, held, people(5)[1:], 5)
-    assert grade_of_session(held) == SUPPRESSED
-    graded(session, held, people(9)[5:], 5)
-    assert grade_of_session(held) == Grade(5.0, 17)
-
-
-def test_late_local_registration_event_discounts_earlier_grades(
-    session: Session, held: CourseSession
-) -> None:
-    invented, others = people(4), people(8)[4:]
-    graded(session, held, invented, 5)
-    for _ in range(2):
-        deliver(session, [joined(LONG_AGO, each, registered_locally=True) for each in invented])
-    graded(session, held, others, 5)
-    assert grade_of_session(held) == SUPPRESSED
-    graded(session, held, people(9)[8:], 5)
-    assert grade_of_session(held) == Grade(5.0, 9)
-
-
-def test_merged_members_grade_does_not_lift_suppression(
-    session: Session, held: CourseSession
-) -> None:
-    deliver(session, [merged(*people(2))])
-    graded(session, held, people(6)[1:], 5)
-    assert grade_of_session(held) == SUPPRESSED
-
-
-def test_merge_discounts_earlier_grades_towards_suppression_threshold(
-    session: Session, held: CourseSession
-) -> None:
-    person, *duplicates = people(4)
-    graded(session, held, people(4), 5)
-    merges = [merged(each, person) for each in duplicates]
-    deliver(session, merges)
-    graded(session, held, people(8)[4:], 2)
-    assert grade_of_session(held) == SUPPRESSED
-    deliver(session, merges)
-    graded(session, held, people(9)[8:], 2)
-    assert grade_of_session(held) == Grade(3.33, 9)
-
-
-def test_erased_members_grades_do_not_lift_suppression(
-    session: Session, held: CourseSession
-) -> None:
-    for friend in people(4):
-        graded(session, held, [friend], 5)
-        deliver(session, [erased(friend)])
-    graded(session, held, people(6)[4:], 5)
-    assert grade_of_session(held) == SUPPRESSED
+        graded(session, held, people(5), 5)
+    assert grade_of_session(held) == Grade(5.0, 5)
 
 
 def test_course_mean_excludes_sessions_with_suppressed_grades(

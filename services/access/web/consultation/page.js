@@ -17,8 +17,8 @@ const text = textsOf({
   waiting: ["Stäng inte sidan. Svaret skickas när du har täckning.", "Keep this page open. The answer is sent when you have coverage."],
   who_sees: ["Vem kan se svaret?", "Who can see the answer?"],
   numbers_only: [
-    "Sidan visar aldrig vad du svarar, bara hur många som valde varje alternativ, och aldrig färre än fem.",
-    "This page never shows what you answer, only how many chose each option, and never fewer than five.",
+    "Resultatet visar hur många som valde varje alternativ, där minst fem har svarat. Om alla där svarar lika, syns det vad de svarade.",
+    "The result shows how many chose each option, wherever at least five answered. If everyone there answers alike, it shows what they answered.",
   ],
   stored: [
     "Svaret sparas med ditt medlems-id, så att alla svarar en gång. Den som driver systemet kan läsa det i databasen.",
@@ -34,7 +34,7 @@ const text = textsOf({
   late: ["Frågan hann stänga. Ditt svar kom för sent, och räknas inte.", "The question has closed. Your answer came too late, and does not count."],
   results_soon: ["Resultatet visas här om en stund.", "The results are shown here in a moment."],
   total: ["{answers} svarade.", "{answers} answered."],
-  few: ["– Visas inte, för att ingen ska kunna räkna ut vad några få har svarat.", "– Not shown, so that nobody can work out what a few people answered."],
+  few: ["– Visas inte, eftersom färre än fem svarade.", "– Not shown, because fewer than five answered."],
   incomplete: ["Länken är ofullständig, eller äldre än ett år. Kopiera hela länken på nytt.", "The link is incomplete, or older than a year. Copy all of it again."],
   former: [
     "Länken gäller inte längre: den hör inte till någon som är medlem nu. Har du fått en annan länk, så använd den.",

@@ -229,7 +229,6 @@ def upgrade() -> None:
         sa.Column("unit", sa.String(64), nullable=False),
         sa.Column("option", sa.Integer, nullable=False),
         sa.Column("answered_at", INSTANT, nullable=False),
-        sa.Column("independent", sa.Boolean, nullable=False, server_default=sa.false()),
         sa.Index("answer_by_member", "member_id", "consultation_id", unique=True),
         sa.Index("answer_by_unit", "consultation_id", "unit", "option"),
     )
@@ -338,10 +337,6 @@ def upgrade() -> None:
         sa.Column("id", BIG_KEY, primary_key=True),
         sa.Column("week", sa.Date, nullable=False),
         sa.Index("late_report_by_week", "week"),
-    )
-    op.create_table(
-        "local_member",
-        sa.Column("member_id", sa.Uuid, primary_key=True),
     )
     op.create_table(
         "member_departure",

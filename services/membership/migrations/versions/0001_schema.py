@@ -76,7 +76,6 @@ def upgrade() -> None:
         sa.Column("revision", sa.Integer),
         sa.Column("unpublished_until", sa.Date),
         sa.Column("protected", sa.Boolean, nullable=False, server_default=sa.false()),
-        sa.Column("registered_by", sa.String(64)),
         sa.Column("identified_by", sa.String(64)),
         sa.Index("member_by_cohort", "joined_unit", "joined_on", "left_on", "status"),
         sa.Index("member_by_day", "joined_on", "id"),
@@ -426,7 +425,6 @@ def upgrade() -> None:
         sa.Column("population", sa.String(10), primary_key=True),
         sa.Column("segment", sa.String(40), primary_key=True),
         sa.Column("district", sa.String(64), primary_key=True),
-        sa.Column("branch", sa.String(64), primary_key=True),
         sa.Column("alone", sa.Boolean, nullable=False),
         sa.Column("numbers", sa.JSON, nullable=False),
     )

@@ -67,7 +67,6 @@ def upgrade() -> None:
         sa.Column("shown_grades", sa.Integer, nullable=False, server_default="0"),
         sa.Column("shown_grade_sum", sa.Integer, nullable=False, server_default="0"),
         sa.Column("address", sa.String(200)),
-        sa.Column("new_independent_grades", sa.Integer, nullable=False, server_default="0"),
         sa.Index("course_session_by_course", "course_id", "starts_on", "id"),
         sa.Index("course_session_by_day", "starts_on", "id"),
         sa.Index("course_session_by_unit", "unit", "starts_on", "id"),
@@ -99,10 +98,6 @@ def upgrade() -> None:
         sa.Column("member_id", sa.Uuid, primary_key=True),
         sa.Column("left_on", sa.Date, primary_key=True),
         sa.Column("revision", sa.Integer, nullable=False, server_default="0"),
-    )
-    op.create_table(
-        "local_trainee",
-        sa.Column("member_id", sa.Uuid, primary_key=True),
     )
     op.create_table(
         "move_seen",

@@ -66,7 +66,7 @@ format: setup ## format the code and apply lint fixes
 	@.venv/bin/ruff check --quiet --fix . || true
 	@.venv/bin/ruff format --quiet .
 
-bench: setup ## benchmark Samtal against comparable systems
+bench: setup ## run the benchmarks and update docs/performance.md; about 15 minutes
 	@scripts/servers-install
 	@.venv/bin/python -m bench
 

@@ -1,87 +1,118 @@
-"""The goal board's page: how soon it is usable, how soon it shows a report, and its size."""
+"""The volunteer's page on a slow phone: its loading time, its response to a tap, and its size."""
 
 import gzip
-import time
-from collections.abc import Iterator
-from datetime import UTC, datetime
+import re
+from collections.abc import Callable, Iterator
+from datetime import UTC, datetime, timedelta
 from pathlib import Path
-from typing import Any
-from uuid import uuid4
 
 from playwright.sync_api import Browser, Page
 
-from bench import figures, table
-from bench.table import Row
+from bench.results import Results, Row, limit_row
 from infra.config import SERVICES
-from services.metrics.board_page.routes import FILES
+from services.access.pages.routes import FILES
 from tests import browser, process
 from tests.process import Running
 
-VISITS = 20
-REPORTS = 20
-TIMEOUT_MS = 20_000
-GOALS = ".goal strong"
-UNITS = "#places option"
-"""The last part to load, after the map."""
+BYTES_PER_SECOND = 700_000 / 8
+NETWORK_LATENCY_MS = 300
+PROCESSOR_SLOWDOWN = 6
+VISITS = 8
+TAPS = 25
+DOUBLE_TAP_MS = 450
+MAIN_BUTTON = ".primary"
+
+USABLE = """new MutationObserver((_, observer) => {
+  if (!document.querySelector(".primary")) return;
+  observer.disconnect();
+  requestAnimationFrame(() => console.log(`usable ${performance.now()}`));
+}).observe(document, { childList: true, subtree: true })"""
+"""Logs when the main button is there. Playwright's own waiting slows such a page down by 0.1 s."""
+
+TAP = """() => new Promise((resolve) => {
+  const start = performance.now();
+  new MutationObserver(() => resolve(performance.now() - start))
+    .observe(document.querySelector("h1"), { characterData: true, childList: true, subtree: true });
+  document.querySelector(".primary").click();
+})"""
+"""Taps, and returns the milliseconds until the page confirms that the report is stored."""
 
 
-def measure(home: Path) -> dict[str, Any]:
+def measure(home: Path) -> Results:
+    """Each time is that of the slowest visit or tap."""
     running = process.start(SERVICES, home)
     try:
         with browser.launched() as chromium:
             visit(chromium, running)  # Warms up.
             visits = [visit(chromium, running) for _ in range(VISITS)]
-            updates = follow_reports(chromium, running)
+            taps = tap(chromium, running)
     finally:
         running.close()
-    bodies = [body for file in FILES.values() if isinstance(body := file.body, bytes)]
+    names = re.findall(r'"/web/([^"]+)"', str(FILES["doors/worker.js"].body))
+    bodies = [body for name in names if isinstance(body := FILES[name].body, bytes)]
     return {
-        "bars_ms": figures.spread([goals_ms for goals_ms, _ in visits]),
-        "all_ms": figures.spread([units_ms for _, units_ms in visits]),
-        "follows_ms": figures.spread(updates),
-        "bytes": sum(map(len, bodies)),
+        "first_ms": round(max(first for first, _ in visits)),
+        "later_ms": round(max(later for _, later in visits)),
+        "tap_ms": round(max(taps)),
         "compressed_bytes": sum(len(gzip.compress(body)) for body in bodies),
     }
 
 
 def visit(chromium: Browser, running: Running) -> tuple[float, float]:
-    """Milliseconds until a first visitor sees the goals, and the units."""
-    page = open_page(chromium, running)
-    times = []
-    for selector in (GOALS, UNITS):
-        page.locator(selector).first.wait_for(state="attached", timeout=TIMEOUT_MS)
-        times.append(float(page.evaluate("performance.now()")))
+    """Milliseconds until the page is usable, at a first visit and at a later one."""
+    page = open_slow_page(chromium)
+    first = time_usable(page, lambda: page.goto(create_link(running), wait_until="commit"))
+    time_usable(page, page.locator(MAIN_BUTTON).click)
+    page.evaluate("navigator.serviceWorker.ready.then(() => true)")
+    address = f"{running.url('access')}/ute"
+    later = time_usable(page, lambda: page.goto(address, wait_until="commit"))
     page.context.close()
-    return times[0], times[1]
+    return first, later
 
 
-def open_page(chromium: Browser, running: Running) -> Page:
-    """Open the page in a new context, which has no cache."""
-    page = chromium.new_context().new_page()
-    token = running.token("metrics:read")
-    page.goto(f"{running.url('metrics')}/?goal=conversations#token={token}", wait_until="commit")
-    return page
-
-
-def follow_reports(chromium: Browser, running: Running) -> list[float]:
-    """Milliseconds from the response to each report until the page shows it."""
-    page = open_page(chromium, running)
-    value = page.locator(".goal[data-key=conversations] strong")
-    today, times = datetime.now(UTC).date().isoformat(), []
-    for number in range(1, REPORTS + 1):
-        report = {"id": str(uuid4()), "unit": "1280", "arena": "door", "held_on": today}
-        running.call("POST", "campaign", "/conversations", report).raise_for_status()
-        start = time.perf_counter()
-        value.get_by_text(str(number), exact=True).wait_for(timeout=TIMEOUT_MS)
-        times.append((time.perf_counter() - start) * 1000)
+def tap(chromium: Browser, running: Running) -> list[float]:
+    page = open_slow_page(chromium)
+    page.goto(create_link(running))
+    page.locator(MAIN_BUTTON).click()
+    page.wait_for_url("**/ute")
+    page.locator(MAIN_BUTTON).wait_for()
+    times = []
+    for _ in range(TAPS):
+        page.wait_for_timeout(DOUBLE_TAP_MS)
+        times.append(float(page.evaluate(TAP)))
+    page.context.close()
     return times
 
 
-def rows(results: dict[str, Any]) -> Iterator[Row]:
-    label = "The goal board's page, first visit: bars to read and choose"
-    yield table.latency(label, results["bars_ms"], 1000)
-    yield table.latency("… with map and units", results["all_ms"], 1000)
-    yield table.latency("… follows a report", results["follows_ms"], 2000)
-    size, compressed = results["bytes"] / 1000, results["compressed_bytes"] / 1000
-    measured = f"{size:.0f} kB, {compressed:.0f} kB compressed"
-    yield Row("… all its files", measured, "under 500 kB", size < 500)
+def open_slow_page(chromium: Browser) -> Page:
+    """A page in a new context, which has no cache, on a slow phone."""
+    page = chromium.new_context(viewport={"width": 360, "height": 640}).new_page()
+    page.add_init_script(USABLE)
+    devtools = page.context.new_cdp_session(page)
+    devtools.send("Emulation.setCPUThrottlingRate", {"rate": PROCESSOR_SLOWDOWN})
+    conditions: dict[str, float] = {"offline": False, "latency": NETWORK_LATENCY_MS}
+    conditions |= {"downloadThroughput": BYTES_PER_SECOND, "uploadThroughput": BYTES_PER_SECOND}
+    devtools.send("Network.emulateNetworkConditions", conditions)
+    return page
+
+
+def create_link(running: Running) -> str:
+    until = datetime.now(UTC) + timedelta(hours=5)
+    body = {"role": "volunteer", "unit": "1280", "until": until.isoformat()}
+    key = running.call("POST", "access", "/links", body).json()["key"]
+    return f"{running.url('access')}/#k={key}"
+
+
+def time_usable(page: Page, open_next: Callable[[], object]) -> float:
+    """Milliseconds from the start of the navigation until the main button is drawn."""
+    with page.expect_console_message(lambda message: "usable" in message.text) as message:
+        open_next()
+    return float(message.value.text.split()[1])
+
+
+def rows(results: Results) -> Iterator[Row]:
+    label = "the volunteer's page on a slow phone: first visit"
+    yield limit_row(label, results["first_ms"], 3000, "ms")
+    yield limit_row("… later visits", results["later_ms"], 1000, "ms")
+    yield limit_row("… from a tap until it is stored", results["tap_ms"], 100, "ms")
+    yield limit_row("… all its files, compressed", results["compressed_bytes"] / 1000, 60, "kB")

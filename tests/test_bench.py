@@ -1,12 +1,20 @@
-"""A smoke test for the benchmarks, which are otherwise run by hand."""
+"""The benchmarks run by hand, so these tests cover only their table."""
 
 import json
 
+import pytest
+
 import bench.__main__ as bench
+from bench import counting
 
 
-def test_stored_benchmark_results_can_be_rendered() -> None:
+def test_performance_document_has_the_stored_results() -> None:
     results = json.loads(bench.RESULTS.read_text(encoding="utf-8"))
-    assert set(results) == set(bench.PARTS)
-    for name, part in bench.PARTS.items():
-        assert [*part.rows(results[name])]
+    assert bench.render_table(results) in bench.DOCUMENT.read_text(encoding="utf-8")
+
+
+@pytest.mark.parametrize(("pika", "nodejs", "met"), [(9, 10, True), (11, 9, False), (9, 11, False)])
+def test_counting_must_keep_up_with_both_batching_peers(pika: int, nodejs: int, met: bool) -> None:
+    rates = {"samtal": [10], "pika": [pika], "nodejs": [nodejs], "nameko": [1]}
+    *_, verdict = counting.rows({"events": 100, "per_second": rates})
+    assert verdict.met is met

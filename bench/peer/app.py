@@ -1,8 +1,7 @@
 """POST /conversations as the documentation of FastAPI, SQLAlchemy, PyJWT and pydantic shows.
 
-It has the same fields, rights and response as campaign's, and one transaction for the row and its
-outbox row. With PEER_COUNTS it is a monolith: the transaction updates the counters of all levels
-instead. Needs PEER_DATABASE_URL and PEER_TOKEN_KEY.
+It checks the same fields and tokens as campaign, and stores the report and an outbox row in one
+transaction.
 """
 
 import os
@@ -15,12 +14,12 @@ from uuid import UUID, uuid4
 import jwt
 from fastapi import Depends, FastAPI, HTTPException, Request, Response
 from fastapi.security import HTTPAuthorizationCredentials, HTTPBearer
-from peer import tables
-from peer.models import Base, Conversation, OutboxRow, Unit
 from pydantic import BaseModel, ConfigDict, Field, field_validator
 from sqlalchemy import select
 from sqlalchemy.dialects.postgresql import insert
 from sqlalchemy.ext.asyncio import AsyncSession, async_sessionmaker, create_async_engine
+
+from bench.peer.models import Base, Conversation, OutboxRow, Unit
 
 Arena = Literal[
     "door", "workplace", "neighbourhood", "online", "member_activity", "own_network", "phone"
@@ -29,8 +28,8 @@ Short = Annotated[str, Field(min_length=1, max_length=64, pattern=r"^[^\x00]*$")
 Code = Annotated[str, Field(pattern=r"^[A-Za-z0-9]([A-Za-z0-9-]{0,62}[A-Za-z0-9])?$")]
 Topic = Annotated[str, Field(min_length=1, max_length=50, pattern=r"^[^\x00]*$")]
 
-COUNTS = bool(os.environ.get("PEER_COUNTS"))
-engine = create_async_engine(os.environ["PEER_DATABASE_URL"], pool_size=10, max_overflow=10)
+url = os.environ["PEER_DATABASE_URL"].replace("://", "+asyncpg://")
+engine = create_async_engine(url, pool_size=10, max_overflow=10)
 sessions = async_sessionmaker(engine, expire_on_commit=False)
 bearer = HTTPBearer()
 
@@ -39,7 +38,6 @@ bearer = HTTPBearer()
 async def lifespan(app: FastAPI) -> AsyncIterator[None]:
     async with engine.begin() as connection:
         await connection.run_sync(Base.metadata.create_all)
-        await connection.run_sync(tables.tables.create_all)
     async with sessions() as session:
         units = (await session.scalars(select(Unit))).all()
     app.state.parents = {unit.code: unit.parent for unit in units}
@@ -107,7 +105,7 @@ async def get_caller(
     try:
         claims = jwt.decode(
             credentials.credentials,
-            os.environ["PEER_TOKEN_KEY"],
+            os.environ["SAMTAL_TOKEN_KEY"],
             algorithms=["HS256"],
             audience="samtal",
             options={"require": ["aud", "exp", "sub", "scope", "unit"]},
@@ -134,21 +132,10 @@ async def log_conversation(
         statement = insert(Conversation).values(stored).on_conflict_do_nothing()
         conversation = await session.scalar(statement.returning(Conversation))
         if conversation is not None:
-            await publish_or_count(session, request.app.state.parents, conversation)
+            session.add(OutboxRow.logged(conversation))
             return conversation
         response.status_code = 200
         return await session.get_one(Conversation, report.id)
-
-
-async def publish_or_count(
-    session: AsyncSession, parents: dict[str, str | None], conversation: Conversation
-) -> None:
-    if not COUNTS:
-        session.add(OutboxRow.logged(conversation))
-        return
-    by_day, by_year = tables.counter_rows(parents, vars(conversation))
-    await session.execute(tables.ADD_DAYS, by_day)
-    await session.execute(tables.ADD_YEARS, by_year)
 
 
 def check_unit(parents: dict[str, str | None], unit: str, root: str) -> None:

@@ -44,7 +44,7 @@ MISTAKES = [
     ("tests/e2e/test_load.py", "CLIENTS", "AT_ONCE", ": AT_ONCE: not at_once"),
     ("tests/e2e/test_rpc.py", "def test_", "def test_what_", "test_rpc.py: test_what_"),
     ("tests/e2e/test_real.py", "def test_", "def test_" + "x_" * 10, "test_real.py: test_x_x_"),
-    ("bench/embedded.py", "import SERVICES", "import SERVICES\nA, TURN = 1, 2", ": TURN: not turn"),
+    ("bench/page.py", "import SERVICES", "import SERVICES\nA, TURN = 1, 2", ": TURN: not turn"),
     ("infra/clock.py", "def now()", "def tell_time()", ": tell_time: not tell, but publish"),
     ("infra/context.py", "class Context", "class ToldContext", ": ToldContext: not told, but"),
     (
@@ -71,7 +71,7 @@ def problems(tmp_path_factory: pytest.TempPathFactory) -> str:
     for path in PROJECT.iterdir():
         if path.name not in ("bench", "docs", "infra", "tests", "README.md"):
             (root / path.name).symlink_to(path)
-    ignored = shutil.ignore_patterns("__pycache__", ".env*", "node_modules")
+    ignored = shutil.ignore_patterns("__pycache__", "node_modules")
     for name in ("bench", "docs", "infra", "tests"):
         shutil.copytree(PROJECT / name, root / name, ignore=ignored)
     shutil.copy(PROJECT / "README.md", root)

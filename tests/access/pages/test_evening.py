@@ -1,4 +1,4 @@
-"""`python -m bench evening` plays the same with 50 phones."""
+"""Four phones report doors while they are offline half of the time."""
 
 import pytest
 from playwright.sync_api import Browser

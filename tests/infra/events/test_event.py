@@ -6,10 +6,10 @@ import orjson
 from hypothesis import example, given
 from hypothesis import strategies as st
 
-from bench.validation import plain_decode
 from infra.errors import DecodeError
 from infra.events.event import decode
 from tests.example_counts import tried
+from tests.infra.events.plain_decode import plain_decode
 from tests.infra.values import VALUES
 
 ENVELOPE = {

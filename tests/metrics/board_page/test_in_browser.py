@@ -25,7 +25,7 @@ ARENAS = ("door", "workplace", "phone", "online")
 QUIET = "2523"
 """The code of Gällivare, a branch that no other test reports conversations from."""
 
-# Allow for a busy machine. The benchmark measures page speed separately.
+# A busy machine is slow.
 expect.set_options(timeout=30_000)
 
 

@@ -1,0 +1,202 @@
+"""Samtal and three other consumers count the same waiting conversations, exactly once.
+
+The clock runs from the broker's first delivery until the last event is committed.
+"""
+
+import subprocess
+import sys
+import time
+from collections import Counter
+from collections.abc import Callable, Iterator
+from contextlib import closing
+from datetime import UTC, datetime, timedelta
+from functools import partial
+from pathlib import Path
+from random import Random
+from typing import Any, NamedTuple
+from uuid import uuid4
+
+import amqp
+import kombu
+import orjson
+import psycopg2
+
+from bench.results import Results, Row, interleave, median_ratio, speed_row
+from bench.system import BRANCHES, PARENTS, PEERS, System, start_system
+from infra import clock
+from services.campaign.conversations.events import ARENAS
+
+EVENTS = 100_000
+NAMEKO_EVENTS = 3_000
+DUPLICATES = 100
+ROUNDS = 4
+POLL_INTERVAL_SECONDS = 0.02
+TIMEOUT_SECONDS = 180
+
+CLUBS = {f"{branch}-C1": branch for branch in BRANCHES}
+UNITS = {**PARENTS, **CLUBS}
+NAMEKO_QUEUE = "evt-campaign-conversation_logged--counting.count"
+
+Event = dict[str, Any]
+
+
+class Contender(NamedTuple):
+    command: tuple[str | Path, ...]
+    queue: str = "peer"
+    database: str = "peer"
+    clear_marks: str = "TRUNCATE handled_event"
+
+
+CONTENDERS = {
+    "samtal": Contender(
+        (sys.executable, "-m", "samtal", "run", "metrics"),
+        queue="metrics.subscription",
+        database="metrics",
+        clear_marks="DELETE FROM handled WHERE source = 'campaign'",
+    ),
+    "pika": Contender((sys.executable, PEERS / "pika_consumer.py")),
+    "nodejs": Contender(("node", PEERS / "nodejs/consumer.js")),
+    "nameko": Contender((sys.executable, PEERS / "nameko_consumer.py"), NAMEKO_QUEUE),
+}
+
+
+def measure(home: Path) -> Results:
+    npm_options = ("--ignore-scripts", "--no-audit", "--no-fund", "--loglevel=error")
+    subprocess.run(["npm", "ci", *npm_options], cwd=PEERS / "nodejs", check=True)
+    with start_system(home, ["membership", "metrics"]) as system:
+        prepare(system)
+        events = create_events(EVENTS)
+        runs: dict[str, Callable[[], float]] = {}
+        for name, contender in CONTENDERS.items():
+            limit = NAMEKO_EVENTS if name == "nameko" else EVENTS
+            runs[name] = partial(count, system, contender, events[:limit])
+        return {"events": EVENTS, "per_second": interleave(runs, ROUNDS)}
+
+
+def prepare(system: System) -> None:
+    """Add a club to each branch, stop the services, and create the peers' tables and queues."""
+    membership = system.services["membership"]
+    for code, branch in CLUBS.items():
+        club = {"code": code, "name": "Klubb", "kind": "club", "parent": branch}
+        membership.call("POST", "membership", "/units", club).raise_for_status()
+    system.wait_for_consumers()
+    system.stop("membership", "metrics")
+    system.create_peer_database(UNITS)
+    system.databases.execute((PEERS / "counters.sql").read_text(encoding="utf-8"), database="peer")
+    with kombu.Connection(system.broker.uri) as connection:
+        declare = partial(connection.channel().queue_declare, durable=True, auto_delete=False)
+        declare("peer", arguments={"x-queue-type": "quorum"})
+        declare(NAMEKO_QUEUE)
+
+
+def create_events(number: int) -> list[Event]:
+    """Conversations of the last three days, as campaign publishes them."""
+    random, clubs, epoch = Random(1), list(CLUBS), str(uuid4())
+    events = []
+    for position in range(1, number + 1):
+        event_id, conversation_id, arena = str(uuid4()), str(uuid4()), random.choice(ARENAS)
+        data = {
+            "conversation_id": conversation_id,
+            "unit": random.choice(clubs),
+            "arena": arena,
+            "online": arena == "online",
+            "held_on": str(clock.today() - timedelta(days=random.randrange(3))),
+            "count": 1,
+        }
+        events.append(
+            {
+                "specversion": "1.0",
+                "id": event_id,
+                "source": "/campaign",
+                "type": "campaign.conversation_logged.v1",
+                "subject": f"conversation/{conversation_id}",
+                "time": datetime.now(UTC).isoformat(),
+                "datacontenttype": "application/json",
+                "dataschema": "urn:samtal:campaign.conversation_logged.v1",
+                "correlationid": event_id,
+                "data": data,
+                "position": position,
+                "epoch": epoch,
+            }
+        )
+    return events
+
+
+def count(system: System, contender: Contender, events: list[Event]) -> float:
+    """Events per second, from empty counters and a full queue. Fails if a counter is wrong."""
+    with (
+        kombu.Connection(system.broker.uri) as broker,
+        closing(psycopg2.connect(system.databases.url(contender.database))) as database,
+    ):
+        database.autocommit = True
+        channel, cursor = broker.channel(), database.cursor()
+        cursor.execute("TRUNCATE day_counter, year_counter")
+        cursor.execute(contender.clear_marks)
+        cursor.execute("CHECKPOINT")
+        middle = len(events) // 2
+        messages = [*events[:middle], *events[:DUPLICATES], *events[middle:]]
+        fill_queue(channel, contender.queue, messages)
+        with system.run_process(*contender.command):
+            start = wait_until(lambda: queue_length(channel, contender.queue) < len(messages))
+            wait_until(lambda: party_total(cursor) >= len(events))
+            seconds = time.perf_counter() - start
+        check_counters(cursor, events)
+    return len(events) / seconds
+
+
+def fill_queue(channel: Any, queue: str, events: list[Event]) -> None:
+    channel.queue_purge(queue)
+    for event in events:
+        body = orjson.dumps(event)
+        message = amqp.Message(body, content_type="application/json", delivery_mode=2)
+        channel.basic_publish(message, "", queue)
+    wait_until(lambda: queue_length(channel, queue) == len(events))
+
+
+def queue_length(channel: Any, queue: str) -> int:
+    return int(channel.queue_declare(queue, passive=True).message_count)
+
+
+def party_total(cursor: Any) -> int:
+    cursor.execute("SELECT sum(value) FROM year_counter WHERE unit = 'SE' AND measure ~ '^conv'")
+    return int(cursor.fetchone()[0] or 0)
+
+
+def wait_until(condition: Callable[[], bool]) -> float:
+    """Returns the time at which the successful check began, since a busy broker answers late."""
+    deadline = time.perf_counter() + TIMEOUT_SECONDS
+    while (now := time.perf_counter()) < deadline:
+        if condition():
+            return now
+        time.sleep(POLL_INTERVAL_SECONDS)
+    raise TimeoutError(f"The queue or the counters did not change in {TIMEOUT_SECONDS} s.")
+
+
+def check_counters(cursor: Any, events: list[Event]) -> None:
+    """Compare every day and year counter, at all four levels, with the events."""
+    expected: Counter[tuple[str, ...]] = Counter()
+    for event in events:
+        data = event["data"]
+        unit, measure, day = data["unit"], f"conversations.{data['arena']}", data["held_on"]
+        expected["own", unit, measure, day] += 1
+        while unit:
+            expected["day", unit, measure, day] += 1
+            expected["year", unit, measure, day[:4]] += 1
+            unit = UNITS[unit]
+    cursor.execute("""
+        SELECT 'own', unit, measure, day::text, own FROM day_counter WHERE own <> 0
+        UNION ALL SELECT 'day', unit, measure, day::text, value FROM day_counter
+        UNION ALL SELECT 'year', unit, measure, year::text, value FROM year_counter""")
+    actual = {row[:4]: row[4] for row in cursor}
+    if wrong := actual.items() ^ expected.items():
+        raise AssertionError(f"Counters are wrong, for example {sorted(wrong)[:4]}")
+
+
+def rows(results: Results) -> Iterator[Row]:
+    rates = results["per_second"]
+    samtal, label = rates["samtal"], f"count {results['events']:,} events, compared with"
+    yield speed_row(f"{label} Node.js in batches", samtal, rates["nodejs"], 1)
+    yield speed_row("… with pika in batches", samtal, rates["pika"], 1)
+    yield speed_row("… with nameko, one transaction per event", samtal, rates["nameko"], 25)
+    met = all(median_ratio(samtal, rates[peer]) >= 1 for peer in ("nodejs", "pika"))
+    yield Row("… at least as fast as both batching peers", "yes" if met else "no", "yes", met)

@@ -1,0 +1,51 @@
+"""Counts events as nameko's documentation shows: `@event_handler`, one transaction per event."""
+
+import eventlet
+
+eventlet.monkey_patch()
+
+import os  # noqa: E402
+from datetime import date  # noqa: E402
+
+from nameko.containers import ServiceContainer  # noqa: E402
+from nameko.events import event_handler  # noqa: E402
+from sqlalchemy import create_engine, text  # noqa: E402
+
+MARK_HANDLED = text("INSERT INTO handled_event VALUES (:id) ON CONFLICT DO NOTHING")
+INCREMENT_DAYS = text("""
+    INSERT INTO day_counter AS old
+    SELECT code, :measure, :day, :count, CASE code WHEN :unit THEN :count ELSE 0 END
+    FROM unnest(:units) AS code
+    ON CONFLICT (unit, measure, day)
+    DO UPDATE SET value = old.value + excluded.value, own = old.own + excluded.own""")
+INCREMENT_YEARS = text("""
+    INSERT INTO year_counter AS old SELECT unnest(:units), :measure, :year, :count
+    ON CONFLICT (unit, measure, year) DO UPDATE SET value = old.value + excluded.value""")
+
+engine = create_engine(os.environ["PEER_DATABASE_URL"].replace("://", "+psycopg2://"), pool_size=10)
+with engine.begin() as connection:
+    parents = dict(connection.execute(text("SELECT code, parent FROM unit")).all())
+
+
+class Counting:
+    name = "counting"
+
+    @event_handler("campaign", "conversation_logged")
+    def count(self, event):
+        data = event["data"]
+        # Every transaction locks from the club upwards, so none can deadlock.
+        units = [data["unit"]]
+        while parent := parents[units[-1]]:
+            units.append(parent)
+        day, measure = date.fromisoformat(data["held_on"]), f"conversations.{data['arena']}"
+        values = {**data, "units": units, "measure": measure, "day": day, "year": day.year}
+        with engine.begin() as connection:
+            if connection.execute(MARK_HANDLED, {"id": event["id"]}).rowcount:
+                connection.execute(INCREMENT_DAYS, values)
+                connection.execute(INCREMENT_YEARS, values)
+
+
+if __name__ == "__main__":
+    container = ServiceContainer(Counting, {"AMQP_URI": os.environ["SAMTAL_AMQP_URI"]})
+    container.start()
+    container.wait()

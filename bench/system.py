@@ -1,0 +1,123 @@
+"""Starts RabbitMQ, PostgreSQL and one process per service, and reads the goal board."""
+
+import csv
+import subprocess
+import time
+from collections.abc import Iterator, Mapping, Sequence
+from contextlib import ExitStack, contextmanager
+from dataclasses import dataclass, field
+from functools import partial
+from pathlib import Path
+
+from infra.config import SERVICES
+from tests import process
+from tests.process import ORGANISATION, PROJECT, Running, eventually
+from tests.servers import PostgresServer, RabbitServer, free_ports, postgres, rabbitmq
+
+PEERS = PROJECT / "bench/peer"
+POSTGRES_SETTINGS = {"shared_buffers": "256MB"}
+"""As in docker-compose.yml."""
+
+with ORGANISATION.open(encoding="utf-8") as file:
+    DISTRICT_OF = {row["municipality_code"]: row["district_code"] for row in csv.DictReader(file)}
+BRANCHES = list(DISTRICT_OF)
+PARENTS = {"SE": None, **dict.fromkeys(DISTRICT_OF.values(), "SE"), **DISTRICT_OF}
+
+
+@dataclass
+class System:
+    home: Path
+    databases: PostgresServer
+    broker: RabbitServer
+    ports: dict[str, int]
+    services: dict[str, Running] = field(default_factory=dict)
+
+    @property
+    def env(self) -> dict[str, str]:
+        urls = {
+            "SAMTAL_AMQP_URI": self.broker.uri,
+            "SAMTAL_DATABASE_URL": self.databases.url_template,
+        }
+        return process.environment(self.home, self.ports, urls)
+
+    def start(self, *names: str) -> None:
+        for name in names:
+            self.services[name] = process.start([name], self.home, self.env, ports=self.ports)
+
+    def stop(self, *names: str) -> None:
+        for name in names:
+            self.services.pop(name).stop()
+
+    def close(self) -> None:
+        for service in self.services.values():
+            service.close()
+
+    def wait_for_consumers(self) -> None:
+        """Wait until all running services have handled all events of the others."""
+        for name in self.services:
+            eventually(partial(self._is_current, name), f"{name} has no lag", 600)
+
+    def _is_current(self, name: str) -> bool:
+        sources = self.services[name].call("GET", name, "/freshness").json()["sources"]
+        return all(s["behind_events"] == 0 for s in sources if s["source"] in self.services)
+
+    def goal(self, key: str, unit: str = "SE") -> int:
+        """The value of a goal on the unit's board."""
+        response = self.services["metrics"].call("GET", "metrics", f"/goals?unit={unit}")
+        response.raise_for_status()
+        return next(int(goal["value"]) for goal in response.json()["goals"] if goal["key"] == key)
+
+    def wait_for_goal(self, key: str, unit: str, expected: int, interval_seconds: float) -> None:
+        """Poll the board until it shows `expected`. Fails if it shows more, or after 5 minutes."""
+        deadline = time.monotonic() + 300
+        while (value := self.goal(key, unit)) != expected:
+            if value > expected or time.monotonic() > deadline:
+                raise AssertionError(f"{key} of {unit} is {value}, not {expected}")
+            time.sleep(interval_seconds)
+
+    def post_batch(self, service: str, path: str, items: Sequence[object]) -> None:
+        """Fails unless every item is created."""
+        response = self.services[service].call("POST", service, path, {"items": items})
+        if not response.ok or response.json()["created"] != len(items):
+            raise AssertionError(f"{path}: {response.text[:500]}")
+
+    def create_peer_database(self, parents: Mapping[str, str | None]) -> None:
+        rows = ", ".join(f"('{code}', '{parent or ''}')" for code, parent in parents.items())
+        self.databases.create_databases(["peer"])
+        self.databases.execute(
+            "CREATE TABLE unit (code varchar(64) PRIMARY KEY, parent varchar(64))",
+            f"INSERT INTO unit SELECT column1, nullif(column2, '') FROM (VALUES {rows}) units",
+            database="peer",
+        )
+
+    @contextmanager
+    def run_process(self, *command: str | Path) -> Iterator[None]:
+        """Run a contender during the block. Prints the end of its log if the block fails."""
+        env, log = {**self.env, "PEER_DATABASE_URL": self.databases.url("peer")}, self.home / "log"
+        with log.open("wb") as output:
+            child = subprocess.Popen(command, cwd=PROJECT, env=env, stdout=output, stderr=output)
+        try:
+            yield
+        except Exception:
+            print(log.read_text(encoding="utf-8")[-3000:])
+            raise
+        finally:
+            child.terminate()
+            child.wait(timeout=60)
+
+
+@contextmanager
+def start_system(home: Path, services: Sequence[str]) -> Iterator[System]:
+    """Start the services with the party's units. `services` must include membership."""
+    with ExitStack() as stack:
+        databases = stack.enter_context(postgres(settings=POSTGRES_SETTINGS))
+        databases.create_databases(SERVICES)
+        broker = stack.enter_context(rabbitmq())
+        ports = dict(zip(SERVICES, free_ports(len(SERVICES)), strict=True))
+        system = System(home, databases, broker, ports)
+        stack.callback(system.close)
+        process.samtal(["migrate"], home, system.env)
+        system.start(*services)
+        process.samtal(["import", "units", str(ORGANISATION)], home, system.env)
+        system.wait_for_consumers()
+        yield system

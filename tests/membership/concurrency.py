@@ -1,9 +1,8 @@
 """Helpers for testing two concurrent transactions on PostgreSQL."""
 
 import threading
-from collections.abc import Callable, Iterator
+from collections.abc import Callable
 from concurrent.futures import Future, ThreadPoolExecutor
-from contextlib import contextmanager
 from typing import Any
 
 from sqlalchemy import text
@@ -12,30 +11,7 @@ from sqlalchemy.orm import Session
 from infra.database import Database
 from infra.organisation.tree import Tree
 from infra.organisation.units import VersionCache, load_tree
-from services.membership.units.use_cases import load_edition
-from tests.databases import copied, new_database
-from tests.membership.sample_members import clear_published, small_edition
 from tests.process import eventually
-from tests.servers import PostgresServer
-
-
-@contextmanager
-def migrated(server: PostgresServer, name: str) -> Iterator[Database]:
-    """Yield a migrated membership database with the given name."""
-    database = new_database(copied(server, name, "membership"), "membership")
-    yield database
-    database.close()
-
-
-def emptied(database: Database, *tables: str) -> Database:
-    """Reset the database to the small edition with no members, and truncate `tables`."""
-    with database.transaction() as session:
-        session.execute(
-            text(f"TRUNCATE {', '.join(('member', 'unit', 'outbox', *tables))} CASCADE")
-        )
-        load_edition(session, small_edition(), national=False)
-        clear_published(session)
-    return database
 
 
 def during(

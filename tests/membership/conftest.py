@@ -7,6 +7,8 @@ from uuid import uuid4
 
 import pytest
 from cryptography.fernet import Fernet
+from sqlalchemy import text
+from sqlalchemy.orm import Session
 
 from infra.database import Database
 from infra.security.encryption import BlindIndex, Cipher
@@ -15,9 +17,14 @@ from services.membership.units.organisation_file import reference_units
 from services.membership.units.use_cases import load_edition
 from tests import fork_server
 from tests.databases import copied, new_database
-from tests.membership.sample_members import clear_published
+from tests.membership.factories.members import clear_published, small_edition
 from tests.process import Running
 from tests.servers import PostgresServer
+
+RESET_TABLES = (
+    "member, unit, outbox, prospect, prospect_ask, segment_count, journey, journey_owed, "
+    "panel_drawn, panel_draw, panel_invitation, panel_tally, panel_wave"
+)
 
 
 @pytest.fixture
@@ -48,6 +55,41 @@ def database(national: Path, tmp_path: Path) -> Iterator[Database]:
     db.close()
 
 
+@pytest.fixture
+def session(database: Database) -> Iterator[Session]:
+    with database.transaction() as session:
+        yield session
+
+
+@pytest.fixture
+def small(empty: Database) -> Database:
+    """A database with the small unit tree and an empty outbox."""
+    with empty.transaction() as session:
+        load_edition(session, small_edition(), national=False)
+        clear_published(session)
+    return empty
+
+
+@pytest.fixture(scope="module")
+def module_postgresql(databases: PostgresServer) -> Iterator[Database]:
+    """A migrated PostgreSQL database that `small_postgresql` resets for each test."""
+    db = new_database(copied(databases, f"membership_{uuid4().hex}", "membership"), "membership")
+    yield db
+    db.close()
+
+
+@pytest.fixture
+def small_postgresql(module_postgresql: Database) -> Database:
+    """Like the `small` fixture, but on PostgreSQL, for tests of race conditions."""
+    with module_postgresql.transaction() as session:
+        session.execute(text(f"TRUNCATE {RESET_TABLES} CASCADE"))
+        session.execute(text("UPDATE counting SET run = 0, shown = 0"))
+        session.execute(text("UPDATE counting SET counted_on = NULL, begun_at = NULL"))
+        load_edition(session, small_edition(), national=False)
+        clear_published(session)
+    return module_postgresql
+
+
 @pytest.fixture(scope="module")
 def postgresql(databases: PostgresServer) -> Iterator[Database]:
     """Like the `database` fixture, but on PostgreSQL and shared by a file's tests."""
@@ -71,9 +113,9 @@ def either(request: pytest.FixtureRequest) -> Database:
     return db
 
 
-@pytest.fixture
+@pytest.fixture(scope="module")
 def vault() -> Vault:
-    """A vault for personal data, with a newly generated encryption key."""
+    """A vault with a new key for each test file, whose tests may share a PostgreSQL database."""
     return Vault(Cipher([Fernet.generate_key().decode()]), BlindIndex(b"a key for tests"))
 
 

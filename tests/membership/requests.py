@@ -4,7 +4,7 @@ from typing import Any
 
 from infra.security.auth import Tokens
 from infra.security.secrets import Secrets
-from tests.membership.sample_members import Row
+from tests.membership.factories.members import Row
 from tests.process import TOKEN_KEY, Running
 
 WRITING = "membership:read membership:write"
@@ -29,7 +29,7 @@ def get(membership: Running, path: str, **kwargs: Any) -> Row:
     return body
 
 
-def joined(membership: Running, **changes: Any) -> Row:
+def post_member(membership: Running, **changes: Any) -> Row:
     """Create a member."""
     body = {"unit": "1280", "joined_on": "2024-05-06", "source": "digital", "name": "Åsa Öberg"}
     status, member = post(membership, "/members", {**body, **changes})
@@ -37,7 +37,7 @@ def joined(membership: Running, **changes: Any) -> Row:
     return member
 
 
-def head(membership: Running) -> int:
+def feed_head(membership: Running) -> int:
     """Return the number of events, including those not yet assigned a feed position."""
     feed = get(membership, "/events?limit=1")
     return int(feed["head"] + feed["pending"])

@@ -59,7 +59,7 @@ from services.membership.units.schemas import UnitPatch
 from services.membership.units.use_cases import change_unit, load_edition, lock_tree
 from services.metrics.counters.models import YearCounter
 from tests.example_counts import examples
-from tests.membership.sample_members import joining, unit
+from tests.membership.factories.members import edition_unit, join_request
 from tests.metrics.feeds import Metrics
 
 STEPS, RUNS, PARTS = 50, 50, 4
@@ -189,12 +189,12 @@ class Register(RuleBasedStateMachine):
     )
     def organise(self, branches: list[int], associations: list[int]) -> None:
         """Load a random tree of three districts, with branches, associations and clubs."""
-        edition = [unit("SE", "party", None)]
-        edition += [unit(f"d{n}", "district", "SE") for n in range(3)]
-        edition += [unit(f"b{n}", "branch", f"d{of}") for n, of in enumerate(branches)]
+        edition = [edition_unit("SE", "party", None)]
+        edition += [edition_unit(f"d{n}", "district", "SE") for n in range(3)]
+        edition += [edition_unit(f"b{n}", "branch", f"d{of}") for n, of in enumerate(branches)]
         below = [f"b{of % len(branches)}" for of in associations]
-        edition += [unit(f"a{n}", "association", of) for n, of in enumerate(below)]
-        edition += [unit(f"c{n}", "club", of) for n, of in enumerate(below)]
+        edition += [edition_unit(f"a{n}", "association", of) for n, of in enumerate(below)]
+        edition += [edition_unit(f"c{n}", "club", of) for n, of in enumerate(below)]
         self.units = {row.code: row.kind for row in edition}
         self.homes = [code for code, kind in self.units.items() if kind in HOME_KINDS]
         for row in edition:
@@ -208,7 +208,7 @@ class Register(RuleBasedStateMachine):
         home, day = self.some_home(data), self.some_day(data, BEGINNING)
         source = data.draw(st.sampled_from(SOURCES))
         person = Person(uuid4(), [Membership(source, [(day, home)])])
-        request = joining(
+        request = join_request(
             id=person.id,
             unit=home,
             joined_on=day,
@@ -473,7 +473,7 @@ class Register(RuleBasedStateMachine):
 
 
 @pytest.fixture(scope="module")
-def empty() -> Iterator[dict[str, Path]]:
+def empty_files() -> Iterator[dict[str, Path]]:
     """An empty, migrated database file for each service, for test runs to copy."""
     with tempfile.TemporaryDirectory(prefix="samtal-register-") as folder:
         for name in SERVICES:
@@ -487,8 +487,10 @@ def empty() -> Iterator[dict[str, Path]]:
 @pytest.mark.parametrize(
     "part", [0, *(pytest.param(part, marks=pytest.mark.long) for part in range(1, PARTS))]
 )
-def test_counters_match_reference_model_after_every_step(empty: dict[str, Path], part: int) -> None:
-    Register.empty = empty
+def test_counters_match_reference_model_after_every_step(
+    empty_files: dict[str, Path], part: int
+) -> None:
+    Register.empty = empty_files
     run_state_machine_as_test(
         seed(part)(Register),
         settings=settings(

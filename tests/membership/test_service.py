@@ -12,8 +12,8 @@ import pytest
 from infra import clock
 from services.membership.units.organisation_file import reference_units
 from tests import fork_server, people
-from tests.membership.requests import head, post
-from tests.membership.sample_members import Row
+from tests.membership.factories.members import Row
+from tests.membership.requests import feed_head, post
 from tests.process import Running
 
 TODAY = clock.today()
@@ -24,7 +24,7 @@ NOBODY = "6f1d0f0e-8a37-4d0a-9f39-0d2b2c0c4a11"
 ID_OR_TIME = re.compile(r"[0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12}|T\d\d:\d\d:[\d.]+Z")
 
 
-def joining(**changes: Any) -> Row:
+def join_body(**changes: Any) -> Row:
     """Return a join request body for a different person on each call."""
     person = people.somebody()
     body = {
@@ -45,12 +45,12 @@ def union(**changes: Any) -> Row:
 @pytest.fixture
 def nothing_happens(membership: Running) -> Iterator[None]:
     """Assert that the test stores no member and publishes no event."""
-    before = head(membership), count(membership)
+    before = feed_head(membership), count_listed_members(membership)
     yield
-    assert (head(membership), count(membership)) == before
+    assert (feed_head(membership), count_listed_members(membership)) == before
 
 
-def count(membership: Running) -> int:
+def count_listed_members(membership: Running) -> int:
     """Return the number of members."""
     seen, cursor = 0, ""
     while True:
@@ -61,9 +61,9 @@ def count(membership: Running) -> int:
         cursor = f"&cursor={page['next']}"
 
 
-def joined(membership: Running, **changes: Any) -> Row:
+def post_new_person(membership: Running, **changes: Any) -> Row:
     """Create a member."""
-    status, member = post(membership, "/members", joining(**changes))
+    status, member = post(membership, "/members", join_body(**changes))
     assert status == 201
     return member
 
@@ -144,7 +144,7 @@ def test_member_can_join_newly_registered_unit_immediately(membership: Running) 
     body = {"code": code, "name": "Ny", "kind": "association", "parent": "1281"}
 
     created = membership.call("POST", "membership", "/units", body, token)
-    member = membership.call("POST", "membership", "/members", joining(unit=code), token)
+    member = membership.call("POST", "membership", "/members", join_body(unit=code), token)
     closing = {"on": TODAY.isoformat(), "open": False}
     closed = membership.call("PATCH", "membership", f"/units/{code}", closing, token)
 
@@ -153,7 +153,7 @@ def test_member_can_join_newly_registered_unit_immediately(membership: Running) 
 
 
 def test_member_can_join_transfer_and_leave(membership: Running) -> None:
-    body = joining(id=str(uuid4()), union=union(), interests=["skola"], affiliations=["ssu"])
+    body = join_body(id=str(uuid4()), union=union(), interests=["skola"], affiliations=["ssu"])
     first, again = (post(membership, "/members", body) for _ in range(2))
     conflict = post(membership, "/members", {**body, "name": "Other"})
     path = f"/members/{body['id']}"
@@ -187,7 +187,7 @@ def test_member_can_join_transfer_and_leave(membership: Running) -> None:
 
 
 def test_responses_events_and_logs_omit_personal_data(membership: Running) -> None:
-    member = joined(
+    member = post_new_person(
         membership,
         name="Sigbritt Hemlig",
         email="sigbritt.hemlig@example.se",
@@ -200,7 +200,7 @@ def test_responses_events_and_logs_omit_personal_data(membership: Running) -> No
 
     shown = membership.call("GET", "membership", f"/members/{member['id']}", token=token).text
     refused = membership.call(
-        "POST", "membership", "/members", joining(name="Sigbritt Hemlig", email="hemlig")
+        "POST", "membership", "/members", join_body(name="Sigbritt Hemlig", email="hemlig")
     ).text
     events = membership.call("GET", "membership", "/events?limit=5000").text
     output = shown + refused + events + membership.log.read_text(encoding="utf-8")
@@ -212,8 +212,8 @@ def test_responses_events_and_logs_omit_personal_data(membership: Running) -> No
 
 
 def test_members_are_listed_by_unit_and_status(membership: Running) -> None:
-    ids = {joined(membership, unit="2584")["id"] for _ in range(3)}
-    gone = joined(membership, unit="2584")["id"]
+    ids = {post_new_person(membership, unit="2584")["id"] for _ in range(3)}
+    gone = post_new_person(membership, unit="2584")["id"]
     post(membership, f"/members/{gone}/leave", {"left_on": "2024-09-01", "reason": "death"})
 
     members = membership.call("GET", "membership", "/members?unit=norrbotten&status=member").json()
@@ -228,15 +228,15 @@ def test_members_are_listed_by_unit_and_status(membership: Running) -> None:
 
 def test_district_token_is_limited_to_its_district(membership: Running) -> None:
     token = membership.token("membership:write membership:read", "skane")
-    here, there = joined(membership), joined(membership, unit="0114")
+    here, there = post_new_person(membership), post_new_person(membership, unit="0114")
     leaving = {"left_on": "2024-09-01", "reason": "unpaid"}
     unit = {"code": "0114-by", "name": "By", "kind": "association", "parent": "0114"}
 
     def status(method: str, path: str, body: Any = None) -> int:
         return membership.call(method, "membership", path, body, token).status_code
 
-    assert status("POST", "/members", joining()) == 201
-    assert status("POST", "/members", joining(unit="0114")) == 403
+    assert status("POST", "/members", join_body()) == 201
+    assert status("POST", "/members", join_body(unit="0114")) == 403
     assert status("GET", f"/members/{there['id']}") == 403
     assert status("GET", "/members?unit=SE") == 403
     assert status("POST", f"/members/{there['id']}/leave", leaving) == 403
@@ -349,11 +349,11 @@ BAD_MEMBERS: list[tuple[str, Any]] = [
 @pytest.mark.usefixtures("nothing_happens")
 def test_invalid_join_field_is_named_singly_and_in_batch(membership: Running) -> None:
     for field, value in BAD_MEMBERS:
-        status, problem = post(membership, "/members", joining(**{field: value}))
+        status, problem = post(membership, "/members", join_body(**{field: value}))
         assert (field, status) == (field, 422)
         assert {name.split(".")[0] for name in problem["errors"]} == {field}, (field, value)
 
-    items = [joining(**{field: value}) for field, value in BAD_MEMBERS]
+    items = [join_body(**{field: value}) for field, value in BAD_MEMBERS]
     answer = post(membership, "/members/batch", {"items": items})[1]
     assert answer["rejected"] == len(BAD_MEMBERS)
     for (field, _), result in zip(BAD_MEMBERS, answer["results"], strict=True):
@@ -387,7 +387,7 @@ def test_missing_join_fields_are_all_named(membership: Running) -> None:
 def test_invalid_leave_or_transfer_names_the_field(
     membership: Running, path: str, body: Row, fields: set[str]
 ) -> None:
-    member = joined(membership)
+    member = post_new_person(membership)
 
     status, problem = post(membership, f"/members/{member['id']}/{path}", body)
 
@@ -474,7 +474,7 @@ def test_invalid_edition_is_rejected_entirely(membership: Running) -> None:
 
 
 def test_batch_of_1000_is_created_and_replay_reports_existing(membership: Running) -> None:
-    items = [joining(id=str(uuid4()), interests=["skola"], union=union()) for _ in range(1000)]
+    items = [join_body(id=str(uuid4()), interests=["skola"], union=union()) for _ in range(1000)]
     first = post(membership, "/members/batch", {"items": items})[1]
     again = post(membership, "/members/batch", {"items": items})[1]
 
@@ -484,10 +484,10 @@ def test_batch_of_1000_is_created_and_replay_reports_existing(membership: Runnin
 
 @pytest.mark.usefixtures("nothing_happens")
 def test_oversized_malformed_or_out_of_scope_batch_stores_nothing(membership: Running) -> None:
-    too_many = post(membership, "/members/batch", {"items": [joining()] * 1001})
+    too_many = post(membership, "/members/batch", {"items": [join_body()] * 1001})
     odd = post(membership, "/members/batch", {"items": [7, None, [], "x"]})
     token = membership.token("membership:write", "skane")
-    outside = post(membership, "/members/batch", {"items": [joining(unit="0114")]}, token=token)
+    outside = post(membership, "/members/batch", {"items": [join_body(unit="0114")]}, token=token)
 
     assert too_many[0] == 422
     assert odd[1]["rejected"] == 4
@@ -513,13 +513,13 @@ def test_invalid_query_is_rejected(membership: Running, path: str) -> None:
 def test_accepted_member_survives_process_kill(tmp_path: Any) -> None:
     before = fork_server.start(["membership"], tmp_path)
     try:
-        member = joined(before)
+        member = post_new_person(before)
         before.kill()
         after = fork_server.start(["membership"], tmp_path, ports=before.ports)
         try:
             stored = after.call("GET", "membership", f"/members/{member['id']}").json()
             assert stored == member
-            assert head(after) == 323
+            assert feed_head(after) == 323
             assert after.stop() == 0
         finally:
             after.close()

@@ -8,15 +8,13 @@ from services.membership.assignments.corrections import void_assignment
 from services.membership.assignments.queries import first_assignment_day, list_assignments
 from services.membership.assignments.schemas import AssignmentsQuery
 from services.membership.personal_data.vault import Vault
-from tests.membership.assignments.sample_assignments import (
+from tests.membership.factories.assignments import (
     STARTED,
-    assigning,
-    elected,
-    forget,
-    member,
-    start,
+    assignment_request,
+    create_assignment,
+    elected_post_request,
 )
-from tests.membership.sample_members import published
+from tests.membership.factories.members import clear_outbox, published_events, seed_member
 
 
 def void(database: Database, assignment_id: UUID) -> bool:
@@ -28,17 +26,17 @@ def void(database: Database, assignment_id: UUID) -> bool:
 def test_voided_assignment_frees_its_post_and_is_not_listed(
     database: Database, vault: Vault
 ) -> None:
-    holder, successor = member(database, vault), member(database, vault)
-    post = elected(holder)
-    start(database, post)
-    forget(database)
+    holder, successor = seed_member(database, vault), seed_member(database, vault)
+    post = elected_post_request(holder)
+    create_assignment(database, post)
+    clear_outbox(database)
 
     assert void(database, post.id)
     assert not void(database, post.id)
 
-    ((name, data),) = published(database)
+    ((name, data),) = published_events(database)
     assert (name, data["revision"], data["started_on"]) == ("assignment_voided", 1, str(STARTED))
-    assert start(database, elected(successor))[1]
+    assert create_assignment(database, elected_post_request(successor))[1]
     query = AssignmentsQuery(
         unit="1280", role=None, member_id=holder, open=None, limit=9, cursor=None
     )
@@ -48,15 +46,17 @@ def test_voided_assignment_frees_its_post_and_is_not_listed(
 
 
 def test_voiding_first_assignment_marks_next_one_as_first(database: Database, vault: Vault) -> None:
-    holder = member(database, vault)
-    mistake, real = assigning(holder), assigning(holder)
-    start(database, mistake)
-    start(database, real)
-    forget(database)
+    holder = seed_member(database, vault)
+    mistake, real = assignment_request(holder), assignment_request(holder)
+    create_assignment(database, mistake)
+    create_assignment(database, real)
+    clear_outbox(database)
 
     void(database, mistake.id)
 
-    facts = [(name, data["assignment_id"], data["first"]) for name, data in published(database)]
+    facts = [
+        (name, data["assignment_id"], data["first"]) for name, data in published_events(database)
+    ]
     assert facts == [
         ("assignment_voided", str(mistake.id), True),
         ("assignment_voided", str(real.id), False),

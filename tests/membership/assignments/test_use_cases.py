@@ -25,17 +25,20 @@ from services.membership.assignments.use_cases import (
 from services.membership.personal_data.vault import Vault
 from services.membership.units.schemas import UnitPatch
 from services.membership.units.use_cases import change_unit, lock_tree, register_unit
-from tests.membership.assignments.sample_assignments import (
-    JOINED,
+from tests.membership.factories.assignments import (
     STARTED,
-    assigning,
-    elected,
-    forget,
-    leave,
-    member,
-    start,
+    assignment_request,
+    create_assignment,
+    elected_post_request,
 )
-from tests.membership.sample_members import new_unit, published
+from tests.membership.factories.members import (
+    JOINED,
+    clear_outbox,
+    leave,
+    published_events,
+    seed_member,
+    unit_request,
+)
 
 TODAY = clock.today()
 TOMORROW = TODAY + timedelta(days=1)
@@ -48,25 +51,27 @@ def end(database: Database, assignment: Assignment, on: date) -> tuple[Assignmen
         return end_assignment(session, assignment.id, on)
 
 
-def wrong(database: Database, request: AssignmentRequest) -> set[str]:
+def invalid_fields(database: Database, request: AssignmentRequest) -> set[str]:
     """Assert that the request is rejected without side effects, and return the bad fields."""
     with pytest.raises(Invalid) as refused:
-        start(database, request)
+        create_assignment(database, request)
     with database.read_only() as session:
         assert session.scalar(select(func.count()).select_from(Assignment)) == 0
-    assert published(database) == []
+    assert published_events(database) == []
     return set(refused.value.errors)
 
 
 def test_assignment_is_stored_and_published(database: Database, vault: Vault) -> None:
-    holder = member(database, vault)
-    request = elected(holder, mandate_until=TOMORROW, area="Rosengård", question="skola")
+    holder = seed_member(database, vault)
+    request = elected_post_request(
+        holder, mandate_until=TOMORROW, area="Rosengård", question="skola"
+    )
 
-    assignment, new = start(database, request)
+    assignment, new = create_assignment(database, request)
 
     assert new
     assert from_attributes(AssignmentRequest, assignment) == request
-    assert published(database) == [
+    assert published_events(database) == [
         (
             "assignment_started",
             {
@@ -84,38 +89,40 @@ def test_assignment_is_stored_and_published(database: Database, vault: Vault) ->
 
 
 def test_ending_assignment_publishes_assignment_ended(database: Database, vault: Vault) -> None:
-    assignment, _ = start(database, assigning(member(database, vault), role="mentor"))
-    forget(database)
+    assignment, _ = create_assignment(
+        database, assignment_request(seed_member(database, vault), role="mentor")
+    )
+    clear_outbox(database)
 
     ended, new = end(database, assignment, LATER)
 
     assert (ended.ended_on, new) == (LATER, True)
-    (name, data) = published(database)[0]
+    (name, data) = published_events(database)[0]
     assert name == "assignment_ended"
     assert data["ended_on"] == "2024-09-01"
     assert (data["first"], data["days_since_joined"]) == (True, 26)
 
 
 def test_first_flag_is_set_once_per_member(database: Database, vault: Vault) -> None:
-    holder, other = member(database, vault), member(database, vault)
-    start(database, assigning(holder))
-    start(database, assigning(holder, started_on=JOINED))
-    start(database, assigning(other))
+    holder, other = seed_member(database, vault), seed_member(database, vault)
+    create_assignment(database, assignment_request(holder))
+    create_assignment(database, assignment_request(holder, started_on=JOINED))
+    create_assignment(database, assignment_request(other))
 
-    assert [data["first"] for _, data in published(database)] == [True, False, True]
+    assert [data["first"] for _, data in published_events(database)] == [True, False, True]
 
 
 def test_repeated_request_is_idempotent(database: Database, vault: Vault) -> None:
-    holder = member(database, vault)
-    request = elected(holder)
-    start(database, request)
+    holder = seed_member(database, vault)
+    request = elected_post_request(holder)
+    create_assignment(database, request)
     leave(database, holder, LATER)
-    before = len(published(database))
+    before = len(published_events(database))
 
-    again, new = start(database, request)
+    again, new = create_assignment(database, request)
 
     assert (again.ended_on, new) == (LATER, False)
-    assert len(published(database)) == before
+    assert len(published_events(database)) == before
 
 
 @pytest.mark.parametrize(
@@ -125,36 +132,36 @@ def test_repeated_request_is_idempotent(database: Database, vault: Vault) -> Non
 def test_reusing_id_with_different_fields_conflicts(
     database: Database, vault: Vault, other: dict[str, Any]
 ) -> None:
-    request = assigning(member(database, vault))
-    start(database, request)
+    request = assignment_request(seed_member(database, vault))
+    create_assignment(database, request)
 
     with pytest.raises(Conflict):
-        start(database, replace(request, **other))
+        create_assignment(database, replace(request, **other))
 
-    assert len(published(database)) == 1
+    assert len(published_events(database)) == 1
 
 
 def test_ending_twice_conflicts_only_if_dates_differ(database: Database, vault: Vault) -> None:
-    assignment, _ = start(database, assigning(member(database, vault)))
+    assignment, _ = create_assignment(database, assignment_request(seed_member(database, vault)))
     end(database, assignment, LATER)
 
     assert end(database, assignment, LATER)[1] is False
     with pytest.raises(Conflict):
         end(database, assignment, LATER + timedelta(days=1))
-    assert len(published(database)) == 2
+    assert len(published_events(database)) == 2
 
 
 @pytest.mark.parametrize("on", [STARTED - timedelta(days=1), TOMORROW])
 def test_end_date_before_start_or_in_future_is_rejected(
     database: Database, vault: Vault, on: date
 ) -> None:
-    assignment, _ = start(database, assigning(member(database, vault)))
+    assignment, _ = create_assignment(database, assignment_request(seed_member(database, vault)))
 
     with pytest.raises(Invalid) as refused:
         end(database, assignment, on)
 
     assert set(refused.value.errors) == {"ended_on"}
-    assert len(published(database)) == 1
+    assert len(published_events(database)) == 1
 
 
 def test_ending_unknown_id_raises_not_found(database: Database) -> None:
@@ -166,45 +173,51 @@ def test_ending_unknown_id_raises_not_found(database: Database) -> None:
 def test_member_can_be_assigned_in_own_or_ancestor_unit(
     database: Database, vault: Vault, unit: str
 ) -> None:
-    assert start(database, assigning(member(database, vault), unit=unit))[1]
+    assert create_assignment(database, assignment_request(seed_member(database, vault), unit=unit))[
+        1
+    ]
 
 
 @pytest.mark.parametrize("unit", ["1281", "stockholms-lan"])
 def test_member_of_another_unit_cannot_be_assigned(
     database: Database, vault: Vault, unit: str
 ) -> None:
-    assert wrong(database, assigning(member(database, vault), unit=unit)) == {"member_id"}
+    assert invalid_fields(
+        database, assignment_request(seed_member(database, vault), unit=unit)
+    ) == {"member_id"}
 
 
 def test_unknown_or_former_member_cannot_be_assigned(database: Database, vault: Vault) -> None:
-    gone = member(database, vault)
+    gone = seed_member(database, vault)
     leave(database, gone, LATER)
-    forget(database)
+    clear_outbox(database)
 
-    assert wrong(database, assigning(uuid4())) == {"member_id"}
-    assert wrong(database, assigning(gone)) == {"member_id"}
+    assert invalid_fields(database, assignment_request(uuid4())) == {"member_id"}
+    assert invalid_fields(database, assignment_request(gone)) == {"member_id"}
 
 
 def test_assignment_rejects_unknown_unit_closed_unit_and_side_organisation(
     database: Database, vault: Vault
 ) -> None:
-    holder = member(database, vault)
+    holder = seed_member(database, vault)
     with database.transaction() as session:
-        club = new_unit("1280-x", "club", "1280", on=JOINED)
+        club = unit_request("1280-x", "club", "1280", on=JOINED)
         register_unit(session, lock_tree(session), club)
         closing = UnitPatch(on=JOINED, open=False, name=None, parent=None)
         change_unit(session, lock_tree(session), "1280-x", closing)
-    forget(database)
+    clear_outbox(database)
 
     for code in ("nowhere", "1280-x", "ssu"):
-        assert wrong(database, assigning(holder, unit=code)) == {"unit"}
+        assert invalid_fields(database, assignment_request(holder, unit=code)) == {"unit"}
 
 
 @pytest.mark.parametrize("day", [JOINED - timedelta(days=1), TOMORROW])
 def test_start_date_before_joining_or_in_future_is_rejected(
     database: Database, vault: Vault, day: date
 ) -> None:
-    assert wrong(database, assigning(member(database, vault), started_on=day)) == {"started_on"}
+    assert invalid_fields(
+        database, assignment_request(seed_member(database, vault), started_on=day)
+    ) == {"started_on"}
 
 
 @pytest.mark.parametrize(
@@ -223,50 +236,59 @@ def test_start_date_before_joining_or_in_future_is_rejected(
 def test_fields_are_validated_against_role(
     database: Database, vault: Vault, changes: dict[str, Any], fields: set[str]
 ) -> None:
-    assert wrong(database, assigning(member(database, vault), **changes)) == fields
+    assert (
+        invalid_fields(database, assignment_request(seed_member(database, vault), **changes))
+        == fields
+    )
 
 
 def test_mandate_cannot_end_before_it_starts(database: Database, vault: Vault) -> None:
-    request = elected(member(database, vault), mandate_until=STARTED - timedelta(days=1))
+    request = elected_post_request(
+        seed_member(database, vault), mandate_until=STARTED - timedelta(days=1)
+    )
 
-    assert wrong(database, request) == {"mandate_until"}
+    assert invalid_fields(database, request) == {"mandate_until"}
 
 
-def welcoming(holder: UUID, **changes: Any) -> AssignmentRequest:
+def welcome_officer_request(holder: UUID, **changes: Any) -> AssignmentRequest:
     """Build an assignment request for the welcome officer role."""
-    return assigning(holder, role="welcome_officer", **changes)
+    return assignment_request(holder, role="welcome_officer", **changes)
 
 
 def test_unit_has_one_welcome_officer_at_a_time(database: Database, vault: Vault) -> None:
-    one, other = member(database, vault), member(database, vault)
-    assignment, _ = start(database, welcoming(one))
+    one, other = seed_member(database, vault), seed_member(database, vault)
+    assignment, _ = create_assignment(database, welcome_officer_request(one))
 
     with pytest.raises(Conflict):
-        start(database, welcoming(other))
-    assert start(database, welcoming(other, unit="skane"))[1]
+        create_assignment(database, welcome_officer_request(other))
+    assert create_assignment(database, welcome_officer_request(other, unit="skane"))[1]
     end(database, assignment, LATER)
     with pytest.raises(Conflict):
-        start(database, welcoming(other, started_on=LATER - timedelta(days=1)))
-    assert start(database, welcoming(other, started_on=LATER))[1]
+        create_assignment(
+            database, welcome_officer_request(other, started_on=LATER - timedelta(days=1))
+        )
+    assert create_assignment(database, welcome_officer_request(other, started_on=LATER))[1]
 
 
 def test_elected_post_has_one_holder_at_a_time(database: Database, vault: Vault) -> None:
-    one, other = member(database, vault), member(database, vault)
-    start(database, elected(one))
+    one, other = seed_member(database, vault), seed_member(database, vault)
+    create_assignment(database, elected_post_request(one))
 
     with pytest.raises(Conflict):
-        start(database, elected(other, title=" ordförande"))
+        create_assignment(database, elected_post_request(other, title=" ordförande"))
     for changes in ({"sphere": "public"}, {"title": "Vice ordförande"}, {"unit": "skane"}):
-        assert start(database, elected(other, **changes))[1]
+        assert create_assignment(database, elected_post_request(other, **changes))[1]
 
 
 def test_non_exclusive_roles_allow_several_holders(database: Database, vault: Vault) -> None:
     for role in ("mentor", "union_leader", "nominating_committee"):
         for _ in range(2):
-            assert start(database, assigning(member(database, vault), role=role))[1]
+            assert create_assignment(
+                database, assignment_request(seed_member(database, vault), role=role)
+            )[1]
 
 
-def listed(database: Database, **query: Any) -> list[UUID]:
+def listed_ids(database: Database, **query: Any) -> list[UUID]:
     """Return the ids of the rows that the list query returns."""
     defaults = {"unit": "SE", "role": None, "member_id": None, "open": None, "limit": 100}
     with database.read_only() as session:
@@ -278,25 +300,29 @@ def listed(database: Database, **query: Any) -> list[UUID]:
 
 
 def test_list_filters_by_unit_role_member_and_state(database: Database, vault: Vault) -> None:
-    holder = member(database, vault)
-    first, _ = start(database, assigning(holder))
-    second, _ = start(database, assigning(holder, role="mentor", started_on=LATER, unit="skane"))
-    third, _ = start(database, assigning(member(database, vault), started_on=TODAY))
+    holder = seed_member(database, vault)
+    first, _ = create_assignment(database, assignment_request(holder))
+    second, _ = create_assignment(
+        database, assignment_request(holder, role="mentor", started_on=LATER, unit="skane")
+    )
+    third, _ = create_assignment(
+        database, assignment_request(seed_member(database, vault), started_on=TODAY)
+    )
     end(database, first, LATER)
 
-    assert listed(database) == [third.id, second.id, first.id]
-    assert listed(database, unit="1280") == [third.id, first.id]
-    assert listed(database, unit="1281") == []
-    assert listed(database, role="mentor") == [second.id]
-    assert listed(database, member_id=holder) == [second.id, first.id]
-    assert listed(database, open=True) == [third.id, second.id]
-    assert listed(database, open=False) == [first.id]
+    assert listed_ids(database) == [third.id, second.id, first.id]
+    assert listed_ids(database, unit="1280") == [third.id, first.id]
+    assert listed_ids(database, unit="1281") == []
+    assert listed_ids(database, role="mentor") == [second.id]
+    assert listed_ids(database, member_id=holder) == [second.id, first.id]
+    assert listed_ids(database, open=True) == [third.id, second.id]
+    assert listed_ids(database, open=False) == [first.id]
 
 
 def test_assignments_are_exported_and_erased_per_member(database: Database, vault: Vault) -> None:
-    holder, other = member(database, vault), member(database, vault)
-    start(database, elected(holder))
-    start(database, assigning(other))
+    holder, other = seed_member(database, vault), seed_member(database, vault)
+    create_assignment(database, elected_post_request(holder))
+    create_assignment(database, assignment_request(other))
 
     with database.transaction() as session:
         (exported,) = export_assignments(session, vault, holder)
@@ -309,8 +335,8 @@ def test_assignments_are_exported_and_erased_per_member(database: Database, vaul
 
 
 def test_merge_moves_assignments_to_target(database: Database, vault: Vault) -> None:
-    gone, target = member(database, vault), member(database, vault)
-    start(database, assigning(gone))
+    gone, target = seed_member(database, vault), seed_member(database, vault)
+    create_assignment(database, assignment_request(gone))
 
     with database.transaction() as session:
         reassign_assignments(session, gone, target)

@@ -14,20 +14,20 @@ from services.membership.assignments.vacancies import list_vacancies
 from services.membership.personal_data.vault import Vault
 from services.membership.units.schemas import UnitPatch
 from services.membership.units.use_cases import change_unit, load_edition, lock_tree
-from tests.membership.assignments.sample_assignments import assigning, member, start
-from tests.membership.sample_members import small_edition, unit
+from tests.membership.factories.assignments import assignment_request, create_assignment
+from tests.membership.factories.members import edition_unit, seed_member, small_edition
 
 
 @pytest.fixture
-def small(empty: Database) -> Database:
+def small_with_club(empty: Database) -> Database:
     """A database with the small edition and a club."""
     with empty.transaction() as session:
-        edition = [*small_edition(), unit("0001-ssu", "club", "0001")]
+        edition = [*small_edition(), edition_unit("0001-ssu", "club", "0001")]
         load_edition(session, edition, national=False)
     return empty
 
 
-def vacant(database: Database, unit: str = "SE", **query: Any) -> list[tuple[str, str]]:
+def vacancies_of(database: Database, unit: str = "SE", **query: Any) -> list[tuple[str, str]]:
     """Return all vacancies of a unit and its descendants, fetched in pages of two."""
     vacancies: list[tuple[str, str]] = []
     page_query = VacanciesQuery(**{"unit": unit, "role": None, "limit": 2, "cursor": None, **query})
@@ -40,8 +40,8 @@ def vacant(database: Database, unit: str = "SE", **query: Any) -> list[tuple[str
             page_query = replace(page_query, cursor=page.next)
 
 
-def test_required_roles_depend_on_unit_kind(small: Database) -> None:
-    assert vacant(small, "norr") == [
+def test_required_roles_depend_on_unit_kind(small_with_club: Database) -> None:
+    assert vacancies_of(small_with_club, "norr") == [
         ("0001", "programme_officer"),
         ("0001", "union_leader"),
         ("0001", "welcome_officer"),
@@ -51,29 +51,29 @@ def test_required_roles_depend_on_unit_kind(small: Database) -> None:
         ("0002", "welcome_officer"),
         ("norr", "welcome_officer"),
     ]
-    assert len(vacant(small)) == 12
+    assert len(vacancies_of(small_with_club)) == 12
 
 
-def test_vacancies_can_be_filtered_by_role(small: Database) -> None:
-    assert vacant(small, role="union_leader") == [
+def test_vacancies_can_be_filtered_by_role(small_with_club: Database) -> None:
+    assert vacancies_of(small_with_club, role="union_leader") == [
         (code, "union_leader") for code in ("0001", "0002", "0003")
     ]
 
 
-def test_assignment_fills_vacancy_until_it_ends(small: Database, vault: Vault) -> None:
-    holder = member(small, vault, unit="0003")
+def test_assignment_fills_vacancy_until_it_ends(small_with_club: Database, vault: Vault) -> None:
+    holder = seed_member(small_with_club, vault, unit="0003")
     role = {"role": "welcome_officer", "unit": "0003"}
-    assignment, _ = start(small, assigning(holder, **role))
+    assignment, _ = create_assignment(small_with_club, assignment_request(holder, **role))
 
-    assert ("0003", "welcome_officer") not in vacant(small)
-    with small.transaction() as session:
+    assert ("0003", "welcome_officer") not in vacancies_of(small_with_club)
+    with small_with_club.transaction() as session:
         end_assignment(session, assignment.id, date(2024, 9, 1))
-    assert ("0003", "welcome_officer") in vacant(small)
+    assert ("0003", "welcome_officer") in vacancies_of(small_with_club)
 
 
-def test_closed_unit_has_no_vacancies(small: Database) -> None:
-    with small.transaction() as session:
+def test_closed_unit_has_no_vacancies(small_with_club: Database) -> None:
+    with small_with_club.transaction() as session:
         closing = UnitPatch(on=date(2025, 3, 1), open=False, name=None, parent=None)
         change_unit(session, lock_tree(session), "0003", closing)
 
-    assert vacant(small, "syd") == [("syd", "welcome_officer")]
+    assert vacancies_of(small_with_club, "syd") == [("syd", "welcome_officer")]

@@ -22,10 +22,9 @@ from services.membership.follow_ups.schemas import FollowUpRequest
 from services.membership.follow_ups.use_cases import create_follow_up
 from services.membership.journeys.handlers import JourneyHandlers
 from services.membership.personal_data.vault import Vault
-from services.membership.units.use_cases import load_edition
 from tests.conftest import System
-from tests.membership.assignments.sample_assignments import STARTED, assigning, member, start
-from tests.membership.sample_members import small_edition
+from tests.membership.factories.assignments import STARTED, assignment_request, create_assignment
+from tests.membership.factories.members import seed_member
 from tests.process import eventually
 
 DAY, LATER, YEAR_AFTER = date(2025, 3, 1), date(2025, 9, 1), date(2026, 2, 1)
@@ -40,39 +39,32 @@ HANDLERS = {
 }
 
 
-@pytest.fixture
-def small(empty: Database) -> Database:
-    with empty.transaction() as session:
-        load_edition(session, small_edition(), national=False)
-    return empty
-
-
-def event(event_type: str, unit: str, day: date = DAY, **data: Any) -> Event:
+def fact_event(event_type: str, unit: str, day: date = DAY, **data: Any) -> Event:
     """Build an event for the given day, with only the fields that membership reads."""
     data |= {"unit": unit, "completed_on" if "course" in event_type else "held_on": day}
     source, time = event_type.split(".", maxsplit=1)[0], f"{day}T10:00:00Z"
     return Event(uuid4(), source, event_type, time, data, 1, "epoch")
 
 
-def logged(unit: str = "0001", day: date = DAY) -> Event:
-    return event("campaign.conversation_logged.v1", unit, day)
+def conversation_logged(unit: str = "0001", day: date = DAY) -> Event:
+    return fact_event("campaign.conversation_logged.v1", unit, day)
 
 
-def voided(unit: str = "0001", day: date = DAY) -> Event:
-    return event("campaign.conversation_voided.v1", unit, day)
+def conversation_voided(unit: str = "0001", day: date = DAY) -> Event:
+    return fact_event("campaign.conversation_voided.v1", unit, day)
 
 
-def held(unit: str, kind: str, *, is_open: bool = True) -> Event:
-    return event("campaign.activity_held.v1", unit, kind=kind, open=is_open)
+def activity_held(unit: str, kind: str, *, is_open: bool = True) -> Event:
+    return fact_event("campaign.activity_held.v1", unit, kind=kind, open=is_open)
 
 
-def completed(unit: str, kind: str) -> Event:
-    return event("training.course_completed.v1", unit, kind=kind, member_id=uuid4())
+def course_completed_in(unit: str, kind: str) -> Event:
+    return fact_event("training.course_completed.v1", unit, kind=kind, member_id=uuid4())
 
 
-def status(unit: str, state: str, goal: str = "conversations", year: int = 2025) -> Event:
+def status_changed(unit: str, state: str, goal: str = "conversations", year: int = 2025) -> Event:
     event_type = "metrics.goal_status_changed.v1"
-    return event(event_type, unit, goal=goal, year=year, status=state)
+    return fact_event(event_type, unit, goal=goal, year=year, status=state)
 
 
 def handle(database: Database, *events: Event) -> None:
@@ -92,20 +84,24 @@ def fulfilled_on(database: Database, unit: str, key: str, year: int = 2025) -> d
 @pytest.mark.parametrize(
     ("unit", "key", "fact"),
     [
-        ("0001", "campaign.run", logged()),
-        ("0001", "digital.use", logged()),
-        ("0001-by", "campaign.run", logged("0001-by")),
-        ("0001", "planning.open_activity", held("0001", "theme_meeting")),
-        ("0001", "planning.attend_conference", event("campaign.conference_attended.v1", "0001")),
-        ("SE", "planning.conference", held("SE", "conference")),
-        ("0001", "union.activity", held("0001", "union_meeting", is_open=False)),
-        ("norr", "union.district_meetings", held("norr", "union_meeting")),
-        ("SE", "union.national_meetings", held("SE", "union_meeting")),
-        ("norr", "union.education", completed("norr", "union_political")),
-        ("norr", "digital.train", completed("norr", "digital_tools")),
-        ("norr", "campaign.train", completed("norr", "conversation_campaign")),
-        ("SE", "campaign.academy", completed("SE", "academy")),
-        ("SE", "campaign.break_down", status("norr", "behind")),
+        ("0001", "campaign.run", conversation_logged()),
+        ("0001", "digital.use", conversation_logged()),
+        ("0001-by", "campaign.run", conversation_logged("0001-by")),
+        ("0001", "planning.open_activity", activity_held("0001", "theme_meeting")),
+        (
+            "0001",
+            "planning.attend_conference",
+            fact_event("campaign.conference_attended.v1", "0001"),
+        ),
+        ("SE", "planning.conference", activity_held("SE", "conference")),
+        ("0001", "union.activity", activity_held("0001", "union_meeting", is_open=False)),
+        ("norr", "union.district_meetings", activity_held("norr", "union_meeting")),
+        ("SE", "union.national_meetings", activity_held("SE", "union_meeting")),
+        ("norr", "union.education", course_completed_in("norr", "union_political")),
+        ("norr", "digital.train", course_completed_in("norr", "digital_tools")),
+        ("norr", "campaign.train", course_completed_in("norr", "conversation_campaign")),
+        ("SE", "campaign.academy", course_completed_in("SE", "academy")),
+        ("SE", "campaign.break_down", status_changed("norr", "behind")),
     ],
 )
 def test_event_fulfils_matching_commitment(
@@ -123,14 +119,18 @@ def test_event_fulfils_matching_commitment(
 @pytest.mark.parametrize(
     ("unit", "key", "fact"),
     [
-        ("0002", "campaign.run", logged()),
-        ("0001", "planning.open_activity", held("0001", "decision_meeting", is_open=False)),
-        ("0001", "union.activity", held("0001", "theme_meeting")),
-        ("SE", "campaign.academy", completed("norr", "academy")),
-        ("SE", "campaign.break_down", status("norr", "no_target")),
-        ("SE", "campaign.break_down", status("norr", "behind", "local_activities")),
-        ("SE", "campaign.break_down", status("SE", "behind")),
-        ("SE", "campaign.break_down", status("0001", "behind")),
+        ("0002", "campaign.run", conversation_logged()),
+        (
+            "0001",
+            "planning.open_activity",
+            activity_held("0001", "decision_meeting", is_open=False),
+        ),
+        ("0001", "union.activity", activity_held("0001", "theme_meeting")),
+        ("SE", "campaign.academy", course_completed_in("norr", "academy")),
+        ("SE", "campaign.break_down", status_changed("norr", "no_target")),
+        ("SE", "campaign.break_down", status_changed("norr", "behind", "local_activities")),
+        ("SE", "campaign.break_down", status_changed("SE", "behind")),
+        ("SE", "campaign.break_down", status_changed("0001", "behind")),
     ],
 )
 def test_non_matching_event_does_not_fulfil_commitment(
@@ -142,38 +142,49 @@ def test_non_matching_event_does_not_fulfil_commitment(
 
 
 def test_previous_year_goal_counts_towards_that_year(small: Database) -> None:
-    handle(small, status("norr", "missed", year=2024))
+    handle(small, status_changed("norr", "missed", year=2024))
 
     assert fulfilled_on(small, "SE", "campaign.break_down") is None
     assert fulfilled_on(small, "SE", "campaign.break_down", 2024) == date(2024, 12, 31)
 
 
 def test_voiding_all_conversations_reopens_commitment(small: Database) -> None:
-    handle(small, logged(), logged(), logged(day=LATER), logged(day=YEAR_AFTER), voided())
+    handle(
+        small,
+        conversation_logged(),
+        conversation_logged(),
+        conversation_logged(day=LATER),
+        conversation_logged(day=YEAR_AFTER),
+        conversation_voided(),
+    )
     assert fulfilled_on(small, "0001", "campaign.run") == DAY
 
-    handle(small, voided())
+    handle(small, conversation_voided())
     assert fulfilled_on(small, "0001", "campaign.run") == LATER
 
-    handle(small, voided(day=LATER))
+    handle(small, conversation_voided(day=LATER))
     assert fulfilled_on(small, "0001", "campaign.run") is None
     assert fulfilled_on(small, "0001", "campaign.run", 2026) == YEAR_AFTER
 
 
 def test_voided_course_completion_does_not_fulfil_commitment(small: Database) -> None:
     data = {"kind": "academy", "member_id": uuid4()}
-    handle(small, event("training.course_completed.v1", "SE", **data))
-    handle(small, event("training.course_completion_voided.v1", "SE", **data))
+    handle(small, fact_event("training.course_completed.v1", "SE", **data))
+    handle(small, fact_event("training.course_completion_voided.v1", "SE", **data))
     assert fulfilled_on(small, "SE", "campaign.academy") is None
 
 
 def test_facts_may_arrive_in_any_order(small: Database) -> None:
-    orders = list(permutations([logged, logged, voided, voided]))
+    orders = list(
+        permutations(
+            [conversation_logged, conversation_logged, conversation_voided, conversation_voided]
+        )
+    )
     for number, order in enumerate(orders):
         day = DAY.replace(year=1900 + number)
         handle(small, *(fact(day=day) for fact in order))
         assert fulfilled_on(small, "0001", "campaign.run", day.year) is None
-        handle(small, logged(day=day))
+        handle(small, conversation_logged(day=day))
         assert fulfilled_on(small, "0001", "campaign.run", day.year) == day
 
 
@@ -181,10 +192,10 @@ def test_manual_fulfilment_survives_voided_conversation(small: Database) -> None
     with small.transaction() as session:
         fulfil_commitment(session, load_tree(session), "0001", "campaign.run", LATER)
 
-    handle(small, logged())
+    handle(small, conversation_logged())
     assert fulfilled_on(small, "0001", "campaign.run") == DAY
 
-    handle(small, voided())
+    handle(small, conversation_voided())
     assert fulfilled_on(small, "0001", "campaign.run") == LATER
 
 
@@ -199,10 +210,10 @@ def test_manual_fulfilment_survives_voided_conversation(small: Database) -> None
 def test_role_fulfils_commitment_while_it_is_held(
     database: Database, vault: Vault, role: str, key: str
 ) -> None:
-    requests = [assigning(member(database, vault), role=role) for _ in "ab"]
+    requests = [assignment_request(seed_member(database, vault), role=role) for _ in "ab"]
     assert fulfilled_on(database, "1280", key) is None
 
-    assignments = [start(database, request)[0] for request in requests]
+    assignments = [create_assignment(database, request)[0] for request in requests]
     for assignment in assignments:
         assert fulfilled_on(database, "1280", key) == STARTED
         with database.transaction() as session:
@@ -250,5 +261,15 @@ def test_repeat_conversation_on_same_day_does_not_trigger_publication(small: Dat
         with small.transaction() as session:
             return publish_commitments(session)
 
-    assert [wakes(logged()) for _ in range(2)] == [True, False]
-    assert all(map(wakes, (logged(day=LATER), voided(), voided(), logged())))
+    assert [wakes(conversation_logged()) for _ in range(2)] == [True, False]
+    assert all(
+        map(
+            wakes,
+            (
+                conversation_logged(day=LATER),
+                conversation_voided(),
+                conversation_voided(),
+                conversation_logged(),
+            ),
+        )
+    )

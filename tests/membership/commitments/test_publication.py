@@ -3,7 +3,6 @@
 from datetime import date
 from uuid import UUID
 
-import pytest
 from sqlalchemy import delete
 
 from infra.database import Database
@@ -13,9 +12,8 @@ from services.membership.commitments.publication import publish_commitments
 from services.membership.facts.fact_counts import EVER, count_facts, note_changes
 from services.membership.facts.models import FactChange
 from services.membership.personal_data.vault import Vault
-from services.membership.units.use_cases import load_edition
-from tests.membership.assignments.sample_assignments import assigning, member, start
-from tests.membership.sample_members import clear_published, published, small_edition
+from tests.membership.factories.assignments import assignment_request, create_assignment
+from tests.membership.factories.members import clear_published, published_events, seed_member
 
 EARLY, DAY, LATER = date(2025, 2, 1), date(2025, 3, 1), date(2025, 9, 1)
 OFFICER = "planning.programme_officer"
@@ -23,52 +21,44 @@ OFFICER = "planning.programme_officer"
 Change = tuple[str, str, str]
 
 
-@pytest.fixture
-def small(empty: Database) -> Database:
-    with empty.transaction() as session:
-        load_edition(session, small_edition(), national=False)
-        clear_published(session)
-    return empty
-
-
-def changes(database: Database) -> list[Change]:
+def publish_changes(database: Database) -> list[Change]:
     """Run the publication job, and return (event, key, day) for each new event."""
     with database.transaction() as session:
         clear_published(session)
         while publish_commitments(session):
             pass
     names = {"commitment_fulfilled": "fulfilled", "commitment_reopened": "reopened"}
-    found = [(names[name], data) for name, data in published(database)]
+    found = [(names[name], data) for name, data in published_events(database)]
     return [(name, data["key"], data[f"{name}_on"]) for name, data in found]
 
 
-def count(database: Database, fact: str, day: date, change: int = 1) -> None:
+def count_fact(database: Database, fact: str, day: date, change: int = 1) -> None:
     with database.transaction() as session:
         count_facts(session, [("0001", fact, day)], change)
 
 
 def test_published_fulfilment_follows_earliest_remaining_fact(small: Database) -> None:
-    count(small, "open_activity", DAY)
-    count(small, "open_activity", LATER)
-    assert changes(small) == [("fulfilled", "planning.open_activity", "2025-03-01")]
-    assert changes(small) == []
+    count_fact(small, "open_activity", DAY)
+    count_fact(small, "open_activity", LATER)
+    assert publish_changes(small) == [("fulfilled", "planning.open_activity", "2025-03-01")]
+    assert publish_changes(small) == []
 
-    count(small, "open_activity", EARLY)
-    assert changes(small) == [
+    count_fact(small, "open_activity", EARLY)
+    assert publish_changes(small) == [
         ("reopened", "planning.open_activity", "2025-03-01"),
         ("fulfilled", "planning.open_activity", "2025-02-01"),
     ]
 
     for day in (EARLY, DAY, LATER):
-        count(small, "open_activity", day, -1)
-    assert changes(small) == [("reopened", "planning.open_activity", "2025-02-01")]
+        count_fact(small, "open_activity", day, -1)
+    assert publish_changes(small) == [("reopened", "planning.open_activity", "2025-02-01")]
 
 
 def test_only_yearly_commitments_are_published_every_year(small: Database) -> None:
     for year in (2024, 2025, 2026):
-        count(small, "conversation", date(year, 5, 1))
+        count_fact(small, "conversation", date(year, 5, 1))
 
-    assert sorted(changes(small)) == [
+    assert sorted(publish_changes(small)) == [
         ("fulfilled", "campaign.run", "2024-05-01"),
         ("fulfilled", "campaign.run", "2025-05-01"),
         ("fulfilled", "campaign.run", "2026-05-01"),
@@ -77,9 +67,9 @@ def test_only_yearly_commitments_are_published_every_year(small: Database) -> No
 
 
 def test_commitments_of_other_levels_are_not_published(small: Database) -> None:
-    count(small, "activity.union_meeting", DAY)
+    count_fact(small, "activity.union_meeting", DAY)
 
-    assert changes(small) == [("fulfilled", "union.activity", "2025-03-01")]
+    assert publish_changes(small) == [("fulfilled", "union.activity", "2025-03-01")]
 
 
 def test_role_commitment_stays_fulfilled_until_last_assignment_ends(
@@ -87,47 +77,51 @@ def test_role_commitment_stays_fulfilled_until_last_assignment_ends(
 ) -> None:
     days = (EARLY, DAY)
     requests = [
-        assigning(member(database, vault), role="programme_officer", started_on=day) for day in days
+        assignment_request(seed_member(database, vault), role="programme_officer", started_on=day)
+        for day in days
     ]
-    first, second = (start(database, request)[0].id for request in requests)
-    assert changes(database) == [("fulfilled", OFFICER, "2025-02-01")]
+    first, second = (create_assignment(database, request)[0].id for request in requests)
+    assert publish_changes(database) == [("fulfilled", OFFICER, "2025-02-01")]
 
     def end(assignment_id: UUID, day: date) -> None:
         with database.transaction() as session:
             end_assignment(session, assignment_id, day)
 
     end(first, LATER)
-    assert changes(database) == [
+    assert publish_changes(database) == [
         ("reopened", OFFICER, "2025-09-01"),
         ("fulfilled", OFFICER, "2025-03-01"),
     ]
     end(second, date(2025, 10, 1))
-    assert changes(database) == [("reopened", OFFICER, "2025-10-01")]
+    assert publish_changes(database) == [("reopened", OFFICER, "2025-10-01")]
 
 
 def test_voided_assignment_does_not_delay_reopening(database: Database, vault: Vault) -> None:
     requests = [
-        assigning(member(database, vault), role="programme_officer", started_on=day)
+        assignment_request(seed_member(database, vault), role="programme_officer", started_on=day)
         for day in (EARLY, LATER)
     ]
-    real, mistake = (start(database, request)[0].id for request in requests)
-    assert changes(database) == [("fulfilled", OFFICER, "2025-02-01")]
+    real, mistake = (create_assignment(database, request)[0].id for request in requests)
+    assert publish_changes(database) == [("fulfilled", OFFICER, "2025-02-01")]
 
     with database.transaction() as session:
         void_assignment(session, mistake)
         end_assignment(session, real, DAY)
 
-    assert changes(database) == [("reopened", OFFICER, "2025-03-01")]
+    assert publish_changes(database) == [("reopened", OFFICER, "2025-03-01")]
 
 
 def test_note_changes_publishes_commitments_for_existing_assignments(
     database: Database, vault: Vault
 ) -> None:
-    start(database, assigning(member(database, vault), role="union_leader", started_on=DAY))
+    create_assignment(
+        database,
+        assignment_request(seed_member(database, vault), role="union_leader", started_on=DAY),
+    )
     with database.transaction() as session:
         session.execute(delete(FactChange))
-    assert changes(database) == []
+    assert publish_changes(database) == []
 
     with database.transaction() as session:
         note_changes(session, [("1280", EVER)])
-    assert changes(database) == [("fulfilled", "union.appoint_leaders", "2025-03-01")]
+    assert publish_changes(database) == [("fulfilled", "union.appoint_leaders", "2025-03-01")]

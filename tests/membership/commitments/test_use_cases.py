@@ -17,28 +17,13 @@ from services.membership.commitments.models import Commitment
 from services.membership.commitments.schemas import CommitmentsQuery
 from services.membership.commitments.use_cases import fulfil_commitment, list_commitments
 from services.membership.units.schemas import UnitPatch
-from services.membership.units.use_cases import change_unit, load_edition, lock_tree, register_unit
-from tests.membership.sample_members import (
-    Row,
-    clear_published,
-    new_unit,
-    published,
-    small_edition,
-)
+from services.membership.units.use_cases import change_unit, lock_tree, register_unit
+from tests.membership.factories.members import Row, clear_published, published_events, unit_request
 from tests.process import Running
 
 DAY = date(2025, 3, 1)
 TOMORROW = clock.today() + timedelta(days=1)
 YEARLY, ONCE = "planning.open_activity", "organise.delegate_roles"
-
-
-@pytest.fixture
-def small(empty: Database) -> Database:
-    """A database with the small unit tree and an empty outbox."""
-    with empty.transaction() as session:
-        load_edition(session, small_edition(), national=False)
-        clear_published(session)
-    return empty
 
 
 def fulfil(database: Database, unit: str, key: str, day: date = DAY) -> Commitment:
@@ -48,7 +33,9 @@ def fulfil(database: Database, unit: str, key: str, day: date = DAY) -> Commitme
         return fulfil_commitment(session, tree, unit, key, day)
 
 
-def listed(database: Database, unit: str, year: int = 2025, reform: str | None = None) -> list[Row]:
+def commitments_of(
+    database: Database, unit: str, year: int = 2025, reform: str | None = None
+) -> list[Row]:
     """Return the commitments of a unit and its child units, as dicts."""
     with database.read_only() as session:
         tree = load_tree(session)
@@ -58,7 +45,7 @@ def listed(database: Database, unit: str, year: int = 2025, reform: str | None =
 
 def row(database: Database, unit: str, key: str, year: int = 2025) -> Row:
     """Return the unit's listed commitment with this key."""
-    (found,) = [each for each in listed(database, unit, year) if each["key"] == key]
+    (found,) = [each for each in commitments_of(database, unit, year) if each["key"] == key]
     return found
 
 
@@ -75,7 +62,10 @@ def test_catalogue_matches_reform_programme() -> None:
 
 
 def test_commitments_have_swedish_and_english_text(small: Database) -> None:
-    texts = {row["key"]: (row["undertaking"], row["undertaking_sv"]) for row in listed(small, "SE")}
+    texts = {
+        row["key"]: (row["undertaking"], row["undertaking_sv"])
+        for row in commitments_of(small, "SE")
+    }
 
     assert texts["campaign.break_down"] == ("break the goals down", "bryta ner målen")
     assert texts["organise.weak_areas"][1] == "ta ansvar där den lokala organisationen är svag"
@@ -86,7 +76,7 @@ def test_commitment_is_fulfilled_and_published_once(small: Database) -> None:
     first, again = fulfil(small, "0001", ONCE), fulfil(small, "0001", ONCE)
 
     assert first.fulfilled_on == again.fulfilled_on == DAY
-    assert published(small) == [
+    assert published_events(small) == [
         ("commitment_fulfilled", {"unit": "0001", "key": ONCE, "fulfilled_on": "2025-03-01"})
     ]
     with pytest.raises(Conflict):
@@ -102,7 +92,7 @@ def test_yearly_commitment_is_fulfilled_once_per_year(small: Database) -> None:
 
     days = [row(small, "0001", YEARLY, year)["fulfilled_on"] for year in (2024, 2025, 2026)]
     assert days == [None, DAY, date(2026, 1, 1)]
-    assert len(published(small)) == 2
+    assert len(published_events(small)) == 2
 
 
 @pytest.mark.parametrize(
@@ -136,14 +126,14 @@ def test_unit_at_matching_level_can_fulfil_commitment(small: Database, unit: str
 def test_unit_at_wrong_level_cannot_fulfil_commitment(small: Database, unit: str, key: str) -> None:
     with small.transaction() as session:
         tree = lock_tree(session)
-        register_unit(session, tree, new_unit("0001-ssu", "club", "0001"))
+        register_unit(session, tree, unit_request("0001-ssu", "club", "0001"))
         clear_published(session)
 
     with pytest.raises(Invalid) as refused:
         fulfil(small, unit, key)
 
     assert set(refused.value.errors) == {"unit"}
-    assert published(small) == []
+    assert published_events(small) == []
 
 
 def test_future_date_closed_unit_and_unknown_key_are_rejected(small: Database) -> None:
@@ -183,12 +173,12 @@ def test_list_shows_progress_of_unit_and_its_children(small: Database) -> None:
         "0002": {"own": True, "fulfilled_on": None, "children": 0, "done": 0},
     }
     assert (values["own"], values["children"], values["children_fulfilled"]) == (True, 2, 1)
-    assert listed(small, "ssu") == []
+    assert commitments_of(small, "ssu") == []
 
 
 def test_list_is_filtered_by_level_and_reform(small: Database) -> None:
     def keys(unit: str, **changes: Any) -> set[str]:
-        return {each["key"] for each in listed(small, unit, **changes)}
+        return {each["key"] for each in commitments_of(small, unit, **changes)}
 
     def of(*levels: str) -> set[str]:
         return {each.key for each in CATALOGUE.values() if set(levels) & set(each.levels)}

@@ -1,6 +1,5 @@
 """Tests for merging a duplicate member into a target member."""
 
-from collections.abc import Iterator
 from datetime import UTC, date, datetime
 from typing import Any
 from uuid import UUID, uuid4
@@ -20,7 +19,7 @@ from services.membership.members.models import Member, PastMembership
 from services.membership.members.schemas import LeaveRequest, TransferRequest, UnionRequest
 from services.membership.personal_data.vault import Vault
 from services.membership.units.use_cases import lock_tree
-from tests.membership.sample_members import Row, clear_published, joining, published
+from tests.membership.factories.members import Row, clear_published, join_request, published_events
 
 NUMBER = "198001021230"
 UNION = UnionRequest(
@@ -28,37 +27,30 @@ UNION = UnionRequest(
 )
 
 
-@pytest.fixture
-def session(database: Database) -> Iterator[Session]:
-    """An open transaction on a database with the national unit tree."""
-    with database.transaction() as session:
-        yield session
-
-
-def join(session: Session, vault: Vault, **changes: Any) -> Member:
+def join_in(session: Session, vault: Vault, **changes: Any) -> Member:
     """Register a member and return the stored row."""
-    joined, new = members_joins.join(session, lock_tree(session), joining(**changes), vault)
+    joined, new = members_joins.join(session, lock_tree(session), join_request(**changes), vault)
     assert new
     return get_row(session, Member, joined.id)
 
 
-def leave(session: Session, member: Member, left_on: date, reason: str = "unpaid") -> None:
+def leave_in(session: Session, member: Member, left_on: date, reason: str = "unpaid") -> None:
     """End the membership."""
     end_membership(session, member.id, LeaveRequest(left_on=left_on, reason=reason))
 
 
-def move(session: Session, member: Member, unit: str, on: date) -> None:
+def transfer_in(session: Session, member: Member, unit: str, on: date) -> None:
     """Transfer the member."""
     tree = lock_tree(session)
     transfer_member(session, tree, member.id, TransferRequest(unit=unit, on=on))
 
 
-def merge(session: Session, vault: Vault, mistake: UUID, into: UUID, reach: Any = str) -> bool:
+def merge_in(session: Session, vault: Vault, mistake: UUID, into: UUID, reach: Any = str) -> bool:
     """Merge `mistake` into `into`. Returns False if they were already merged."""
     return merge_members(session, vault, mistake, into, reach)[1]
 
 
-def told(session: Session, vault: Vault, member: Member) -> Row:
+def personal_data_of(session: Session, vault: Vault, member: Member) -> Row:
     """Return the member's stored personal data."""
     session.flush()
     session.refresh(member)
@@ -68,21 +60,21 @@ def told(session: Session, vault: Vault, member: Member) -> Row:
 
 def merged(database: Database) -> list[Row]:
     """Return the payload of each published `member_merged` event."""
-    return [data for name, data in published(database) if name == "member_merged"]
+    return [data for name, data in published_events(database) if name == "member_merged"]
 
 
 def test_merge_marks_duplicate_and_publishes_member_merged(
     database: Database, vault: Vault
 ) -> None:
     with database.transaction() as session:
-        mistake, into = join(session, vault), join(session, vault)
-        move(session, mistake, "0114", date(2024, 6, 1))
-        move(session, mistake, "1281", date(2024, 7, 1))
-        leave(session, mistake, date(2024, 9, 1), "own_request")
+        mistake, into = join_in(session, vault), join_in(session, vault)
+        transfer_in(session, mistake, "0114", date(2024, 6, 1))
+        transfer_in(session, mistake, "1281", date(2024, 7, 1))
+        leave_in(session, mistake, date(2024, 9, 1), "own_request")
         clear_published(session)
-        assert merge(session, vault, mistake.id, into.id)
+        assert merge_in(session, vault, mistake.id, into.id)
 
-    assert published(database) == [
+    assert published_events(database) == [
         (
             "member_merged",
             {
@@ -111,8 +103,8 @@ def test_merge_event_omits_leave_fields_for_current_member(
     database: Database, vault: Vault
 ) -> None:
     with database.transaction() as session:
-        mistake, into = join(session, vault), join(session, vault)
-        merge(session, vault, mistake.id, into.id)
+        mistake, into = join_in(session, vault), join_in(session, vault)
+        merge_in(session, vault, mistake.id, into.id)
 
     (data,) = merged(database)
     assert set(data) == {"member_id", "into_id", "unit", "joined_on", "source", "transfers"}
@@ -124,9 +116,9 @@ def rejoined(session: Session, vault: Vault) -> Member:
 
     The last membership is still open.
     """
-    member = join(session, vault)
-    move(session, member, "0114", date(2024, 6, 1))
-    leave(session, member, date(2024, 7, 1))
+    member = join_in(session, vault)
+    transfer_in(session, member, "0114", date(2024, 6, 1))
+    leave_in(session, member, date(2024, 7, 1))
     for number, day in ((1, date(2024, 7, 1)), (2, date(2025, 2, 1))):
         past = PastMembership(
             member_id=member.id,
@@ -145,16 +137,16 @@ def rejoined(session: Session, vault: Vault) -> Member:
         member.left_on = member.leave_reason = member.moved_on = None
         session.flush()
         if number == 1:
-            move(session, member, "1280", date(2024, 8, 1))
-            leave(session, member, date(2025, 1, 1), "own_request")
-    move(session, member, "1282", date(2025, 3, 1))
+            transfer_in(session, member, "1280", date(2024, 8, 1))
+            leave_in(session, member, date(2025, 1, 1), "own_request")
+    transfer_in(session, member, "1282", date(2025, 3, 1))
     return member
 
 
 def test_merge_publishes_one_event_per_membership(database: Database, vault: Vault) -> None:
     with database.transaction() as session:
-        into, mistake = join(session, vault), rejoined(session, vault)
-        merge(session, vault, mistake.id, into.id)
+        into, mistake = join_in(session, vault), rejoined(session, vault)
+        merge_in(session, vault, mistake.id, into.id)
 
     names = ("unit", "joined_on", "source", "previous_left_on", "left_unit", "left_on", "reason")
     assert [tuple(data.get(name) for name in names) for data in merged(database)] == [
@@ -168,27 +160,27 @@ def test_merge_publishes_one_event_per_membership(database: Database, vault: Vau
 
 def test_repeated_merge_conflicts_only_if_target_differs(database: Database, vault: Vault) -> None:
     with database.transaction() as session:
-        mistake, into, other = (join(session, vault) for _ in range(3))
-        merge(session, vault, mistake.id, into.id)
+        mistake, into, other = (join_in(session, vault) for _ in range(3))
+        merge_in(session, vault, mistake.id, into.id)
 
     with database.transaction() as session:
-        assert merge(session, vault, mistake.id, into.id) is False
+        assert merge_in(session, vault, mistake.id, into.id) is False
     for wrong in (other.id, mistake.id, uuid4()):
         with pytest.raises(Conflict), database.transaction() as session:
-            merge(session, vault, mistake.id, wrong)
+            merge_in(session, vault, mistake.id, wrong)
 
     assert len(merged(database)) == 1
 
 
 def test_merge_into_self_or_unknown_member_is_rejected(session: Session, vault: Vault) -> None:
-    mistake = join(session, vault)
+    mistake = join_in(session, vault)
 
     for wrong in (mistake.id, uuid4()):
         with pytest.raises(Invalid) as refused:
-            merge(session, vault, mistake.id, wrong)
+            merge_in(session, vault, mistake.id, wrong)
         assert set(refused.value.errors) == {"into"}
     with pytest.raises(NotFound):
-        merge(session, vault, uuid4(), mistake.id)
+        merge_in(session, vault, uuid4(), mistake.id)
     assert mistake.status == "member"
 
 
@@ -196,17 +188,17 @@ def test_merge_into_self_or_unknown_member_is_rejected(session: Session, vault: 
 def test_merge_rejects_erased_or_already_merged_members(
     session: Session, vault: Vault, gone: str
 ) -> None:
-    one, other = join(session, vault), join(session, vault)
+    one, other = join_in(session, vault), join_in(session, vault)
     one.status = gone
 
     for pair in ((one, other), (other, one)):
         with pytest.raises(Conflict):
-            merge(session, vault, pair[0].id, pair[1].id)
+            merge_in(session, vault, pair[0].id, pair[1].id)
     assert (one.status, other.status) == (gone, "member")
 
 
 def test_merge_requires_access_to_both_members(session: Session, vault: Vault) -> None:
-    here, there = join(session, vault), join(session, vault, unit="0114")
+    here, there = join_in(session, vault), join_in(session, vault, unit="0114")
 
     def reach(unit: str) -> None:
         if unit != "1280":
@@ -214,13 +206,13 @@ def test_merge_requires_access_to_both_members(session: Session, vault: Vault) -
 
     for pair in ((here, there), (there, here)):
         with pytest.raises(Forbidden):
-            merge(session, vault, pair[0].id, pair[1].id, reach)
+            merge_in(session, vault, pair[0].id, pair[1].id, reach)
     assert (here.status, there.status) == ("member", "member")
 
 
 def test_merge_fills_missing_target_details_from_duplicate(session: Session, vault: Vault) -> None:
     prospect = uuid4()
-    mistake = join(
+    mistake = join_in(
         session,
         vault,
         name="Åsa Oberg",
@@ -233,14 +225,16 @@ def test_merge_fills_missing_target_details_from_duplicate(session: Session, vau
     )
     mistake.prospect_id = prospect
     lacking = {"phone": None, "birth_date": None}
-    into = join(session, vault, name="Åsa Öberg", interests=["klimat", "arbete"], **lacking)
-    before, own = told(session, vault, mistake), told(session, vault, into)
+    into = join_in(session, vault, name="Åsa Öberg", interests=["klimat", "arbete"], **lacking)
+    before, own = personal_data_of(session, vault, mistake), personal_data_of(session, vault, into)
     mistake.paid_until, into.paid_until = date(2027, 1, 1), date(2026, 1, 1)
 
-    merge(session, vault, mistake.id, into.id)
+    merge_in(session, vault, mistake.id, into.id)
 
     copied_fields = ("phone", "personal_number", "birth_date", "union", "affiliations")
-    assert told(session, vault, into) == own | {name: before[name] for name in copied_fields}
+    assert personal_data_of(session, vault, into) == own | {
+        name: before[name] for name in copied_fields
+    }
     assert (into.interests, into.competences) == (["klimat", "arbete", "skola"], ["ekonomi"])
     assert (into.recruited_by, into.prospect_id) == ("m-7", prospect)
     assert into.paid_until == date(2027, 1, 1)
@@ -248,10 +242,10 @@ def test_merge_fills_missing_target_details_from_duplicate(session: Session, vau
 
 
 def test_merge_clears_personal_data_of_duplicate(session: Session, vault: Vault) -> None:
-    mistake = join(session, vault, interests=["skola"], competences=["ekonomi"])
-    into = join(session, vault)
+    mistake = join_in(session, vault, interests=["skola"], competences=["ekonomi"])
+    into = join_in(session, vault)
 
-    merge(session, vault, mistake.id, into.id)
+    merge_in(session, vault, mistake.id, into.id)
     session.flush()
     session.refresh(mistake)
 
@@ -260,12 +254,12 @@ def test_merge_clears_personal_data_of_duplicate(session: Session, vault: Vault)
 
 
 def test_replayed_join_is_recognised_after_merge(database: Database, vault: Vault) -> None:
-    request = joining()
+    request = join_request()
     with database.transaction() as session:
         tree = lock_tree(session)
         joined, _ = members_joins.join(session, tree, request, vault)
-        into = join(session, vault)
-        merge(session, vault, joined.id, into.id)
+        into = join_in(session, vault)
+        merge_in(session, vault, joined.id, into.id)
 
     with database.transaction() as session:
         again, new = members_joins.join(session, lock_tree(session), request, vault)
@@ -274,28 +268,28 @@ def test_replayed_join_is_recognised_after_merge(database: Database, vault: Vaul
 
 
 def test_merge_moves_personal_number_index_to_target(session: Session, vault: Vault) -> None:
-    mistake, into = join(session, vault, personal_number=NUMBER), join(session, vault)
-    mistaken = told(session, vault, mistake)
+    mistake, into = join_in(session, vault, personal_number=NUMBER), join_in(session, vault)
+    mistaken = personal_data_of(session, vault, mistake)
 
-    merge(session, vault, mistake.id, into.id)
+    merge_in(session, vault, mistake.id, into.id)
 
     with pytest.raises(Duplicate) as refused:
-        join(session, vault, personal_number=NUMBER)
+        join_in(session, vault, personal_number=NUMBER)
     assert refused.value.member_id == into.id
     # The target has a different name and e-mail, so the duplicate's can be registered again.
-    join(session, vault, name=mistaken["name"], email=mistaken["email"])
+    join_in(session, vault, name=mistaken["name"], email=mistaken["email"])
 
 
 def test_merge_fails_if_combined_details_match_third_member(
     database: Database, vault: Vault
 ) -> None:
     with database.transaction() as session:
-        third = join(session, vault, name="Anna Andersson", phone="+4681234567")
-        into = join(session, vault, name="Anna Andersson", phone=None)
-        mistake = join(session, vault, phone="+4681234567")
+        third = join_in(session, vault, name="Anna Andersson", phone="+4681234567")
+        into = join_in(session, vault, name="Anna Andersson", phone=None)
+        mistake = join_in(session, vault, phone="+4681234567")
 
     with pytest.raises(Duplicate) as refused, database.transaction() as session:
-        merge(session, vault, mistake.id, into.id)
+        merge_in(session, vault, mistake.id, into.id)
 
     assert refused.value.member_id == third.id
     with database.read_only() as session:
@@ -312,20 +306,20 @@ def test_merge_calls_reassign_functions_once(
         calls.append((from_id, into_id))
 
     monkeypatch.setattr("services.membership.duplicates.merge.REASSIGN_FUNCTIONS", (follow,))
-    mistake, into = join(session, vault), join(session, vault)
+    mistake, into = join_in(session, vault), join_in(session, vault)
 
-    merge(session, vault, mistake.id, into.id)
-    merge(session, vault, mistake.id, into.id)
+    merge_in(session, vault, mistake.id, into.id)
+    merge_in(session, vault, mistake.id, into.id)
 
     assert calls == [(mistake.id, into.id)]
 
 
 def test_new_member_can_be_merged_into_former_member(database: Database, vault: Vault) -> None:
     with database.transaction() as session:
-        before = join(session, vault)
-        leave(session, before, date(2024, 9, 1))
-        anew = join(session, vault, joined_on=clock.today(), personal_number=NUMBER)
-        merge(session, vault, anew.id, before.id)
+        before = join_in(session, vault)
+        leave_in(session, before, date(2024, 9, 1))
+        anew = join_in(session, vault, joined_on=clock.today(), personal_number=NUMBER)
+        merge_in(session, vault, anew.id, before.id)
 
     with database.read_only() as session:
         assert get_row(session, Member, before.id).status == "left"
@@ -334,8 +328,8 @@ def test_new_member_can_be_merged_into_former_member(database: Database, vault: 
 
 
 def test_merged_member_keeps_only_identifying_indexes(session: Session, vault: Vault) -> None:
-    mistake, into = join(session, vault), join(session, vault)
-    merge(session, vault, mistake.id, into.id)
+    mistake, into = join_in(session, vault), join_in(session, vault)
+    merge_in(session, vault, mistake.id, into.id)
     session.flush()
 
     stored = get_row(session, Member, mistake.id)

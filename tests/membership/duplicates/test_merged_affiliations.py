@@ -10,7 +10,7 @@ from services.membership.members.models import Member
 from services.membership.members.queries import decrypt_member
 from services.membership.personal_data.vault import Vault
 from services.membership.units.use_cases import lock_tree
-from tests.membership.sample_members import joining
+from tests.membership.factories.members import join_request
 
 
 @pytest.mark.parametrize("known", [(["ssu"], None), (None, ["ssu"])], ids=["mistake", "other"])
@@ -20,7 +20,7 @@ def test_merge_keeps_affiliations_of_either_member(
     with database.transaction() as session:
         tree = lock_tree(session)
         mistake, into = (
-            join(session, tree, joining(affiliations=each), vault)[0].id for each in known
+            join(session, tree, join_request(affiliations=each), vault)[0].id for each in known
         )
         merge_members(session, vault, mistake, into, lambda _: None)
         assert decrypt_member(vault, get_row(session, Member, into))["affiliations"] == ["ssu"]

@@ -7,9 +7,15 @@ from typing import Any
 import pytest
 
 from infra import clock
-from tests.membership.duplicates.test_routes import EVERYTHING, anew, joined, listed, somebody
+from tests.membership.duplicates.test_routes import (
+    EVERYTHING,
+    another_join,
+    get_duplicates,
+    person_body,
+    post_person,
+)
+from tests.membership.factories.members import Row
 from tests.membership.requests import post, token_of
-from tests.membership.sample_members import Row
 from tests.process import TIMEOUT_SECONDS, Running
 
 TODAY = clock.today().isoformat()
@@ -24,12 +30,12 @@ def send(membership: Running, method: str, path: str, body: Row, token: str | No
 
 
 def by_join(membership: Running, body: Row, token: str | None) -> str:
-    status = send(membership, "POST", "/members", anew(body), token).status_code
+    status = send(membership, "POST", "/members", another_join(body), token).status_code
     return {201: "stored", 409: "refused"}[status]
 
 
 def by_batch(membership: Running, body: Row, token: str | None, **options: bool) -> str:
-    batch = {"items": [anew(body)], **options}
+    batch = {"items": [another_join(body)], **options}
     (result,) = send(membership, "POST", "/members/batch", batch, token).json()["results"]
     return {"created": "stored", "rejected": "refused"}[result["status"]]
 
@@ -39,7 +45,7 @@ def by_update(membership: Running, body: Row, token: str | None) -> str:
 
 
 def by_patch(membership: Running, body: Row, token: str | None) -> str:
-    own = joined(membership, unit=body["unit"])
+    own = post_person(membership, unit=body["unit"])
     details = {name: body[name] for name in ("name", "phone", "personal_number", "member_number")}
     status = send(membership, "PATCH", f"/members/{own['id']}", details, token).status_code
     return {200: "stored", 409: "refused"}[status]
@@ -50,7 +56,7 @@ WAYS = [by_join, by_batch, by_update, by_patch]
 
 
 def numbered(**changes: Any) -> Row:
-    body = somebody(**changes)
+    body = person_body(**changes)
     return {**body, "member_number": body["id"]}
 
 
@@ -60,20 +66,20 @@ def test_duplicate_check_does_not_reveal_members_of_other_units(
     membership: Running, way: Way, state: Row
 ) -> None:
     member, stranger = numbered(), numbered()
-    joined(membership, **member | state | {"unit": "0180"})
+    post_person(membership, **member | state | {"unit": "0180"})
 
     for body in (member, stranger):
         assert [way(membership, body, MALMO) for _ in range(2)] == ["stored", "refused"]
 
 
 def test_duplicate_check_hides_protected_member_from_district_token(membership: Running) -> None:
-    member = joined(membership, protected=True)
+    member = post_person(membership, protected=True)
     assert by_join(membership, member, MALMO) == "refused"
     assert by_join(membership, member, token_of("skane", "skane", EVERYTHING)) == "stored"
 
 
 def test_erased_person_blocks_join_only_in_own_unit(membership: Running) -> None:
-    here, there = (joined(membership, unit=unit, **EXCLUDED) for unit in ("1280", "0180"))
+    here, there = (post_person(membership, unit=unit, **EXCLUDED) for unit in ("1280", "0180"))
     for body in (here, there):
         assert post(membership, f"/members/{body['id']}/erase", {})[0] == 200
 
@@ -112,13 +118,13 @@ def test_party_wide_batch_updates_member_registered_by_branch(membership: Runnin
 
 
 def test_cross_district_duplicate_is_listed_for_party_until_merged(membership: Running) -> None:
-    real = joined(membership, **numbered(unit="0180"))
+    real = post_person(membership, **numbered(unit="0180"))
     numbers = {name: real[name] for name in ("personal_number", "member_number")}
-    second = somebody(**numbers)
+    second = person_body(**numbers)
     assert post(membership, "/members", second, token=MALMO)[0] == 201
 
     def reasons(unit: str) -> list[list[str]]:
-        pairs = listed(membership, f"{unit}&limit=500")
+        pairs = get_duplicates(membership, f"{unit}&limit=500")
         return [each["reasons"] for each in pairs if second["id"] in each.values()]
 
     assert (reasons("SE"), reasons("skane")) == ([["personal_number", "member_number"]], [])
@@ -141,7 +147,7 @@ def test_welcome_scope_cannot_register_old_joins_or_former_members(
 ) -> None:
     token = token_of("officer", "1280", "membership:welcome")
     first_day = (clock.today() - timedelta(days=30)).isoformat()
-    body = somebody(joined_on=first_day, personal_number=None)
+    body = person_body(joined_on=first_day, personal_number=None)
 
     status, problem = post(membership, "/members", {**body, **changes}, token=token)
 

@@ -6,14 +6,14 @@ from uuid import uuid4
 import pytest
 
 from tests import people
+from tests.membership.factories.members import Row
 from tests.membership.requests import post
-from tests.membership.sample_members import Row
 from tests.process import TIMEOUT_SECONDS, Running
 
 EVERYTHING = "membership:read membership:write membership:personal"
 
 
-def somebody(**changes: Any) -> Row:
+def person_body(**changes: Any) -> Row:
     """Return a join request body for a different person on each call."""
     body = {
         "id": str(uuid4()),
@@ -25,14 +25,14 @@ def somebody(**changes: Any) -> Row:
     return {**body, **changes}
 
 
-def joined(membership: Running, **changes: Any) -> Row:
+def post_person(membership: Running, **changes: Any) -> Row:
     """Register a new member and return the request body."""
-    body = somebody(**changes)
+    body = person_body(**changes)
     assert post(membership, "/members", body)[0] == 201
     return body
 
 
-def anew(body: Row, **changes: Any) -> Row:
+def another_join(body: Row, **changes: Any) -> Row:
     """Copy a join request body, giving the same person a new id."""
     return {**body, "id": str(uuid4()), **changes}
 
@@ -40,9 +40,9 @@ def anew(body: Row, **changes: Any) -> Row:
 def test_duplicate_join_returns_409_with_field_and_member_id(
     membership: Running,
 ) -> None:
-    body = joined(membership)
+    body = post_person(membership)
 
-    status, problem = post(membership, "/members", anew(body))
+    status, problem = post(membership, "/members", another_join(body))
 
     assert status == 409
     assert set(problem["errors"]) == {"personal_number"}
@@ -58,10 +58,10 @@ def test_duplicate_error_omits_member_id_without_personal_scope(
 ) -> None:
     club = {"code": "1280-ssu", "name": "SSU", "kind": "club", "parent": "1280"}
     assert membership.call("POST", "membership", "/units", club).ok
-    body = joined(membership, unit="1280-ssu")
+    body = post_person(membership, unit="1280-ssu")
     token = membership.token(scopes, unit)
 
-    status, problem = post(membership, "/members", anew(body, unit="1280-ssu"), token=token)
+    status, problem = post(membership, "/members", another_join(body, unit="1280-ssu"), token=token)
 
     assert (status, "personal_number" in problem["errors"]) == (409, True)
     assert "member_id" not in problem
@@ -69,24 +69,24 @@ def test_duplicate_error_omits_member_id_without_personal_scope(
 
 
 def test_duplicate_check_ignores_case_and_formatting(membership: Running) -> None:
-    body = joined(membership, phone="070-123 45 67", email="Asa@Example.SE", name="Åsa Öst")
+    body = post_person(membership, phone="070-123 45 67", email="Asa@Example.SE", name="Åsa Öst")
     plain = {"personal_number": body["personal_number"].replace("-", "")}
     unnumbered = {"personal_number": None}
     by_phone = {"name": "ÅSA  ÖST", "phone": "+46 70 123 45 67", **unnumbered}
     by_email = {"name": "åsa öst", "email": "asa@EXAMPLE.se", **unnumbered}
 
     for details in (plain, by_phone, by_email):
-        status, problem = post(membership, "/members", somebody(**details))
+        status, problem = post(membership, "/members", person_body(**details))
         assert status == 409, details
         assert set(problem["errors"]) <= {"personal_number", "phone", "email"}
 
 
 def test_duplicate_error_for_former_member_suggests_rejoin(membership: Running) -> None:
-    body = joined(membership)
+    body = post_person(membership)
     leaving = {"left_on": "2024-09-01", "reason": "unpaid"}
     post(membership, f"/members/{body['id']}/leave", leaving)
 
-    status, problem = post(membership, "/members", anew(body))
+    status, problem = post(membership, "/members", another_join(body))
 
     assert status == 409
     assert "rejoin" in problem["errors"]["personal_number"][0]
@@ -94,8 +94,8 @@ def test_duplicate_error_for_former_member_suggests_rejoin(membership: Running) 
 
 
 def test_batch_rejects_second_occurrence_of_same_person(membership: Running) -> None:
-    known, one = joined(membership), somebody()
-    items = [anew(known), one, anew(one), known, somebody()]
+    known, one = post_person(membership), person_body()
+    items = [another_join(known), one, another_join(one), known, person_body()]
 
     results = post(membership, "/members/batch", {"items": items})[1]["results"]
 
@@ -106,7 +106,7 @@ def test_batch_rejects_second_occurrence_of_same_person(membership: Running) -> 
     assert set(results[0]) == {"index", "id", "status", "errors"}
 
 
-def listed(membership: Running, unit: str) -> list[Row]:
+def get_duplicates(membership: Running, unit: str) -> list[Row]:
     """Return the unit's probable duplicates from `GET /duplicates`."""
     page: Row = membership.call("GET", "membership", f"/duplicates?unit={unit}").json()
     items: list[Row] = page["items"]
@@ -114,36 +114,38 @@ def listed(membership: Running, unit: str) -> list[Row]:
 
 
 def test_pair_is_listed_until_dismissed(membership: Running) -> None:
-    ids = sorted(joined(membership, unit="1060", email="vi@example.se")["id"] for _ in range(2))
+    ids = sorted(
+        post_person(membership, unit="1060", email="vi@example.se")["id"] for _ in range(2)
+    )
     pair = {"first": ids[0], "second": ids[1]}
 
-    assert listed(membership, "blekinge") == [{**pair, "reasons": ["email"]}]
+    assert get_duplicates(membership, "blekinge") == [{**pair, "reasons": ["email"]}]
     dismissed = [post(membership, "/duplicates/dismiss", pair) for _ in range(2)]
 
     assert dismissed == [(200, pair)] * 2
-    assert listed(membership, "blekinge") == []
+    assert get_duplicates(membership, "blekinge") == []
 
 
 def test_merge_route_is_idempotent(membership: Running) -> None:
-    mistake = joined(membership, unit="1080", email="ni@example.se")
-    into = joined(membership, unit="1080", email="ni@example.se", personal_number=None)
+    mistake = post_person(membership, unit="1080", email="ni@example.se")
+    into = post_person(membership, unit="1080", email="ni@example.se", personal_number=None)
     path = f"/members/{mistake['id']}/merge"
 
     first, again = (post(membership, path, {"into": into["id"]}) for _ in range(2))
-    other = post(membership, path, {"into": joined(membership)["id"]})
+    other = post(membership, path, {"into": post_person(membership)["id"]})
 
     assert first == again
     assert first[0] == 200
     assert (first[1]["status"], first[1]["merged_into"]) == ("merged", into["id"])
     assert other[0] == 409
-    assert listed(membership, "1080") == []
+    assert get_duplicates(membership, "1080") == []
     assert post(membership, "/members", mistake)[1]["status"] == "merged"
-    assert post(membership, "/members", anew(mistake))[1]["member_id"] == into["id"]
+    assert post(membership, "/members", another_join(mistake))[1]["member_id"] == into["id"]
 
 
 @pytest.mark.parametrize("into", [None, "x", 7, "5f0a6d0c-7f11-4d0e-9a51-0b9f7f0e6a54", "itself"])
 def test_invalid_merge_target_returns_422(membership: Running, into: Any) -> None:
-    body = joined(membership)
+    body = post_person(membership)
 
     status, problem = post(
         membership,
@@ -159,7 +161,7 @@ def test_invalid_merge_target_returns_422(membership: Running, into: Any) -> Non
 def test_district_token_is_limited_to_its_district(
     membership: Running,
 ) -> None:
-    here, there = joined(membership), joined(membership, unit="0114")
+    here, there = post_person(membership), post_person(membership, unit="0114")
     token = membership.token(EVERYTHING, "skane")
     pair = {"first": here["id"], "second": there["id"]}
 
@@ -195,18 +197,18 @@ def test_every_route_requires_its_scope(
 
 
 def test_listing_duplicates_needs_personal_scope_and_is_logged(membership: Running) -> None:
-    ids = [joined(membership, unit="1081", email="du@example.se")["id"] for _ in range(2)]
+    ids = [post_person(membership, unit="1081", email="du@example.se")["id"] for _ in range(2)]
     token = membership.token("membership:read membership:write")
     path = "/duplicates?unit=1081"
     assert membership.call("GET", "membership", path, token=token).status_code == 403
 
-    listed(membership, "1081")
+    get_duplicates(membership, "1081")
     assert [each["what"] for each in accesses(membership, ids[0])] == ["duplicate", "access_log"]
 
 
 def test_merge_without_personal_scope_copies_no_personal_data(membership: Running) -> None:
-    member = joined(membership, unit="1083", phone=None)
-    invented = joined(membership, unit="1083")
+    member = post_person(membership, unit="1083", phone=None)
+    invented = post_person(membership, unit="1083")
     token = membership.token("membership:read membership:write")
     path = f"/members/{invented['id']}/merge"
     assert membership.call("POST", "membership", path, {"into": member["id"]}, token).ok
@@ -218,7 +220,7 @@ def test_merge_without_personal_scope_copies_no_personal_data(membership: Runnin
 
 
 def test_registering_member_as_prospect_writes_access_log(membership: Running) -> None:
-    member = joined(membership, unit="1082", email="jag@example.se")
+    member = post_person(membership, unit="1082", email="jag@example.se")
     prospect = {"id": str(uuid4()), "unit": "1082", "source": "digital", "email": member["email"]}
     prospect["consent_at"] = "2026-01-01T10:00:00Z"
     assert post(membership, "/prospects", prospect)[0] == 201
@@ -242,10 +244,12 @@ def test_invalid_query_is_rejected(membership: Running) -> None:
 
 
 def test_responses_events_and_logs_contain_no_personal_data(membership: Running) -> None:
-    body = joined(membership, name="Sigrid Dubbelgång", email="dubbel@example.se")
-    answers = str(post(membership, "/members", anew(body)))
-    answers += str(post(membership, "/members/batch", {"items": [anew(body), anew(body)]}))
-    into = joined(membership)
+    body = post_person(membership, name="Sigrid Dubbelgång", email="dubbel@example.se")
+    answers = str(post(membership, "/members", another_join(body)))
+    answers += str(
+        post(membership, "/members/batch", {"items": [another_join(body), another_join(body)]})
+    )
+    into = post_person(membership)
     answers += str(post(membership, f"/members/{body['id']}/merge", {"into": into["id"]}))
     events = membership.call("GET", "membership", "/events?limit=5000").text
     seen = answers + events + membership.log.read_text(encoding="utf-8")

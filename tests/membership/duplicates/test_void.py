@@ -22,23 +22,20 @@ from services.membership.mentorships.queries import lock_open_mentorships
 from services.membership.personal_data.vault import Vault
 from services.membership.privacy.erasure import erase_member
 from services.membership.units.use_cases import lock_tree
-from tests.membership.assignments.sample_assignments import (
-    assigning,
-    begin,
-    forget,
-    leave,
-    member,
-    mentor,
-    mentoring,
-    start,
+from tests.membership.factories.assignments import (
+    assignment_request,
+    create_assignment,
+    create_mentorship,
+    mentorship_request,
+    seed_mentor,
 )
-from tests.membership.sample_members import published
+from tests.membership.factories.members import clear_outbox, leave, published_events, seed_member
 
 
 def merge(database: Database, vault: Vault, member_id: UUID, into_id: UUID) -> None:
     with database.transaction() as session:
         merge_members(session, vault, member_id, into_id, lambda _: None)
-    forget(database)
+    clear_outbox(database)
 
 
 def void(database: Database, vault: Vault, member_id: UUID) -> bool:
@@ -63,10 +60,10 @@ def state(database: Database, vault: Vault, member_id: UUID) -> dict[str, object
 
 
 def test_voiding_merge_restores_details_and_assignments(database: Database, vault: Vault) -> None:
-    anna = member(database, vault, interests=["skola"], recruited_by="m-1", protected=True)
-    bo = member(database, vault, phone=None, interests=["vård"])
-    task = assigning(anna)
-    start(database, task)
+    anna = seed_member(database, vault, interests=["skola"], recruited_by="m-1", protected=True)
+    bo = seed_member(database, vault, phone=None, interests=["vård"])
+    task = assignment_request(anna)
+    create_assignment(database, task)
     before = [state(database, vault, each) for each in (anna, bo)]
     merge(database, vault, anna, bo)
 
@@ -76,16 +73,16 @@ def test_voiding_merge_restores_details_and_assignments(database: Database, vaul
     assert [state(database, vault, each) for each in (anna, bo)] == before
     with database.transaction() as session:
         assert [each.id for each in lock_open_assignments(session, anna)] == [task.id]
-    names = [name for name, _ in published(database)]
+    names = [name for name, _ in published_events(database)]
     assert names == ["merge_voided", "member_joined", "assignment_voided", "assignment_started"]
 
 
 def test_voiding_merge_reopens_assignments_ended_when_target_left(
     database: Database, vault: Vault
 ) -> None:
-    anna, bo = member(database, vault), member(database, vault, phone=None)
-    task = assigning(anna)
-    start(database, task)
+    anna, bo = seed_member(database, vault), seed_member(database, vault, phone=None)
+    task = assignment_request(anna)
+    create_assignment(database, task)
     merge(database, vault, anna, bo)
     leave(database, bo, clock.today())
 
@@ -96,10 +93,10 @@ def test_voiding_merge_reopens_assignments_ended_when_target_left(
 
 
 def test_voiding_merge_recomputes_first_flag_for_target(database: Database, vault: Vault) -> None:
-    anna, bo = member(database, vault), member(database, vault, phone=None)
-    start(database, assigning(anna))
+    anna, bo = seed_member(database, vault), seed_member(database, vault, phone=None)
+    create_assignment(database, assignment_request(anna))
     merge(database, vault, anna, bo)
-    later, _ = start(database, assigning(bo, role="mentor"))
+    later, _ = create_assignment(database, assignment_request(bo, role="mentor"))
     assert not later.first
 
     void(database, vault, anna)
@@ -109,7 +106,7 @@ def test_voiding_merge_recomputes_first_flag_for_target(database: Database, vaul
 
 
 def test_voiding_merge_keeps_later_changes(database: Database, vault: Vault) -> None:
-    anna, bo = member(database, vault), member(database, vault, phone=None)
+    anna, bo = seed_member(database, vault), seed_member(database, vault, phone=None)
     merge(database, vault, anna, bo)
     with database.transaction() as session:
         update_member(session, bo, MemberPatch(phone="+46701234567"), vault)
@@ -122,7 +119,7 @@ def test_voiding_merge_keeps_later_changes(database: Database, vault: Vault) -> 
 def test_merge_cannot_be_voided_after_30_days(
     database: Database, vault: Vault, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    anna, bo = member(database, vault), member(database, vault)
+    anna, bo = seed_member(database, vault), seed_member(database, vault)
     merge(database, vault, anna, bo)
     today: date = clock.today()
     monkeypatch.setattr(clock, "today", lambda: today + timedelta(days=31))
@@ -134,7 +131,7 @@ def test_merge_cannot_be_voided_after_30_days(
 
 
 def test_chained_merges_must_be_voided_in_reverse_order(database: Database, vault: Vault) -> None:
-    anna, bo, cilla = (member(database, vault) for _ in range(3))
+    anna, bo, cilla = (seed_member(database, vault) for _ in range(3))
     merge(database, vault, anna, bo)
     merge(database, vault, bo, cilla)
 
@@ -146,7 +143,7 @@ def test_chained_merges_must_be_voided_in_reverse_order(database: Database, vaul
 
 
 def test_erasing_target_deletes_merge_details(database: Database, vault: Vault) -> None:
-    anna, bo = member(database, vault), member(database, vault)
+    anna, bo = seed_member(database, vault), seed_member(database, vault)
     merge(database, vault, anna, bo)
     leave(database, bo, clock.today())
 
@@ -158,9 +155,9 @@ def test_erasing_target_deletes_merge_details(database: Database, vault: Vault) 
 
 
 def test_merge_into_former_member_ends_tasks_until_voided(database: Database, vault: Vault) -> None:
-    anna, bo = member(database, vault), member(database, vault, phone=None)
-    start(database, assigning(anna))
-    begin(database, mentoring(mentor(database, vault), anna))
+    anna, bo = seed_member(database, vault), seed_member(database, vault, phone=None)
+    create_assignment(database, assignment_request(anna))
+    create_mentorship(database, mentorship_request(seed_mentor(database, vault), anna))
     leave(database, bo, clock.today())
 
     def count_open(member_id: UUID) -> tuple[int, int]:

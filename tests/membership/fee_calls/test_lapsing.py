@@ -13,33 +13,24 @@ from infra.errors import Invalid
 from infra.organisation.units import load_tree
 from services.membership.fee_calls.queries import list_lapsing
 from services.membership.fee_calls.schemas import LapsingQuery
-from services.membership.lifecycle.joins import join_all
 from services.membership.lifecycle.use_cases import end_membership, rejoin_member
 from services.membership.members.models import Member
 from services.membership.members.schemas import LeaveRequest, MemberRequest, RejoinRequest
 from services.membership.personal_data.vault import Vault
 from services.membership.units.use_cases import lock_tree
-from tests.membership.sample_members import joining
+from tests.membership.factories.members import create_members, join_request
 from tests.typed_requests import request_of
 
 TODAY = clock.today()
 
 
-def paid(days: int | None, **changes: Any) -> MemberRequest:
+def paid_request(days: int | None, **changes: Any) -> MemberRequest:
     """Build a join request with the fee paid until `days` days from today."""
     until = None if days is None else TODAY + timedelta(days=days)
-    return joining(paid_until=until, **changes)
+    return join_request(paid_until=until, **changes)
 
 
-def join(database: Database, vault: Vault, *requests: MemberRequest) -> list[UUID]:
-    """Register the members and return their ids."""
-    with database.transaction() as session:
-        outcomes = join_all(session, lock_tree(session), requests, vault)
-    assert all(outcome.created for outcome in outcomes)
-    return [outcome.id for outcome in outcomes]
-
-
-def found(database: Database, unit: str = "SE", **query: Any) -> Page[Member]:
+def lapsing_page(database: Database, unit: str = "SE", **query: Any) -> Page[Member]:
     """Return a page of members whose fee has expired or expires soon."""
     whole = request_of(LapsingQuery, {"unit": unit, **query})
     with database.read_only() as session:
@@ -52,59 +43,66 @@ def ids(page: Page[Member]) -> list[UUID]:
 
 
 def test_lapsing_members_are_listed_by_earliest_expiry(database: Database, vault: Vault) -> None:
-    soon, past, last, _, _, today = join(
-        database, vault, paid(7), paid(-90), paid(30), paid(31), paid(None), paid(0)
+    soon, past, last, _, _, today = create_members(
+        database,
+        vault,
+        paid_request(7),
+        paid_request(-90),
+        paid_request(30),
+        paid_request(31),
+        paid_request(None),
+        paid_request(0),
     )
 
-    assert ids(found(database)) == [past, today, soon, last]
+    assert ids(lapsing_page(database)) == [past, today, soon, last]
 
 
 @pytest.mark.parametrize(("within", "expected"), [(0, 1), (6, 1), (7, 2), (366, 3)])
 def test_within_parameter_limits_days_until_expiry(
     database: Database, vault: Vault, within: int, expected: int
 ) -> None:
-    join(database, vault, paid(0), paid(7), paid(200))
+    create_members(database, vault, paid_request(0), paid_request(7), paid_request(200))
 
-    assert len(ids(found(database, within=within))) == expected
+    assert len(ids(lapsing_page(database, within=within))) == expected
 
 
 def test_list_covers_unit_and_its_descendants(database: Database, vault: Vault) -> None:
-    malmo, solna = join(database, vault, paid(1), paid(2, unit="0184"))
+    malmo, solna = create_members(database, vault, paid_request(1), paid_request(2, unit="0184"))
 
-    assert ids(found(database, "1280")) == ids(found(database, "skane")) == [malmo]
-    assert ids(found(database, "0184")) == [solna]
-    assert ids(found(database)) == [malmo, solna]
-    assert ids(found(database, "0180")) == []
+    assert ids(lapsing_page(database, "1280")) == ids(lapsing_page(database, "skane")) == [malmo]
+    assert ids(lapsing_page(database, "0184")) == [solna]
+    assert ids(lapsing_page(database)) == [malmo, solna]
+    assert ids(lapsing_page(database, "0180")) == []
 
 
 def test_former_member_is_not_listed(database: Database, vault: Vault) -> None:
-    gone, _ = join(database, vault, paid(1), paid(2))
+    gone, _ = create_members(database, vault, paid_request(1), paid_request(2))
 
     with database.transaction() as session:
         end_membership(session, gone, LeaveRequest(left_on=TODAY, reason="unpaid"))
 
-    assert gone not in ids(found(database))
+    assert gone not in ids(lapsing_page(database))
 
 
 def test_rejoined_member_without_payment_is_not_listed(database: Database, vault: Vault) -> None:
-    (back,) = join(database, vault, paid(1))
+    (back,) = create_members(database, vault, paid_request(1))
     with database.transaction() as session:
         end_membership(session, back, LeaveRequest(left_on=TODAY, reason="unpaid"))
         request = RejoinRequest(unit="1280", joined_on=TODAY, source="digital")
         rejoin_member(session, lock_tree(session), back, request)
 
-    assert ids(found(database)) == []
+    assert ids(lapsing_page(database)) == []
 
 
 def test_pagination_returns_every_member_once(database: Database, vault: Vault) -> None:
     # Many members share an expiry date, so the id must break ties.
-    join(database, vault, *(paid(day % 3) for day in range(25)))
-    whole = ids(found(database))
+    create_members(database, vault, *(paid_request(day % 3) for day in range(25)))
+    whole = ids(lapsing_page(database))
 
     pieces: list[UUID] = []
     cursor = None
     while True:
-        page = found(database, limit=4, cursor=cursor)
+        page = lapsing_page(database, limit=4, cursor=cursor)
         pieces += ids(page)
         cursor = page.next
         if cursor is None:
@@ -117,12 +115,12 @@ def test_pagination_returns_every_member_once(database: Database, vault: Vault) 
 @pytest.mark.parametrize("cursor", ["x", "W10", "WyIyMDI2LTAxLTAxIiw1XQ"])
 def test_invalid_cursor_is_rejected(database: Database, cursor: str) -> None:
     with pytest.raises(Invalid) as refused:
-        found(database, cursor=cursor)
+        lapsing_page(database, cursor=cursor)
 
     assert set(refused.value.errors) == {"cursor"}
 
 
 def test_paid_until_accepts_maximum_date(database: Database, vault: Vault) -> None:
-    (member_id,) = join(database, vault, joining(paid_until=date(9999, 12, 31)))
+    (member_id,) = create_members(database, vault, join_request(paid_until=date(9999, 12, 31)))
 
-    assert member_id not in ids(found(database, within=366))
+    assert member_id not in ids(lapsing_page(database, within=366))

@@ -19,12 +19,15 @@ from services.membership.lifecycle.use_cases import end_membership
 from services.membership.members.models import Member
 from services.membership.members.schemas import LeaveRequest
 from services.membership.personal_data.vault import Vault
-from tests.membership.fee_calls.test_lapsing import found, ids, join, paid
+from tests.membership.factories.members import create_members
+from tests.membership.fee_calls.test_lapsing import ids, lapsing_page, paid_request
 
 TODAY = clock.today()
 
 
-def called(database: Database, member_id: UUID, answer: str, days_ago: int = 0) -> date | None:
+def record_fee_call(
+    database: Database, member_id: UUID, answer: str, days_ago: int = 0
+) -> date | None:
     """Record a fee call and return the day of the next call."""
     request = FeeCallRequest(called_on=TODAY - timedelta(days=days_ago), answer=answer)
     with database.transaction() as session:
@@ -37,48 +40,50 @@ def called(database: Database, member_id: UUID, answer: str, days_ago: int = 0) 
 def test_answer_determines_when_member_is_called_again(
     database: Database, vault: Vault, answer: str, days: int | None
 ) -> None:
-    (member_id,) = join(database, vault, paid(3))
+    (member_id,) = create_members(database, vault, paid_request(3))
 
-    again = called(database, member_id, answer)
+    again = record_fee_call(database, member_id, answer)
     assert again == (days and TODAY + timedelta(days=days))
     # The member stays on the list today, so that the answer can be corrected.
-    assert ids(found(database, to_call=True)) == [member_id]
+    assert ids(lapsing_page(database, to_call=True)) == [member_id]
 
-    called(database, member_id, answer, days_ago=1)
-    assert ids(found(database, to_call=True)) == ([] if days else [member_id])
-    assert ids(found(database)) == [member_id]
+    record_fee_call(database, member_id, answer, days_ago=1)
+    assert ids(lapsing_page(database, to_call=True)) == ([] if days else [member_id])
+    assert ids(lapsing_page(database)) == [member_id]
 
-    called(database, member_id, answer, days_ago=days or 99)
-    assert ids(found(database, to_call=True)) == [member_id]
+    record_fee_call(database, member_id, answer, days_ago=days or 99)
+    assert ids(lapsing_page(database, to_call=True)) == [member_id]
 
 
 def test_call_is_ignored_after_member_pays(database: Database, vault: Vault) -> None:
-    (member_id,) = join(database, vault, paid(3))
-    called(database, member_id, "later", days_ago=1)
+    (member_id,) = create_members(database, vault, paid_request(3))
+    record_fee_call(database, member_id, "later", days_ago=1)
     with database.transaction() as session:
         assert fee_calls(session, [member_id])[member_id].answer == "later"
         session.get_one(Member, member_id).paid_until = TODAY + timedelta(days=20)
 
-    assert ids(found(database, to_call=True)) == [member_id]
+    assert ids(lapsing_page(database, to_call=True)) == [member_id]
     with database.read_only() as session:
         assert fee_calls(session, [member_id]) == {}
 
 
 def test_call_needs_paying_member_and_no_future_date(database: Database, vault: Vault) -> None:
-    gone, never_paid, member_id = join(database, vault, paid(3), paid(None), paid(3))
+    gone, never_paid, member_id = create_members(
+        database, vault, paid_request(3), paid_request(None), paid_request(3)
+    )
     with database.transaction() as session:
         end_membership(session, gone, LeaveRequest(left_on=TODAY, reason="unpaid"))
 
     for each in (gone, never_paid):
         with pytest.raises(Conflict):
-            called(database, each, "later")
+            record_fee_call(database, each, "later")
     with pytest.raises(Invalid):
-        called(database, member_id, "later", days_ago=-1)
+        record_fee_call(database, member_id, "later", days_ago=-1)
 
 
 def test_fee_call_is_exported_and_erased(database: Database, vault: Vault) -> None:
-    (member_id,) = join(database, vault, paid(3))
-    called(database, member_id, "wants_to_leave")
+    (member_id,) = create_members(database, vault, paid_request(3))
+    record_fee_call(database, member_id, "wants_to_leave")
 
     with database.transaction() as session:
         (row,) = export_fee_call(session, vault, member_id)

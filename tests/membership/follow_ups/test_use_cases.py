@@ -22,15 +22,12 @@ from services.membership.follow_ups.queries import decrypt_follow_up, open_follo
 from services.membership.follow_ups.schemas import FollowUpRequest
 from services.membership.follow_ups.support_needs import INACTIVE_AFTER, list_support_needs
 from services.membership.follow_ups.use_cases import create_follow_up
-from services.membership.lifecycle import joins as members_joins
-from services.membership.lifecycle.use_cases import end_membership, transfer_member
 from services.membership.members.models import Member, PastMembership
-from services.membership.members.schemas import LeaveRequest, TransferRequest
 from services.membership.personal_data.vault import Vault
 from services.membership.units.schemas import UnitPatch
-from services.membership.units.use_cases import change_unit, load_edition, lock_tree, register_unit
-from tests.membership.assignments.sample_assignments import assigning, start
-from tests.membership.sample_members import Row, joining, new_unit, small_edition
+from services.membership.units.use_cases import change_unit, lock_tree, register_unit
+from tests.membership.factories.assignments import assignment_request, create_assignment
+from tests.membership.factories.members import Row, create_member, leave, transfer, unit_request
 from tests.process import Running
 
 TODAY = clock.today()
@@ -39,80 +36,54 @@ DURING = TODAY - timedelta(days=200)
 LATELY = TODAY - timedelta(days=20)
 
 
-@pytest.fixture
-def small(empty: Database) -> Database:
-    """A database with the small edition."""
-    with empty.transaction() as session:
-        load_edition(session, small_edition(), national=False)
-    return empty
-
-
-def join(database: Database, vault: Vault, unit: str, on: date) -> UUID:
-    """Create a member."""
-    with database.transaction() as session:
-        tree = lock_tree(session)
-        return members_joins.join(session, tree, joining(unit=unit, joined_on=on), vault)[0].id
-
-
-def leave(database: Database, member_id: UUID, on: date) -> None:
-    """End the membership on the given day."""
-    with database.transaction() as session:
-        end_membership(session, member_id, LeaveRequest(left_on=on, reason="unpaid"))
-
-
-def move(database: Database, member_id: UUID, unit: str, on: date) -> None:
-    """Transfer the member to `unit` on the given day."""
-    with database.transaction() as session:
-        tree = load_tree(session)
-        transfer_member(session, tree, member_id, TransferRequest(unit=unit, on=on))
-
-
-def seen(database: Database, unit: str, today: date = TODAY) -> dict[str, Row]:
+def needs_by_unit(database: Database, unit: str, today: date = TODAY) -> dict[str, Row]:
     """Return the support needs of the unit's children by code, greatest need first."""
     with database.read_only() as session:
         tree = load_tree(session)
         return {need.unit: asdict(need) for need in list_support_needs(session, tree, unit, today)}
 
 
-def numbers(database: Database, unit: str) -> dict[str, tuple[int, int]]:
+def member_counts(database: Database, unit: str) -> dict[str, tuple[int, int]]:
     """Return (members a year ago, members now) for each child unit."""
     return {
         code: (row["members_a_year_ago"], row["members"])
-        for code, row in seen(database, unit).items()
+        for code, row in needs_by_unit(database, unit).items()
     }
 
 
 def test_members_are_counted_now_and_one_year_ago(small: Database, vault: Vault) -> None:
-    staying, leaving, moving, old = (join(small, vault, "0001", LONG_AGO) for _ in range(4))
-    join(small, vault, "0001-by", LONG_AGO)
-    join(small, vault, "0002", LATELY)
-    short = join(small, vault, "0002", DURING)
-    leave(small, leaving, DURING)
-    leave(small, short, LATELY)
-    leave(small, old, LONG_AGO + timedelta(days=9))
-    move(small, moving, "0002", DURING)
-    move(small, staying, "0001-by", LATELY)
+    staying, leaving, moving, old = (
+        create_member(small, vault, unit="0001", joined_on=LONG_AGO).id for _ in range(4)
+    )
+    create_member(small, vault, unit="0001-by", joined_on=LONG_AGO)
+    create_member(small, vault, unit="0002", joined_on=LATELY)
+    short = create_member(small, vault, unit="0002", joined_on=DURING).id
+    leave(small, leaving, DURING, "unpaid")
+    leave(small, short, LATELY, "unpaid")
+    leave(small, old, LONG_AGO + timedelta(days=9), "unpaid")
+    transfer(small, moving, "0002", DURING)
+    transfer(small, staying, "0001-by", LATELY)
 
-    assert numbers(small, "norr") == {"0001": (4, 2), "0002": (0, 2)}
-    assert numbers(small, "SE") == {"norr": (4, 4), "syd": (0, 0)}
+    assert member_counts(small, "norr") == {"0001": (4, 2), "0002": (0, 2)}
+    assert member_counts(small, "SE") == {"norr": (4, 4), "syd": (0, 0)}
 
 
 def test_count_for_last_year_includes_past_memberships(small: Database, vault: Vault) -> None:
-    back = join(small, vault, "0002", LATELY)
+    back = create_member(small, vault, unit="0002", joined_on=LATELY).id
     with small.transaction() as session:
         before = {"joined_on": LONG_AGO, "left_on": DURING}
         session.add(past_membership(back, "0001", **before))
 
-    assert numbers(small, "norr") == {"0001": (1, 0), "0002": (0, 1)}
+    assert member_counts(small, "norr") == {"0001": (1, 0), "0002": (0, 1)}
 
 
 def test_merged_member_is_not_counted(small: Database, vault: Vault) -> None:
-    twin = join(small, vault, "0001", DURING)
-    move(small, twin, "0002", LATELY)
+    twin = create_member(small, vault, unit="0001", joined_on=DURING).id
+    transfer(small, twin, "0002", LATELY)
     with small.transaction() as session:
         get_row(session, Member, twin).status = "merged"
 
-    assert numbers(small, "norr") == {"0001": (0, 0), "0002": (0, 0)}
+    assert member_counts(small, "norr") == {"0001": (0, 0), "0002": (0, 0)}
 
 
 def past_membership(member_id: UUID, unit: str, **days: date) -> PastMembership:
@@ -122,19 +93,22 @@ def past_membership(member_id: UUID, unit: str, **days: date) -> PastMembership:
 
 
 def test_unit_is_silent_after_90_days_without_activity(small: Database, vault: Vault) -> None:
-    join(small, vault, "0001-by", TODAY - INACTIVE_AFTER)
+    create_member(small, vault, unit="0001-by", joined_on=TODAY - INACTIVE_AFTER)
     with small.transaction() as session:
         tree = load_tree(session)
         fulfil_commitment(session, tree, "0002", "digital.use", LATELY)
 
-    now, later = seen(small, "norr"), seen(small, "norr", TODAY + timedelta(days=1))
+    now, later = (
+        needs_by_unit(small, "norr"),
+        needs_by_unit(small, "norr", TODAY + timedelta(days=1)),
+    )
 
     assert now["0001"]["heard_on"] == TODAY - INACTIVE_AFTER
     assert now["0002"]["heard_on"] == LATELY
     assert [now[unit]["silent"] for unit in ("0001", "0002")] == [False, False]
     assert [later[unit]["silent"] for unit in ("0001", "0002")] == [True, False]
-    assert seen(small, "SE")["syd"]["heard_on"] is None
-    assert seen(small, "SE")["syd"]["silent"]
+    assert needs_by_unit(small, "SE")["syd"]["heard_on"] is None
+    assert needs_by_unit(small, "SE")["syd"]["silent"]
 
 
 @pytest.mark.parametrize("fact", ["conversation", "activity", "course"])
@@ -144,27 +118,31 @@ def test_conversations_activities_and_courses_update_heard_on(small: Database, f
         count_facts(session, [("0002", fact, LATELY)])
         count_facts(session, [("0002", fact, LATELY)], -1)
 
-    needs = seen(small, "norr")
+    needs = needs_by_unit(small, "norr")
 
     assert [needs[unit]["heard_on"] for unit in ("0001", "0002")] == [LATELY, None]
     assert [needs[unit]["silent"] for unit in ("0001", "0002")] == [False, True]
-    assert not seen(small, "SE")["norr"]["silent"]
+    assert not needs_by_unit(small, "SE")["norr"]["silent"]
 
 
 def test_new_assignment_updates_heard_on(database: Database, vault: Vault) -> None:
-    request = assigning(join(database, vault, "1280", LONG_AGO), started_on=LATELY)
-    start(database, request)
+    request = assignment_request(
+        create_member(database, vault, unit="1280", joined_on=LONG_AGO).id, started_on=LATELY
+    )
+    create_assignment(database, request)
 
-    assert seen(database, "skane")["1280"]["heard_on"] == LATELY
+    assert needs_by_unit(database, "skane")["1280"]["heard_on"] == LATELY
 
 
 def test_voided_assignment_does_not_update_heard_on(database: Database, vault: Vault) -> None:
-    request = assigning(join(database, vault, "1280", LONG_AGO), started_on=LATELY)
-    assignment, _ = start(database, request)
+    request = assignment_request(
+        create_member(database, vault, unit="1280", joined_on=LONG_AGO).id, started_on=LATELY
+    )
+    assignment, _ = create_assignment(database, request)
     with database.transaction() as session:
         void_assignment(session, assignment.id)
 
-    assert seen(database, "skane")["1280"]["heard_on"] is None
+    assert needs_by_unit(database, "skane")["1280"]["heard_on"] is None
 
 
 def test_units_are_sorted_by_need_then_member_loss(
@@ -172,20 +150,20 @@ def test_units_are_sorted_by_need_then_member_loss(
 ) -> None:
     with small.transaction() as session:
         for code in ("0004", "0005"):
-            branch = new_unit(code, "branch", "norr", on=LONG_AGO)
+            branch = unit_request(code, "branch", "norr", on=LONG_AGO)
             register_unit(session, lock_tree(session), branch)
     for unit, stay, go in (("0001", 3, 2), ("0002", 1, 2), ("0004", 1, 0), ("0005", 1, 0)):
         for number in range(stay + go):
-            member_id = join(small, vault, unit, LONG_AGO)
+            member_id = create_member(small, vault, unit=unit, joined_on=LONG_AGO).id
             if number < go:
-                leave(small, member_id, LATELY)
-        join(small, vault, unit, LATELY - timedelta(days=1))
+                leave(small, member_id, LATELY, "unpaid")
+        create_member(small, vault, unit=unit, joined_on=LATELY - timedelta(days=1))
     monkeypatch.setattr(
         "services.membership.follow_ups.support_needs.vacancies_of_units",
         lambda *_: {"0005": ["welcome_officer"] * 2},
     )
 
-    needs = seen(small, "norr")
+    needs = needs_by_unit(small, "norr")
 
     assert [(unit, row["need"]) for unit, row in needs.items()] == [
         ("0005", 2),
@@ -198,20 +176,20 @@ def test_units_are_sorted_by_need_then_member_loss(
 def test_list_omits_closed_units_clubs_and_side_organisations(small: Database) -> None:
     with small.transaction() as session:
         tree = lock_tree(session)
-        register_unit(session, tree, new_unit("0001-ssu", "club", "0001"))
+        register_unit(session, tree, unit_request("0001-ssu", "club", "0001"))
         closing = UnitPatch(on=LATELY, open=False, name=None, parent=None)
         change_unit(session, lock_tree(session), "0002", closing)
 
-    assert set(seen(small, "SE")) == {"norr", "syd"}
-    assert set(seen(small, "norr")) == {"0001"}
-    assert set(seen(small, "0001")) == {"0001-by"}
-    assert seen(small, "0001-by") == {}
+    assert set(needs_by_unit(small, "SE")) == {"norr", "syd"}
+    assert set(needs_by_unit(small, "norr")) == {"0001"}
+    assert set(needs_by_unit(small, "0001")) == {"0001-by"}
+    assert needs_by_unit(small, "0001-by") == {}
     with pytest.raises(Invalid):
-        seen(small, "nowhere")
+        needs_by_unit(small, "nowhere")
 
 
 def test_query_count_does_not_grow_with_number_of_units(database: Database, vault: Vault) -> None:
-    join(database, vault, "1280", LATELY)
+    create_member(database, vault, unit="1280", joined_on=LATELY)
     asked = []
     for unit in ("1280", "skane", "SE"):
         with database.read_only() as session:
@@ -235,7 +213,7 @@ class Counting:
         self.asked += 1
 
 
-def agreeing(**changes: Any) -> FollowUpRequest:
+def follow_up_request(**changes: Any) -> FollowUpRequest:
     """Build a follow-up request with default values."""
     request = {
         "id": uuid4(),
@@ -247,7 +225,9 @@ def agreeing(**changes: Any) -> FollowUpRequest:
     return FollowUpRequest(**{**request, **changes})
 
 
-def agree(database: Database, vault: Vault, request: FollowUpRequest) -> tuple[FollowUp, bool]:
+def add_follow_up(
+    database: Database, vault: Vault, request: FollowUpRequest
+) -> tuple[FollowUp, bool]:
     """Create a follow-up in its own transaction."""
     with database.transaction() as session:
         return create_follow_up(session, load_tree(session), request, vault, reaches_all)
@@ -268,15 +248,15 @@ def still_open(database: Database, *codes: str) -> list[UUID]:
 
 
 def test_follow_up_is_stored_once_with_encrypted_text(small: Database, vault: Vault) -> None:
-    request = agreeing()
-    first, again = agree(small, vault, request), agree(small, vault, request)
+    request = follow_up_request()
+    first, again = add_follow_up(small, vault, request), add_follow_up(small, vault, request)
 
     assert (first[1], again[1]) == (True, False)
     assert asdict(decrypt_follow_up(vault, again[0])) == {**asdict(request), "ended_on": None}
     assert b"medlemsansvarig" not in bytes(again[0].text or b"")
     for change in ({"text": "Annat"}, {"text": None}, {"until": TODAY}, {"unit": "0002"}):
         with pytest.raises(Conflict):
-            agree(small, vault, replace(request, **change))
+            add_follow_up(small, vault, replace(request, **change))
 
 
 @pytest.mark.parametrize(
@@ -292,15 +272,15 @@ def test_follow_up_with_invalid_date_or_unit_is_rejected(
     small: Database, vault: Vault, changes: Row, field: str
 ) -> None:
     with pytest.raises(Invalid) as refused:
-        agree(small, vault, agreeing(**changes))
+        add_follow_up(small, vault, follow_up_request(**changes))
 
     assert set(refused.value.errors) == {field}
 
 
 def test_ended_follow_up_is_not_listed_as_open(small: Database, vault: Vault) -> None:
-    sooner, _ = agree(small, vault, agreeing(until=TODAY))
-    later, _ = agree(small, vault, agreeing())
-    other, _ = agree(small, vault, agreeing(unit="0003", text=None))
+    sooner, _ = add_follow_up(small, vault, follow_up_request(until=TODAY))
+    later, _ = add_follow_up(small, vault, follow_up_request())
+    other, _ = add_follow_up(small, vault, follow_up_request(unit="0003", text=None))
 
     assert still_open(small, "0001", "0001-by") == [sooner.id, later.id]
     end(small, sooner.id, TODAY)

@@ -5,7 +5,7 @@ from contextlib import closing
 from pathlib import Path
 from uuid import uuid4
 
-from tests.membership.requests import get, joined, post, token_of
+from tests.membership.requests import get, post, post_member, token_of
 from tests.process import TIMEOUT_SECONDS, Running
 
 SCOPES = "membership:read membership:personal"
@@ -23,7 +23,7 @@ def read(membership: Running, subject: str) -> list[str]:
 
 
 def test_reading_report_is_logged_under_report_id(membership: Running) -> None:
-    contacts = [joined(membership)["id"] for _ in range(2)]
+    contacts = [post_member(membership)["id"] for _ in range(2)]
     path, body = "/units/SE/harassment-contacts", {"members": contacts}
     of_district = token_of("the office", "skane")
     refused = membership.call("PUT", "membership", path, body, token=of_district)

@@ -22,8 +22,7 @@ from services.membership.lifecycle.use_cases import rejoin_member
 from services.membership.members.schemas import RejoinRequest
 from services.membership.personal_data.vault import Vault
 from services.membership.privacy.erasure import erase_member
-from tests.membership.assignments.sample_assignments import leave, member
-from tests.membership.sample_members import published
+from tests.membership.factories.members import leave, published_events, seed_member
 
 ALL = Paging(limit=100, cursor=None)
 
@@ -40,7 +39,7 @@ def report(database: Database, vault: Vault, request: HarassmentReportRequest) -
         return report_harassment(session, vault, request)[1]
 
 
-def reporting(unit: str = "SE") -> HarassmentReportRequest:
+def report_request(unit: str = "SE") -> HarassmentReportRequest:
     """Build a harassment report request."""
     return HarassmentReportRequest(id=uuid4(), unit=unit, text="Det som hände.")
 
@@ -52,9 +51,9 @@ def readable(database: Database, subject: object) -> list[UUID]:
 
 
 def test_only_original_recipients_can_read_report(database: Database, vault: Vault) -> None:
-    one, other, third = (member(database, vault) for _ in range(3))
+    one, other, third = (seed_member(database, vault) for _ in range(3))
     name(database, "SE", one, other)
-    request = reporting()
+    request = report_request()
 
     assert [report(database, vault, request) for _ in "12"] == [True, False]
     with pytest.raises(Conflict):
@@ -64,31 +63,31 @@ def test_only_original_recipients_can_read_report(database: Database, vault: Vau
     assert readable(database, one) == readable(database, other) == [request.id]
     for subject in (third, "the office", ""):
         assert readable(database, subject) == []
-    assert published(database) == []
+    assert published_events(database) == []
 
 
 def test_former_member_cannot_read_or_receive_reports(database: Database, vault: Vault) -> None:
-    one, other = member(database, vault), member(database, vault)
+    one, other = seed_member(database, vault), seed_member(database, vault)
     name(database, "skane", one, other)
-    report(database, vault, reporting("skane"))
+    report(database, vault, report_request("skane"))
 
     leave(database, one, date(2024, 9, 1))
 
     assert readable(database, one) == []
     with pytest.raises(Invalid) as refused:
-        report(database, vault, reporting("skane"))
+        report(database, vault, report_request("skane"))
     assert set(refused.value.errors) == {"unit"}
 
 
 def test_report_to_unit_without_contacts_is_rejected(database: Database, vault: Vault) -> None:
     for unit in ("SE", "nowhere"):
         with pytest.raises(Invalid) as refused:
-            report(database, vault, reporting(unit))
+            report(database, vault, report_request(unit))
         assert set(refused.value.errors) == {"unit"}
 
 
 def test_naming_contacts_rejects_branch_or_unknown_member(database: Database, vault: Vault) -> None:
-    one, other = member(database, vault), member(database, vault)
+    one, other = seed_member(database, vault), seed_member(database, vault)
 
     for unit, members, field in (("1280", (one, other), "unit"), ("SE", (one, uuid4()), "members")):
         with pytest.raises(Invalid) as refused:
@@ -97,7 +96,7 @@ def test_naming_contacts_rejects_branch_or_unknown_member(database: Database, va
 
 
 def test_unit_with_departed_contact_is_not_listed(database: Database, vault: Vault) -> None:
-    one, other, third = (member(database, vault) for _ in range(3))
+    one, other, third = (seed_member(database, vault) for _ in range(3))
     name(database, "skane", one, other)
     name(database, "SE", third, other)
     leave(database, one, date(2024, 9, 1))
@@ -110,9 +109,9 @@ def test_unit_with_departed_contact_is_not_listed(database: Database, vault: Vau
 def test_former_contact_never_becomes_recipient_again(
     database: Database, vault: Vault, then: str
 ) -> None:
-    one, other = member(database, vault), member(database, vault)
+    one, other = seed_member(database, vault), seed_member(database, vault)
     name(database, "SE", one, other)
-    request = reporting()
+    request = report_request()
     report(database, vault, request)
     leave(database, one, date(2024, 9, 1))
 

@@ -30,8 +30,8 @@ from services.membership.prospects.models import OPEN_STATUSES, Prospect
 from services.membership.prospects.retention import delete_old_prospects
 from services.membership.units.use_cases import lock_tree
 from tests.membership.concurrency import during
-from tests.membership.prospects.sample_prospects import register
-from tests.membership.sample_members import published
+from tests.membership.factories.members import published_events
+from tests.membership.factories.prospects import create_prospect
 
 PHONE = "+46701740605"
 
@@ -111,7 +111,7 @@ def test_withdrawn_request_does_not_extend_retention(
 
 def test_withdrawal_keeps_prospect_registered_by_officer(form: Form) -> None:
     stranger = form.send()
-    prospect = register(form.database, form.vault, name="Kim Öst", phone=PHONE)
+    prospect = create_prospect(form.database, form.vault, name="Kim Öst", phone=PHONE)
 
     form.withdraw(stranger)
 
@@ -120,13 +120,13 @@ def test_withdrawal_keeps_prospect_registered_by_officer(form: Form) -> None:
 
 def test_signup_is_withdrawn_with_its_last_request(form: Form) -> None:
     def withdrawn() -> list[object]:
-        events = published(form.database)
+        events = published_events(form.database)
         return [data["signup_id"] for name, data in events if name == "prospect_signup_withdrawn"]
 
     form.send()
     activity_id = uuid4()
     first, second = (form.send(wish="come", activity_id=activity_id) for _ in range(2))
-    signup_id = published(form.database)[-1][1]["signup_id"]
+    signup_id = published_events(form.database)[-1][1]["signup_id"]
 
     form.withdraw(first)
     assert withdrawn() == []
@@ -177,7 +177,7 @@ def test_discard_erases_prospect_and_removes_it_from_funnel(form: Form) -> None:
     form.discard(spam)
 
     assert (form.wishes(), form.in_funnel()) == ({}, 0)
-    assert [name for name, _ in published(form.database)].count("prospect_withdrawn") == 1
+    assert [name for name, _ in published_events(form.database)].count("prospect_withdrawn") == 1
     with form.database.transaction() as session:
         assert session.get_one(Prospect, spam).personal is None
         with pytest.raises(Invalid):
@@ -186,7 +186,7 @@ def test_discard_erases_prospect_and_removes_it_from_funnel(form: Form) -> None:
 
 def test_discard_rejects_prospect_registered_by_officer(form: Form) -> None:
     with pytest.raises(Conflict):
-        form.discard(register(form.database, form.vault).id)
+        form.discard(create_prospect(form.database, form.vault).id)
 
 
 def test_request_survives_concurrent_withdrawal_by_stranger(

@@ -18,17 +18,19 @@ from services.membership.journeys.new_members import (
 from services.membership.journeys.schemas import WelcomeQuery
 from services.membership.mentorships.use_cases import end_mentorship
 from services.membership.personal_data.vault import Vault
-from tests.membership.assignments.sample_assignments import (
-    assigning,
-    begin,
-    leave,
-    member,
-    mentor,
-    mentoring,
-    start,
+from tests.membership.factories.assignments import (
+    assignment_request,
+    create_assignment,
+    create_mentorship,
+    mentorship_request,
+    seed_mentor,
 )
-from tests.membership.journeys.sample_events import follow, met, opened
-from tests.membership.sample_members import Row
+from tests.membership.factories.journeys import (
+    handle_obligations,
+    obligation_met,
+    obligation_opened,
+)
+from tests.membership.factories.members import Row, leave, seed_member
 from tests.typed_requests import request_of
 
 TODAY = clock.today()
@@ -41,10 +43,10 @@ def ahead(days: int) -> date:
 
 def new(database: Database, vault: Vault, ago: int = 10, **changes: Any) -> UUID:
     """Create a member who joined `ago` days ago, and return their id."""
-    return member(database, vault, **{"joined_on": ahead(-ago), **changes})
+    return seed_member(database, vault, **{"joined_on": ahead(-ago), **changes})
 
 
-def listed(database: Database, unit: str = "SE") -> list[Row]:
+def new_members_of(database: Database, unit: str = "SE") -> list[Row]:
     """Return all new members of the unit, fetched in pages of two."""
     query = request_of(WelcomeQuery, {"unit": unit, "limit": 2})
     rows: list[Row] = []
@@ -59,16 +61,16 @@ def listed(database: Database, unit: str = "SE") -> list[Row]:
 
 def test_new_members_are_sorted_by_nearest_deadline(database: Database, vault: Vault) -> None:
     late, soon, done, unheard, later = (new(database, vault) for _ in range(5))
-    follow(
+    handle_obligations(
         database,
-        opened(later, due_on=ahead(9)),
-        opened(late, due_on=ahead(-3)),
-        opened(late, "member_education", due_on=ahead(90)),
-        opened(soon, "member_education", due_on=ahead(2)),
-        met(opened(done), TODAY),
+        obligation_opened(later, due_on=ahead(9)),
+        obligation_opened(late, due_on=ahead(-3)),
+        obligation_opened(late, "member_education", due_on=ahead(90)),
+        obligation_opened(soon, "member_education", due_on=ahead(2)),
+        obligation_met(obligation_opened(done), TODAY),
     )
 
-    rows = listed(database)
+    rows = new_members_of(database)
 
     assert [row["member_id"] for row in rows[:3]] == [late, soon, later]
     assert {row["member_id"] for row in rows[3:]} == {done, unheard}
@@ -78,10 +80,12 @@ def test_new_members_are_sorted_by_nearest_deadline(database: Database, vault: V
 
 def test_member_stays_listed_while_training_is_owed(database: Database, vault: Vault) -> None:
     owed, done = new(database, vault, 300), new(database, vault, 300)
-    introduction = opened(done)
-    follow(database, opened(owed), introduction, met(introduction, TODAY))
+    introduction = obligation_opened(done)
+    handle_obligations(
+        database, obligation_opened(owed), introduction, obligation_met(introduction, TODAY)
+    )
 
-    assert [row["member_id"] for row in listed(database)] == [owed]
+    assert [row["member_id"] for row in new_members_of(database)] == [owed]
 
 
 @pytest.mark.parametrize("source", ["import", "digital"])
@@ -89,9 +93,9 @@ def test_join_date_decides_listing_regardless_of_source(
     database: Database, vault: Vault, source: str
 ) -> None:
     recent, veteran = (new(database, vault, days, source=source) for days in (10, 400))
-    follow(database, opened(veteran, "member_education", due_on=ahead(90)))
+    handle_obligations(database, obligation_opened(veteran, "member_education", due_on=ahead(90)))
 
-    assert [row["member_id"] for row in listed(database)] == [recent]
+    assert [row["member_id"] for row in new_members_of(database)] == [recent]
 
 
 def test_former_members_and_other_units_are_not_listed(database: Database, vault: Vault) -> None:
@@ -99,14 +103,16 @@ def test_former_members_and_other_units_are_not_listed(database: Database, vault
     new(database, vault, unit="0114")
     leave(database, gone, TODAY)
 
-    assert [row["member_id"] for row in listed(database, "skane")] == [here]
-    assert listed(database, "1281") == []
+    assert [row["member_id"] for row in new_members_of(database, "skane")] == [here]
+    assert new_members_of(database, "1281") == []
 
 
 def test_units_without_welcome_officer_are_listed(database: Database, vault: Vault) -> None:
     with database.read_only() as session:
         before = units_without_welcome_officer(session, load_tree(session), "1280")
-    start(database, assigning(member(database, vault), role="welcome_officer"))
+    create_assignment(
+        database, assignment_request(seed_member(database, vault), role="welcome_officer")
+    )
     with database.read_only() as session:
         after = units_without_welcome_officer(session, load_tree(session), "1280")
 
@@ -121,9 +127,11 @@ def free(database: Database, unit: str) -> set[UUID]:
 
 
 def test_mentors_without_mentee_are_listed_as_free(database: Database, vault: Vault) -> None:
-    busy, idle = mentor(database, vault), mentor(database, vault)
-    above = mentor(database, vault, unit="skane")
-    mentorship, _ = begin(database, mentoring(busy, member(database, vault)))
+    busy, idle = seed_mentor(database, vault), seed_mentor(database, vault)
+    above = seed_mentor(database, vault, unit="skane")
+    mentorship, _ = create_mentorship(
+        database, mentorship_request(busy, seed_member(database, vault))
+    )
 
     assert free(database, "1280") == {idle}
     assert free(database, "skane") == {idle, above}

@@ -19,9 +19,16 @@ from services.membership.journeys.use_cases import (
 )
 from services.membership.members.models import Member
 from services.membership.personal_data.vault import Vault
-from tests.membership.assignments.sample_assignments import assigning, member, start
-from tests.membership.journeys.sample_events import complete, completed, event, follow, met, opened
-from tests.membership.sample_members import Row
+from tests.membership.factories.assignments import assignment_request, create_assignment
+from tests.membership.factories.journeys import (
+    course_completed,
+    handle_completions,
+    handle_obligations,
+    obligation_met,
+    obligation_opened,
+    training_event,
+)
+from tests.membership.factories.members import Row, seed_member
 
 OFFERED = date(2024, 5, 20)
 DONE = date(2024, 7, 1)
@@ -52,12 +59,14 @@ def rows(database: Database) -> int:
 
 
 def test_journey_shows_dates_of_each_step(database: Database, vault: Vault) -> None:
-    new = member(database, vault)
-    introduction = opened(new)
-    follow(database, introduction, opened(new, "member_education", due_on=EDUCATION))
-    follow(database, met(introduction, OFFERED))
-    complete(database, completed(new, DONE))
-    start(database, assigning(new))
+    new = seed_member(database, vault)
+    introduction = obligation_opened(new)
+    handle_obligations(
+        database, introduction, obligation_opened(new, "member_education", due_on=EDUCATION)
+    )
+    handle_obligations(database, obligation_met(introduction, OFFERED))
+    handle_completions(database, course_completed(new, DONE))
+    create_assignment(database, assignment_request(new))
 
     with database.read_only() as session:
         result = asdict(describe_journey(session, get_row(session, Member, new)))
@@ -76,7 +85,7 @@ def test_journey_shows_dates_of_each_step(database: Database, vault: Vault) -> N
 
 
 def test_member_without_events_has_empty_steps(database: Database, vault: Vault) -> None:
-    result = steps(database, member(database, vault))
+    result = steps(database, seed_member(database, vault))
 
     assert result == {"introduction": None, "education": None, "first_activity_on": None}
 
@@ -84,12 +93,12 @@ def test_member_without_events_has_empty_steps(database: Database, vault: Vault)
 def test_reordered_or_duplicate_events_give_same_journey(database: Database) -> None:
     for order in permutations(range(3)):
         new = uuid4()
-        first = opened(new, due_on=date(2023, 6, 6), opened_on=date(2023, 5, 6))
-        again = opened(new)
-        events = [first, again, met(again, OFFERED)]
+        first = obligation_opened(new, due_on=date(2023, 6, 6), opened_on=date(2023, 5, 6))
+        again = obligation_opened(new)
+        events = [first, again, obligation_met(again, OFFERED)]
         for place in order:
-            follow(database, events[place])
-        follow(database, *events)
+            handle_obligations(database, events[place])
+        handle_obligations(database, *events)
 
         result = steps(database, new)["introduction"]
         assert (result["due_on"], result["offered_on"]) == (date(2024, 6, 6), OFFERED)
@@ -98,9 +107,11 @@ def test_reordered_or_duplicate_events_give_same_journey(database: Database) -> 
 
 def test_batch_can_hold_several_events_for_one_member(database: Database) -> None:
     new, other = uuid4(), uuid4()
-    introduction = opened(new)
+    introduction = obligation_opened(new)
 
-    follow(database, met(introduction, OFFERED), introduction, opened(other))
+    handle_obligations(
+        database, obligation_met(introduction, OFFERED), introduction, obligation_opened(other)
+    )
 
     assert steps(database, new)["introduction"]["offered_on"] == OFFERED
     assert nearest(database, other) == date(2024, 6, 6)
@@ -108,35 +119,37 @@ def test_batch_can_hold_several_events_for_one_member(database: Database) -> Non
 
 def test_next_due_on_is_earliest_open_deadline(database: Database) -> None:
     new = uuid4()
-    education = opened(new, "member_education", due_on=EDUCATION)
-    follow(database, education)
+    education = obligation_opened(new, "member_education", due_on=EDUCATION)
+    handle_obligations(database, education)
     assert nearest(database, new) == EDUCATION
 
-    follow(database, opened(new))
+    handle_obligations(database, obligation_opened(new))
     assert nearest(database, new) == date(2024, 6, 6)
 
 
 def test_training_that_is_not_a_step_is_ignored(database: Database) -> None:
-    follow(database, opened(uuid4(), "leader_education"))
-    complete(database, completed(uuid4(), DONE, "academy"))
+    handle_obligations(database, obligation_opened(uuid4(), "leader_education"))
+    handle_completions(database, course_completed(uuid4(), DONE, "academy"))
 
     assert rows(database) == 0
 
 
 def test_attendance_by_unknown_member_creates_no_journey(database: Database) -> None:
     with database.transaction() as session:
-        attended = event("campaign.activity_attended.v1", member_id=uuid4(), held_on=DONE)
+        attended = training_event("campaign.activity_attended.v1", member_id=uuid4(), held_on=DONE)
         apply_attendance(session, [attended])
 
     assert rows(database) == 0
 
 
 def test_journey_keeps_earliest_completion_and_activity(database: Database, vault: Vault) -> None:
-    new = member(database, vault)
+    new = seed_member(database, vault)
     for day in (date(2024, 8, 1), DONE, date(2024, 9, 1)):
-        complete(database, completed(new, day), completed(new, day, "member_education"))
+        handle_completions(
+            database, course_completed(new, day), course_completed(new, day, "member_education")
+        )
         with database.transaction() as session:
-            attended = event("campaign.activity_attended.v1", member_id=new, held_on=day)
+            attended = training_event("campaign.activity_attended.v1", member_id=new, held_on=day)
             apply_attendance(session, [attended, attended])
 
     result = steps(database, new)
@@ -148,39 +161,45 @@ def test_journey_keeps_earliest_completion_and_activity(database: Database, vaul
 def test_voided_completion_falls_back_to_next_completion(database: Database, vault: Vault) -> None:
     steps_in_order = [(DONE, 1), (DONE, -1), (EDUCATION, 1)]
     for order in permutations(steps_in_order):
-        new = member(database, vault)
+        new = seed_member(database, vault)
         for day, change in order:
-            complete(database, completed(new, day), change=change)
+            handle_completions(database, course_completed(new, day), change=change)
         assert steps(database, new)["introduction"]["completed_on"] == EDUCATION
-        complete(database, completed(new, EDUCATION), change=-1)
+        handle_completions(database, course_completed(new, EDUCATION), change=-1)
         assert steps(database, new)["introduction"] is None
 
 
 def test_late_events_do_not_recreate_erased_journey(database: Database, vault: Vault) -> None:
-    new = member(database, vault)
-    follow(database, opened(new))
-    complete(database, completed(new, DONE))
+    new = seed_member(database, vault)
+    handle_obligations(database, obligation_opened(new))
+    handle_completions(database, course_completed(new, DONE))
 
     with database.transaction() as session:
         assert len(export_journey(session, vault, new)) == 1
         erase_journey(session, new)
         assert export_journey(session, vault, new) == []
         session.execute(update(Member).where(Member.id == new).values(status="erased"))
-    follow(database, opened(new))
-    complete(database, completed(new, DONE))
+    handle_obligations(database, obligation_opened(new))
+    handle_completions(database, course_completed(new, DONE))
 
     assert rows(database) == 0
 
 
 def test_merge_combines_two_journeys(database: Database) -> None:
     gone, target = uuid4(), uuid4()
-    follow(database, met(opened(gone, opened_on=date(2024, 5, 7)), OFFERED), opened(target))
-    complete(database, completed(gone, DONE), completed(target, date(2024, 8, 1)))
+    handle_obligations(
+        database,
+        obligation_met(obligation_opened(gone, opened_on=date(2024, 5, 7)), OFFERED),
+        obligation_opened(target),
+    )
+    handle_completions(
+        database, course_completed(gone, DONE), course_completed(target, date(2024, 8, 1))
+    )
 
     with database.transaction() as session:
         merge_journeys(session, gone, target)
         merge_journeys(session, gone, target)
-    complete(database, completed(target, date(2024, 9, 1)))
+    handle_completions(database, course_completed(target, date(2024, 9, 1)))
 
     assert steps(database, target)["introduction"] == {
         "due_on": date(2024, 6, 6),

@@ -18,21 +18,23 @@ from services.membership.members.schemas import CorrectionRequest, RejoinRequest
 from services.membership.mentorships.queries import lock_open_mentorships
 from services.membership.personal_data.vault import Vault
 from services.membership.units.use_cases import lock_tree
-from tests.membership.assignments.sample_assignments import (
-    JOINED,
+from tests.membership.factories.assignments import (
     STARTED,
-    assigning,
-    begin,
-    elected,
-    forget,
-    leave,
-    member,
-    mentor,
-    mentoring,
-    start,
+    assignment_request,
+    create_assignment,
+    create_mentorship,
+    elected_post_request,
+    mentorship_request,
+    seed_mentor,
 )
-from tests.membership.lifecycle.test_departures import move
-from tests.membership.sample_members import published
+from tests.membership.factories.members import (
+    JOINED,
+    clear_outbox,
+    leave,
+    published_events,
+    seed_member,
+    transfer,
+)
 
 LEFT = date(2024, 9, 1)
 LATER = date(2024, 10, 1)
@@ -60,19 +62,19 @@ def rejoin(database: Database, member_id: UUID, unit: str = "1280") -> None:
         rejoin_member(session, lock_tree(session), member_id, request)
 
 
-def names(database: Database) -> list[str]:
-    return [name for name, _ in published(database)]
+def event_names(database: Database) -> list[str]:
+    return [name for name, _ in published_events(database)]
 
 
 def test_voiding_leave_restores_membership_assignments_and_mentorships(
     database: Database, vault: Vault
 ) -> None:
-    holder, mentee = mentor(database, vault), member(database, vault)
-    post = elected(holder)
-    start(database, post)
-    begin(database, mentoring(holder, mentee))
+    holder, mentee = seed_mentor(database, vault), seed_member(database, vault)
+    post = elected_post_request(holder)
+    create_assignment(database, post)
+    create_mentorship(database, mentorship_request(holder, mentee))
     leave(database, holder, LEFT)
-    forget(database)
+    clear_outbox(database)
 
     assert stay(database, holder) == {}
 
@@ -81,25 +83,25 @@ def test_voiding_leave_restores_membership_assignments_and_mentorships(
         assert (row.status, row.left_on, row.reason) == ("member", None, None)
         assert post.id in {each.id for each in lock_open_assignments(session, holder)}
         assert len(lock_open_mentorships(session, mentee)) == 1
-    facts = published(database)
+    facts = published_events(database)
     assert [name for name, _ in facts][:2] == ["membership_voided", "member_joined"]
-    assert sorted(names(database)[2:]) == sorted(
+    assert sorted(event_names(database)[2:]) == sorted(
         ["assignment_voided", "assignment_started"] * 2
         + ["mentorship_voided", "mentorship_started"]
     )
     assert (facts[0][1]["left_on"], facts[0][1]["revision"]) == (str(LEFT), 1)
-    forget(database)
+    clear_outbox(database)
     assert stay(database, holder) == {}
-    assert published(database) == []
+    assert published_events(database) == []
 
 
 def test_voiding_leave_reports_post_taken_by_successor(database: Database, vault: Vault) -> None:
-    former, successor = member(database, vault), member(database, vault)
-    post, task = elected(former), assigning(former)
-    start(database, post)
-    start(database, task)
+    former, successor = seed_member(database, vault), seed_member(database, vault)
+    post, task = elected_post_request(former), assignment_request(former)
+    create_assignment(database, post)
+    create_assignment(database, task)
     leave(database, former, LEFT)
-    start(database, elected(successor, started_on=LATER))
+    create_assignment(database, elected_post_request(successor, started_on=LATER))
 
     refusals = stay(database, former)
 
@@ -110,11 +112,11 @@ def test_voiding_leave_reports_post_taken_by_successor(database: Database, vault
 
 
 def test_voiding_leave_after_rejoin_combines_memberships(database: Database, vault: Vault) -> None:
-    holder = member(database, vault)
-    start(database, assigning(holder))
+    holder = seed_member(database, vault)
+    create_assignment(database, assignment_request(holder))
     leave(database, holder, LEFT)
     rejoin(database, holder, "1281")
-    forget(database)
+    clear_outbox(database)
 
     stay(database, holder)
 
@@ -122,7 +124,7 @@ def test_voiding_leave_after_rejoin_combines_memberships(database: Database, vau
         row = get_row(session, Member, holder)
         assert (row.joined_unit, row.joined_on, row.unit) == ("1280", JOINED, "1281")
         assert (row.previous_left_on, row.moved_on) == (None, LATER)
-    assert names(database)[:4] == [
+    assert event_names(database)[:4] == [
         "membership_voided",
         "membership_voided",
         "member_joined",
@@ -131,7 +133,7 @@ def test_voiding_leave_after_rejoin_combines_memberships(database: Database, vau
 
 
 def test_voiding_leave_requires_access_to_previous_unit(database: Database, vault: Vault) -> None:
-    holder = member(database, vault)
+    holder = seed_member(database, vault)
     leave(database, holder, LEFT)
     rejoin(database, holder, "1281")
 
@@ -144,7 +146,7 @@ def test_voiding_leave_requires_access_to_previous_unit(database: Database, vaul
 
 
 def test_voiding_leave_with_wrong_date_is_rejected(database: Database, vault: Vault) -> None:
-    former = member(database, vault)
+    former = seed_member(database, vault)
     leave(database, former, LEFT)
 
     with pytest.raises(Invalid) as refused:
@@ -154,15 +156,15 @@ def test_voiding_leave_with_wrong_date_is_rejected(database: Database, vault: Va
 
 
 def test_leave_date_and_reason_can_be_corrected(database: Database, vault: Vault) -> None:
-    former = member(database, vault)
-    start(database, assigning(former))
+    former = seed_member(database, vault)
+    create_assignment(database, assignment_request(former))
     leave(database, former, LEFT)
-    forget(database)
+    clear_outbox(database)
 
     corrected = correct(database, former, left_on=LATER, reason="death")
 
     assert (corrected.left_on, corrected.reason) == (LATER, "death")
-    facts = dict(published(database))
+    facts = dict(published_events(database))
     assert facts["membership_voided"]["reason"] == "own_request"
     assert (facts["member_left"]["left_on"], facts["member_left"]["reason"]) == (
         str(LATER),
@@ -172,36 +174,36 @@ def test_leave_date_and_reason_can_be_corrected(database: Database, vault: Vault
 
 
 def test_join_date_and_unit_can_be_corrected(database: Database, vault: Vault) -> None:
-    newcomer = member(database, vault)
-    start(database, assigning(newcomer, unit="skane"))
-    forget(database)
+    newcomer = seed_member(database, vault)
+    create_assignment(database, assignment_request(newcomer, unit="skane"))
+    clear_outbox(database)
     joined_on = JOINED - timedelta(days=10)
 
     corrected = correct(database, newcomer, joined_on=joined_on, unit="1281", source="union")
 
     assert (corrected.joined_on, corrected.unit) == (joined_on, "1281")
-    facts = dict(published(database))
+    facts = dict(published_events(database))
     assert (facts["membership_voided"]["unit"], facts["member_joined"]["unit"]) == ("1280", "1281")
     assert facts["member_joined"]["revision"] == 1
     days = (STARTED - joined_on).days
     assert facts["assignment_voided"]["days_since_joined"] == days - 10
     assert facts["assignment_started"]["days_since_joined"] == days
-    forget(database)
+    clear_outbox(database)
     correct(database, newcomer, joined_on=joined_on, unit="1281", source="union")
-    assert published(database) == []
+    assert published_events(database) == []
 
 
 def test_correcting_join_unit_updates_origin_of_first_transfer(
     database: Database, vault: Vault
 ) -> None:
-    moved = member(database, vault)
-    move(database, moved, "1281")
-    forget(database)
+    moved = seed_member(database, vault)
+    transfer(database, moved, "1281", LEFT)
+    clear_outbox(database)
 
     corrected = correct(database, moved, unit="0114")
 
     assert (corrected.joined_unit, corrected.unit) == ("0114", "1281")
-    assert dict(published(database))["member_transferred"]["from_unit"] == "0114"
+    assert dict(published_events(database))["member_transferred"]["from_unit"] == "0114"
 
 
 @pytest.mark.parametrize(
@@ -217,20 +219,20 @@ def test_correcting_join_unit_updates_origin_of_first_transfer(
 def test_invalid_correction_is_rejected_naming_field(
     database: Database, vault: Vault, changes: dict[str, Any], field: str
 ) -> None:
-    holder = member(database, vault)
-    start(database, assigning(holder))
-    forget(database)
+    holder = seed_member(database, vault)
+    create_assignment(database, assignment_request(holder))
+    clear_outbox(database)
 
     with pytest.raises(Invalid) as refused:
         correct(database, holder, **changes)
 
     assert set(refused.value.errors) == {field}
-    assert published(database) == []
+    assert published_events(database) == []
 
 
 def test_unit_correction_conflicts_with_post_in_old_unit(database: Database, vault: Vault) -> None:
-    holder = member(database, vault)
-    start(database, elected(holder))
+    holder = seed_member(database, vault)
+    create_assignment(database, elected_post_request(holder))
 
     with pytest.raises(Conflict, match="End or void them first"):
         correct(database, holder, unit="1281")
@@ -239,25 +241,27 @@ def test_unit_correction_conflicts_with_post_in_old_unit(database: Database, vau
 def test_imported_former_member_is_published_only_when_restored(
     database: Database, vault: Vault
 ) -> None:
-    imported = member(database, vault, left_on=LEFT, reason="unpaid")
+    imported = seed_member(database, vault, left_on=LEFT, reason="unpaid")
 
     correct(database, imported, reason="death")
-    assert published(database) == []
+    assert published_events(database) == []
     stay(database, imported)
 
-    assert names(database) == ["member_joined"]
+    assert event_names(database) == ["member_joined"]
 
 
 def test_corrections_do_not_publish_imported_past_membership(
     database: Database, vault: Vault
 ) -> None:
-    imported = member(database, vault, left_on=LEFT, reason="unpaid")
+    imported = seed_member(database, vault, left_on=LEFT, reason="unpaid")
     rejoin(database, imported)
     leave(database, imported, LATER)
-    forget(database)
+    clear_outbox(database)
 
     correct(database, imported, reason="death")
     stay(database, imported, LATER)
 
-    joins = [data["joined_on"] for name, data in published(database) if name == "member_joined"]
+    joins = [
+        data["joined_on"] for name, data in published_events(database) if name == "member_joined"
+    ]
     assert joins == [str(LATER)] * 2

@@ -1,12 +1,11 @@
 """Tests for race conditions between two concurrent transactions on PostgreSQL."""
 
-from collections.abc import Callable, Iterator
+from collections.abc import Callable
 from dataclasses import replace
 from datetime import date
 from typing import Any
 from uuid import uuid4
 
-import pytest
 from sqlalchemy.orm import Session
 
 from infra.database import Database
@@ -27,30 +26,21 @@ from services.membership.units.schemas import EditionResponse, UnitPatch
 from services.membership.units.use_cases import change_unit, load_edition, lock_tree
 from services.membership.vocabulary.schemas import WordRequest
 from services.membership.vocabulary.use_cases import add_word
-from tests.membership.concurrency import during, emptied, locked_tree, migrated
-from tests.membership.sample_members import joining, published, small_edition, unit
-from tests.servers import PostgresServer
+from tests.membership.concurrency import during, locked_tree
+from tests.membership.factories.members import (
+    edition_unit,
+    join_request,
+    published_events,
+    small_edition,
+)
 
 DAY = date(2025, 3, 1)
 CLOSING = UnitPatch(on=DAY, open=False, name=None, parent=None)
 
 
-@pytest.fixture(scope="module")
-def shared(databases: PostgresServer) -> Iterator[Database]:
-    """A migrated membership database on a real PostgreSQL server."""
-    with migrated(databases, "membership_races") as made:
-        yield made
-
-
-@pytest.fixture
-def postgresql(shared: Database) -> Database:
-    """The shared database, reset to the small unit tree with no people."""
-    return emptied(shared)
-
-
-def join(vault: Vault, **changes: Any) -> Callable[[Session], Any]:
+def join_work(vault: Vault, **changes: Any) -> Callable[[Session], Any]:
     """Return a function that registers a member the way the service does."""
-    request = joining(**{"unit": "0003", **changes})
+    request = join_request(**{"unit": "0003", **changes})
 
     def work(session: Session) -> Any:
         tree = locked_tree(session)
@@ -59,104 +49,108 @@ def join(vault: Vault, **changes: Any) -> Callable[[Session], Any]:
     return work
 
 
-def close(session: Session) -> Any:
+def close_branch(session: Session) -> Any:
     """Close branch 0003."""
     return change_unit(session, lock_tree(session), "0003", CLOSING)
 
 
-def test_join_fails_if_unit_closes_concurrently(postgresql: Database, vault: Vault) -> None:
-    refused = during(postgresql, close, join(vault)).exception()
+def test_join_fails_if_unit_closes_concurrently(small_postgresql: Database, vault: Vault) -> None:
+    refused = during(small_postgresql, close_branch, join_work(vault)).exception()
 
     assert isinstance(refused, Invalid)
-    assert [name for name, _ in published(postgresql)] == ["unit_changed"]
+    assert [name for name, _ in published_events(small_postgresql)] == ["unit_changed"]
 
 
 def test_closing_unit_fails_if_member_joins_concurrently(
-    postgresql: Database, vault: Vault
+    small_postgresql: Database, vault: Vault
 ) -> None:
-    refused = during(postgresql, join(vault), close).exception()
+    refused = during(small_postgresql, join_work(vault), close_branch).exception()
 
     assert isinstance(refused, Conflict)
-    assert [name for name, _ in published(postgresql)] == ["member_joined"]
+    assert [name for name, _ in published_events(small_postgresql)] == ["member_joined"]
 
 
 def test_concurrent_joins_with_same_id_create_one_member(
-    postgresql: Database, vault: Vault
+    small_postgresql: Database, vault: Vault
 ) -> None:
-    work = join(vault)
+    work = join_work(vault)
 
-    _, new = during(postgresql, work, work).result()
+    _, new = during(small_postgresql, work, work).result()
 
     assert not new
-    assert [name for name, _ in published(postgresql)] == ["member_joined"]
+    assert [name for name, _ in published_events(small_postgresql)] == ["member_joined"]
 
 
 NUMBER = "198001021230"
 
 
 def test_concurrent_joins_of_same_person_create_one_member(
-    postgresql: Database, vault: Vault
+    small_postgresql: Database, vault: Vault
 ) -> None:
-    first, second = (join(vault, id=uuid4(), personal_number=NUMBER) for _ in range(2))
+    first, second = (join_work(vault, id=uuid4(), personal_number=NUMBER) for _ in range(2))
 
-    refused = during(postgresql, first, second).exception()
+    refused = during(small_postgresql, first, second).exception()
 
     assert isinstance(refused, Duplicate)
     assert set(refused.errors) == {"personal_number"}
-    assert [name for name, _ in published(postgresql)] == ["member_joined"]
+    assert [name for name, _ in published_events(small_postgresql)] == ["member_joined"]
 
 
 def test_concurrent_batches_reject_only_the_shared_person(
-    postgresql: Database, vault: Vault
+    small_postgresql: Database, vault: Vault
 ) -> None:
     def batch(session: Session) -> Any:
         alike = {"personal_number": NUMBER, "unit": "0003"}
-        requests = [joining(unit="0003"), joining(**alike), joining(unit="0003")]
+        requests = [join_request(unit="0003"), join_request(**alike), join_request(unit="0003")]
         tree = locked_tree(session)
         return join_all(session, tree, requests, vault)
 
-    outcomes = during(postgresql, batch, batch).result()
+    outcomes = during(small_postgresql, batch, batch).result()
 
     assert [outcome.created for outcome in outcomes] == [True, False, True]
     assert isinstance(outcomes[1].problem, Duplicate)
-    assert len(published(postgresql)) == 5
+    assert len(published_events(small_postgresql)) == 5
 
 
 def test_concurrent_updates_to_same_personal_number_conflict(
-    postgresql: Database, vault: Vault
+    small_postgresql: Database, vault: Vault
 ) -> None:
-    with postgresql.transaction() as session:
-        both = [join(vault)(session)[0] for _ in range(2)]
+    with small_postgresql.transaction() as session:
+        both = [join_work(vault)(session)[0] for _ in range(2)]
 
     def tell(member: Member) -> Callable[[Session], Any]:
         personal: PersonalData = vault.decrypt(member.personal) | {"personal_number": NUMBER}
         return lambda session: update_identity_indexes(session, vault, member.id, personal)
 
-    refused = during(postgresql, tell(both[0]), tell(both[1])).exception()
+    refused = during(small_postgresql, tell(both[0]), tell(both[1])).exception()
 
     assert isinstance(refused, Conflict)
 
 
-def test_concurrent_identical_merges_publish_one_event(postgresql: Database, vault: Vault) -> None:
-    with postgresql.transaction() as session:
-        mistake, into = (join(vault)(session)[0] for _ in range(2))
+def test_concurrent_identical_merges_publish_one_event(
+    small_postgresql: Database, vault: Vault
+) -> None:
+    with small_postgresql.transaction() as session:
+        mistake, into = (join_work(vault)(session)[0] for _ in range(2))
 
     def merge(session: Session) -> Any:
         return merge_members(session, vault, mistake.id, into.id, lambda _: None)
 
-    again = during(postgresql, merge, merge).result()
+    again = during(small_postgresql, merge, merge).result()
 
     assert again[1] is False
-    assert [name for name, _ in published(postgresql)][2:] == ["member_merged"]
+    assert [name for name, _ in published_events(small_postgresql)][2:] == ["member_merged"]
 
 
-def test_duplicate_list_is_paginated_on_postgresql(postgresql: Database, vault: Vault) -> None:
+def test_duplicate_list_is_paginated_on_postgresql(
+    small_postgresql: Database, vault: Vault
+) -> None:
     family = {"email": "familjen@example.se"}
-    with postgresql.transaction() as session:
-        ids = sorted(join(vault, **family)(session)[0].id for _ in range(3))
+    with small_postgresql.transaction() as session:
+        ids = sorted(join_work(vault, **family)(session)[0].id for _ in range(3))
         dismiss_duplicate(session, DifferentRequest(first=ids[1], second=ids[0]), lambda _: None)
 
-    with postgresql.read_only() as session:
+    with small_postgresql.read_only() as session:
         tree = load_tree(session)
         query = UnitPageQuery(unit="syd", limit=1, cursor=None)
         first = list_duplicates(session, tree, query)
@@ -168,25 +162,27 @@ def test_duplicate_list_is_paginated_on_postgresql(postgresql: Database, vault: 
 
 
 def test_concurrent_identical_transfers_publish_one_event(
-    postgresql: Database, vault: Vault
+    small_postgresql: Database, vault: Vault
 ) -> None:
-    with postgresql.transaction() as session:
-        member, _ = join(vault)(session)
+    with small_postgresql.transaction() as session:
+        member, _ = join_work(vault)(session)
 
     def move(session: Session) -> tuple[Member, bool]:
         tree = locked_tree(session)
         request = TransferRequest(unit="0001", on=DAY)
         return transfer_member(session, tree, member.id, request)
 
-    _, new = during(postgresql, move, move).result()
+    _, new = during(small_postgresql, move, move).result()
 
     assert not new
-    assert len(published(postgresql)) == 2
+    assert len(published_events(small_postgresql)) == 2
 
 
-def test_concurrent_identical_rejoins_publish_one_event(postgresql: Database, vault: Vault) -> None:
-    with postgresql.transaction() as session:
-        member, _ = join(vault)(session)
+def test_concurrent_identical_rejoins_publish_one_event(
+    small_postgresql: Database, vault: Vault
+) -> None:
+    with small_postgresql.transaction() as session:
+        member, _ = join_work(vault)(session)
         end_membership(session, member.id, LeaveRequest(left_on=DAY, reason="unpaid"))
 
     def rejoin(session: Session) -> tuple[Member, bool]:
@@ -194,36 +190,36 @@ def test_concurrent_identical_rejoins_publish_one_event(postgresql: Database, va
         request = RejoinRequest(unit="0001", joined_on=DAY, source="digital")
         return rejoin_member(session, tree, member.id, request)
 
-    _, new = during(postgresql, rejoin, rejoin).result()
+    _, new = during(small_postgresql, rejoin, rejoin).result()
 
     assert not new
-    names = [name for name, _ in published(postgresql)]
+    names = [name for name, _ in published_events(small_postgresql)]
     assert names == ["member_joined", "member_left", "member_joined"]
 
 
-def test_concurrent_requests_add_vocabulary_word_once(postgresql: Database) -> None:
+def test_concurrent_requests_add_vocabulary_word_once(small_postgresql: Database) -> None:
     def add(session: Session) -> Any:
         return add_word(session, WordRequest(kind="interest", word="cykling", label=None))
 
-    _, new = during(postgresql, add, add).result()
+    _, new = during(small_postgresql, add, add).result()
 
     assert not new
 
 
-def test_concurrent_edition_loads_are_serialised(postgresql: Database) -> None:
-    edition = [*small_edition(), unit("0004", "branch", "syd")]
+def test_concurrent_edition_loads_are_serialised(small_postgresql: Database) -> None:
+    edition = [*small_edition(), edition_unit("0004", "branch", "syd")]
 
     def load(session: Session) -> EditionResponse:
         return load_edition(session, edition, national=False)
 
-    counts = during(postgresql, load, load).result()
+    counts = during(small_postgresql, load, load).result()
 
     assert counts == EditionResponse(registered=0, changed=0, closed=0, unchanged=9)
-    assert len(published(postgresql)) == 1
+    assert len(published_events(small_postgresql)) == 1
 
 
-def test_concurrent_identical_unit_changes_publish_one_event(postgresql: Database) -> None:
-    _, new = during(postgresql, close, close).result()
+def test_concurrent_identical_unit_changes_publish_one_event(small_postgresql: Database) -> None:
+    _, new = during(small_postgresql, close_branch, close_branch).result()
 
     assert not new
-    assert len(published(postgresql)) == 1
+    assert len(published_events(small_postgresql)) == 1

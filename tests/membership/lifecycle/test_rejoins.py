@@ -14,74 +14,67 @@ from infra.database import Database
 from infra.database.queries import get_row
 from infra.errors import Conflict, Invalid, NotFound
 from services.membership.lifecycle.joins import join
-from services.membership.lifecycle.use_cases import end_membership, rejoin_member, transfer_member
+from services.membership.lifecycle.use_cases import rejoin_member
 from services.membership.members.events import LEAVE_REASONS
 from services.membership.members.models import Member, PastMembership
-from services.membership.members.schemas import LeaveRequest, RejoinRequest, TransferRequest
+from services.membership.members.schemas import RejoinRequest
 from services.membership.personal_data.vault import Vault
 from services.membership.units.use_cases import lock_tree
-from tests.membership.sample_members import Row, clear_published, joining, published
+from tests.membership.factories.members import (
+    Row,
+    clear_published,
+    join_request,
+    leave,
+    published_events,
+    transfer,
+)
 
 LEFT, BACK = date(2024, 9, 1), date(2025, 2, 3)
 TOMORROW = clock.today() + timedelta(days=1)
 
 
 @pytest.fixture
-def member(database: Database, vault: Vault) -> Member:
+def former_member(database: Database, vault: Vault) -> Member:
     """A former member of Malmö who joined in May 2024 and left in September 2024."""
     with database.transaction() as session:
-        request = joining(paid_until=date(2024, 12, 31), recruited_by="m-7")
+        request = join_request(paid_until=date(2024, 12, 31), recruited_by="m-7")
         created, _ = join(session, lock_tree(session), request, vault)
         clear_published(session)
-    leave(database, created, LEFT)
+    leave(database, created.id, LEFT, "unpaid")
     with database.transaction() as session:
         clear_published(session)
     return created
 
 
-def leave(database: Database, member: Member, left_on: date, reason: str = "unpaid") -> bool:
-    """End the membership. Returns False for a replayed request."""
-    with database.transaction() as session:
-        request = LeaveRequest(left_on=left_on, reason=reason)
-        return end_membership(session, member.id, request)[1]
-
-
-def rejoin(database: Database, member: Member, **changes: Any) -> tuple[Member, bool]:
+def rejoin(database: Database, former_member: Member, **changes: Any) -> tuple[Member, bool]:
     """Rejoin the member, with `changes` applied to the default request."""
     request = replace(RejoinRequest(unit="0114", joined_on=BACK, source="recruiter"), **changes)
     with database.transaction() as session:
         tree = lock_tree(session)
-        return rejoin_member(session, tree, member.id, request)
+        return rejoin_member(session, tree, former_member.id, request)
 
 
-def move(database: Database, member: Member, unit: str, on: date) -> Member:
-    """Transfer the member."""
-    with database.transaction() as session:
-        tree = lock_tree(session)
-        return transfer_member(session, tree, member.id, TransferRequest(unit=unit, on=on))[0]
-
-
-def past(database: Database, member: Member) -> list[PastMembership]:
+def past_memberships(database: Database, former_member: Member) -> list[PastMembership]:
     """Return the member's past memberships, oldest first."""
-    query = select(PastMembership).where(PastMembership.member_id == member.id)
+    query = select(PastMembership).where(PastMembership.member_id == former_member.id)
     with database.read_only() as session:
         return list(session.scalars(query.order_by(PastMembership.number)))
 
 
 def test_rejoin_publishes_member_joined_with_previous_left_on(
-    database: Database, member: Member
+    database: Database, former_member: Member
 ) -> None:
-    back, new = rejoin(database, member)
+    back, new = rejoin(database, former_member)
 
     assert new
     assert (back.status, back.unit, back.joined_unit) == ("member", "0114", "0114")
     assert (back.joined_on, back.source, back.previous_left_on) == (BACK, "recruiter", LEFT)
     assert (back.left_on, back.leave_reason, back.moved_on, back.paid_until) == (None,) * 4
-    assert published(database) == [
+    assert published_events(database) == [
         (
             "member_joined",
             {
-                "member_id": str(member.id),
+                "member_id": str(former_member.id),
                 "unit": "0114",
                 "joined_on": "2025-02-03",
                 "source": "recruiter",
@@ -95,44 +88,44 @@ def test_rejoin_publishes_member_joined_with_previous_left_on(
 def test_rejoin_stores_previous_membership(database: Database, vault: Vault) -> None:
     with database.transaction() as session:
         tree = lock_tree(session)
-        created, _ = join(session, tree, joining(source="union"), vault)
-    move(database, created, "0115", date(2024, 7, 1))
-    leave(database, created, LEFT, "own_request")
+        created, _ = join(session, tree, join_request(source="union"), vault)
+    transfer(database, created.id, "0115", date(2024, 7, 1))
+    leave(database, created.id, LEFT, "own_request")
     rejoin(database, created)
 
-    (first,) = past(database, created)
+    (first,) = past_memberships(database, created)
 
     assert (first.number, first.source, first.reason) == (1, "union", "own_request")
     assert (first.unit, first.joined_on) == ("1280", date(2024, 5, 6))
     assert (first.left_unit, first.left_on) == ("0115", LEFT)
 
 
-def test_rejoin_is_idempotent(database: Database, member: Member) -> None:
-    rejoin(database, member)
+def test_rejoin_is_idempotent(database: Database, former_member: Member) -> None:
+    rejoin(database, former_member)
 
-    again, new = rejoin(database, member)
+    again, new = rejoin(database, former_member)
 
     assert (again.status, new) == ("member", False)
-    assert len(past(database, member)) == len(published(database)) == 1
+    assert len(past_memberships(database, former_member)) == len(published_events(database)) == 1
 
 
 @pytest.mark.parametrize(
     "other", [{"unit": "0115"}, {"joined_on": BACK + timedelta(days=1)}, {"source": "union"}]
 )
 def test_second_rejoin_with_different_fields_conflicts(
-    database: Database, member: Member, other: Row
+    database: Database, former_member: Member, other: Row
 ) -> None:
-    rejoin(database, member)
+    rejoin(database, former_member)
 
     with pytest.raises(Conflict):
-        rejoin(database, member, **other)
+        rejoin(database, former_member, **other)
 
-    assert len(published(database)) == 1
+    assert len(published_events(database)) == 1
 
 
 def test_member_who_never_left_cannot_rejoin(database: Database, vault: Vault) -> None:
     with database.transaction() as session:
-        created, _ = join(session, lock_tree(session), joining(), vault)
+        created, _ = join(session, lock_tree(session), join_request(), vault)
 
     with pytest.raises(Conflict):
         rejoin(database, created, unit="1280", joined_on=date(2024, 5, 6), source="digital")
@@ -140,15 +133,15 @@ def test_member_who_never_left_cannot_rejoin(database: Database, vault: Vault) -
 
 @pytest.mark.parametrize("status", ["erased", "merged"])
 def test_erased_or_merged_member_cannot_rejoin(
-    database: Database, member: Member, status: str
+    database: Database, former_member: Member, status: str
 ) -> None:
     with database.transaction() as session:
-        get_row(session, Member, member.id).status = status
+        get_row(session, Member, former_member.id).status = status
 
     with pytest.raises(Conflict):
-        rejoin(database, member)
+        rejoin(database, former_member)
 
-    assert published(database) == []
+    assert published_events(database) == []
 
 
 def test_unknown_member_cannot_rejoin(database: Database) -> None:
@@ -161,83 +154,83 @@ def test_rejoin_is_allowed_for_every_leave_reason(
     database: Database, vault: Vault, reason: str
 ) -> None:
     with database.transaction() as session:
-        created, _ = join(session, lock_tree(session), joining(), vault)
-    leave(database, created, LEFT, reason)
+        created, _ = join(session, lock_tree(session), join_request(), vault)
+    leave(database, created.id, LEFT, reason)
 
     assert rejoin(database, created)[1]
 
 
 @pytest.mark.parametrize("day", [LEFT - timedelta(days=1), TOMORROW])
 def test_rejoin_date_before_leave_or_in_future_is_rejected(
-    database: Database, member: Member, day: date
+    database: Database, former_member: Member, day: date
 ) -> None:
     with pytest.raises(Invalid) as refused:
-        rejoin(database, member, joined_on=day)
+        rejoin(database, former_member, joined_on=day)
 
     assert set(refused.value.errors) == {"joined_on"}
-    assert past(database, member) == []
-    assert published(database) == []
+    assert past_memberships(database, former_member) == []
+    assert published_events(database) == []
 
 
 @pytest.mark.parametrize("unit", ["nowhere", "SE", "skane"])
 def test_rejoin_rejects_party_district_or_unknown_unit(
-    database: Database, member: Member, unit: str
+    database: Database, former_member: Member, unit: str
 ) -> None:
     with pytest.raises(Invalid) as refused:
-        rejoin(database, member, unit=unit)
+        rejoin(database, former_member, unit=unit)
 
     assert set(refused.value.errors) == {"unit"}
 
 
-def test_member_can_rejoin_on_day_of_leaving(database: Database, member: Member) -> None:
-    assert rejoin(database, member, joined_on=LEFT)[1]
+def test_member_can_rejoin_on_day_of_leaving(database: Database, former_member: Member) -> None:
+    assert rejoin(database, former_member, joined_on=LEFT)[1]
 
 
-def test_member_cannot_leave_twice_on_same_day(database: Database, member: Member) -> None:
-    rejoin(database, member, joined_on=LEFT)
+def test_member_cannot_leave_twice_on_same_day(database: Database, former_member: Member) -> None:
+    rejoin(database, former_member, joined_on=LEFT)
 
     with pytest.raises(Invalid) as refused:
-        leave(database, member, LEFT, "death")
+        leave(database, former_member.id, LEFT, "death")
     assert set(refused.value.errors) == {"left_on"}
-    assert leave(database, member, LEFT + timedelta(days=1), "death")
+    assert leave(database, former_member.id, LEFT + timedelta(days=1), "death")[1]
 
 
 def test_replayed_old_leave_does_not_end_current_membership(
-    database: Database, member: Member
+    database: Database, former_member: Member
 ) -> None:
-    rejoin(database, member, joined_on=LEFT)
+    rejoin(database, former_member, joined_on=LEFT)
 
-    assert leave(database, member, LEFT) is False
+    assert leave(database, former_member.id, LEFT, "unpaid")[1] is False
 
     with database.read_only() as session:
-        assert get_row(session, Member, member.id).status == "member"
+        assert get_row(session, Member, former_member.id).status == "member"
 
 
 def test_replayed_old_rejoin_does_not_start_new_membership(
-    database: Database, member: Member
+    database: Database, former_member: Member
 ) -> None:
-    rejoin(database, member)
-    leave(database, member, BACK + timedelta(days=9))
-    assert rejoin(database, member)[1] is False
+    rejoin(database, former_member)
+    leave(database, former_member.id, BACK + timedelta(days=9), "unpaid")
+    assert rejoin(database, former_member)[1] is False
 
-    rejoin(database, member, joined_on=BACK + timedelta(days=20))
-    leave(database, member, BACK + timedelta(days=30))
-    again, new = rejoin(database, member)
+    rejoin(database, former_member, joined_on=BACK + timedelta(days=20))
+    leave(database, former_member.id, BACK + timedelta(days=30), "unpaid")
+    again, new = rejoin(database, former_member)
 
     assert (again.status, new) == ("left", False)
-    assert [each.number for each in past(database, member)] == [1, 2]
+    assert [each.number for each in past_memberships(database, former_member)] == [1, 2]
 
 
-def test_member_can_leave_and_rejoin_repeatedly(database: Database, member: Member) -> None:
+def test_member_can_leave_and_rejoin_repeatedly(database: Database, former_member: Member) -> None:
     day = LEFT
     for _ in range(5):
         day += timedelta(days=30)
-        rejoin(database, member, joined_on=day)
+        rejoin(database, former_member, joined_on=day)
         day += timedelta(days=30)
-        leave(database, member, day)
+        leave(database, former_member.id, day, "unpaid")
 
-    memberships = past(database, member)
-    facts = published(database)
+    memberships = past_memberships(database, former_member)
+    facts = published_events(database)
 
     assert [each.number for each in memberships] == [1, 2, 3, 4, 5]
     assert all(a.left_on <= b.joined_on for a, b in pairwise(memberships))
@@ -247,10 +240,10 @@ def test_member_can_leave_and_rejoin_repeatedly(database: Database, member: Memb
 
 
 def test_replayed_join_after_rejoin_returns_stored_member(database: Database, vault: Vault) -> None:
-    request = joining()
+    request = join_request()
     with database.transaction() as session:
         created, _ = join(session, lock_tree(session), request, vault)
-    leave(database, created, LEFT)
+    leave(database, created.id, LEFT, "unpaid")
     rejoin(database, created)
 
     with database.transaction() as session:
@@ -259,12 +252,12 @@ def test_replayed_join_after_rejoin_returns_stored_member(database: Database, va
     assert (again.unit, again.joined_on, new) == ("0114", BACK, False)
 
 
-def test_transfer_cannot_be_dated_before_rejoin(database: Database, member: Member) -> None:
-    rejoin(database, member)
+def test_transfer_cannot_be_dated_before_rejoin(database: Database, former_member: Member) -> None:
+    rejoin(database, former_member)
 
     with pytest.raises(Invalid) as refused:
-        move(database, member, "1280", BACK - timedelta(days=1))
-    moved = move(database, member, "1280", BACK)
+        transfer(database, former_member.id, "1280", BACK - timedelta(days=1))
+    moved = transfer(database, former_member.id, "1280", BACK)[0]
 
     assert set(refused.value.errors) == {"on"}
     assert (moved.unit, moved.joined_unit) == ("1280", "0114")

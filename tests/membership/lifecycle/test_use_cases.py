@@ -6,72 +6,42 @@ from typing import Any
 from uuid import uuid4
 
 import pytest
-from sqlalchemy import func, select, text
+from sqlalchemy import text
 
 from infra import clock
 from infra.database import Database
-from infra.database.idempotent_create import Outcome
 from infra.database.queries import get_row
 from infra.errors import Conflict, Invalid, NotFound
-from services.membership.lifecycle import joins as members_joins
 from services.membership.lifecycle.use_cases import end_membership, transfer_member
 from services.membership.members.models import Member
-from services.membership.members.schemas import (
-    LeaveRequest,
-    MemberRequest,
-    TransferRequest,
-    UnionRequest,
-)
+from services.membership.members.schemas import LeaveRequest, TransferRequest, UnionRequest
 from services.membership.personal_data.vault import Vault
 from services.membership.units.schemas import UnitPatch
 from services.membership.units.use_cases import change_unit, lock_tree, register_unit
-from tests.membership.sample_members import (
+from tests.membership.factories.members import (
     Row,
     clear_published,
-    joining,
-    new_unit,
-    number_of,
-    published,
+    count_members,
+    join_request,
+    leave,
+    personal_number_of,
+    published_events,
+    register_member,
+    register_members,
+    unit_request,
 )
 
 TOMORROW = clock.today() + timedelta(days=1)
 
 
-def join(database: Database, vault: Vault, request: MemberRequest) -> tuple[Member, bool]:
-    """Create a member from the join request."""
-    with database.transaction() as session:
-        return members_joins.join(session, lock_tree(session), request, vault)
-
-
-def join_all(
-    database: Database, vault: Vault, requests: list[MemberRequest]
-) -> list[Outcome[Member]]:
-    """Register a batch of members in one transaction."""
-    with database.transaction() as session:
-        return members_joins.join_all(session, lock_tree(session), requests, vault)
-
-
-def leave(database: Database, member: Member, left_on: date, reason: str) -> tuple[Member, bool]:
-    """End a membership."""
-    with database.transaction() as session:
-        request = LeaveRequest(left_on=left_on, reason=reason)
-        return end_membership(session, member.id, request)
-
-
-def count(database: Database) -> int:
-    """Return the number of stored members."""
-    with database.read_only() as session:
-        return session.scalar(select(func.count()).select_from(Member)) or 0
-
-
 def test_join_stores_member_and_publishes_member_joined(database: Database, vault: Vault) -> None:
-    request = joining()
+    request = join_request()
 
-    member, new = join(database, vault, request)
+    member, new = register_member(database, vault, request)
 
     assert new
     assert (member.unit, member.status) == ("1280", "member")
-    assert published(database) == [
+    assert published_events(database) == [
         (
             "member_joined",
             {
@@ -86,8 +56,8 @@ def test_join_stores_member_and_publishes_member_joined(database: Database, vaul
 
 
 def test_join_without_id_generates_one(database: Database, vault: Vault) -> None:
-    first, _ = join(database, vault, joining(id=None))
-    second, _ = join(database, vault, joining(id=None))
+    first, _ = register_member(database, vault, join_request(id=None))
+    second, _ = register_member(database, vault, join_request(id=None))
 
     assert first.id != second.id
 
@@ -95,20 +65,20 @@ def test_join_without_id_generates_one(database: Database, vault: Vault) -> None
 def test_replayed_join_returns_stored_member(database: Database, vault: Vault) -> None:
     consent_at = datetime(2024, 5, 6, 12, tzinfo=UTC)
     union = UnionRequest(organisation="Kommunal", official=True, consent_at=consent_at)
-    request = joining(
+    request = join_request(
         union=union,
         personal_number="198001021230",
         interests=["skola"],
         affiliations=["ssu"],
     )
-    join(database, vault, request)
+    register_member(database, vault, request)
 
     in_stockholm = replace(union, consent_at=datetime(2024, 5, 6, 14, tzinfo=clock.STOCKHOLM))
-    again, new = join(database, vault, replace(request, union=in_stockholm))
+    again, new = register_member(database, vault, replace(request, union=in_stockholm))
 
     assert not new
     assert again.id == request.id
-    assert len(published(database)) == 1
+    assert len(published_events(database)) == 1
 
 
 @pytest.mark.parametrize(
@@ -132,21 +102,21 @@ def test_replayed_join_returns_stored_member(database: Database, vault: Vault) -
 def test_reusing_member_id_with_different_fields_conflicts(
     database: Database, vault: Vault, other: Row
 ) -> None:
-    request = joining()
-    join(database, vault, request)
+    request = join_request()
+    register_member(database, vault, request)
 
     with pytest.raises(Conflict):
-        join(database, vault, replace(request, **other))
+        register_member(database, vault, replace(request, **other))
 
-    assert len(published(database)) == 1
+    assert len(published_events(database)) == 1
 
 
 def test_replayed_join_after_leave_returns_former_member(database: Database, vault: Vault) -> None:
-    request = joining()
-    member, _ = join(database, vault, request)
-    leave(database, member, date(2025, 1, 1), "unpaid")
+    request = join_request()
+    member, _ = register_member(database, vault, request)
+    leave(database, member.id, date(2025, 1, 1), "unpaid")
 
-    again, new = join(database, vault, request)
+    again, new = register_member(database, vault, request)
 
     assert (again.status, new) == ("left", False)
 
@@ -156,11 +126,11 @@ def test_join_rejects_party_district_or_unknown_unit(
     database: Database, vault: Vault, code: str
 ) -> None:
     with pytest.raises(Invalid) as refused:
-        join(database, vault, joining(unit=code))
+        register_member(database, vault, join_request(unit=code))
 
     assert set(refused.value.errors) == {"unit"}
-    assert count(database) == 0
-    assert published(database) == []
+    assert count_members(database) == 0
+    assert published_events(database) == []
 
 
 def test_join_accepts_associations_and_clubs_but_not_side_organisations(
@@ -169,12 +139,12 @@ def test_join_accepts_associations_and_clubs_but_not_side_organisations(
     kinds = [("a", "association", "1280"), ("c", "club", "1280"), ("s", "side_organisation", "SE")]
     with database.transaction() as session:
         for code, kind, parent in kinds:
-            register_unit(session, lock_tree(session), new_unit(code, kind, parent))
+            register_unit(session, lock_tree(session), unit_request(code, kind, parent))
 
-    assert join(database, vault, joining(unit="a"))[1]
-    assert join(database, vault, joining(unit="c"))[1]
+    assert register_member(database, vault, join_request(unit="a"))[1]
+    assert register_member(database, vault, join_request(unit="c"))[1]
     with pytest.raises(Invalid):
-        join(database, vault, joining(unit="s"))
+        register_member(database, vault, join_request(unit="s"))
 
 
 def test_join_rejects_closed_unit(database: Database, vault: Vault) -> None:
@@ -183,7 +153,7 @@ def test_join_rejects_closed_unit(database: Database, vault: Vault) -> None:
         change_unit(session, lock_tree(session), "1280", request)
 
     with pytest.raises(Invalid) as refused:
-        join(database, vault, joining())
+        register_member(database, vault, join_request())
 
     assert refused.value.errors == {"unit": ["The unit is closed. Use an open one."]}
 
@@ -194,7 +164,7 @@ def test_join_rejects_closed_unit(database: Database, vault: Vault) -> None:
         ({"joined_on": TOMORROW}, "joined_on"),
         ({"birth_date": TOMORROW}, "birth_date"),
         ({"birth_date": date(2024, 5, 7)}, "joined_on"),
-        ({"birth_date": None, "personal_number": number_of("20240507")}, "joined_on"),
+        ({"birth_date": None, "personal_number": personal_number_of("20240507")}, "joined_on"),
         ({"paid_until": date(2024, 5, 5)}, "paid_until"),
         (
             {
@@ -210,20 +180,20 @@ def test_join_rejects_impossible_dates(
     database: Database, vault: Vault, changes: Row, field: str
 ) -> None:
     with pytest.raises(Invalid) as refused:
-        join(database, vault, joining(**changes))
+        register_member(database, vault, join_request(**changes))
 
     assert set(refused.value.errors) == {field}
-    assert count(database) == 0
+    assert count_members(database) == 0
 
 
 def test_personal_data_is_not_stored_in_plaintext(database: Database, vault: Vault) -> None:
-    request = joining(
+    request = join_request(
         name="Sigbritt",
         personal_number="198001021230",
         union=UnionRequest(organisation="Kommunal", official=True, consent_at=clock.now()),
     )
 
-    member, _ = join(database, vault, request)
+    member, _ = register_member(database, vault, request)
 
     with database.read_only() as session:
         dump = repr(session.execute(text("SELECT * FROM member")).all())
@@ -236,53 +206,58 @@ def test_personal_data_is_not_stored_in_plaintext(database: Database, vault: Vau
 def test_batch_returns_ordered_outcomes_despite_invalid_items(
     database: Database, vault: Vault
 ) -> None:
-    stored, twice, bad, reused_id = joining(), joining(), joining(unit="skane"), uuid4()
-    join(database, vault, stored)
+    stored, twice, bad, reused_id = (
+        join_request(),
+        join_request(),
+        join_request(unit="skane"),
+        uuid4(),
+    )
+    register_member(database, vault, stored)
     batch = [
         stored,
         twice,
         bad,
-        joining(id=reused_id),
+        join_request(id=reused_id),
         twice,
         replace(stored, name="Other"),
-        joining(id=reused_id, name="Other"),
-        joining(id=None),
+        join_request(id=reused_id, name="Other"),
+        join_request(id=None),
     ]
 
-    outcomes = join_all(database, vault, batch)
+    outcomes = register_members(database, vault, batch)
 
     assert [o.created for o in outcomes] == [False, True, False, True, False, False, False, True]
     problems = [type(o.problem) if o.problem else None for o in outcomes]
     assert problems == [None, None, Invalid, None, None, Conflict, Conflict, None]
     assert [o.id for o in outcomes[:7]] == [row.id for row in batch[:7]]
-    assert count(database) == 4
-    assert len(published(database)) == 4
+    assert count_members(database) == 4
+    assert len(published_events(database)) == 4
 
 
 def test_replayed_batch_creates_nothing(database: Database, vault: Vault) -> None:
-    batch = [joining() for _ in range(20)]
-    join_all(database, vault, batch)
+    batch = [join_request() for _ in range(20)]
+    register_members(database, vault, batch)
 
-    again = join_all(database, vault, batch)
+    again = register_members(database, vault, batch)
 
     assert all(not o.created and o.problem is None for o in again)
-    assert len(published(database)) == 20
+    assert len(published_events(database)) == 20
 
 
 def test_batch_accepts_one_thousand_joins(database: Database, vault: Vault) -> None:
-    batch = [joining(interests=["skola", "vård"]) for _ in range(1000)]
+    batch = [join_request(interests=["skola", "vård"]) for _ in range(1000)]
 
-    outcomes = join_all(database, vault, batch)
+    outcomes = register_members(database, vault, batch)
 
     assert all(outcome.created for outcome in outcomes)
 
 
 def test_leave_ends_membership_and_publishes_member_left(database: Database, vault: Vault) -> None:
-    member, _ = join(database, vault, joining())
+    member, _ = register_member(database, vault, join_request())
     with database.transaction() as session:
         clear_published(session)
 
-    left, new = leave(database, member, date(2024, 9, 1), "own_request")
+    left, new = leave(database, member.id, date(2024, 9, 1), "own_request")
 
     assert new
     assert (left.status, left.left_on, left.leave_reason) == (
@@ -291,15 +266,15 @@ def test_leave_ends_membership_and_publishes_member_left(database: Database, vau
         "own_request",
     )
     data: dict[str, Any] = {"member_id": str(member.id), "unit": "1280", "left_on": "2024-09-01"}
-    assert published(database) == [("member_left", {**data, "reason": "own_request"})]
+    assert published_events(database) == [("member_left", {**data, "reason": "own_request"})]
 
 
 def test_leave_is_idempotent(database: Database, vault: Vault) -> None:
-    member, _ = join(database, vault, joining())
-    leave(database, member, date(2024, 9, 1), "unpaid")
+    member, _ = register_member(database, vault, join_request())
+    leave(database, member.id, date(2024, 9, 1), "unpaid")
 
-    assert leave(database, member, date(2024, 9, 1), "unpaid")[1] is False
-    assert len(published(database)) == 2
+    assert leave(database, member.id, date(2024, 9, 1), "unpaid")[1] is False
+    assert len(published_events(database)) == 2
 
 
 @pytest.mark.parametrize(
@@ -308,47 +283,47 @@ def test_leave_is_idempotent(database: Database, vault: Vault) -> None:
 def test_second_leave_with_different_date_or_reason_conflicts(
     database: Database, vault: Vault, left_on: date, reason: str
 ) -> None:
-    member, _ = join(database, vault, joining())
-    leave(database, member, date(2024, 9, 1), "unpaid")
+    member, _ = register_member(database, vault, join_request())
+    leave(database, member.id, date(2024, 9, 1), "unpaid")
 
     with pytest.raises(Conflict):
-        leave(database, member, left_on, reason)
+        leave(database, member.id, left_on, reason)
 
 
 @pytest.mark.parametrize("left_on", [date(2024, 5, 5), TOMORROW])
 def test_leave_before_joining_or_in_future_is_rejected(
     database: Database, vault: Vault, left_on: date
 ) -> None:
-    member, _ = join(database, vault, joining())
+    member, _ = register_member(database, vault, join_request())
 
     with pytest.raises(Invalid) as refused:
-        leave(database, member, left_on, "unpaid")
+        leave(database, member.id, left_on, "unpaid")
 
     assert set(refused.value.errors) == {"left_on"}
-    assert len(published(database)) == 1
+    assert len(published_events(database)) == 1
 
 
 def test_member_can_leave_on_day_of_joining(database: Database, vault: Vault) -> None:
-    member, _ = join(database, vault, joining())
+    member, _ = register_member(database, vault, join_request())
 
-    assert leave(database, member, date(2024, 5, 6), "death")[1]
+    assert leave(database, member.id, date(2024, 5, 6), "death")[1]
 
 
 @pytest.mark.parametrize("status", ["erased", "merged"])
 def test_erased_or_merged_member_cannot_leave_or_transfer(
     database: Database, vault: Vault, status: str
 ) -> None:
-    member, _ = join(database, vault, joining())
+    member, _ = register_member(database, vault, join_request())
     with database.transaction() as session:
         get_row(session, Member, member.id).status = status
 
     with pytest.raises(Conflict):
-        leave(database, member, date(2024, 9, 1), "unpaid")
+        leave(database, member.id, date(2024, 9, 1), "unpaid")
     request = TransferRequest(unit="0114", on=date(2024, 9, 1))
     with pytest.raises(Conflict), database.transaction() as session:
         transfer_member(session, lock_tree(session), member.id, request)
 
-    assert len(published(database)) == 1
+    assert len(published_events(database)) == 1
 
 
 def test_leave_of_unknown_member_raises_not_found(database: Database) -> None:

@@ -10,8 +10,8 @@ from services.membership.members.models import Member
 from services.membership.members.schemas import LeaveRequest, RejoinRequest
 from services.membership.personal_data.vault import Vault
 from services.membership.units.use_cases import lock_tree
-from tests.membership.assignments.sample_assignments import assigning
-from tests.membership.sample_members import clear_published, joining, published
+from tests.membership.factories.assignments import assignment_request
+from tests.membership.factories.members import clear_published, join_request, published_events
 
 
 def test_voided_leave_keeps_days_of_earlier_memberships_assignment(
@@ -19,8 +19,8 @@ def test_voided_leave_keeps_days_of_earlier_memberships_assignment(
 ) -> None:
     with database.transaction() as session:
         tree = lock_tree(session)
-        member_id = join(session, tree, joining(joined_on=date(2024, 1, 1)), vault)[0].id
-        start_assignment(session, tree, assigning(member_id, started_on=date(2024, 9, 1)))
+        member_id = join(session, tree, join_request(joined_on=date(2024, 1, 1)), vault)[0].id
+        start_assignment(session, tree, assignment_request(member_id, started_on=date(2024, 9, 1)))
         end_membership(session, member_id, LeaveRequest(left_on=date(2024, 2, 1), reason="unpaid"))
         rejoin = RejoinRequest(unit="1280", joined_on=date(2024, 8, 1), source="digital")
         rejoin_member(session, tree, member_id, rejoin)
@@ -30,7 +30,7 @@ def test_voided_leave_keeps_days_of_earlier_memberships_assignment(
         member = get_row(session, Member, member_id)
         void_leave(session, tree, member, date(2025, 1, 1), lambda unit: None)
 
-    assert {name for name, _ in published(database)} == {
+    assert {name for name, _ in published_events(database)} == {
         "membership_voided",
         "member_joined",
         "member_left",

@@ -10,7 +10,7 @@ import pytest
 from cryptography.fernet import Fernet
 from hypothesis import given
 from hypothesis import strategies as st
-from sqlalchemy import delete, event, func, select
+from sqlalchemy import delete, event, select
 
 from infra import clock
 from infra.database import Database
@@ -37,24 +37,26 @@ from services.membership.privacy.erasure import erase_member
 from services.membership.units.use_cases import load_edition, lock_tree
 from tests.databases import new_database
 from tests.example_counts import tried
-from tests.membership.lifecycle.test_use_cases import join, join_all, leave
-from tests.membership.sample_members import Row, joining, published, small_edition
+from tests.membership.factories.members import (
+    Row,
+    count_members,
+    join_request,
+    leave,
+    published_events,
+    register_member,
+    register_members,
+    small_edition,
+)
 
 NUMBER = "198001021230"
 
 
-def count(database: Database) -> int:
-    """Return the number of stored members."""
-    with database.read_only() as session:
-        return session.scalar(select(func.count()).select_from(Member)) or 0
-
-
 def refused(database: Database, vault: Vault, request: MemberRequest) -> Duplicate:
     """Assert that the join raises Duplicate without side effects, and return the error."""
-    before = count(database), published(database)
+    before = count_members(database), published_events(database)
     with pytest.raises(Duplicate) as found:
-        join(database, vault, request)
-    assert (count(database), published(database)) == before
+        register_member(database, vault, request)
+    assert (count_members(database), published_events(database)) == before
     return found.value
 
 
@@ -69,9 +71,9 @@ def refused(database: Database, vault: Vault, request: MemberRequest) -> Duplica
 def test_same_person_cannot_join_twice(
     database: Database, vault: Vault, same: Row, field: str
 ) -> None:
-    member, _ = join(database, vault, joining(**same))
+    member, _ = register_member(database, vault, join_request(**same))
 
-    duplicate = refused(database, vault, joining(**same))
+    duplicate = refused(database, vault, join_request(**same))
 
     assert set(duplicate.errors) == {field}
     assert duplicate.errors[field][0].startswith("A present or former member has this")
@@ -83,9 +85,9 @@ def test_same_person_cannot_join_twice(
 def test_duplicate_error_names_only_personal_number_when_several_match(
     database: Database, vault: Vault
 ) -> None:
-    other = joining()
-    join(database, vault, other)
-    member, _ = join(database, vault, joining(personal_number=NUMBER))
+    other = join_request()
+    register_member(database, vault, other)
+    member, _ = register_member(database, vault, join_request(personal_number=NUMBER))
 
     duplicate = refused(database, vault, replace(other, id=uuid4(), personal_number=NUMBER))
 
@@ -101,12 +103,12 @@ def test_namesakes_with_different_personal_numbers_can_share_phone(
     shared: Row = {"name": "Lars Provsson", "email": None, "phone": "+46401234567"}
     numbers = ("195001019818", "198001019820")
 
-    outcomes = join_all(
-        database, vault, [joining(**shared, personal_number=number) for number in numbers]
+    outcomes = register_members(
+        database, vault, [join_request(**shared, personal_number=number) for number in numbers]
     )
 
     assert [outcome.created for outcome in outcomes] == [True, True]
-    assert set(refused(database, vault, joining(**shared)).errors) == {"phone"}
+    assert set(refused(database, vault, join_request(**shared)).errors) == {"phone"}
 
 
 @pytest.mark.parametrize(
@@ -120,9 +122,9 @@ def test_duplicate_detection_ignores_case_and_spacing(
     database: Database, vault: Vault, first: Row, second: Row
 ) -> None:
     same = {"name": "Åsa Öberg", "email": "asa@example.se"}
-    join(database, vault, joining(**{**same, **first}))
+    register_member(database, vault, join_request(**{**same, **first}))
 
-    assert set(refused(database, vault, joining(**{**same, **second})).errors) == {"email"}
+    assert set(refused(database, vault, join_request(**{**same, **second})).errors) == {"email"}
 
 
 @pytest.mark.parametrize(
@@ -138,18 +140,18 @@ def test_duplicate_detection_ignores_case_and_spacing(
 def test_shared_email_phone_or_name_alone_is_not_duplicate(
     database: Database, vault: Vault, same: Row
 ) -> None:
-    assert join(database, vault, joining(**same))[1]
-    assert join(database, vault, joining(**same))[1]
+    assert register_member(database, vault, join_request(**same))[1]
+    assert register_member(database, vault, join_request(**same))[1]
 
 
 def test_duplicate_error_is_identical_for_current_and_former_members(
     database: Database, vault: Vault
 ) -> None:
-    member, _ = join(database, vault, joining(personal_number=NUMBER))
-    while_a_member = refused(database, vault, joining(personal_number=NUMBER))
-    leave(database, member, date(2024, 9, 1), "unpaid")
+    member, _ = register_member(database, vault, join_request(personal_number=NUMBER))
+    while_a_member = refused(database, vault, join_request(personal_number=NUMBER))
+    leave(database, member.id, date(2024, 9, 1), "unpaid")
 
-    duplicate = refused(database, vault, joining(personal_number=NUMBER))
+    duplicate = refused(database, vault, join_request(personal_number=NUMBER))
 
     assert duplicate.errors == while_a_member.errors
     assert "rejoin" in duplicate.errors["personal_number"][0]
@@ -157,46 +159,52 @@ def test_duplicate_error_is_identical_for_current_and_former_members(
 
 
 def test_replayed_join_is_not_rejected_as_duplicate(database: Database, vault: Vault) -> None:
-    request = joining(personal_number=NUMBER)
-    join(database, vault, request)
+    request = join_request(personal_number=NUMBER)
+    register_member(database, vault, request)
 
-    assert join(database, vault, request)[1] is False
-    assert join_all(database, vault, [request] * 3)[2].problem is None
+    assert register_member(database, vault, request)[1] is False
+    assert register_members(database, vault, [request] * 3)[2].problem is None
 
 
 def test_batch_accepts_only_first_of_two_duplicates(database: Database, vault: Vault) -> None:
-    one = joining(personal_number=NUMBER)
-    batch = [joining(), one, joining(), replace(joining(), personal_number=NUMBER), one]
+    one = join_request(personal_number=NUMBER)
+    batch = [
+        join_request(),
+        one,
+        join_request(),
+        replace(join_request(), personal_number=NUMBER),
+        one,
+    ]
 
-    outcomes = join_all(database, vault, batch)
+    outcomes = register_members(database, vault, batch)
 
     assert [o.created for o in outcomes] == [True, True, True, False, False]
     problem = outcomes[3].problem
     assert isinstance(problem, Duplicate)
     assert (set(problem.errors), problem.member_id) == ({"personal_number"}, one.id)
     assert (outcomes[4].problem, outcomes[4].thing is None) == (None, False)
-    assert count(database) == 3
-    assert len(published(database)) == 3
+    assert count_members(database) == 3
+    assert len(published_events(database)) == 3
 
 
 def test_rejected_batch_item_does_not_block_later_items(database: Database, vault: Vault) -> None:
-    stored = joining()
-    join(database, vault, stored)
-    like_both = joining(name=stored.name, email=stored.email, personal_number=NUMBER)
+    stored = join_request()
+    register_member(database, vault, stored)
+    like_both = join_request(name=stored.name, email=stored.email, personal_number=NUMBER)
 
-    outcomes = join_all(database, vault, [like_both, joining(personal_number=NUMBER)])
+    outcomes = register_members(database, vault, [like_both, join_request(personal_number=NUMBER)])
 
     assert [o.created for o in outcomes] == [False, True]
 
 
 def test_join_rejected_for_used_id_stores_no_indexes(database: Database, vault: Vault) -> None:
-    taken, other = joining(), joining()
-    join(database, vault, taken)
+    taken, other = join_request(), join_request()
+    register_member(database, vault, taken)
 
-    outcomes = join_all(database, vault, [replace(other, id=taken.id)])
+    outcomes = register_members(database, vault, [replace(other, id=taken.id)])
 
     assert isinstance(outcomes[0].problem, Problem)
-    assert join(database, vault, other)[1]
+    assert register_member(database, vault, other)[1]
 
 
 @pytest.mark.parametrize(("strangers", "most"), [(1, 1), (1000, 1)])
@@ -209,7 +217,7 @@ def test_statement_count_does_not_grow_with_batch_size(
     def note(_c: Any, _cur: Any, statement: str, *_: Any) -> None:
         seen.append(statement)
 
-    join_all(database, vault, [joining() for _ in range(strangers)])
+    register_members(database, vault, [join_request() for _ in range(strangers)])
 
     assert len([each for each in seen if "member" in each and "SELECT" in each]) == 2
     assert len([each for each in seen if "INSERT INTO member " in each]) == most
@@ -265,7 +273,7 @@ def test_batch_accepts_same_people_as_sequential_joins(
     shared: Database, told: list[Row], data: st.DataObject
 ) -> None:
     stored = data.draw(st.integers(0, len(told)))
-    requests = [joining(unit="0001", **person) for person in told]
+    requests = [join_request(unit="0001", **person) for person in told]
     with shared.transaction() as session:
         session.execute(delete(Member))
         tree = lock_tree(session)
@@ -293,19 +301,21 @@ def renew(database: Database, vault: Vault, member: Member, **changes: Any) -> N
 
 
 def test_updated_member_matches_only_new_details(database: Database, vault: Vault) -> None:
-    request = joining()
-    member, _ = join(database, vault, request)
+    request = join_request()
+    member, _ = register_member(database, vault, request)
 
     renew(database, vault, member, email="ny@example.se", phone=None)
 
-    before = replace(joining(), name=request.name, email=request.email)
-    assert join(database, vault, before)[1]
-    now = replace(joining(), name=request.name, email="ny@example.se")
+    before = replace(join_request(), name=request.name, email=request.email)
+    assert register_member(database, vault, before)[1]
+    now = replace(join_request(), name=request.name, email="ny@example.se")
     assert refused(database, vault, now).member_id == member.id
 
 
 def test_unchanged_details_leave_indexes_unchanged(database: Database, vault: Vault) -> None:
-    member, _ = join(database, vault, joining(personal_number=NUMBER, member_number="7"))
+    member, _ = register_member(
+        database, vault, join_request(personal_number=NUMBER, member_number="7")
+    )
     before = marks_of(database, member.id)
 
     renew(database, vault, member)
@@ -317,8 +327,8 @@ def test_unchanged_details_leave_indexes_unchanged(database: Database, vault: Va
 def test_update_to_another_members_personal_number_is_rejected(
     database: Database, vault: Vault
 ) -> None:
-    other, _ = join(database, vault, joining(personal_number=NUMBER))
-    member, _ = join(database, vault, joining())
+    other, _ = register_member(database, vault, join_request(personal_number=NUMBER))
+    member, _ = register_member(database, vault, join_request())
     before = marks_of(database, member.id)
 
     with pytest.raises(Duplicate) as found:
@@ -329,19 +339,19 @@ def test_update_to_another_members_personal_number_is_rejected(
 
 
 def test_member_with_erased_indexes_no_longer_matches(database: Database, vault: Vault) -> None:
-    request = joining(personal_number=NUMBER)
-    member, _ = join(database, vault, request)
+    request = join_request(personal_number=NUMBER)
+    member, _ = register_member(database, vault, request)
 
     with database.transaction() as session:
         erase_identity_indexes(session, member.id)
 
     assert set(marks_of(database, member.id).values()) == {None}
-    assert join(database, vault, replace(request, id=uuid4()))[1]
+    assert register_member(database, vault, replace(request, id=uuid4()))[1]
 
 
 def test_blind_indexes_differ_between_keys(database: Database, vault: Vault) -> None:
     other = Vault(Cipher([Fernet.generate_key().decode()]), BlindIndex(b"another key"))
-    person = personal_part(joining(personal_number=NUMBER, member_number="7"))
+    person = personal_part(join_request(personal_number=NUMBER, member_number="7"))
 
     ours, theirs = identity_indexes_of(vault, person), identity_indexes_of(other, person)
 
@@ -352,8 +362,8 @@ def test_duplicate_personal_number_is_reported_without_request_id(
     database: Database, vault: Vault
 ) -> None:
     number = "198001021230"
-    first = replace(joining(personal_number=number), id=None)
-    other = replace(joining(personal_number=number, name="En annan"), id=None)
+    first = replace(join_request(personal_number=number), id=None)
+    other = replace(join_request(personal_number=number, name="En annan"), id=None)
     for batch in ([first, other], [other]):
         with database.transaction() as session:
             outcomes = members_joins.join_all(session, load_tree(session), batch, vault)
@@ -365,7 +375,7 @@ def test_duplicate_personal_number_is_reported_without_request_id(
 
 
 def test_erased_person_joining_again_gets_new_id(database: Database, vault: Vault) -> None:
-    request = joining(personal_number="198001021230", id=None)
+    request = join_request(personal_number="198001021230", id=None)
     with database.transaction() as session:
         member, _ = members_joins.join(session, load_tree(session), request, vault)
         end_membership(

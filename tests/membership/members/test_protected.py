@@ -5,8 +5,8 @@ from typing import Any
 import pytest
 
 from infra import clock
-from tests.membership.requests import joined, post
-from tests.membership.sample_members import Row
+from tests.membership.factories.members import Row
+from tests.membership.requests import post, post_member
 from tests.process import TIMEOUT_SECONDS, Running
 
 PERSON = {"name": "Vera Hemligsson", "phone": "+46701740627", "email": "vera@example.org"}
@@ -27,7 +27,7 @@ def vera(membership: Running) -> Row:
     return member
 
 
-def ask(membership: Running, unit: str, path: str, body: Any = None) -> Any:
+def send_from(membership: Running, unit: str, path: str, body: Any = None) -> Any:
     """Send a request with an X-Purpose header and a token for `unit`."""
     headers = {"Authorization": f"Bearer {membership.token(unit=unit)}", "X-Purpose": "Samtal"}
     return membership.http.request(
@@ -45,7 +45,9 @@ def test_lists_and_search_hide_protected_member_from_other_units(
 ) -> None:
     body = {"name": "Hemligsson"} if path == "/members/search" else None
 
-    seen = {unit: vera["id"] in ask(membership, unit, path, body).text for unit in ("SE", "1280")}
+    seen = {
+        unit: vera["id"] in send_from(membership, unit, path, body).text for unit in ("SE", "1280")
+    }
 
     assert seen == {"SE": False, "1280": True}
 
@@ -55,11 +57,11 @@ def test_only_own_unit_reads_or_exports_protected_personal_data(
 ) -> None:
     path = f"/members/{vera['id']}"
 
-    assert "personal" not in ask(membership, "skane", path).json()
-    own = ask(membership, "1280", path).json()["personal"]
+    assert "personal" not in send_from(membership, "skane", path).json()
+    own = send_from(membership, "1280", path).json()["personal"]
     assert (own["name"], own["protected"]) == (PERSON["name"], True)
-    assert ask(membership, "skane", f"{path}/export").status_code == 403
-    assert ask(membership, "1280", f"{path}/export").status_code == 200
+    assert send_from(membership, "skane", f"{path}/export").status_code == 403
+    assert send_from(membership, "1280", f"{path}/export").status_code == 200
 
 
 def test_other_units_cannot_remove_protection(membership: Running, vera: Row) -> None:
@@ -76,50 +78,56 @@ def test_union_filter_and_duplicate_error_hide_protected_member(
     membership: Running, vera: Row
 ) -> None:
     by_union = "/members?union=Kommunal&limit=500"
-    seen = {unit: vera["id"] in ask(membership, unit, by_union).text for unit in ("SE", "1280")}
+    seen = {
+        unit: vera["id"] in send_from(membership, unit, by_union).text for unit in ("SE", "1280")
+    }
     assert seen == {"SE": False, "1280": True}
-    assert ask(membership, "SE", f"/members/{vera['id']}").json()["interests"] == []
+    assert send_from(membership, "SE", f"/members/{vera['id']}").json()["interests"] == []
 
     again = {"unit": "1281", "source": "digital", "joined_on": "2024-05-06", **PERSON}
-    refusal = ask(membership, "SE", "/members", again)
+    refusal = send_from(membership, "SE", "/members", again)
     assert (refusal.status_code, "member_id" in refusal.json()) == (409, False)
 
 
 def test_only_own_unit_can_move_or_merge_protected_member(membership: Running, vera: Row) -> None:
     other = {"unit": "1281", "source": "digital", "joined_on": "2024-05-06", "name": "Bo Ny"}
-    other_id = ask(membership, "SE", "/members", {**other, "phone": "+46701740628"}).json()["id"]
+    other_id = send_from(membership, "SE", "/members", {**other, "phone": "+46701740628"}).json()[
+        "id"
+    ]
     path, day = f"/members/{vera['id']}", str(clock.today())
     for action, body in (
         ("transfer", {"unit": "1281", "on": day}),
         ("correct", {"unit": "1281"}),
         ("merge", {"into": other_id}),
     ):
-        assert ask(membership, "SE", f"{path}/{action}", body).status_code == 403, action
+        assert send_from(membership, "SE", f"{path}/{action}", body).status_code == 403, action
 
 
 def test_leave_and_rejoin_cannot_move_protected_member(membership: Running) -> None:
     club = {"code": "1280-skydd", "name": "Skydd", "kind": "association", "parent": "1280"}
     assert post(membership, "/units", club)[0] == 201
-    path = f"/members/{joined(membership, unit=club['code'], protected=True)['id']}"
+    path = f"/members/{post_member(membership, unit=club['code'], protected=True)['id']}"
     day = str(clock.today())
-    assert ask(membership, "1280", f"{path}/leave", {"left_on": day, "reason": "unpaid"}).ok
+    assert send_from(membership, "1280", f"{path}/leave", {"left_on": day, "reason": "unpaid"}).ok
     rejoin = {"unit": "1280", "joined_on": day, "source": "digital"}
 
-    assert ask(membership, "1280", f"{path}/rejoin", rejoin).status_code == 403
-    assert "personal" not in ask(membership, "1280", path).json()
-    assert ask(membership, "1280", f"{path}/rejoin", {**rejoin, "unit": club["code"]}).ok
+    assert send_from(membership, "1280", f"{path}/rejoin", rejoin).status_code == 403
+    assert "personal" not in send_from(membership, "1280", path).json()
+    assert send_from(membership, "1280", f"{path}/rejoin", {**rejoin, "unit": club["code"]}).ok
 
 
 def test_filters_do_not_reveal_protected_members_interests(membership: Running, vera: Row) -> None:
     for query in ("interest=skola", "mapped=true"):
         path = f"/members?{query}&limit=500"
-        seen = {unit: vera["id"] in ask(membership, unit, path).text for unit in ("SE", "1280")}
+        seen = {
+            unit: vera["id"] in send_from(membership, unit, path).text for unit in ("SE", "1280")
+        }
         assert seen == {"SE": False, "1280": True}, query
-    assert vera["id"] in ask(membership, "SE", "/members?limit=500").text
+    assert vera["id"] in send_from(membership, "SE", "/members?limit=500").text
 
 
 def test_write_responses_do_not_reveal_protected_members_interests(membership: Running) -> None:
-    member = joined(membership, protected=True, interests=["skola"], recruited_by="m-7")
+    member = post_member(membership, protected=True, interests=["skola"], recruited_by="m-7")
     path, day = f"/members/{member['id']}", str(clock.today())
     for method, action, body in (
         ("PATCH", "", {"paid_until": day}),
@@ -132,13 +140,13 @@ def test_write_responses_do_not_reveal_protected_members_interests(membership: R
     ):
         shown = membership.call(method, "membership", path + action, body).json()
         assert (shown["interests"], shown["recruited_by"]) == ([], None), action
-    assert ask(membership, "1280", path).json()["interests"] == ["skola"]
+    assert send_from(membership, "1280", path).json()["interests"] == ["skola"]
 
 
 def test_only_own_unit_can_void_merge_into_protected_member(membership: Running) -> None:
-    duplicate, member = joined(membership), joined(membership, protected=True)
+    duplicate, member = post_member(membership), post_member(membership, protected=True)
     path = f"/members/{duplicate['id']}/merge"
-    assert ask(membership, "1280", path, {"into": member["id"]}).ok
+    assert send_from(membership, "1280", path, {"into": member["id"]}).ok
 
-    assert ask(membership, "skane", f"{path}/void", {}).status_code == 403
-    assert ask(membership, "1280", f"{path}/void", {}).ok
+    assert send_from(membership, "skane", f"{path}/void", {}).status_code == 403
+    assert send_from(membership, "1280", f"{path}/void", {}).ok

@@ -15,22 +15,22 @@ from infra import clock
 from infra.database import Database
 from infra.database.queries import get_row
 from infra.organisation.units import load_tree
-from services.membership.lifecycle import joins as members_joins
-from services.membership.lifecycle.use_cases import end_membership, rejoin_member, transfer_member
+from services.membership.lifecycle.use_cases import rejoin_member, transfer_member
 from services.membership.members.models import Member, PastMembership
 from services.membership.members.retention import retention_by_year
-from services.membership.members.schemas import (
-    LeaveRequest,
-    RejoinRequest,
-    TransferRequest,
-    YearResponse,
-)
+from services.membership.members.schemas import RejoinRequest, TransferRequest, YearResponse
 from services.membership.personal_data.vault import Vault
 from services.membership.units.organisation_file import reference_units
 from services.membership.units.use_cases import load_edition, lock_tree
 from tests.databases import new_database
 from tests.example_counts import tried
-from tests.membership.sample_members import Row, joining, small_edition
+from tests.membership.factories.members import (
+    Row,
+    create_member,
+    join_request,
+    leave,
+    small_edition,
+)
 from tests.servers import PostgresServer
 
 TODAY = date(2026, 11, 23)
@@ -39,19 +39,6 @@ TODAY = date(2026, 11, 23)
 @pytest.fixture(autouse=True)
 def _today(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(clock, "today", lambda: TODAY)
-
-
-def join(database: Database, vault: Vault, joined_on: date, unit: str = "1280") -> Member:
-    """Register a member who joined on the given day."""
-    with database.transaction() as session:
-        request = joining(unit=unit, joined_on=joined_on)
-        return members_joins.join(session, lock_tree(session), request, vault)[0]
-
-
-def leave(database: Database, member: Member, left_on: date) -> None:
-    """End the membership on the given day."""
-    with database.transaction() as session:
-        end_membership(session, member.id, LeaveRequest(left_on=left_on, reason="unpaid"))
 
 
 def cohorts(database: Database, unit: str = "SE") -> list[YearResponse]:
@@ -82,22 +69,27 @@ def year(found: list[YearResponse], wanted: int) -> tuple[int, int, float | None
 def test_leave_counts_only_before_first_anniversary(
     database: Database, vault: Vault, joined_on: date, left_on: date, left: int
 ) -> None:
-    leave(database, join(database, vault, joined_on), left_on)
+    leave(database, create_member(database, vault, joined_on=joined_on).id, left_on, "unpaid")
 
     assert year(cohorts(database), joined_on.year) == (1, left, float(left), True)
 
 
 def test_share_is_leaves_divided_by_joins(database: Database, vault: Vault) -> None:
     for day in (date(2024, 1, 1), date(2024, 6, 1), date(2024, 12, 31)):
-        join(database, vault, day)
-    leave(database, join(database, vault, date(2024, 3, 1)), date(2024, 9, 1))
+        create_member(database, vault, joined_on=day)
+    leave(
+        database,
+        create_member(database, vault, joined_on=date(2024, 3, 1)).id,
+        date(2024, 9, 1),
+        "unpaid",
+    )
 
     assert year(cohorts(database), 2024) == (4, 1, 0.25, True)
 
 
 def test_year_without_joins_is_listed_with_null_share(database: Database, vault: Vault) -> None:
-    join(database, vault, date(2022, 5, 1))
-    join(database, vault, date(2024, 5, 1))
+    create_member(database, vault, joined_on=date(2022, 5, 1))
+    create_member(database, vault, joined_on=date(2024, 5, 1))
 
     result = cohorts(database)
 
@@ -112,7 +104,7 @@ def test_unit_without_joins_has_no_cohorts(database: Database) -> None:
 def test_year_is_complete_twelve_months_after_it_ends(
     database: Database, vault: Vault, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    join(database, vault, date(2024, 12, 31))
+    create_member(database, vault, joined_on=date(2024, 12, 31))
 
     def complete(today: date) -> bool:
         monkeypatch.setattr(clock, "today", lambda: today)
@@ -123,8 +115,13 @@ def test_year_is_complete_twelve_months_after_it_ends(
 
 def test_quarters_add_up_to_their_year(database: Database, vault: Vault) -> None:
     for month in (1, 3, 4, 12):
-        leave(database, join(database, vault, date(2025, month, 15)), date(2026, 2, 1))
-    join(database, vault, date(2026, 10, 1))
+        leave(
+            database,
+            create_member(database, vault, joined_on=date(2025, month, 15)).id,
+            date(2026, 2, 1),
+            "unpaid",
+        )
+    create_member(database, vault, joined_on=date(2026, 10, 1))
 
     last, before = cohorts(database)
 
@@ -139,7 +136,7 @@ def test_quarters_add_up_to_their_year(database: Database, vault: Vault) -> None
 def test_future_quarters_are_omitted(
     database: Database, vault: Vault, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    join(database, vault, date(2026, 1, 1))
+    create_member(database, vault, joined_on=date(2026, 1, 1))
     monkeypatch.setattr(clock, "today", lambda: date(2026, 6, 30))
 
     (only,) = cohorts(database)
@@ -148,11 +145,11 @@ def test_future_quarters_are_omitted(
 
 
 def test_membership_counts_in_unit_where_it_began(database: Database, vault: Vault) -> None:
-    member = join(database, vault, date(2024, 5, 6))
+    member = create_member(database, vault, joined_on=date(2024, 5, 6))
     with database.transaction() as session:
         moving = TransferRequest(unit="0184", on=date(2024, 8, 1))
         transfer_member(session, lock_tree(session), member.id, moving)
-    leave(database, member, date(2024, 9, 1))
+    leave(database, member.id, date(2024, 9, 1), "unpaid")
 
     assert year(cohorts(database, "1280"), 2024) == (1, 1, 1.0, True)
     assert year(cohorts(database, "skane"), 2024) == (1, 1, 1.0, True)
@@ -160,12 +157,12 @@ def test_membership_counts_in_unit_where_it_began(database: Database, vault: Vau
 
 
 def test_rejoin_counts_as_separate_membership(database: Database, vault: Vault) -> None:
-    member = join(database, vault, date(2023, 5, 6))
-    leave(database, member, date(2023, 9, 1))
+    member = create_member(database, vault, joined_on=date(2023, 5, 6))
+    leave(database, member.id, date(2023, 9, 1), "unpaid")
     with database.transaction() as session:
         again = RejoinRequest(unit="0184", joined_on=date(2024, 1, 1), source="digital")
         rejoin_member(session, lock_tree(session), member.id, again)
-    leave(database, member, date(2025, 9, 1))
+    leave(database, member.id, date(2025, 9, 1), "unpaid")
 
     assert year(cohorts(database), 2023) == (1, 1, 1.0, True)
     assert year(cohorts(database), 2024) == (1, 0, 0.0, True)
@@ -174,7 +171,7 @@ def test_rejoin_counts_as_separate_membership(database: Database, vault: Vault) 
 
 
 def test_merged_member_is_not_counted_as_join(database: Database, vault: Vault) -> None:
-    kept, mistake = (join(database, vault, date(2024, 5, 6)) for _ in range(2))
+    kept, mistake = (create_member(database, vault, joined_on=date(2024, 5, 6)) for _ in range(2))
     with database.transaction() as session:
         get_row(session, Member, mistake.id).status = "merged"
         get_row(session, Member, kept.id).status = "erased"
@@ -192,8 +189,8 @@ def test_postgresql_and_sqlite_give_same_counts(
         load_edition(session, reference_units(), national=True)
     for where in (database, other):
         for month in range(1, 13):
-            member = join(where, vault, date(2024, month, 28))
-            leave(where, member, date(2025, 7, 28))
+            member = create_member(where, vault, joined_on=date(2024, month, 28))
+            leave(where, member.id, date(2025, 7, 28), "unpaid")
         with where.transaction() as session:
             again = RejoinRequest(unit="1280", joined_on=date(2025, 8, 1), source="digital")
             rejoin_member(session, lock_tree(session), member.id, again)
@@ -257,7 +254,7 @@ def _filled(folder: Path, rows: list[Any]) -> Database:
 
 
 def _columns(unit: str, joined_on: date, left_on: date | None) -> Row:
-    request = joining(unit=unit, joined_on=joined_on)
+    request = join_request(unit=unit, joined_on=joined_on)
     kept = ("id", "unit", "joined_on", "source", "interests", "competences")
     status = "member" if left_on is None else "left"
     more = {"joined_unit": unit, "left_on": left_on, "status": status, "personal": b""}

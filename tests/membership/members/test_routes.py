@@ -8,8 +8,8 @@ import pytest
 import requests
 
 from infra import clock
-from tests.membership.requests import get, head, joined, post
-from tests.membership.sample_members import Row
+from tests.membership.factories.members import Row
+from tests.membership.requests import feed_head, get, post, post_member
 from tests.process import Running, eventually
 
 TODAY = clock.today()
@@ -35,16 +35,16 @@ def patch(
     return membership.http.patch(url, json=body, headers=headers, timeout=90)
 
 
-def gone(membership: Running, **changes: Any) -> Row:
+def post_former_member(membership: Running, **changes: Any) -> Row:
     """Create a member who has left, and return the leave response."""
-    member = joined(membership, **changes)
+    member = post_member(membership, **changes)
     leaving = {"left_on": "2024-09-01", "reason": "exclusion"}
     status, left = post(membership, f"/members/{member['id']}/leave", leaving)
     assert status == 200
     return left
 
 
-def published(membership: Running, member: Row, after: int) -> list[Row]:
+def member_events(membership: Running, member: Row, after: int) -> list[Row]:
     """Return the payloads of the member's events after position `after`."""
     items = get(membership, f"/events?after={after}&limit=5000")["items"]
     return [item["data"] for item in items if item["data"].get("member_id") == member["id"]]
@@ -108,8 +108,8 @@ def test_adding_word_requires_party_wide_token(membership: Running) -> None:
 
 
 def test_former_member_can_rejoin(membership: Running) -> None:
-    before = head(membership)
-    member = gone(membership, unit="0114", recruited_by="m-7", interests=["skola"])
+    before = feed_head(membership)
+    member = post_former_member(membership, unit="0114", recruited_by="m-7", interests=["skola"])
     path = f"/members/{member['id']}/rejoin"
 
     first, again = (post(membership, path, BACK) for _ in range(2))
@@ -125,8 +125,8 @@ def test_former_member_can_rejoin(membership: Running) -> None:
         "previous_left_on": "2024-09-01",
     }
     assert other[0] == 409
-    eventually(lambda: len(published(membership, member, before)) == 3, "it is published")
-    assert published(membership, member, before)[-1] == {
+    eventually(lambda: len(member_events(membership, member, before)) == 3, "it is published")
+    assert member_events(membership, member, before)[-1] == {
         "member_id": member["id"],
         **BACK,
         "rejoined": True,
@@ -140,7 +140,7 @@ def test_unknown_member_cannot_rejoin(membership: Running) -> None:
 
 
 def test_rejoin_requires_access_to_old_and_new_unit(membership: Running) -> None:
-    here, there = gone(membership), gone(membership, unit="0114")
+    here, there = post_former_member(membership), post_former_member(membership, unit="0114")
     token = membership.token("membership:write", "skane")
 
     out = post(membership, f"/members/{here['id']}/rejoin", {**BACK, "unit": "0114"}, token=token)
@@ -166,7 +166,7 @@ def test_rejoin_requires_access_to_old_and_new_unit(membership: Running) -> None
 def test_invalid_rejoin_returns_422_naming_field(
     membership: Running, changes: Row, fields: set[str]
 ) -> None:
-    member = gone(membership)
+    member = post_former_member(membership)
 
     status, problem = post(membership, f"/members/{member['id']}/rejoin", {**BACK, **changes})
 
@@ -184,14 +184,14 @@ def test_patch_response_and_log_omit_personal_data(membership: Running) -> None:
         "recruited_by": "m-9",
         "paid_until": "2026-12-31",
     }
-    member = joined(membership)
-    before = head(membership)
+    member = post_member(membership)
+    before = feed_head(membership)
 
     answers = [patch(membership, member, body) for _ in range(2)]
 
     assert [answer.status_code for answer in answers] == [200, 200]
     assert answers[0].json() == answers[1].json()
-    assert head(membership) == before
+    assert feed_head(membership) == before
     updated = answers[0].json()
     assert updated["interests"] == ["vård"]
     assert (updated["recruited_by"], updated["paid_until"]) == ("m-9", "2026-12-31")
@@ -201,7 +201,7 @@ def test_patch_response_and_log_omit_personal_data(membership: Running) -> None:
 
 
 def test_patching_interests_needs_no_purpose_or_personal_scope(membership: Running) -> None:
-    member = joined(membership)
+    member = post_member(membership)
 
     answer = patch(membership, member, {"interests": []}, None, "membership:write")
 
@@ -221,7 +221,7 @@ def test_patching_interests_needs_no_purpose_or_personal_scope(membership: Runni
     ],
 )
 def test_patching_personal_data_needs_scope_and_purpose(membership: Running, change: Row) -> None:
-    member = joined(membership)
+    member = post_member(membership)
     body = {"interests": ["vård"], **change}
 
     no_scope = patch(membership, member, body, scopes="membership:write")
@@ -236,7 +236,7 @@ def test_patching_personal_data_needs_scope_and_purpose(membership: Running, cha
 
 
 def test_district_token_cannot_patch_member_of_another_district(membership: Running) -> None:
-    member = joined(membership, unit="0114")
+    member = post_member(membership, unit="0114")
 
     assert patch(membership, member, {"interests": ["vård"]}, unit="skane").status_code == 403
     assert patch(membership, {"id": NOBODY}, {"interests": ["vård"]}).status_code == 404
@@ -269,7 +269,7 @@ def test_district_token_cannot_patch_member_of_another_district(membership: Runn
 def test_invalid_patch_returns_422_and_changes_nothing(
     membership: Running, body: Row, field: str
 ) -> None:
-    member = joined(membership)
+    member = post_member(membership)
 
     answer = patch(membership, member, body)
 
@@ -279,7 +279,7 @@ def test_invalid_patch_returns_422_and_changes_nothing(
 
 def test_lapsing_members_are_listed_without_personal_data(membership: Running) -> None:
     until = [(TODAY + timedelta(days=days)).isoformat() for days in (20, 3, 90)]
-    late, soon, _ = (joined(membership, unit="2403", paid_until=day) for day in until)
+    late, soon, _ = (post_member(membership, unit="2403", paid_until=day) for day in until)
 
     result = get(membership, "/lapsing?unit=2403")["items"]
     longer = get(membership, "/lapsing?unit=2403&within=90")["items"]
@@ -309,8 +309,8 @@ def test_invalid_lapsing_query_returns_422(membership: Running, name: str, value
 
 
 def test_retention_is_reported_by_year_and_quarter(membership: Running) -> None:
-    joined(membership, unit="2401")
-    gone(membership, unit="2401")
+    post_member(membership, unit="2401")
+    post_former_member(membership, unit="2401")
 
     answer = get(membership, "/retention?unit=2401")
     years = {each["year"]: each for each in answer["items"]}

@@ -26,7 +26,14 @@ from services.membership.members.schemas import (
 from services.membership.members.updates import changes_personal_data, update_member
 from services.membership.personal_data.vault import Vault
 from services.membership.units.use_cases import lock_tree
-from tests.membership.sample_members import Row, clear_published, joining, number_of, published
+from tests.membership.factories.members import (
+    Row,
+    clear_published,
+    join_request,
+    personal_number_of,
+    published_events,
+    stored_member,
+)
 
 UNION = UnionRequest(
     organisation="Kommunal", official=True, consent_at=datetime(2024, 6, 1, 12, tzinfo=UTC)
@@ -38,7 +45,7 @@ TOMORROW = clock.today() + timedelta(days=1)
 def member(database: Database, vault: Vault) -> Member:
     """A member of the Malmö branch who joined in May 2024."""
     with database.transaction() as session:
-        request = joining(interests=["skola"], recruited_by="m-7", affiliations=["ssu"])
+        request = join_request(interests=["skola"], recruited_by="m-7", affiliations=["ssu"])
         created, _ = join(session, lock_tree(session), request, vault)
         clear_published(session)
     return created
@@ -50,16 +57,10 @@ def patch(database: Database, vault: Vault, member: Member, **changes: Any) -> M
         return update_member(session, member.id, MemberPatch(**changes), vault)
 
 
-def told(vault: Vault, member: Member) -> Row:
+def decrypted(vault: Vault, member: Member) -> Row:
     """Return the member's decrypted personal data."""
     personal: Row = vault.decrypt(member.personal)
     return personal
-
-
-def stored(database: Database, member: Member) -> Member:
-    """Reload the member from the database."""
-    with database.read_only() as session:
-        return get_row(session, Member, member.id)
 
 
 @pytest.mark.parametrize(
@@ -79,9 +80,9 @@ def stored(database: Database, member: Member) -> Member:
 def test_updating_one_personal_field_leaves_others_unchanged(
     database: Database, vault: Vault, member: Member, field: str, value: Any, kept: Any
 ) -> None:
-    before = told(vault, member)
+    before = decrypted(vault, member)
 
-    after = told(vault, patch(database, vault, member, **{field: value}))
+    after = decrypted(vault, patch(database, vault, member, **{field: value}))
 
     assert after == {**before, field: kept}
 
@@ -101,7 +102,7 @@ def test_updating_public_field_leaves_encrypted_data_unchanged(
 ) -> None:
     patch(database, vault, member, **{field: value})
 
-    row = stored(database, member)
+    row = stored_member(database, member.id)
     assert getattr(row, field) == value
     assert row.personal == member.personal
 
@@ -111,19 +112,19 @@ def test_null_clears_union(database: Database, vault: Vault, member: Member) -> 
 
     patch(database, vault, member, union=None)
 
-    assert told(vault, stored(database, member))["union"] is None
+    assert decrypted(vault, stored_member(database, member.id))["union"] is None
 
 
 def test_update_is_idempotent_and_publishes_no_event(
     database: Database, vault: Vault, member: Member
 ) -> None:
     once = patch(database, vault, member, name="Åsa Lind", interests=["vård"], union=UNION)
-    before = stored(database, member)
+    before = stored_member(database, member.id)
 
     patch(database, vault, member, name="Åsa Lind", interests=["vård"], union=UNION)
 
-    assert stored(database, member).personal == before.personal == once.personal
-    assert published(database) == []
+    assert stored_member(database, member.id).personal == before.personal == once.personal
+    assert published_events(database) == []
 
 
 def test_updated_personal_data_is_not_stored_in_plaintext(
@@ -142,7 +143,7 @@ def test_updated_personal_data_is_not_stored_in_plaintext(
     [
         ({"birth_date": TOMORROW}, "birth_date"),
         ({"birth_date": date(2024, 5, 7)}, "birth_date"),
-        ({"personal_number": number_of("20240507")}, "personal_number"),
+        ({"personal_number": personal_number_of("20240507")}, "personal_number"),
         ({"union": replace(UNION, consent_at=clock.now() + timedelta(days=2))}, "union.consent_at"),
         ({"paid_until": date(2024, 5, 5)}, "paid_until"),
         ({"interests": ["finns inte"]}, "interests"),
@@ -152,12 +153,12 @@ def test_updated_personal_data_is_not_stored_in_plaintext(
 def test_one_invalid_field_rejects_whole_update(
     database: Database, vault: Vault, member: Member, changes: Row, field: str
 ) -> None:
-    before = stored(database, member)
+    before = stored_member(database, member.id)
 
     with pytest.raises(Invalid) as refused:
         patch(database, vault, member, name="Other", recruited_by="m-8", **changes)
 
-    after = stored(database, member)
+    after = stored_member(database, member.id)
     assert set(refused.value.errors) == {field}
     assert (after.personal, after.recruited_by) == (before.personal, "m-7")
 
@@ -180,7 +181,7 @@ def test_former_member_can_be_updated(database: Database, vault: Vault, member: 
     with database.transaction() as session:
         end_membership(session, member.id, LeaveRequest(left_on=date(2024, 9, 1), reason="unpaid"))
 
-    assert told(vault, patch(database, vault, member, name="Åsa Lind"))["name"] == "Åsa Lind"
+    assert decrypted(vault, patch(database, vault, member, name="Åsa Lind"))["name"] == "Åsa Lind"
 
 
 @pytest.mark.parametrize("status", ["erased", "merged"])

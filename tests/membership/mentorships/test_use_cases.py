@@ -21,19 +21,21 @@ from services.membership.mentorships.use_cases import (
     reassign_mentorships,
 )
 from services.membership.personal_data.vault import Vault
-from tests.membership.assignments.sample_assignments import (
-    JOINED,
+from tests.membership.factories.assignments import (
     STARTED,
-    assigning,
-    begin,
-    forget,
-    leave,
-    member,
-    mentor,
-    mentoring,
-    start,
+    assignment_request,
+    create_assignment,
+    create_mentorship,
+    mentorship_request,
+    seed_mentor,
 )
-from tests.membership.sample_members import published
+from tests.membership.factories.members import (
+    JOINED,
+    clear_outbox,
+    leave,
+    published_events,
+    seed_member,
+)
 
 TOMORROW = clock.today() + timedelta(days=1)
 LATER = date(2024, 9, 1)
@@ -48,106 +50,115 @@ def end(database: Database, mentorship: Mentorship, on: date) -> tuple[Mentorshi
 def errors(database: Database, request: MentorshipRequest) -> dict[str, list[str]]:
     """Assert that the request is rejected without events, and return its errors."""
     with pytest.raises(Invalid) as refused:
-        begin(database, request)
-    assert published(database) == []
+        create_mentorship(database, request)
+    assert published_events(database) == []
     return refused.value.errors
 
 
-def wrong(database: Database, request: MentorshipRequest) -> set[str]:
+def invalid_fields(database: Database, request: MentorshipRequest) -> set[str]:
     """Assert that the request is rejected, and return the names of the invalid fields."""
     return set(errors(database, request))
 
 
 def test_mentorship_events_contain_no_member_ids(database: Database, vault: Vault) -> None:
-    request = mentoring(mentor(database, vault), member(database, vault))
+    request = mentorship_request(seed_mentor(database, vault), seed_member(database, vault))
 
-    mentorship, new = begin(database, request)
+    mentorship, new = create_mentorship(database, request)
     ended, over = end(database, mentorship, LATER)
 
     assert (new, over, ended.ended_on) == (True, True, LATER)
     payload = {"mentorship_id": str(request.id), "unit": "1280"}
-    assert published(database) == [
+    assert published_events(database) == [
         ("mentorship_started", {**payload, "started_on": "2024-06-01"}),
         ("mentorship_ended", {**payload, "ended_on": "2024-09-01"}),
     ]
 
 
 def test_repeated_request_is_idempotent(database: Database, vault: Vault) -> None:
-    request = mentoring(mentor(database, vault), member(database, vault))
-    mentorship, _ = begin(database, request)
+    request = mentorship_request(seed_mentor(database, vault), seed_member(database, vault))
+    mentorship, _ = create_mentorship(database, request)
     end(database, mentorship, LATER)
 
-    assert begin(database, request)[1] is False
+    assert create_mentorship(database, request)[1] is False
     assert end(database, mentorship, LATER)[1] is False
     with pytest.raises(Conflict):
-        begin(database, replace(request, started_on=LATER))
+        create_mentorship(database, replace(request, started_on=LATER))
     with pytest.raises(Conflict):
         end(database, mentorship, TOMORROW - timedelta(days=1))
-    assert len(published(database)) == 2
+    assert len(published_events(database)) == 2
 
 
 def test_member_cannot_be_own_mentor(database: Database, vault: Vault) -> None:
-    alone = mentor(database, vault)
+    alone = seed_mentor(database, vault)
 
-    assert wrong(database, mentoring(alone, alone)) == {"mentor_id"}
+    assert invalid_fields(database, mentorship_request(alone, alone)) == {"mentor_id"}
 
 
 def test_former_member_cannot_be_mentor_or_mentee(database: Database, vault: Vault) -> None:
-    one, other = mentor(database, vault), mentor(database, vault)
+    one, other = seed_mentor(database, vault), seed_mentor(database, vault)
     leave(database, other, LATER)
-    forget(database)
+    clear_outbox(database)
 
-    assert wrong(database, mentoring(one, other)) == {"mentee_id"}
-    assert wrong(database, mentoring(other, one)) == {"mentor_id"}
-    assert wrong(database, mentoring(one, uuid4())) == {"mentee_id"}
+    assert invalid_fields(database, mentorship_request(one, other)) == {"mentee_id"}
+    assert invalid_fields(database, mentorship_request(other, one)) == {"mentor_id"}
+    assert invalid_fields(database, mentorship_request(one, uuid4())) == {"mentee_id"}
 
 
 def test_mentor_must_hold_role_in_unit_or_ancestor(database: Database, vault: Vault) -> None:
-    mentee, plain = member(database, vault), member(database, vault)
-    start(database, assigning(plain, role="activity_leader"))
-    late, above = mentor(database, vault, started_on=LATER), mentor(database, vault, unit="skane")
-    elsewhere = member(database, vault, unit="1281")
-    start(database, assigning(elsewhere, role="mentor", unit="1281"))
-    forget(database)
+    mentee, plain = seed_member(database, vault), seed_member(database, vault)
+    create_assignment(database, assignment_request(plain, role="activity_leader"))
+    late, above = (
+        seed_mentor(database, vault, started_on=LATER),
+        seed_mentor(database, vault, unit="skane"),
+    )
+    elsewhere = seed_member(database, vault, unit="1281")
+    create_assignment(database, assignment_request(elsewhere, role="mentor", unit="1281"))
+    clear_outbox(database)
 
     for candidate in (plain, late, elsewhere):
-        assert wrong(database, mentoring(candidate, mentee)) == {"mentor_id"}
-    assert begin(database, mentoring(above, mentee))[1]
+        assert invalid_fields(database, mentorship_request(candidate, mentee)) == {"mentor_id"}
+    assert create_mentorship(database, mentorship_request(above, mentee))[1]
 
 
 def test_error_does_not_reveal_members_of_other_units(database: Database, vault: Vault) -> None:
-    mentee = member(database, vault)
-    late = member(database, vault, unit="0114", joined_on=LATER)
-    present, former = (member(database, vault, unit="0114") for _ in range(2))
+    mentee = seed_member(database, vault)
+    late = seed_member(database, vault, unit="0114", joined_on=LATER)
+    present, former = (seed_member(database, vault, unit="0114") for _ in range(2))
     leave(database, former, LATER)
-    forget(database)
+    clear_outbox(database)
 
-    unknown = errors(database, mentoring(uuid4(), mentee))
+    unknown = errors(database, mentorship_request(uuid4(), mentee))
     for elsewhere in (present, former, late):
-        assert errors(database, mentoring(elsewhere, mentee)) == unknown
+        assert errors(database, mentorship_request(elsewhere, mentee)) == unknown
 
 
 def test_mentee_must_belong_to_unit(database: Database, vault: Vault) -> None:
-    request = mentoring(mentor(database, vault), member(database, vault, unit="1281"))
+    request = mentorship_request(
+        seed_mentor(database, vault), seed_member(database, vault, unit="1281")
+    )
 
-    assert wrong(database, request) == {"mentee_id"}
-    assert wrong(database, replace(request, unit="nowhere")) == {"unit"}
+    assert invalid_fields(database, request) == {"mentee_id"}
+    assert invalid_fields(database, replace(request, unit="nowhere")) == {"unit"}
 
 
 @pytest.mark.parametrize("day", [JOINED - timedelta(days=1), TOMORROW])
 def test_start_date_before_joining_or_in_future_is_rejected(
     database: Database, vault: Vault, day: date
 ) -> None:
-    request = mentoring(mentor(database, vault), member(database, vault), started_on=day)
+    request = mentorship_request(
+        seed_mentor(database, vault), seed_member(database, vault), started_on=day
+    )
 
-    assert wrong(database, request) == {"started_on"}
+    assert invalid_fields(database, request) == {"started_on"}
 
 
 @pytest.mark.parametrize("on", [STARTED - timedelta(days=1), TOMORROW])
 def test_end_date_before_start_or_in_future_is_rejected(
     database: Database, vault: Vault, on: date
 ) -> None:
-    mentorship, _ = begin(database, mentoring(mentor(database, vault), member(database, vault)))
+    mentorship, _ = create_mentorship(
+        database, mentorship_request(seed_mentor(database, vault), seed_member(database, vault))
+    )
 
     with pytest.raises(Invalid) as refused:
         end(database, mentorship, on)
@@ -161,20 +172,22 @@ def test_ending_unknown_id_raises_not_found(database: Database) -> None:
 
 
 def test_mentee_has_one_mentor_at_a_time(database: Database, vault: Vault) -> None:
-    one, other = mentor(database, vault), mentor(database, vault)
-    mentee = member(database, vault)
-    mentorship, _ = begin(database, mentoring(one, mentee))
+    one, other = seed_mentor(database, vault), seed_mentor(database, vault)
+    mentee = seed_member(database, vault)
+    mentorship, _ = create_mentorship(database, mentorship_request(one, mentee))
 
     with pytest.raises(Conflict):
-        begin(database, mentoring(other, mentee))
-    assert begin(database, mentoring(one, member(database, vault)))[1]
+        create_mentorship(database, mentorship_request(other, mentee))
+    assert create_mentorship(database, mentorship_request(one, seed_member(database, vault)))[1]
     end(database, mentorship, LATER)
     with pytest.raises(Conflict):
-        begin(database, mentoring(other, mentee, started_on=LATER - timedelta(days=1)))
-    assert begin(database, mentoring(other, mentee, started_on=LATER))[1]
+        create_mentorship(
+            database, mentorship_request(other, mentee, started_on=LATER - timedelta(days=1))
+        )
+    assert create_mentorship(database, mentorship_request(other, mentee, started_on=LATER))[1]
 
 
-def listed(database: Database, **query: Any) -> list[UUID]:
+def listed_ids(database: Database, **query: Any) -> list[UUID]:
     """Return the ids of the rows that the list query returns."""
     defaults = {"unit": "SE", "member_id": None, "open": None, "limit": 100, "cursor": None}
     with database.read_only() as session:
@@ -185,23 +198,23 @@ def listed(database: Database, **query: Any) -> list[UUID]:
 
 
 def test_list_filters_by_unit_member_and_state(database: Database, vault: Vault) -> None:
-    one, mentee = mentor(database, vault), member(database, vault)
-    first, _ = begin(database, mentoring(one, member(database, vault)))
-    second, _ = begin(database, mentoring(one, mentee, started_on=LATER))
+    one, mentee = seed_mentor(database, vault), seed_member(database, vault)
+    first, _ = create_mentorship(database, mentorship_request(one, seed_member(database, vault)))
+    second, _ = create_mentorship(database, mentorship_request(one, mentee, started_on=LATER))
     end(database, first, LATER)
 
-    assert listed(database) == [second.id, first.id]
-    assert listed(database, unit="1281") == []
-    assert listed(database, member_id=one) == [second.id, first.id]
-    assert listed(database, member_id=mentee, open=True) == [second.id]
-    assert listed(database, open=False) == [first.id]
+    assert listed_ids(database) == [second.id, first.id]
+    assert listed_ids(database, unit="1281") == []
+    assert listed_ids(database, member_id=one) == [second.id, first.id]
+    assert listed_ids(database, member_id=mentee, open=True) == [second.id]
+    assert listed_ids(database, open=False) == [first.id]
 
 
 def test_mentorships_are_exported_without_member_ids_and_erased(
     database: Database, vault: Vault
 ) -> None:
-    one, other = mentor(database, vault), member(database, vault)
-    begin(database, mentoring(one, other))
+    one, other = seed_mentor(database, vault), seed_member(database, vault)
+    create_mentorship(database, mentorship_request(one, other))
 
     with database.transaction() as session:
         (payload,) = export_mentorships(session, vault, one)
@@ -220,8 +233,12 @@ def open_with(database: Database, member_id: UUID) -> list[tuple[UUID, UUID]]:
 
 
 def test_merge_moves_mentorships_to_target(database: Database, vault: Vault) -> None:
-    one, gone, target = mentor(database, vault), member(database, vault), member(database, vault)
-    begin(database, mentoring(one, gone))
+    one, gone, target = (
+        seed_mentor(database, vault),
+        seed_member(database, vault),
+        seed_member(database, vault),
+    )
+    create_mentorship(database, mentorship_request(one, gone))
 
     with database.transaction() as session:
         reassign_mentorships(session, gone, target)
@@ -230,24 +247,24 @@ def test_merge_moves_mentorships_to_target(database: Database, vault: Vault) -> 
 
 
 def test_merge_does_not_give_mentee_second_mentor(database: Database, vault: Vault) -> None:
-    one, other = mentor(database, vault), mentor(database, vault)
-    gone, target = mentor(database, vault), member(database, vault)
-    begin(database, mentoring(one, gone))
-    begin(database, mentoring(other, target))
-    mentored = member(database, vault)
-    begin(database, mentoring(gone, mentored))
-    forget(database)
+    one, other = seed_mentor(database, vault), seed_mentor(database, vault)
+    gone, target = seed_mentor(database, vault), seed_member(database, vault)
+    create_mentorship(database, mentorship_request(one, gone))
+    create_mentorship(database, mentorship_request(other, target))
+    mentored = seed_member(database, vault)
+    create_mentorship(database, mentorship_request(gone, mentored))
+    clear_outbox(database)
 
     with database.transaction() as session:
         reassign_mentorships(session, gone, target)
 
     assert set(open_with(database, target)) == {(other, target), (target, mentored)}
-    assert [name for name, _ in published(database)] == ["mentorship_ended"]
+    assert [name for name, _ in published_events(database)] == ["mentorship_ended"]
 
 
 def test_merging_mentor_and_mentee_ends_their_mentorship(database: Database, vault: Vault) -> None:
-    gone, target = mentor(database, vault), member(database, vault)
-    begin(database, mentoring(gone, target))
+    gone, target = seed_mentor(database, vault), seed_member(database, vault)
+    create_mentorship(database, mentorship_request(gone, target))
 
     with database.transaction() as session:
         reassign_mentorships(session, gone, target)

@@ -14,8 +14,8 @@ from infra.security.auth import SCOPES
 from infra.security.cell_suppression import MIN_PANEL_ANSWERS
 from services.access.roles import ROLES
 from tests import fork_server
+from tests.membership.factories.members import Row
 from tests.membership.requests import post
-from tests.membership.sample_members import Row
 from tests.process import Running, eventually
 
 TODAY = clock.today()
@@ -30,42 +30,42 @@ GOOD = {
 }
 
 
-def planning(**changes: Any) -> Row:
+def wave_body(**changes: Any) -> Row:
     """Return the request body for a wave that is open today."""
     days = {"opens_on": str(TODAY), "closes_on": str(TODAY + timedelta(days=7))}
     return {"name": "Våren", **days, **changes}
 
 
-def joined(membership: Running, count: int) -> None:
+def post_members(membership: Running, count: int) -> None:
     """Create `count` members."""
     body = {"unit": "1280", "joined_on": "2024-05-06", "source": "digital", "name": "Åsa"}
     answer = post(membership, "/members/batch", {"items": [body] * count})[1]
     assert answer["created"] == count
 
 
-def wave(membership: Running, **changes: Any) -> str:
+def post_wave(membership: Running, **changes: Any) -> str:
     """Create a wave and return its URL path."""
-    status, made = post(membership, "/panel/waves", planning(**changes))
+    status, made = post(membership, "/panel/waves", wave_body(**changes))
     assert status == 201
     return f"/panel/waves/{made['id']}"
 
 
-def tokens(membership: Running, path: str, size: int) -> list[str]:
+def post_invitations(membership: Running, path: str, size: int) -> list[str]:
     """Draw members and return their tokens."""
     status, made = post(membership, f"{path}/invitations", {"seed": 1, "size": size})
     assert status == 201
     return [each["token"] for each in made["invitations"]]
 
 
-def send(membership: Running, body: Any, **headers: str) -> requests.Response:
+def post_answer(membership: Running, body: Any, **headers: str) -> requests.Response:
     """Post a panel answer without an Authorization header."""
     url = membership.url("membership") + "/panel/answers"
     return requests.post(url, json=body, headers=headers, timeout=90)
 
 
 def test_wave_can_be_planned_drawn_answered_and_closed(membership: Running) -> None:
-    joined(membership, 12)
-    body = planning(id=str(uuid4()), sample=1000)
+    post_members(membership, 12)
+    body = wave_body(id=str(uuid4()), sample=1000)
     first, again = (post(membership, "/panel/waves", body) for _ in range(2))
     other = post(membership, "/panel/waves", {**body, "name": "Hösten"})
     path = f"/panel/waves/{body['id']}"
@@ -73,7 +73,7 @@ def test_wave_can_be_planned_drawn_answered_and_closed(membership: Running) -> N
     drawn, redrawn = (post(membership, f"{path}/invitations", drawing) for _ in range(2))
     another = post(membership, f"{path}/invitations", {"seed": 7, "size": 11})
     statuses = [
-        send(membership, {**GOOD, "token": each["token"]}).status_code
+        post_answer(membership, {**GOOD, "token": each["token"]}).status_code
         for each in drawn[1]["invitations"][:11]
     ]
     closed, reclosed = (post(membership, f"{path}/close", {}) for _ in range(2))
@@ -102,16 +102,20 @@ def test_wave_can_be_planned_drawn_answered_and_closed(membership: Running) -> N
 def test_answer_request_is_untraceable_in_logs_and_events(
     membership: Running,
 ) -> None:
-    joined(membership, 10)
-    path = wave(membership)
-    invitation_tokens = tokens(membership, path, 10)
+    post_members(membership, 10)
+    path = post_wave(membership)
+    invitation_tokens = post_invitations(membership, path, 10)
     before = membership.log.read_text(encoding="utf-8")
     head = membership.call("GET", "membership", "/events?limit=1").json()["head"]
     marks = {"X-Request-Id": "letter-4711", "traceparent": f"00-{TRACE}-b7ad6b7169203331-01"}
 
-    answers = [send(membership, {**GOOD, "token": token}, **marks) for token in invitation_tokens]
-    refused = send(membership, {**GOOD, "token": invitation_tokens[0]}, **marks)
-    wrong = send(membership, {**GOOD, "token": invitation_tokens[0], "voice_matters": 6}, **marks)
+    answers = [
+        post_answer(membership, {**GOOD, "token": token}, **marks) for token in invitation_tokens
+    ]
+    refused = post_answer(membership, {**GOOD, "token": invitation_tokens[0]}, **marks)
+    wrong = post_answer(
+        membership, {**GOOD, "token": invitation_tokens[0], "voice_matters": 6}, **marks
+    )
     closing = {"Authorization": f"Bearer {membership.token()}", "X-Request-Id": "closing-4711"}
     url = membership.url("membership") + path
     assert requests.post(f"{url}/close", json={}, headers=closing, timeout=90).ok
@@ -123,7 +127,7 @@ def test_answer_request_is_untraceable_in_logs_and_events(
     assert '"route":"/panel/waves/<uuid:wave_id>/close"' in log
     for mark in ("/panel/answers", "letter-4711", TRACE, *invitation_tokens):
         assert mark not in log
-    events = eventually(lambda: published(membership, path, head), "the answers are in the feed")
+    events = eventually(lambda: wave_events(membership, path, head), "the answers are in the feed")
     assert len(events) == 10
     for event in events:
         assert not {"correlationid", "causationid", "traceparent"} & set(event)
@@ -131,7 +135,7 @@ def test_answer_request_is_untraceable_in_logs_and_events(
         assert event["id"][14] == "4"
 
 
-def published(membership: Running, path: str, after: int) -> list[Row]:
+def wave_events(membership: Running, path: str, after: int) -> list[Row]:
     """Return the wave's events after feed position `after`, or [] while any are pending."""
     feed = membership.call("GET", "membership", f"/events?after={after}&limit=5000").json()
     wave_id = path.rsplit("/", 1)[1]
@@ -140,15 +144,15 @@ def published(membership: Running, path: str, after: int) -> list[Row]:
 
 
 def test_used_expired_and_unknown_tokens_are_rejected(membership: Running) -> None:
-    joined(membership, 3)
-    path = wave(membership)
-    used, late = tokens(membership, path, 2)
-    assert send(membership, {**GOOD, "token": used}).status_code == 201
+    post_members(membership, 3)
+    path = post_wave(membership)
+    used, late = post_invitations(membership, path, 2)
+    assert post_answer(membership, {**GOOD, "token": used}).status_code == 201
 
-    repeated = send(membership, {**GOOD, "token": used})
+    repeated = post_answer(membership, {**GOOD, "token": used})
     post(membership, f"{path}/close", {})
-    too_late = send(membership, {**GOOD, "token": late})
-    foreign = send(membership, {**GOOD, "token": "x" * 43})
+    too_late = post_answer(membership, {**GOOD, "token": late})
+    foreign = post_answer(membership, {**GOOD, "token": "x" * 43})
 
     assert [repeated.status_code, too_late.status_code, foreign.status_code] == [409, 409, 404]
     assert repeated.json() == too_late.json()
@@ -182,26 +186,26 @@ def test_used_expired_and_unknown_tokens_are_rejected(membership: Running) -> No
 def test_invalid_answer_names_field_and_does_not_consume_token(
     membership: Running, changes: Row, field: str
 ) -> None:
-    joined(membership, 1)
-    path = wave(membership)
-    (token,) = tokens(membership, path, 1)
+    post_members(membership, 1)
+    path = post_wave(membership)
+    (token,) = post_invitations(membership, path, 1)
 
-    answer = send(membership, {**GOOD, "token": token, **changes})
+    answer = post_answer(membership, {**GOOD, "token": token, **changes})
 
     assert (answer.status_code, set(answer.json()["errors"])) == (422, {field})
-    assert send(membership, {**GOOD, "token": token}).status_code == 201
+    assert post_answer(membership, {**GOOD, "token": token}).status_code == 201
 
 
 @pytest.mark.parametrize(
     ("path", "body", "fields"),
     [
         ("", {}, {"name", "opens_on", "closes_on"}),
-        ("", planning(name=""), {"name"}),
-        ("", planning(closes_on=str(TODAY - timedelta(days=1))), {"closes_on"}),
-        ("", planning(opens_on=str(TODAY + timedelta(days=8))), {"closes_on"}),
-        ("", planning(opens_on="2027-02-30"), {"opens_on"}),
-        ("", planning(sample=0), {"sample"}),
-        ("", planning(questions=[]), {"questions"}),
+        ("", wave_body(name=""), {"name"}),
+        ("", wave_body(closes_on=str(TODAY - timedelta(days=1))), {"closes_on"}),
+        ("", wave_body(opens_on=str(TODAY + timedelta(days=8))), {"closes_on"}),
+        ("", wave_body(opens_on="2027-02-30"), {"opens_on"}),
+        ("", wave_body(sample=0), {"sample"}),
+        ("", wave_body(questions=[]), {"questions"}),
         ("/invitations", {}, {"seed", "size"}),
         ("/invitations", {"seed": -1, "size": 10}, {"seed"}),
         ("/invitations", {"seed": "x", "size": 10}, {"seed"}),
@@ -214,7 +218,7 @@ def test_invalid_answer_names_field_and_does_not_consume_token(
 def test_invalid_wave_or_draw_request_names_the_field(
     membership: Running, path: str, body: Row, fields: set[str]
 ) -> None:
-    where = wave(membership, sample=10) + path if path else "/panel/waves"
+    where = post_wave(membership, sample=10) + path if path else "/panel/waves"
 
     status, problem = post(membership, where, body)
 
@@ -222,7 +226,7 @@ def test_invalid_wave_or_draw_request_names_the_field(
 
 
 def test_drawing_invitations_requires_panel_scope(membership: Running) -> None:
-    path = f"{wave(membership)}/invitations"
+    path = f"{post_wave(membership)}/invitations"
     others = membership.token(" ".join(set(SCOPES) - {"membership:panel"}))
 
     response = membership.call("POST", "membership", path, {"seed": 1, "size": 1}, others)
@@ -232,13 +236,13 @@ def test_drawing_invitations_requires_panel_scope(membership: Running) -> None:
 
 
 def test_wave_routes_require_party_wide_token(membership: Running) -> None:
-    path = wave(membership)
+    path = post_wave(membership)
     token = membership.token("membership:read membership:write membership:panel", "skane")
 
     def status(method: str, address: str, body: Any = None) -> int:
         return membership.call(method, "membership", address, body, token).status_code
 
-    assert status("POST", "/panel/waves", planning()) == 403
+    assert status("POST", "/panel/waves", wave_body()) == 403
     assert status("GET", "/panel/waves") == 403
     assert status("GET", path) == 403
     assert status("POST", f"{path}/invitations", {"seed": 1, "size": 1}) == 403
@@ -250,10 +254,10 @@ def test_expired_wave_is_closed_on_service_start(tmp_path: Any) -> None:
     # Backdate the wave in the database, because the service process uses the real clock.
     before = fork_server.start(["membership"], tmp_path)
     try:
-        joined(before, MIN_PANEL_ANSWERS)
-        path = wave(before)
-        for token in tokens(before, path, MIN_PANEL_ANSWERS):
-            assert send(before, {**GOOD, "token": token}).status_code == 201
+        post_members(before, MIN_PANEL_ANSWERS)
+        path = post_wave(before)
+        for token in post_invitations(before, path, MIN_PANEL_ANSWERS):
+            assert post_answer(before, {**GOOD, "token": token}).status_code == 201
         assert before.stop() == 0
         with closing(sqlite3.connect(tmp_path / "membership.db")) as database:
             database.execute("UPDATE panel_wave SET opens_on = '2026-01-01'")
@@ -261,7 +265,7 @@ def test_expired_wave_is_closed_on_service_start(tmp_path: Any) -> None:
             database.commit()
         after = fork_server.start(["membership"], tmp_path, ports=before.ports)
         try:
-            events = eventually(lambda: published(after, path, 0), "the wave is closed")
+            events = eventually(lambda: wave_events(after, path, 0), "the wave is closed")
         finally:
             after.close()
     finally:

@@ -15,14 +15,14 @@ from services.membership.panel.models import Drawn, Invitation, Tally
 from services.membership.panel.sampling import draw_members
 from services.membership.panel.use_cases import hash_token
 from services.membership.personal_data.vault import Vault
-from tests.membership.panel.sample_waves import (
+from tests.membership.factories.panel import (
     TODAY,
-    close,
     closing_on,
+    create_wave,
+    draw_tokens,
+    end_wave,
     invite,
-    people,
-    tokens,
-    wave,
+    seed_members,
 )
 from tests.switches import count_switches
 
@@ -51,9 +51,9 @@ def test_members_are_drawn_with_roughly_equal_frequency() -> None:
 
 
 def test_draw_is_stratified_and_returns_tokens_only_once(database: Database, vault: Vault) -> None:
-    people(database, vault, 60, "1280")
-    people(database, vault, 40, "0180")
-    panel_wave = wave(database)
+    seed_members(database, vault, 60, "1280")
+    seed_members(database, vault, 40, "0180")
+    panel_wave = create_wave(database)
 
     invitations = invite(database, panel_wave.id, 50)
 
@@ -71,8 +71,8 @@ def test_draw_is_stratified_and_returns_tokens_only_once(database: Database, vau
 
 
 def test_same_seed_draws_same_members_for_another_wave(database: Database, vault: Vault) -> None:
-    people(database, vault, 40, "1280")
-    first, second = (invite(database, wave(database).id, 10, seed=3) for _ in range(2))
+    seed_members(database, vault, 40, "1280")
+    first, second = (invite(database, create_wave(database).id, 10, seed=3) for _ in range(2))
 
     assert first is not None
     assert second is not None
@@ -81,11 +81,11 @@ def test_same_seed_draws_same_members_for_another_wave(database: Database, vault
 
 
 def test_draw_skips_former_and_already_drawn_members(database: Database, vault: Vault) -> None:
-    member_ids = people(database, vault, 20, "1280")
-    (gone,) = people(database, vault, 1, "1280")
+    member_ids = seed_members(database, vault, 20, "1280")
+    (gone,) = seed_members(database, vault, 1, "1280")
     with database.transaction() as session:
         end_membership(session, gone, LeaveRequest(left_on=TODAY, reason="unpaid"))
-    panel_wave = wave(database)
+    panel_wave = create_wave(database)
 
     drawn_ids = []
     for seed, size in ((1, 12), (2, 12), (3, 5)):
@@ -97,9 +97,9 @@ def test_draw_skips_former_and_already_drawn_members(database: Database, vault: 
 
 
 def test_draw_rejects_reused_seed_and_size_above_sample(database: Database, vault: Vault) -> None:
-    people(database, vault, 30, "1280")
-    panel_wave = wave(database, sample=20)
-    tokens(database, panel_wave.id, 15)
+    seed_members(database, vault, 30, "1280")
+    panel_wave = create_wave(database, sample=20)
+    draw_tokens(database, panel_wave.id, 15)
 
     with pytest.raises(Conflict):
         invite(database, panel_wave.id, 14)
@@ -107,15 +107,15 @@ def test_draw_rejects_reused_seed_and_size_above_sample(database: Database, vaul
         invite(database, panel_wave.id, 6, seed=2)
 
     assert set(refused.value.errors) == {"size"}
-    assert len(tokens(database, panel_wave.id, 5, seed=2)) == 5
+    assert len(draw_tokens(database, panel_wave.id, 5, seed=2)) == 5
 
 
 def test_draw_rejects_closed_expired_or_unknown_wave(
     database: Database, vault: Vault, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    people(database, vault, 5, "1280")
-    closed = close(database, wave(database).id)
-    past = wave(database, **closing_on(TODAY))
+    seed_members(database, vault, 5, "1280")
+    closed = end_wave(database, create_wave(database).id)
+    past = create_wave(database, **closing_on(TODAY))
 
     with pytest.raises(Conflict):
         invite(database, closed.id, 2)
@@ -127,8 +127,8 @@ def test_draw_rejects_closed_expired_or_unknown_wave(
 
 
 def test_token_is_stored_hashed_and_without_member_id(database: Database, vault: Vault) -> None:
-    member_ids = people(database, vault, 30, "1280")
-    panel_wave = wave(database)
+    member_ids = seed_members(database, vault, 30, "1280")
+    panel_wave = create_wave(database)
     invitations = invite(database, panel_wave.id, 20)
 
     assert invitations is not None
@@ -142,8 +142,8 @@ def test_token_is_stored_hashed_and_without_member_id(database: Database, vault:
 
 
 def test_row_order_does_not_link_tokens_to_members(database: Database, vault: Vault) -> None:
-    people(database, vault, 40, "1280")
-    panel_wave = wave(database)
+    seed_members(database, vault, 40, "1280")
+    panel_wave = create_wave(database)
     invite(database, panel_wave.id, 30)
 
     with database.read_only() as session:
@@ -159,9 +159,9 @@ def test_row_order_does_not_link_tokens_to_members(database: Database, vault: Va
 def test_district_with_few_invitations_is_tallied_under_party(
     database: Database, vault: Vault
 ) -> None:
-    people(database, vault, 9, "0980")
-    people(database, vault, 10, "1280")
-    panel_wave = wave(database)
+    seed_members(database, vault, 9, "0980")
+    seed_members(database, vault, 10, "1280")
+    panel_wave = create_wave(database)
 
     invite(database, panel_wave.id, 19)
 
@@ -173,10 +173,10 @@ def test_district_with_few_invitations_is_tallied_under_party(
 def test_members_registered_by_district_token_count_for_their_district(
     database: Database, vault: Vault
 ) -> None:
-    people(database, vault, 12, "1280")
+    seed_members(database, vault, 12, "1280")
     with context.working_on(context.current().of("an office", "skane")):
-        people(database, vault, 8, "1281")
-    tokens(database, wave(database).id, 20)
+        seed_members(database, vault, 8, "1281")
+    draw_tokens(database, create_wave(database).id, 20)
     with database.read_only() as session:
         invited = session.execute(select(Tally.unit, Tally.invited)).all()
     assert dict(invited) == {"skane": 20}
@@ -186,9 +186,9 @@ def test_chunked_draw_stores_rows_in_key_order(
     database: Database, vault: Vault, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setattr("services.membership.panel.sampling.MEMBERS_PER_PART", 10)
-    people(database, vault, 30, "1280")
+    seed_members(database, vault, 30, "1280")
     with count_switches() as switches:
-        invite(database, wave(database).id, 30)
+        invite(database, create_wave(database).id, 30)
 
     # Members, drawn rows and invitations each take three chunks, with two switches between them.
     assert switches.call_count == 3 * 2

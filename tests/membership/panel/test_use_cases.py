@@ -28,30 +28,30 @@ from services.membership.panel.use_cases import (
     plan_wave,
 )
 from services.membership.personal_data.vault import Vault
-from tests.membership.panel.sample_waves import (
+from tests.membership.factories.members import Row, published_events
+from tests.membership.factories.panel import (
     TODAY,
-    answer,
-    close,
+    answer_fields,
     closing_on,
+    create_wave,
+    draw_tokens,
+    end_wave,
     invite,
-    people,
-    said,
-    tokens,
-    wave,
+    seed_members,
+    submit_answer,
 )
-from tests.membership.sample_members import Row, published
 
 DAY = timedelta(days=1)
 
 
-def numbers(database: Database, found: Wave) -> tuple[int, int]:
+def wave_counts(database: Database, found: Wave) -> tuple[int, int]:
     """Return the wave's invitation and answer counts."""
     with database.read_only() as session:
         (shown,) = waves_with_counts(session, [found])
     return shown.invited, shown.answered
 
 
-def stored(database: Database, model: type[Base]) -> list[Row]:
+def table_rows(database: Database, model: type[Base]) -> list[Row]:
     """Return all rows of the table in physical storage order."""
     with database.read_only() as session:
         rows = session.execute(text(f"SELECT * FROM {model.__tablename__} ORDER BY rowid"))
@@ -85,64 +85,64 @@ def test_planning_wave_is_idempotent(database: Database) -> None:
 )
 def test_wave_closing_in_past_or_before_opening_is_rejected(database: Database, days: Row) -> None:
     with pytest.raises(Invalid) as refused:
-        wave(database, **days)
+        create_wave(database, **days)
 
     assert set(refused.value.errors) == {"closes_on"}
 
 
 def test_answer_is_counted_but_publishes_no_event(database: Database, vault: Vault) -> None:
-    people(database, vault, 12, "1280")
-    panel_wave = wave(database)
-    token, *_ = tokens(database, panel_wave.id, 12)
+    seed_members(database, vault, 12, "1280")
+    panel_wave = create_wave(database)
+    token, *_ = draw_tokens(database, panel_wave.id, 12)
 
-    answer(database, token)
+    submit_answer(database, token)
 
-    assert numbers(database, panel_wave) == (12, 1)
-    assert published(database) == []
+    assert wave_counts(database, panel_wave) == (12, 1)
+    assert published_events(database) == []
 
 
 def test_used_early_and_late_tokens_get_the_same_error(
     database: Database, vault: Vault, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    people(database, vault, 12, "1280")
-    panel_wave = wave(database, **closing_on(TODAY))
-    early = wave(database, opens_on=TODAY + DAY)
-    ended = wave(database)
-    used, unused, *_ = tokens(database, panel_wave.id, 12)
-    not_yet, closed = tokens(database, early.id, 1)[0], tokens(database, ended.id, 1)[0]
-    answer(database, used)
-    close(database, ended.id)
-    before = [stored(database, model) for model in (Invitation, Tally)]
+    seed_members(database, vault, 12, "1280")
+    panel_wave = create_wave(database, **closing_on(TODAY))
+    early = create_wave(database, opens_on=TODAY + DAY)
+    ended = create_wave(database)
+    used, unused, *_ = draw_tokens(database, panel_wave.id, 12)
+    not_yet, closed = draw_tokens(database, early.id, 1)[0], draw_tokens(database, ended.id, 1)[0]
+    submit_answer(database, used)
+    end_wave(database, ended.id)
+    before = [table_rows(database, model) for model in (Invitation, Tally)]
     messages = set()
 
     for token in (used, not_yet, closed):
         with pytest.raises(Conflict) as refused:
-            answer(database, token)
+            submit_answer(database, token)
         messages.add(refused.value.detail)
     monkeypatch.setattr(clock, "today", lambda: TODAY + DAY)
     with pytest.raises(Conflict) as refused:
-        answer(database, unused)
+        submit_answer(database, unused)
     messages.add(refused.value.detail)
     for foreign in ("", "x", used[:-1], used.swapcase(), hash_token(unused).hex()):
         with pytest.raises(NotFound):
-            answer(database, foreign)
+            submit_answer(database, foreign)
 
     assert len(messages) == 1
-    assert [stored(database, model) for model in (Invitation, Tally)] == before
+    assert [table_rows(database, model) for model in (Invitation, Tally)] == before
 
 
 def test_stored_tally_does_not_depend_on_answer_order(database: Database, vault: Vault) -> None:
-    people(database, vault, 30, "1280")
+    seed_members(database, vault, 30, "1280")
     tallies = []
     answers: list[Row] = [{"voice_matters": 1 + number % 5} for number in range(20)]
     for seed in (1, 2):
-        panel_wave = wave(database)
-        given = tokens(database, panel_wave.id, 30, seed)
+        panel_wave = create_wave(database)
+        given = draw_tokens(database, panel_wave.id, 30, seed)
         random.Random(seed).shuffle(given)
         random.Random(seed).shuffle(answers)
         for token, changes in zip(given, answers, strict=False):
-            answer(database, token, **changes)
-        rows = [row for row in stored(database, Tally) if row["wave_id"] == panel_wave.id.hex]
+            submit_answer(database, token, **changes)
+        rows = [row for row in table_rows(database, Tally) if row["wave_id"] == panel_wave.id.hex]
         tallies.append([{**row, "wave_id": None} for row in rows])
 
     assert tallies[0] == tallies[1]
@@ -159,44 +159,44 @@ def test_panel_tables_have_no_column_linking_answers_to_members() -> None:
 
 
 def test_closing_wave_publishes_and_deletes_its_answers(database: Database, vault: Vault) -> None:
-    people(database, vault, 20, "1280")
-    panel_wave = wave(database)
-    given = tokens(database, panel_wave.id, 20)
+    seed_members(database, vault, 20, "1280")
+    panel_wave = create_wave(database)
+    given = draw_tokens(database, panel_wave.id, 20)
     for token in given[:10]:
-        answer(database, token)
+        submit_answer(database, token)
     for token in given[10:16]:
-        answer(database, token, participated=False, rewarding=None, voice_matters=1)
+        submit_answer(database, token, participated=False, rewarding=None, voice_matters=1)
 
-    closed = close(database, panel_wave.id)
+    closed = end_wave(database, panel_wave.id)
 
-    facts = published(database)
+    facts = published_events(database)
     assert closed.closed_on == TODAY
     assert {name for name, _ in facts} == {"panel_answered"}
     whole = {"wave_id": str(panel_wave.id), "unit": "skane"}
-    without = said(participated=False, voice_matters=1)
+    without = answer_fields(participated=False, voice_matters=1)
     del without["rewarding"]
     assert Counter(str(sorted(data.items())) for _, data in facts) == {
-        str(sorted((whole | said()).items())): 10,
+        str(sorted((whole | answer_fields()).items())): 10,
         str(sorted((whole | without).items())): 6,
     }
-    assert numbers(database, panel_wave) == (20, 16)
-    assert [row["answers"] for row in stored(database, Tally)] == ["[]"]
-    assert [row["used"] for row in stored(database, Invitation)] == [True] * 20
+    assert wave_counts(database, panel_wave) == (20, 16)
+    assert [row["answers"] for row in table_rows(database, Tally)] == ["[]"]
+    assert [row["used"] for row in table_rows(database, Invitation)] == [True] * 20
 
 
 def test_answers_are_published_in_random_order(
     database: Database, vault: Vault, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    people(database, vault, 25, "1280")
+    seed_members(database, vault, 25, "1280")
     orders = []
     for seed in (1, 1, 2):
         monkeypatch.setattr(secrets, "SystemRandom", lambda seed=seed: random.Random(seed))
-        panel_wave = wave(database)
-        for number, token in enumerate(tokens(database, panel_wave.id, 25)):
-            answer(database, token, voice_matters=1 + number // 5)
-        before = len(published(database))
-        close(database, panel_wave.id)
-        orders.append([data["voice_matters"] for _, data in published(database)[before:]])
+        panel_wave = create_wave(database)
+        for number, token in enumerate(draw_tokens(database, panel_wave.id, 25)):
+            submit_answer(database, token, voice_matters=1 + number // 5)
+        before = len(published_events(database))
+        end_wave(database, panel_wave.id)
+        orders.append([data["voice_matters"] for _, data in published_events(database)[before:]])
 
     assert orders[0] == orders[1] != orders[2]
     assert all(sorted(order) != order for order in orders)
@@ -214,44 +214,44 @@ def longest_run(order: list[int]) -> int:
 
 
 def test_closing_wave_is_idempotent(database: Database, vault: Vault) -> None:
-    people(database, vault, 12, "1280")
-    panel_wave = wave(database)
-    for token in tokens(database, panel_wave.id, 12):
-        answer(database, token)
+    seed_members(database, vault, 12, "1280")
+    panel_wave = create_wave(database)
+    for token in draw_tokens(database, panel_wave.id, 12):
+        submit_answer(database, token)
 
-    first, again = close(database, panel_wave.id), close(database, panel_wave.id)
+    first, again = end_wave(database, panel_wave.id), end_wave(database, panel_wave.id)
 
     assert first.closed_on == again.closed_on == TODAY
-    assert len(published(database)) == 12
+    assert len(published_events(database)) == 12
     with pytest.raises(NotFound):
-        close(database, uuid4())
+        end_wave(database, uuid4())
 
 
 def test_wave_closes_automatically_after_its_last_day(
     database: Database, vault: Vault, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    people(database, vault, 12, "1280")
-    over = [wave(database, **closing_on(TODAY)) for _ in range(2)]
-    still = wave(database, closes_on=TODAY + DAY)
+    seed_members(database, vault, 12, "1280")
+    over = [create_wave(database, **closing_on(TODAY)) for _ in range(2)]
+    still = create_wave(database, closes_on=TODAY + DAY)
     for panel_wave in (*over, still):
-        for token in tokens(database, panel_wave.id, 12)[:10]:
-            answer(database, token)
+        for token in draw_tokens(database, panel_wave.id, 12)[:10]:
+            submit_answer(database, token)
 
     assert close_over(database) == 0
     monkeypatch.setattr(clock, "today", lambda: TODAY + DAY)
     assert close_over(database) == 2
     assert close_over(database) == 0
 
-    assert Counter(data["wave_id"] for _, data in published(database)) == {
+    assert Counter(data["wave_id"] for _, data in published_events(database)) == {
         str(panel_wave.id): 10 for panel_wave in over
     }
 
 
 def test_waves_are_listed_newest_first_with_counts(database: Database, vault: Vault) -> None:
-    people(database, vault, 12, "1280")
-    later, sooner = wave(database, opens_on=TODAY + DAY), wave(database)
-    for token in tokens(database, sooner.id, 7)[:3]:
-        answer(database, token)
+    seed_members(database, vault, 12, "1280")
+    later, sooner = create_wave(database, opens_on=TODAY + DAY), create_wave(database)
+    for token in draw_tokens(database, sooner.id, 7)[:3]:
+        submit_answer(database, token)
 
     query = Paging(limit=1, cursor=None)
     with database.read_only() as session:
@@ -264,8 +264,8 @@ def test_waves_are_listed_newest_first_with_counts(database: Database, vault: Va
 
 
 def test_drawn_record_is_exported_and_erased(database: Database, vault: Vault) -> None:
-    (member_id,) = people(database, vault, 1, "1280")
-    panel_wave = wave(database)
+    (member_id,) = seed_members(database, vault, 1, "1280")
+    panel_wave = create_wave(database)
     invite(database, panel_wave.id, 1)
 
     with database.transaction() as session:
@@ -276,23 +276,23 @@ def test_drawn_record_is_exported_and_erased(database: Database, vault: Vault) -
 
     assert held == [{"panel_wave": "Våren", "opens_on": TODAY.isoformat()}]
     assert after == []
-    assert stored(database, Drawn) == []
-    assert numbers(database, panel_wave) == (1, 0)
+    assert table_rows(database, Drawn) == []
+    assert wave_counts(database, panel_wave) == (1, 0)
 
 
 def test_answer_survives_round_trip_through_digit_encoding(
     database: Database, vault: Vault
 ) -> None:
-    people(database, vault, 10, "1280")
-    panel_wave = wave(database)
+    seed_members(database, vault, 10, "1280")
+    panel_wave = create_wave(database)
     extremes: list[dict[str, Any]] = [
-        said(rewarding=None),
-        said(participated=False, rewarding=None),
+        answer_fields(rewarding=None),
+        answer_fields(participated=False, rewarding=None),
         dict.fromkeys(QUESTIONS, 5) | {"participated": True},
         dict.fromkeys(QUESTIONS, 1) | {"participated": True},
     ]
-    for token, given in zip(tokens(database, panel_wave.id, 10), extremes, strict=False):
-        answer(database, token, **given)
+    for token, given in zip(draw_tokens(database, panel_wave.id, 10), extremes, strict=False):
+        submit_answer(database, token, **given)
 
     with database.read_only() as session:
         (tally,) = session.scalars(select(Tally))

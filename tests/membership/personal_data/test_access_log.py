@@ -14,7 +14,6 @@ from infra.database import Database
 from infra.errors import Invalid
 from infra.validation.query_strings import Paging
 from services.membership.duplicates.queries import merged_ids_of
-from services.membership.lifecycle.joins import join
 from services.membership.members.models import Member
 from services.membership.personal_data.access_log import (
     ACCESS_KINDS,
@@ -23,10 +22,9 @@ from services.membership.personal_data.access_log import (
     log_access,
 )
 from services.membership.personal_data.vault import Vault
-from services.membership.units.use_cases import lock_tree
 from tests import people
+from tests.membership.factories.members import Row, create_member
 from tests.membership.requests import token_of
-from tests.membership.sample_members import Row, joining
 from tests.process import Running
 
 ALL = Paging(limit=100, cursor=None)
@@ -41,7 +39,7 @@ PERSONAL_DATA = {
 }
 
 
-def ask(
+def get_with_purpose(
     membership: Running, path: str, why: str | None = WHY, scopes: str = SEEING, unit: str = "SE"
 ) -> requests.Response:
     """Send a GET request with `why` as the X-Purpose header, unless it is None."""
@@ -51,7 +49,7 @@ def ask(
     return membership.http.get(membership.url("membership") + path, headers=headers, timeout=90)
 
 
-def joined(membership: Running, unit: str = "1280", **told: Any) -> str:
+def post_with_personal_data(membership: Running, unit: str = "1280", **told: Any) -> str:
     """Create a member and return its id."""
     person = {**people.somebody(), **PERSONAL_DATA, **told}
     body = {"unit": unit, "joined_on": "2024-05-06", "source": "digital", **person}
@@ -62,14 +60,10 @@ def joined(membership: Running, unit: str = "1280", **told: Any) -> str:
 
 def log_of(membership: Running, member_id: str) -> list[Row]:
     """Return the member's access log, without the entry that this read adds."""
-    items: list[Row] = ask(membership, f"/members/{member_id}/access-log").json()["items"]
+    items: list[Row] = get_with_purpose(membership, f"/members/{member_id}/access-log").json()[
+        "items"
+    ]
     return items[:-1]
-
-
-def someone(database: Database, vault: Vault) -> Member:
-    """Create a member."""
-    with database.transaction() as session:
-        return join(session, lock_tree(session), joining(), vault)[0]
 
 
 def note(database: Database, member_id: UUID, **changes: str) -> None:
@@ -81,9 +75,9 @@ def note(database: Database, member_id: UUID, **changes: str) -> None:
 
 def test_purpose_header_returns_personal_data_and_logs_access(membership: Running) -> None:
     person = people.somebody()
-    member_id = joined(membership, **person)
+    member_id = post_with_personal_data(membership, **person)
 
-    shown = ask(membership, f"/members/{member_id}").json()
+    shown = get_with_purpose(membership, f"/members/{member_id}").json()
 
     assert shown["unit"] == "1280"
     assert shown["personal"].pop("union")["organisation"] == "Kommunal"
@@ -103,21 +97,24 @@ def test_purpose_header_returns_personal_data_and_logs_access(membership: Runnin
 
 
 def test_read_without_purpose_omits_personal_data_and_logs_nothing(membership: Running) -> None:
-    member_id = joined(membership)
+    member_id = post_with_personal_data(membership)
 
     for scopes in (READING, SEEING):
-        assert "personal" not in ask(membership, f"/members/{member_id}", None, scopes).json()
-        listed = ask(membership, "/members?unit=1280", None, scopes).json()["items"]
+        assert (
+            "personal"
+            not in get_with_purpose(membership, f"/members/{member_id}", None, scopes).json()
+        )
+        listed = get_with_purpose(membership, "/members?unit=1280", None, scopes).json()["items"]
         assert not any("personal" in row for row in listed)
 
     assert log_of(membership, member_id) == []
 
 
 def test_purpose_without_personal_scope_is_forbidden(membership: Running) -> None:
-    member_id = joined(membership)
+    member_id = post_with_personal_data(membership)
 
     for path in (f"/members/{member_id}", "/members?unit=1280"):
-        assert ask(membership, path, scopes=READING).status_code == 403
+        assert get_with_purpose(membership, path, scopes=READING).status_code == 403
 
     assert log_of(membership, member_id) == []
 
@@ -136,10 +133,10 @@ def test_purpose_without_personal_scope_is_forbidden(membership: Running) -> Non
 def test_purpose_that_is_malformed_or_contains_personal_data_fails(
     membership: Running, why: str
 ) -> None:
-    member_id = joined(membership)
+    member_id = post_with_personal_data(membership)
 
     # Send the header as UTF-8 bytes, because the HTTP client only encodes Latin-1.
-    refused = ask(membership, f"/members/{member_id}", why.encode().decode("latin-1"))
+    refused = get_with_purpose(membership, f"/members/{member_id}", why.encode().decode("latin-1"))
 
     assert (refused.status_code, set(refused.json()["errors"])) == (422, {"X-Purpose"})
     assert why == "" or why not in refused.text
@@ -148,18 +145,21 @@ def test_purpose_that_is_malformed_or_contains_personal_data_fails(
 
 @pytest.mark.parametrize("path", ["access-log", "export"])
 def test_access_log_and_export_require_scope_and_purpose(membership: Running, path: str) -> None:
-    member_id = joined(membership)
+    member_id = post_with_personal_data(membership)
 
-    assert ask(membership, f"/members/{member_id}/{path}", scopes=READING).status_code == 403
-    refused = ask(membership, f"/members/{member_id}/{path}", None)
+    assert (
+        get_with_purpose(membership, f"/members/{member_id}/{path}", scopes=READING).status_code
+        == 403
+    )
+    refused = get_with_purpose(membership, f"/members/{member_id}/{path}", None)
     assert (refused.status_code, set(refused.json()["errors"])) == (422, {"X-Purpose"})
-    assert ask(membership, f"/members/{uuid4()}/{path}").status_code == 404
+    assert get_with_purpose(membership, f"/members/{uuid4()}/{path}").status_code == 404
 
 
 def test_list_logs_access_only_for_returned_members(membership: Running) -> None:
-    ids = [joined(membership, "0115") for _ in range(3)]
+    ids = [post_with_personal_data(membership, "0115") for _ in range(3)]
 
-    page = ask(membership, "/members?unit=0115&limit=2").json()["items"]
+    page = get_with_purpose(membership, "/members?unit=0115&limit=2").json()["items"]
 
     assert [row["personal"]["name"] for row in page] == ["Åsa Öberg"] * 2
     seen = {row["id"] for row in page}
@@ -169,9 +169,11 @@ def test_list_logs_access_only_for_returned_members(membership: Running) -> None
 
 
 def test_reading_access_log_is_itself_logged(membership: Running) -> None:
-    member_id = joined(membership)
+    member_id = post_with_personal_data(membership)
 
-    first, second = (ask(membership, f"/members/{member_id}/access-log").json() for _ in range(2))
+    first, second = (
+        get_with_purpose(membership, f"/members/{member_id}/access-log").json() for _ in range(2)
+    )
 
     assert [row["what"] for row in first["items"]] == ["access_log"]
     assert second["items"][:1] == first["items"]
@@ -179,16 +181,19 @@ def test_reading_access_log_is_itself_logged(membership: Running) -> None:
 
 
 def test_read_outside_token_unit_is_forbidden_and_not_logged(membership: Running) -> None:
-    member_id = joined(membership, "0114")
+    member_id = post_with_personal_data(membership, "0114")
 
     for path in ("", "/access-log", "/export"):
-        assert ask(membership, f"/members/{member_id}{path}", unit="skane").status_code == 403
+        assert (
+            get_with_purpose(membership, f"/members/{member_id}{path}", unit="skane").status_code
+            == 403
+        )
 
     assert log_of(membership, member_id) == []
 
 
 def test_access_log_is_paged_oldest_first(either: Database, vault: Vault) -> None:
-    member = someone(either, vault)
+    member = create_member(either, vault)
     for number in range(5):
         note(either, member.id, who=f"reader {number}")
     note(either, uuid4())
@@ -209,7 +214,7 @@ def test_out_of_range_cursor_is_rejected(database: Database, number: int) -> Non
 
 
 def test_access_log_includes_entries_of_merged_members(either: Database, vault: Vault) -> None:
-    kept, mistake, older, other = (someone(either, vault).id for _ in range(4))
+    kept, mistake, older, other = (create_member(either, vault).id for _ in range(4))
     with either.transaction() as session:
         for merged, into in ((mistake, kept), (older, mistake)):
             changed = {"status": "merged", "merged_into": into}
@@ -231,7 +236,7 @@ def test_access_log_includes_entries_of_merged_members(either: Database, vault: 
 def test_database_rejects_update_and_delete_on_access_log(
     either: Database, vault: Vault, statement: str
 ) -> None:
-    member = someone(either, vault)
+    member = create_member(either, vault)
     note(either, member.id)
 
     _refused(either, statement)
@@ -251,7 +256,7 @@ def _refused(database: Database, statement: str) -> None:
 
 
 def test_every_access_kind_fits_in_its_column(either: Database, vault: Vault) -> None:
-    member = someone(either, vault)
+    member = create_member(either, vault)
     for what in ACCESS_KINDS:
         note(either, member.id, what=what, purpose="å" * 200, who="x" * 1000)
 
@@ -262,8 +267,11 @@ def test_every_access_kind_fits_in_its_column(either: Database, vault: Vault) ->
 
 def test_duplicate_error_is_logged_for_existing_member(membership: Running) -> None:
     person = people.somebody()
-    member_id = joined(membership, **person)
-    other, dummy = joined(membership, personal_number=None), joined(membership)
+    member_id = post_with_personal_data(membership, **person)
+    other, dummy = (
+        post_with_personal_data(membership, personal_number=None),
+        post_with_personal_data(membership),
+    )
     number = {"personal_number": person["personal_number"]}
     request = {
         "unit": "1280",
@@ -301,5 +309,5 @@ def test_registering_existing_prospect_again_is_logged(membership: Running) -> N
 
     assert again.json()["id"] == prospect_id
     # The access log route only serves members, so create a member with the prospect's id.
-    log = log_of(membership, joined(membership, id=prospect_id))
+    log = log_of(membership, post_with_personal_data(membership, id=prospect_id))
     assert [(row["who"], row["what"]) for row in log] == [("bo", "duplicate")]

@@ -5,14 +5,14 @@ from typing import Any
 import pytest
 
 from infra import clock
+from tests.membership.factories.members import Row
 from tests.membership.requests import post
-from tests.membership.sample_members import Row
 from tests.process import TIMEOUT_SECONDS, Running
 
 PERSON = {"name": "Tyra Provsson", "phone": "+46701740625", "email": "tyra@example.org"}
 
 
-def listed(membership: Running, path: str, *, purpose: str | None) -> list[Row]:
+def get_items(membership: Running, path: str, *, purpose: str | None) -> list[Row]:
     unit = "0180" if path == "/prospects" else "1280"
     headers = {"Authorization": f"Bearer {membership.token(unit=unit)}"}
     if purpose is not None:
@@ -46,7 +46,7 @@ def test_contact_is_omitted_for_member_who_moved_away(membership: Running) -> No
     moving = {"unit": "0180", "on": today}
     assert post(membership, f"/members/{member['id']}/transfer", moving)[0] == 200
 
-    rows = listed(membership, "/assignments?limit=500", purpose="Välkomstsamtal")
+    rows = get_items(membership, "/assignments?limit=500", purpose="Välkomstsamtal")
     (row,) = [each for each in rows if each["member_id"] == member["id"]]
     assert "contact" not in row
 
@@ -55,7 +55,7 @@ def test_contact_is_omitted_for_member_who_moved_away(membership: Running) -> No
 def test_list_includes_contacts_only_with_purpose(
     membership: Running, tyra: Row, path: str
 ) -> None:
-    with_purpose = listed(membership, path, purpose="Välkomstsamtal")
-    without = listed(membership, path, purpose=None)
+    with_purpose = get_items(membership, path, purpose="Välkomstsamtal")
+    without = get_items(membership, path, purpose=None)
     assert PERSON in [each.get("contact") for each in with_purpose]
     assert ["contact" in each for each in without] == [False] * len(with_purpose)

@@ -23,24 +23,24 @@ JOIN = {"unit": "1280", "joined_on": "2024-05-06", "source": "digital", "name": 
 
 
 @contextmanager
-def membership(home: Path) -> Iterator[Running]:
+def running_membership(home: Path) -> Iterator[Running]:
     with closing(fork_server.start(["membership"], home, STORED_KEY)) as running:
         yield running
         running.stop()
 
 
 @pytest.fixture(scope="module")
-def register(tmp_path_factory: pytest.TempPathFactory) -> Path:
+def template_home(tmp_path_factory: pytest.TempPathFactory) -> Path:
     home = tmp_path_factory.mktemp("register")
     embedded_secrets(home, Secrets())
-    with membership(home) as running:
+    with running_membership(home) as running:
         assert running.call("POST", "membership", "/members", JOIN).status_code == 201
     return home
 
 
 @pytest.fixture
-def home(register: Path, tmp_path: Path) -> Path:
-    return shutil.copytree(register, tmp_path, dirs_exist_ok=True)
+def home(template_home: Path, tmp_path: Path) -> Path:
+    return shutil.copytree(template_home, tmp_path, dirs_exist_ok=True)
 
 
 def refusal(home: Path, env: dict[str, str]) -> str:
@@ -75,12 +75,12 @@ def test_damaged_secrets_file_prevents_startup(home: Path, content: str) -> None
 
 def test_wrong_key_prevents_startup_and_changes_nothing(home: Path) -> None:
     assert "Set SAMTAL_DATA_KEY" in refusal(home, {"SAMTAL_DATA_KEY": OTHER_KEY})
-    with membership(home) as running:
+    with running_membership(home) as running:
         assert running.call("POST", "membership", "/members", JOIN).status_code == 201
 
 
 def test_data_encrypted_with_another_key_fails_readiness_and_reads(home: Path) -> None:
-    with membership(home) as running:
+    with running_membership(home) as running:
         with closing(sqlite3.connect(home / "membership.db", timeout=90)) as database, database:
             foreign = [Cipher([OTHER_KEY]).encrypt({})]
             database.execute("UPDATE blind_key SET sealed = ?", foreign)

@@ -4,8 +4,8 @@ from uuid import uuid4
 
 import pytest
 
+from tests.membership.factories.members import Row
 from tests.membership.requests import get, post, token_of
-from tests.membership.sample_members import Row
 from tests.process import Running
 
 

@@ -18,7 +18,7 @@ from services.membership.personal_data.normalisation import (
     normalise_phone,
 )
 from tests import people
-from tests.membership.sample_members import number_of
+from tests.membership.factories.members import personal_number_of
 
 
 @pytest.mark.parametrize(
@@ -79,20 +79,20 @@ def test_any_single_wrong_digit_is_detected(number: int, place: int, more: int) 
 )
 def test_personal_number_with_impossible_date_is_rejected(day: str) -> None:
     with pytest.raises(ValueError, match="no personal number"):
-        normalise_personal_number(number_of(day))
+        normalise_personal_number(personal_number_of(day))
 
 
 def test_coordination_number_with_future_year_is_rejected() -> None:
     with pytest.raises(ValueError, match="not born yet"):
-        normalise_personal_number(number_of(f"{clock.today().year + 1}0060"))
+        normalise_personal_number(personal_number_of(f"{clock.today().year + 1}0060"))
 
 
 def test_personal_number_with_future_birth_date_is_rejected() -> None:
     today = clock.today()
 
-    assert normalise_personal_number(number_of(f"{today:%Y%m%d}"))
+    assert normalise_personal_number(personal_number_of(f"{today:%Y%m%d}"))
     with pytest.raises(ValueError, match="not born yet"):
-        normalise_personal_number(number_of(f"{today + timedelta(days=1):%Y%m%d}"))
+        normalise_personal_number(personal_number_of(f"{today + timedelta(days=1):%Y%m%d}"))
 
 
 @pytest.mark.parametrize("text", ["", "80010212", "٢٠٠٠٠١٠١١٢٣٤", "19800102123x", "1" * 10_000])

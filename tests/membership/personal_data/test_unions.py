@@ -15,17 +15,17 @@ from services.membership.personal_data.vault import Vault
 from services.membership.prospects.models import Prospect
 from services.membership.prospects.schemas import ProspectsQuery
 from services.membership.prospects.to_contact import list_prospects_to_contact
-from tests.membership.prospects.sample_prospects import register
+from tests.membership.factories.prospects import create_prospect
 from tests.typed_requests import request_of
 
 CONSENT = datetime(2024, 3, 1, tzinfo=UTC)
 
 
-def union(organisation: str, *, official: bool) -> UnionRequest:
+def union_request(organisation: str, *, official: bool) -> UnionRequest:
     return UnionRequest(organisation=organisation, official=official, consent_at=CONSENT)
 
 
-def listed(database: Database, vault: Vault | None, **changes: Any) -> list[list[Prospect]]:
+def prospect_pages(database: Database, vault: Vault | None, **changes: Any) -> list[list[Prospect]]:
     """Return the prospect ids of every page, with a page size of two."""
     query = request_of(ProspectsQuery, {"unit": "1280", "limit": 2, **changes})
     pages = []
@@ -45,15 +45,18 @@ def listed(database: Database, vault: Vault | None, **changes: Any) -> list[list
 
 
 def test_only_last_filtered_page_can_be_empty(database: Database, vault: Vault) -> None:
-    unions = [None] * 5 + [union("Kommunal", official=True), union("IF Metall", official=False)]
+    unions = [None] * 5 + [
+        union_request("Kommunal", official=True),
+        union_request("IF Metall", official=False),
+    ]
     ids = [
-        register(database, vault, union=each, consent_at=CONSENT + timedelta(days=day)).id
+        create_prospect(database, vault, union=each, consent_at=CONSENT + timedelta(days=day)).id
         for day, each in enumerate(unions)
     ]
 
-    assert listed(database, vault, union="kommunal") == [[ids[5]], []]
-    assert listed(database, vault, union_official=False) == [[ids[6]]]
-    assert len(listed(database, None)) == 4
+    assert prospect_pages(database, vault, union="kommunal") == [[ids[5]], []]
+    assert prospect_pages(database, vault, union_official=False) == [[ids[6]]]
+    assert len(prospect_pages(database, None)) == 4
 
 
 def test_small_limit_does_not_cause_one_query_per_row(vault: Vault) -> None:
@@ -76,5 +79,5 @@ def test_small_limit_does_not_cause_one_query_per_row(vault: Vault) -> None:
 
 def test_union_filter_requires_purpose(database: Database) -> None:
     with pytest.raises(Invalid) as refused:
-        listed(database, None, union="Kommunal")
+        prospect_pages(database, None, union="Kommunal")
     assert set(refused.value.errors) == {"union"}

@@ -14,7 +14,6 @@ from infra.database.queries import get_row
 from infra.errors import Conflict, NotFound
 from services.membership.checks import reaches_all
 from services.membership.duplicates.merge import merge_members
-from services.membership.lifecycle import joins as members_joins
 from services.membership.lifecycle.use_cases import end_membership, transfer_member
 from services.membership.members.field_rules import PERSONAL_FIELDS
 from services.membership.members.models import Member, Transfer
@@ -24,8 +23,13 @@ from services.membership.personal_data.vault import Vault
 from services.membership.privacy.erasure import erase_member
 from services.membership.units.use_cases import lock_tree
 from tests.membership.concurrency import during
-from tests.membership.personal_data.test_access_log import ask, joined
-from tests.membership.sample_members import joining, published
+from tests.membership.factories.members import (
+    join_request,
+    published_events,
+    register_member,
+    stored_member,
+)
+from tests.membership.personal_data.test_access_log import get_with_purpose, post_with_personal_data
 from tests.process import Running
 
 LEFT = LeaveRequest(left_on=date(2024, 9, 1), reason="own_request")
@@ -34,7 +38,7 @@ LEFT = LeaveRequest(left_on=date(2024, 9, 1), reason="own_request")
 @pytest.fixture
 def request_to_join() -> MemberRequest:
     """A join request with many optional fields filled in."""
-    return joining(
+    return join_request(
         interests=["skola"],
         competences=["ekonomi"],
         recruited_by="m-7",
@@ -42,15 +46,11 @@ def request_to_join() -> MemberRequest:
     )
 
 
-def join(database: Database, vault: Vault, request: MemberRequest) -> UUID:
-    """Create a member from the join request."""
-    with database.transaction() as session:
-        return members_joins.join(session, lock_tree(session), request, vault)[0].id
-
-
-def left(database: Database, vault: Vault, request: MemberRequest | None = None) -> UUID:
+def create_former_member(
+    database: Database, vault: Vault, request: MemberRequest | None = None
+) -> UUID:
     """Create a former member and return its id."""
-    member_id = join(database, vault, request or joining())
+    member_id = register_member(database, vault, request or join_request())[0].id
     with database.transaction() as session:
         end_membership(session, member_id, LEFT)
     return member_id
@@ -59,12 +59,6 @@ def left(database: Database, vault: Vault, request: MemberRequest | None = None)
 def erase(database: Database, member_id: UUID) -> tuple[Member, bool]:
     with database.transaction() as session:
         return erase_member(session, member_id, reaches_all)
-
-
-def stored(database: Database, member_id: UUID) -> Member:
-    """Read the member from the database."""
-    with database.read_only() as session:
-        return get_row(session, Member, member_id)
 
 
 def become(database: Database, member_id: UUID, **changes: Any) -> None:
@@ -76,7 +70,7 @@ def become(database: Database, member_id: UUID, **changes: Any) -> None:
 def erasures(database: Database, *ids: UUID) -> list[str]:
     """Return which of these ids have a `member_erased` event, in publication order."""
     erased_ids = [
-        data["member_id"] for name, data in published(database) if name == "member_erased"
+        data["member_id"] for name, data in published_events(database) if name == "member_erased"
     ]
     return [member_id for member_id in erased_ids if UUID(member_id) in ids]
 
@@ -84,13 +78,13 @@ def erasures(database: Database, *ids: UUID) -> list[str]:
 def test_erasure_removes_personal_data_and_keeps_statistics(
     either: Database, vault: Vault, request_to_join: MemberRequest
 ) -> None:
-    member_id = left(either, vault, request_to_join)
+    member_id = create_former_member(either, vault, request_to_join)
 
     member, new = erase(either, member_id)
 
     assert new
     assert member.status == "erased"
-    row = stored(either, member_id)
+    row = stored_member(either, member_id)
     assert (row.personal, row.digest) == (b"", None)
     assert (row.interests, row.competences) == ([], [])
     assert (row.recruited_by, row.prospect_id, row.paid_until) == (None, None, None)
@@ -101,7 +95,7 @@ def test_erasure_removes_personal_data_and_keeps_statistics(
 
 
 def test_erasure_is_idempotent(either: Database, vault: Vault) -> None:
-    member_id = left(either, vault)
+    member_id = create_former_member(either, vault)
     erase(either, member_id)
 
     again, new = erase(either, member_id)
@@ -111,12 +105,12 @@ def test_erasure_is_idempotent(either: Database, vault: Vault) -> None:
 
 
 def test_current_member_cannot_be_erased(database: Database, vault: Vault) -> None:
-    member_id = join(database, vault, joining())
+    member_id = register_member(database, vault, join_request())[0].id
 
     with pytest.raises(Conflict):
         erase(database, member_id)
 
-    assert decrypt_member(vault, stored(database, member_id))["name"] is not None
+    assert decrypt_member(vault, stored_member(database, member_id))["name"] is not None
     assert erasures(database, member_id) == []
 
 
@@ -128,19 +122,19 @@ def test_erasing_unknown_member_raises_not_found(database: Database) -> None:
 def test_replayed_join_does_not_restore_erased_member(
     database: Database, vault: Vault, request_to_join: MemberRequest
 ) -> None:
-    member_id = left(database, vault, request_to_join)
+    member_id = create_former_member(database, vault, request_to_join)
     erase(database, member_id)
-    before = published(database)
+    before = published_events(database)
 
     with pytest.raises(Conflict):
-        join(database, vault, request_to_join)
+        register_member(database, vault, request_to_join)
 
-    assert stored(database, member_id).status == "erased"
-    assert published(database) == before
+    assert stored_member(database, member_id).status == "erased"
+    assert published_events(database) == before
 
 
 def test_erased_member_cannot_leave_or_transfer(database: Database, vault: Vault) -> None:
-    member_id = left(database, vault)
+    member_id = create_former_member(database, vault)
     erase(database, member_id)
 
     with database.transaction() as session:
@@ -151,11 +145,11 @@ def test_erased_member_cannot_leave_or_transfer(database: Database, vault: Vault
     with pytest.raises(Conflict), database.transaction() as session:
         transfer_member(session, lock_tree(session), member_id, move)
 
-    assert stored(database, member_id).status == "erased"
+    assert stored_member(database, member_id).status == "erased"
 
 
 def test_erasure_keeps_transfers_for_statistics(database: Database, vault: Vault) -> None:
-    member_id = join(database, vault, joining())
+    member_id = register_member(database, vault, join_request())[0].id
     with database.transaction() as session:
         move = TransferRequest(unit="0114", on=date(2024, 8, 1))
         transfer_member(session, lock_tree(session), member_id, move)
@@ -169,14 +163,14 @@ def test_erasure_keeps_transfers_for_statistics(database: Database, vault: Vault
 
 
 def test_erasure_also_erases_merged_members(either: Database, vault: Vault) -> None:
-    member_id, mistake, older = (left(either, vault) for _ in range(3))
+    member_id, mistake, older = (create_former_member(either, vault) for _ in range(3))
     become(either, mistake, status="merged", merged_into=member_id)
     become(either, older, status="merged", merged_into=mistake)
 
     erase(either, member_id)
 
     for merged in (mistake, older):
-        row = stored(either, merged)
+        row = stored_member(either, merged)
         assert (row.status, row.personal) == ("merged", b"")
     assert set(erasures(either, member_id, mistake, older)) == set(
         map(str, (member_id, mistake, older))
@@ -186,26 +180,32 @@ def test_erasure_also_erases_merged_members(either: Database, vault: Vault) -> N
 def test_erasing_merged_duplicate_leaves_target_member_intact(
     database: Database, vault: Vault
 ) -> None:
-    member_id, mistake = join(database, vault, joining()), left(database, vault)
+    member_id, mistake = (
+        register_member(database, vault, join_request())[0].id,
+        create_former_member(database, vault),
+    )
     become(database, mistake, status="merged", merged_into=member_id)
 
     first, second = erase(database, mistake), erase(database, mistake)
 
     assert (first[1], second[1]) == (True, False)
-    assert stored(database, mistake).status == "merged"
-    assert decrypt_member(vault, stored(database, member_id))["name"] is not None
+    assert stored_member(database, mistake).status == "merged"
+    assert decrypt_member(vault, stored_member(database, member_id))["name"] is not None
     assert erasures(database, member_id, mistake) == [str(mistake)]
 
 
 def test_erasure_clears_join_digest_of_merged_member(database: Database, vault: Vault) -> None:
-    member_id, mistake = left(database, vault), left(database, vault)
+    member_id, mistake = (
+        create_former_member(database, vault),
+        create_former_member(database, vault),
+    )
     with database.transaction() as session:
         merge_members(session, vault, mistake, member_id, lambda _: None)
-    assert stored(database, mistake).digest is not None
+    assert stored_member(database, mistake).digest is not None
 
     erase(database, member_id)
 
-    assert stored(database, mistake).digest is None
+    assert stored_member(database, mistake).digest is None
     assert set(erasures(database, member_id, mistake)) == {str(member_id), str(mistake)}
     assert erase(database, member_id)[1] is False
 
@@ -222,7 +222,7 @@ def test_erase_functions_run_before_member_row_is_cleared(
         seen.append((member_id, get_row(session, Member, member_id).recruited_by))
 
     monkeypatch.setattr("services.membership.privacy.erasure.ERASE_FUNCTIONS", (forget,))
-    member_id = left(database, vault, request_to_join)
+    member_id = create_former_member(database, vault, request_to_join)
     for _ in range(2):
         erase(database, member_id)
 
@@ -230,7 +230,7 @@ def test_erase_functions_run_before_member_row_is_cleared(
 
 
 def test_concurrent_erasures_publish_one_event(postgresql: Database, vault: Vault) -> None:
-    member_id = left(postgresql, vault)
+    member_id = create_former_member(postgresql, vault)
 
     def work(session: Session) -> tuple[Member, bool]:
         return erase_member(session, member_id, reaches_all)
@@ -242,7 +242,7 @@ def test_concurrent_erasures_publish_one_event(postgresql: Database, vault: Vaul
 
 
 def test_member_who_rejoins_concurrently_is_not_erased(postgresql: Database, vault: Vault) -> None:
-    member_id = left(postgresql, vault)
+    member_id = create_former_member(postgresql, vault)
 
     def come_back(session: Session) -> None:
         member = get_row(session, Member, member_id, lock=True)
@@ -252,11 +252,11 @@ def test_member_who_rejoins_concurrently_is_not_erased(postgresql: Database, vau
         return erase_member(session, member_id, reaches_all)
 
     assert isinstance(during(postgresql, come_back, work).exception(), Conflict)
-    assert decrypt_member(vault, stored(postgresql, member_id))["name"] is not None
+    assert decrypt_member(vault, stored_member(postgresql, member_id))["name"] is not None
 
 
 def test_erase_route_erases_former_member_idempotently(membership: Running) -> None:
-    member_id = joined(membership)
+    member_id = post_with_personal_data(membership)
     path = f"/members/{member_id}/erase"
     erasing_token = membership.token("membership:erase")
 
@@ -273,15 +273,16 @@ def test_erase_route_erases_former_member_idempotently(membership: Running) -> N
         422,
     ]
     assert (first.json()["status"], first.json()) == ("erased", again.json())
-    assert ask(membership, f"/members/{member_id}").json()["personal"]["name"] is None
+    assert get_with_purpose(membership, f"/members/{member_id}").json()["personal"]["name"] is None
     whats = [
-        row["what"] for row in ask(membership, f"/members/{member_id}/access-log").json()["items"]
+        row["what"]
+        for row in get_with_purpose(membership, f"/members/{member_id}/access-log").json()["items"]
     ]
     assert whats == ["read", "access_log"]
 
 
 def test_erase_route_requires_scope_and_access_to_unit(membership: Running) -> None:
-    path = f"/members/{joined(membership)}/erase"
+    path = f"/members/{post_with_personal_data(membership)}/erase"
 
     for scopes, unit in (
         ("membership:write membership:personal", "SE"),

@@ -11,7 +11,6 @@ from sqlalchemy.orm import Session
 from infra.database import Database
 from infra.errors import NotFound
 from infra.formats import json
-from services.membership.lifecycle.joins import join
 from services.membership.lifecycle.use_cases import transfer_member
 from services.membership.members.field_rules import PERSONAL_FIELDS
 from services.membership.members.models import Member, PastMembership
@@ -20,28 +19,25 @@ from services.membership.personal_data.access_log import log_access
 from services.membership.personal_data.vault import Vault
 from services.membership.privacy.export import EXPORTS, export_member
 from services.membership.units.use_cases import lock_tree
-from tests.membership.personal_data.test_access_log import WHY, ask, joined
-from tests.membership.sample_members import joining
+from tests.membership.factories.members import create_member
+from tests.membership.personal_data.test_access_log import (
+    WHY,
+    get_with_purpose,
+    post_with_personal_data,
+)
 from tests.process import Running
 
 DAY = date(2024, 8, 1)
 
 
-def someone(database: Database, vault: Vault, **changes: Any) -> UUID:
-    """Create a member in Malmö and return its id."""
-    with database.transaction() as session:
-        request = joining(**changes)
-        return join(session, lock_tree(session), request, vault)[0].id
-
-
-def moved(database: Database, member_id: UUID) -> None:
+def add_transfer(database: Database, member_id: UUID) -> None:
     """Transfer the member to another unit."""
     with database.transaction() as session:
         request = TransferRequest(unit="0114", on=DAY)
         transfer_member(session, lock_tree(session), member_id, request)
 
 
-def was_member_before(database: Database, member_id: UUID) -> None:
+def add_past_membership(database: Database, member_id: UUID) -> None:
     """Add a past membership to the member."""
     earlier = PastMembership(
         member_id=member_id,
@@ -64,9 +60,9 @@ def exported(database: Database, vault: Vault, member_id: UUID) -> Any:
 
 
 def test_export_includes_member_history_and_access_log(either: Database, vault: Vault) -> None:
-    member_id = someone(either, vault, interests=["skola"], phone="+46701234567")
-    was_member_before(either, member_id)
-    moved(either, member_id)
+    member_id = create_member(either, vault, interests=["skola"], phone="+46701234567").id
+    add_past_membership(either, member_id)
+    add_transfer(either, member_id)
     with either.transaction() as session:
         log_access(session, who="a clerk", members=[member_id], purpose=WHY, what="read")
 
@@ -86,7 +82,7 @@ def test_export_includes_member_history_and_access_log(either: Database, vault: 
 
 
 def test_export_omits_only_binary_member_columns(database: Database, vault: Vault) -> None:
-    result = exported(database, vault, someone(database, vault))
+    result = exported(database, vault, create_member(database, vault).id)
 
     left_out = [c for c in Member.__table__.columns if c.key not in result["member"]]
     assert "digest" in [column.key for column in left_out]
@@ -95,9 +91,12 @@ def test_export_omits_only_binary_member_columns(database: Database, vault: Vaul
 
 
 def test_export_excludes_other_members_data(either: Database, vault: Vault) -> None:
-    member_id, other = someone(either, vault), someone(either, vault, name="Någon Annan")
-    moved(either, other)
-    was_member_before(either, other)
+    member_id, other = (
+        create_member(either, vault).id,
+        create_member(either, vault, name="Någon Annan").id,
+    )
+    add_transfer(either, other)
+    add_past_membership(either, other)
 
     result = exported(either, vault, member_id)
 
@@ -107,8 +106,11 @@ def test_export_excludes_other_members_data(either: Database, vault: Vault) -> N
 
 
 def test_export_includes_merged_members(either: Database, vault: Vault) -> None:
-    member_id, mistake = someone(either, vault), someone(either, vault, email="annan@example.se")
-    moved(either, mistake)
+    member_id, mistake = (
+        create_member(either, vault).id,
+        create_member(either, vault, email="annan@example.se").id,
+    )
+    add_transfer(either, mistake)
     with either.transaction() as session:
         changed = {"status": "merged", "merged_into": member_id}
         session.execute(update(Member).where(Member.id == mistake).values(changed))
@@ -123,7 +125,7 @@ def test_export_includes_merged_members(either: Database, vault: Vault) -> None:
 def test_export_calls_every_registered_export_function(
     database: Database, vault: Vault, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    member_id = someone(database, vault)
+    member_id = create_member(database, vault).id
 
     def held(session: Session, vault: Vault, asked: UUID) -> list[dict[str, Any]]:
         return [{"of": asked}]
@@ -138,9 +140,9 @@ def test_exporting_unknown_member_raises_not_found(database: Database, vault: Va
 
 
 def test_export_route_returns_personal_data_and_logs_itself(membership: Running) -> None:
-    member_id = joined(membership)
+    member_id = post_with_personal_data(membership)
 
-    result = ask(membership, f"/members/{member_id}/export").json()
+    result = get_with_purpose(membership, f"/members/{member_id}/export").json()
 
     assert result["member"]["personal"]["name"] == "Åsa Öberg"
     assert result["member"]["personal"]["union"]["organisation"] == "Kommunal"

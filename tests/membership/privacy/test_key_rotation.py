@@ -28,7 +28,7 @@ from services.membership.privacy.key_rotation import (
     rotate_rows,
 )
 from services.membership.units.use_cases import lock_tree
-from tests.membership.sample_members import joining
+from tests.membership.factories.members import join_request
 
 OLD, NEW, LOST = (Fernet.generate_key().decode() for _ in range(3))
 KEYS = Cipher([NEW, OLD])
@@ -52,11 +52,11 @@ NOT_ENCRYPTED = {
 """Binary columns that hold blind indexes or digests rather than ciphertext."""
 
 
-def someone(database: Database, key: str, name: str = "Åsa Öberg") -> UUID:
+def create_member_with_key(database: Database, key: str, name: str = "Åsa Öberg") -> UUID:
     """Create a member whose personal data is encrypted with `key`."""
     vault = Vault(Cipher([key]), BlindIndex(b"a key for tests"))
     with database.transaction() as session:
-        return join(session, lock_tree(session), joining(name=name), vault)[0].id
+        return join(session, lock_tree(session), join_request(name=name), vault)[0].id
 
 
 def sealed(database: Database, member_id: UUID) -> bytes:
@@ -74,7 +74,7 @@ def test_rotation_encrypts_every_row_with_first_key(
     either: Database, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setattr("services.membership.privacy.key_rotation.BATCH_SIZE", 2)
-    ids = [someone(either, OLD, f"Person {number}") for number in range(5)]
+    ids = [create_member_with_key(either, OLD, f"Person {number}") for number in range(5)]
 
     list(rotate_rows(either, KEYS))
 
@@ -85,7 +85,7 @@ def test_rotation_encrypts_every_row_with_first_key(
 def test_rotation_skips_erased_and_already_rotated_rows(
     either: Database,
 ) -> None:
-    done, gone = someone(either, NEW), someone(either, OLD)
+    done, gone = create_member_with_key(either, NEW), create_member_with_key(either, OLD)
     before = sealed(either, done)
     with either.transaction() as session:
         session.execute(update(Member).where(Member.id == gone).values(personal=b""))
@@ -98,7 +98,7 @@ def test_rotation_skips_erased_and_already_rotated_rows(
 
 def test_rotation_reports_counts_and_is_idempotent(database: Database) -> None:
     for key in (OLD, OLD, NEW, LOST):
-        someone(database, key)
+        create_member_with_key(database, key)
     with database.read_only() as session:
         assert count_encrypted_rows(session) == {
             "blind_key.sealed": 0,
@@ -119,7 +119,7 @@ def test_interrupted_rotation_can_be_restarted(
     database: Database, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setattr("services.membership.privacy.key_rotation.BATCH_SIZE", 2)
-    ids = [someone(database, OLD) for _ in range(5)]
+    ids = [create_member_with_key(database, OLD) for _ in range(5)]
     begun = rotate_rows(database, KEYS)
     while next(begun).column != "member.personal":
         pass
@@ -163,7 +163,7 @@ def test_both_keys_are_needed_until_rotation_ends(unused: Database, is_interrupt
 
 
 def test_erased_person_stays_erased_after_rotation(database: Database) -> None:
-    request = joining(member_number="7002", left_on=date(2024, 6, 1), reason="unpaid")
+    request = join_request(member_number="7002", left_on=date(2024, 6, 1), reason="unpaid")
     vault = Vaults(Cipher([OLD])).open(database)
     with database.transaction() as session:
         member, _ = join(session, lock_tree(session), request, vault)

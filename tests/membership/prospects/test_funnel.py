@@ -10,11 +10,17 @@ from services.membership.lifecycle.joins import join
 from services.membership.personal_data.vault import Vault
 from services.membership.prospects.funnel import recruitment_funnel
 from services.membership.units.use_cases import lock_tree
-from tests.membership.prospects.sample_prospects import CONSENT, CONSENT_DAY, ask, decline, register
-from tests.membership.sample_members import Row, joining
+from tests.membership.factories.members import Row, join_request
+from tests.membership.factories.prospects import (
+    CONSENT,
+    CONSENT_DAY,
+    ask_prospect,
+    create_prospect,
+    decline_prospect,
+)
 
 
-def seen(database: Database, unit: str = "SE") -> dict[str, Any]:
+def funnel_of(database: Database, unit: str = "SE") -> dict[str, Any]:
     """Return the unit's funnel as a dict."""
     with database.read_only() as session:
         return asdict(recruitment_funnel(session, load_tree(session), unit))
@@ -38,12 +44,12 @@ def come(
 
     `asked` and `joined` are numbers of days after the consent.
     """
-    prospect = register(database, vault, **changes)
+    prospect = create_prospect(database, vault, **changes)
     if asked is not None:
-        ask(database, prospect.id, after(asked), by=by)
+        ask_prospect(database, prospect.id, after(asked), by=by)
     if joined is not None:
         with database.transaction() as session:
-            request = joining(prospect_id=prospect.id, joined_on=after(joined))
+            request = join_request(prospect_id=prospect.id, joined_on=after(joined))
             join(session, lock_tree(session), request, vault)
 
 
@@ -53,7 +59,7 @@ def child(found: Row, unit: str) -> Row:
 
 
 def test_funnel_is_empty_without_prospects(database: Database) -> None:
-    funnel = seen(database)
+    funnel = funnel_of(database)
 
     assert funnel["sources"] == []
     assert len(funnel["children"]) == 26
@@ -67,10 +73,10 @@ def test_each_source_has_step_counts_and_median_days(database: Database, vault: 
     come(database, vault, source="digital", asked=4, joined=14)
     come(database, vault, source="digital", asked=400, joined=401)
     come(database, vault, source="union", joined=3)
-    declined = register(database, vault, source="union")
-    decline(database, declined.id, after(5))
+    declined = create_prospect(database, vault, source="union")
+    decline_prospect(database, declined.id, after(5))
 
-    assert seen(database)["sources"] == [
+    assert funnel_of(database)["sources"] == [
         {
             "source": "digital",
             "prospects": 4,
@@ -95,7 +101,7 @@ def test_each_source_has_step_counts_and_median_days(database: Database, vault: 
 def test_join_before_being_asked_counts_as_zero_days(database: Database, vault: Vault) -> None:
     come(database, vault, asked=9, joined=7)
 
-    assert seen(database)["sources"][0]["days_to_join"] == 0
+    assert funnel_of(database)["sources"][0]["days_to_join"] == 0
 
 
 def test_children_count_their_subtrees_and_remainder_counts_the_rest(
@@ -106,7 +112,7 @@ def test_children_count_their_subtrees_and_remainder_counts_the_rest(
     come(database, vault, unit="1280", asked=1, joined=2)
     come(database, vault, unit="0114")
 
-    party, district = seen(database), seen(database, "skane")
+    party, district = funnel_of(database), funnel_of(database, "skane")
 
     def told(row: Row) -> tuple[int, ...]:
         names = ("prospects", "asked", "joined", "not_yet_asked", "askers")
@@ -126,18 +132,18 @@ def test_each_recruiter_is_counted_once_per_child_unit(database: Database, vault
     come(database, vault, unit="1281", asked=2, by="v-1")
     come(database, vault, unit="1281", asked=2, by="v-2")
 
-    assert child(seen(database), "skane")["askers"] == 2
-    assert child(seen(database, "skane"), "1280")["askers"] == 1
+    assert child(funnel_of(database), "skane")["askers"] == 2
+    assert child(funnel_of(database, "skane"), "1280")["askers"] == 1
 
 
 def test_days_are_counted_across_month_and_year_boundaries(
     database: Database, vault: Vault
 ) -> None:
     consent_at = datetime(2023, 12, 30, 12, tzinfo=UTC)
-    prospect = register(database, vault, consent_at=consent_at)
-    ask(database, prospect.id, date(2024, 3, 1))
+    prospect = create_prospect(database, vault, consent_at=consent_at)
+    ask_prospect(database, prospect.id, date(2024, 3, 1))
 
-    assert seen(database)["sources"][0]["days_to_ask"] == 62
+    assert funnel_of(database)["sources"][0]["days_to_ask"] == 62
 
 
 def test_period_filter_selects_prospects_by_registration_date(

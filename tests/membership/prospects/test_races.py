@@ -1,10 +1,8 @@
 """Tests concurrent prospect operations and segment counts on PostgreSQL."""
 
-from collections.abc import Iterator
 from datetime import UTC, date, datetime
 from uuid import UUID
 
-import pytest
 from sqlalchemy import select, text
 from sqlalchemy.orm import Session
 
@@ -23,10 +21,14 @@ from services.membership.prospects.to_contact import list_prospects_to_contact
 from services.membership.prospects.use_cases import register_prospect
 from services.membership.segments.runs import begin_run, finish_run, segments_of_unit, store_counts
 from services.membership.segments.tally import Tally, next_members
-from tests.membership.concurrency import during, emptied, locked_tree, migrated
-from tests.membership.prospects.sample_prospects import asking, register, registering, stored
-from tests.membership.sample_members import joining
-from tests.servers import PostgresServer
+from tests.membership.concurrency import during, locked_tree
+from tests.membership.factories.members import join_request
+from tests.membership.factories.prospects import (
+    ask_request,
+    create_prospect,
+    prospect_request,
+    stored_prospect,
+)
 from tests.typed_requests import request_of
 
 DAY = date(2024, 4, 1)
@@ -34,96 +36,88 @@ TODAY = date(2025, 6, 1)
 NOW = datetime(2025, 6, 1, 1, tzinfo=UTC)
 
 
-@pytest.fixture(scope="module")
-def shared(databases: PostgresServer) -> Iterator[Database]:
-    """A migrated membership database on a real PostgreSQL server."""
-    with migrated(databases, "membership_prospects") as made:
-        yield made
-
-
-@pytest.fixture
-def postgresql(shared: Database) -> Database:
-    """The shared database, reset to the small unit tree with no people."""
-    with shared.transaction() as session:
-        session.execute(text("UPDATE counting SET run = 0, shown = 0"))
-        session.execute(text("UPDATE counting SET counted_on = NULL, begun_at = NULL"))
-    return emptied(shared, "prospect_ask", "prospect", "segment_count")
-
-
-def test_only_one_concurrent_join_can_claim_prospect(postgresql: Database, vault: Vault) -> None:
-    prospect = register(postgresql, vault, unit="0003")
+def test_only_one_concurrent_join_can_claim_prospect(
+    small_postgresql: Database, vault: Vault
+) -> None:
+    prospect = create_prospect(small_postgresql, vault, unit="0003")
 
     def join(session: Session) -> bool:
         tree = locked_tree(session)
-        request = joining(unit="0003", prospect_id=prospect.id)
+        request = join_request(unit="0003", prospect_id=prospect.id)
         return join_all(session, tree, [request], vault)[0].created
 
-    assert during(postgresql, join, join).result() is False
-    assert stored(postgresql, prospect.id).status == "joined"
+    assert during(small_postgresql, join, join).result() is False
+    assert stored_prospect(small_postgresql, prospect.id).status == "joined"
 
 
 def test_concurrent_registrations_of_same_person_create_one_prospect(
-    postgresql: Database, vault: Vault
+    small_postgresql: Database, vault: Vault
 ) -> None:
     def register_person(session: Session) -> UUID:
-        request = registering(unit="0003", name="Anna Ek")
+        request = prospect_request(unit="0003", name="Anna Ek")
         return register_prospect(session, locked_tree(session), request, vault)[0].id
 
     ids: list[UUID] = []
-    second = during(postgresql, lambda each: ids.append(register_person(each)), register_person)
+    second = during(
+        small_postgresql, lambda each: ids.append(register_person(each)), register_person
+    )
     assert ids == [second.result()]
 
 
-def test_asking_prospect_during_their_join_conflicts(postgresql: Database, vault: Vault) -> None:
-    prospect = register(postgresql, vault, unit="0003")
+def test_asking_prospect_during_their_join_conflicts(
+    small_postgresql: Database, vault: Vault
+) -> None:
+    prospect = create_prospect(small_postgresql, vault, unit="0003")
 
     def join(session: Session) -> None:
         tree = locked_tree(session)
-        members_joins.join(session, tree, joining(unit="0003", prospect_id=prospect.id), vault)
+        members_joins.join(session, tree, join_request(unit="0003", prospect_id=prospect.id), vault)
 
     def ask(session: Session) -> None:
-        contact_prospect(session, prospect.id, asking(DAY))
+        contact_prospect(session, prospect.id, ask_request(DAY))
 
-    refused = during(postgresql, join, ask).exception()
+    refused = during(small_postgresql, join, ask).exception()
 
     assert isinstance(refused, Conflict)
-    assert stored(postgresql, prospect.id).asks == 0
+    assert stored_prospect(small_postgresql, prospect.id).asks == 0
 
 
-def test_concurrent_asks_are_both_counted(postgresql: Database, vault: Vault) -> None:
-    prospect = register(postgresql, vault, unit="0003")
+def test_concurrent_asks_are_both_counted(small_postgresql: Database, vault: Vault) -> None:
+    prospect = create_prospect(small_postgresql, vault, unit="0003")
 
     def ask(session: Session) -> None:
-        contact_prospect(session, prospect.id, asking(DAY))
+        contact_prospect(session, prospect.id, ask_request(DAY))
 
-    during(postgresql, ask, ask).result()
+    during(small_postgresql, ask, ask).result()
 
-    assert stored(postgresql, prospect.id).asks == 2
+    assert stored_prospect(small_postgresql, prospect.id).asks == 2
 
 
-def test_two_replicas_delete_different_prospects(postgresql: Database, vault: Vault) -> None:
+def test_two_replicas_delete_different_prospects(small_postgresql: Database, vault: Vault) -> None:
     for _ in range(4):
-        register(postgresql, vault, unit="0003")
-    with postgresql.transaction() as first, postgresql.transaction() as second:
+        create_prospect(small_postgresql, vault, unit="0003")
+    with small_postgresql.transaction() as first, small_postgresql.transaction() as second:
         counts = [delete_old_prospects(each, DAY, 3) for each in (first, second)]
 
     assert counts == [3, 1]
 
 
 def test_prospect_join_list_funnel_and_deletion_work_on_postgresql(
-    postgresql: Database, vault: Vault
+    small_postgresql: Database, vault: Vault
 ) -> None:
-    found = [register(postgresql, vault, unit="0003") for _ in range(6)]
-    waiting = register(postgresql, vault, unit="0001", email="kvar@example.se", phone=None)
-    requests = [joining(unit="0003", prospect_id=each.id, joined_on=DAY) for each in found[:5]]
-    with postgresql.transaction() as session:
+    found = [create_prospect(small_postgresql, vault, unit="0003") for _ in range(6)]
+    waiting = create_prospect(
+        small_postgresql, vault, unit="0001", email="kvar@example.se", phone=None
+    )
+    requests = [join_request(unit="0003", prospect_id=each.id, joined_on=DAY) for each in found[:5]]
+    with small_postgresql.transaction() as session:
         tree = locked_tree(session)
-        contact_prospect(session, found[0].id, asking(date(2024, 3, 11)))
+        contact_prospect(session, found[0].id, ask_request(date(2024, 3, 11)))
         join_all(session, tree, requests, vault)
         mark = {"mark": vault.index("email", "nyfiken@example.se")}
         session.execute(text("UPDATE member SET email_mark = :mark"), mark)
     query = request_of(ProspectsQuery, {"unit": "SE"})
-    with postgresql.transaction() as session:
+    with small_postgresql.transaction() as session:
         listed = list_prospects_to_contact(session, tree, query).items
         (source,) = recruitment_funnel(session, tree, "SE").sources
         assert requests[0].id is not None
@@ -135,18 +129,18 @@ def test_prospect_join_list_funnel_and_deletion_work_on_postgresql(
     assert statuses == ["deleted", *["joined"] * 5, "registered"]
 
 
-def test_only_one_replica_runs_segment_count(postgresql: Database, vault: Vault) -> None:
-    with postgresql.transaction() as session:
+def test_only_one_replica_runs_segment_count(small_postgresql: Database, vault: Vault) -> None:
+    with small_postgresql.transaction() as session:
         tree = locked_tree(session)
-        requests = [joining(unit="0003", interests=["skola"]) for _ in range(9)]
+        requests = [join_request(unit="0003", interests=["skola"]) for _ in range(9)]
         join_all(session, tree, requests, vault)
         session.execute(text("DELETE FROM outbox"))
 
     def begin(session: Session) -> int | None:
         return begin_run(session, TODAY, NOW)
 
-    assert during(postgresql, begin, begin).result() is None
-    with postgresql.transaction() as session:
+    assert during(small_postgresql, begin, begin).result() is None
+    with small_postgresql.transaction() as session:
         tally = Tally(TODAY, 30)
         tally.count(next_members(session, UUID(int=0), 100), vault)
         for rows in tally.word_rows(tree):

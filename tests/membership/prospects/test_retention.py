@@ -13,8 +13,6 @@ from infra.formats import json
 from infra.organisation.units import load_tree
 from services.membership.interest_form.schemas import InterestRequest
 from services.membership.interest_form.use_cases import register_interest
-from services.membership.lifecycle import joins as members_joins
-from services.membership.members.models import Member
 from services.membership.personal_data.vault import Vault
 from services.membership.prospects.funnel import recruitment_funnel
 from services.membership.prospects.joins import reassign_prospect
@@ -27,8 +25,14 @@ from services.membership.prospects.retention import (
 )
 from services.membership.prospects.schemas import FunnelSource
 from services.membership.units.use_cases import lock_tree
-from tests.membership.prospects.sample_prospects import CONSENT_DAY, ask, decline, register, stored
-from tests.membership.sample_members import joining
+from tests.membership.factories.members import create_member
+from tests.membership.factories.prospects import (
+    CONSENT_DAY,
+    ask_prospect,
+    create_prospect,
+    decline_prospect,
+    stored_prospect,
+)
 
 SPRING = date(2024, 4, 1)
 NEXT = timedelta(days=1)
@@ -40,29 +44,22 @@ def delete_old(database: Database, before: date, limit: int = 500) -> int:
         return delete_old_prospects(session, before, limit)
 
 
-def join(database: Database, vault: Vault, **changes: object) -> Member:
-    """Create a member."""
-    with database.transaction() as session:
-        tree = lock_tree(session)
-        return members_joins.join(session, tree, joining(**changes), vault)[0]
-
-
 def test_inactive_prospect_is_deleted_once(database: Database, vault: Vault) -> None:
-    prospect = register(database, vault, interests=["skola"], conversation_id=uuid4())
+    prospect = create_prospect(database, vault, interests=["skola"], conversation_id=uuid4())
 
     assert delete_old(database, CONSENT_DAY) == 0
     assert delete_old(database, CONSENT_DAY + NEXT) == 1
     assert delete_old(database, CONSENT_DAY + NEXT) == 0
 
-    after = stored(database, prospect.id)
+    after = stored_prospect(database, prospect.id)
     gone = ("consent_at", "conversation_id", "personal", "digest", "email_mark", "phone_mark")
     assert [getattr(after, name) for name in gone] == [None] * len(gone)
     assert (after.interests, after.unit, after.source) == ([], "1280", "conversation")
 
 
 def test_asking_prospect_restarts_retention_period(database: Database, vault: Vault) -> None:
-    prospect = register(database, vault)
-    ask(database, prospect.id, SPRING)
+    prospect = create_prospect(database, vault)
+    ask_prospect(database, prospect.id, SPRING)
 
     assert delete_old(database, SPRING) == 0
     assert delete_old(database, SPRING + NEXT) == 1
@@ -71,17 +68,17 @@ def test_asking_prospect_restarts_retention_period(database: Database, vault: Va
 def test_retention_deletes_declined_but_not_joined_prospects(
     database: Database, vault: Vault
 ) -> None:
-    declined, joined = register(database, vault), register(database, vault)
-    decline(database, declined.id, SPRING)
-    join(database, vault, prospect_id=joined.id)
+    declined, joined = create_prospect(database, vault), create_prospect(database, vault)
+    decline_prospect(database, declined.id, SPRING)
+    create_member(database, vault, prospect_id=joined.id)
 
     assert delete_old(database, date(2026, 1, 1)) == 1
-    assert stored(database, joined.id).status == "joined"
+    assert stored_prospect(database, joined.id).status == "joined"
 
 
 def test_old_prospects_are_deleted_in_batches(database: Database, vault: Vault) -> None:
     for _ in range(5):
-        register(database, vault)
+        create_prospect(database, vault)
 
     assert [delete_old(database, SPRING, 2) for _ in range(4)] == [2, 2, 1, 0]
 
@@ -90,21 +87,21 @@ def test_deleted_prospect_cannot_be_asked_declined_or_recreated(
     database: Database, vault: Vault
 ) -> None:
     prospect_id = uuid4()
-    register(database, vault, id=prospect_id)
+    create_prospect(database, vault, id=prospect_id)
     delete_old(database, SPRING)
 
     with pytest.raises(NotFound):
-        ask(database, prospect_id, SPRING)
+        ask_prospect(database, prospect_id, SPRING)
     with pytest.raises(NotFound):
-        decline(database, prospect_id, SPRING)
+        decline_prospect(database, prospect_id, SPRING)
     with pytest.raises(Conflict):
-        register(database, vault, id=prospect_id)
+        create_prospect(database, vault, id=prospect_id)
 
 
 def test_funnel_still_counts_deleted_prospects(database: Database, vault: Vault) -> None:
-    asked, declined, untouched = (register(database, vault) for _ in range(3))
-    ask(database, asked.id, SPRING)
-    decline(database, declined.id, SPRING)
+    asked, declined, untouched = (create_prospect(database, vault) for _ in range(3))
+    ask_prospect(database, asked.id, SPRING)
+    decline_prospect(database, declined.id, SPRING)
 
     def counted() -> FunnelSource:
         with database.read_only() as session:
@@ -114,15 +111,15 @@ def test_funnel_still_counts_deleted_prospects(database: Database, vault: Vault)
     assert delete_old(database, date(2026, 1, 1)) == 3
 
     assert counted() == before
-    join(database, vault, prospect_id=untouched.id)
+    create_member(database, vault, prospect_id=untouched.id)
     assert counted().joined == 1
 
 
 def test_prospect_export_is_json_and_omits_recruiter(database: Database, vault: Vault) -> None:
     conversation = uuid4()
-    prospect = register(database, vault, interests=["skola"], conversation_id=conversation)
-    ask(database, prospect.id, SPRING, by="v-77", answer="joined")
-    member = join(database, vault, prospect_id=prospect.id)
+    prospect = create_prospect(database, vault, interests=["skola"], conversation_id=conversation)
+    ask_prospect(database, prospect.id, SPRING, by="v-77", answer="joined")
+    member = create_member(database, vault, prospect_id=prospect.id)
 
     with database.read_only() as session:
         held = export_prospects(session, vault, member.id)
@@ -145,48 +142,54 @@ def test_prospect_export_is_json_and_omits_recruiter(database: Database, vault: 
 
 
 def test_erased_members_prospect_keeps_only_funnel_data(database: Database, vault: Vault) -> None:
-    prospect = register(database, vault, interests=["skola"], conversation_id=uuid4())
-    member = join(database, vault, prospect_id=prospect.id)
+    prospect = create_prospect(database, vault, interests=["skola"], conversation_id=uuid4())
+    member = create_member(database, vault, prospect_id=prospect.id)
 
     for _ in range(2):
         with database.transaction() as session:
             erase_prospects(session, member.id)
 
-    after = stored(database, prospect.id)
+    after = stored_prospect(database, prospect.id)
     assert (after.member_id, after.digest, after.conversation_id) == (None, None, None)
     assert (after.interests, after.consent_at) == ([], None)
     assert (after.status, after.joined_on) == ("joined", member.joined_on)
     with pytest.raises(Invalid) as refused:
-        join(database, vault, prospect_id=prospect.id)
+        create_member(database, vault, prospect_id=prospect.id)
     assert set(refused.value.errors) == {"prospect_id"}
 
 
 def test_delete_same_person_deletes_only_matching_reachable_prospects(
     database: Database, vault: Vault
 ) -> None:
-    same, other = register(database, vault, phone=None), register(database, vault, email=None)
-    elsewhere = register(database, vault, unit="0114", phone=None)
-    member = join(database, vault)
+    same, other = (
+        create_prospect(database, vault, phone=None),
+        create_prospect(database, vault, email=None),
+    )
+    elsewhere = create_prospect(database, vault, unit="0114", phone=None)
+    member = create_member(database, vault)
     mark = {"mark": vault.index("email", "nyfiken@example.se")}
 
     with database.transaction() as session:
         session.execute(text("UPDATE member SET email_mark = :mark"), mark)
         delete_same_person(session, member.id, lambda unit: unit == "1280")
 
-    assert stored(database, same.id).status == "deleted"
-    assert stored(database, other.id).status == "registered"
-    assert stored(database, elsewhere.id).status == "registered"
-    assert stored(database, elsewhere.id).personal is not None
+    assert stored_prospect(database, same.id).status == "deleted"
+    assert stored_prospect(database, other.id).status == "registered"
+    assert stored_prospect(database, elsewhere.id).status == "registered"
+    assert stored_prospect(database, elsewhere.id).personal is not None
 
 
 def test_merge_reassigns_prospect_to_target_member(database: Database, vault: Vault) -> None:
-    prospect = register(database, vault)
-    mistake, kept = join(database, vault, prospect_id=prospect.id), join(database, vault)
+    prospect = create_prospect(database, vault)
+    mistake, kept = (
+        create_member(database, vault, prospect_id=prospect.id),
+        create_member(database, vault),
+    )
 
     with database.transaction() as session:
         reassign_prospect(session, mistake.id, kept.id)
 
-    assert stored(database, prospect.id).member_id == kept.id
+    assert stored_prospect(database, prospect.id).member_id == kept.id
 
 
 def fill_form(database: Database, vault: Vault) -> Prospect:
@@ -214,7 +217,7 @@ def test_interest_key_is_removed_when_prospect_joins_or_expires(
     if then == "delete":
         delete_old(database, clock.today() + NEXT)
     else:
-        join(database, vault, prospect_id=prospect.id)
+        create_member(database, vault, prospect_id=prospect.id)
     assert count_keys(database) == 0
 
 

@@ -10,8 +10,8 @@ import requests
 
 from infra import clock
 from tests import fork_server
+from tests.membership.factories.members import Row
 from tests.membership.requests import get, post
-from tests.membership.sample_members import Row
 from tests.process import Running, eventually
 
 TODAY = clock.today()
@@ -22,7 +22,7 @@ NOBODY = "6f1d0f0e-8a37-4d0a-9f39-0d2b2c0c4a12"
 CONSENT = "2024-03-01T10:00:00Z"
 
 
-def registering(**changes: Any) -> Row:
+def prospect_body(**changes: Any) -> Row:
     """Return a request body for registering a prospect."""
     body = {"unit": "1280", "consent_at": CONSENT, "source": "conversation"}
     return {**body, **changes}
@@ -33,9 +33,9 @@ def union(**changes: Any) -> Row:
     return {"organisation": "IF Metall", "consent_at": CONSENT, **changes}
 
 
-def registered(running: Running, **changes: Any) -> Row:
+def post_prospect(running: Running, **changes: Any) -> Row:
     """Register a new prospect."""
-    status, prospect = post(running, "/prospects", registering(**changes))
+    status, prospect = post(running, "/prospects", prospect_body(**changes))
     assert status == 201
     return prospect
 
@@ -47,7 +47,7 @@ def events(running: Running, name: str) -> list[Row]:
 
 
 def test_prospect_can_be_registered_asked_and_joined(membership: Running) -> None:
-    prospect = registered(membership, name="Nyfiken", email="ny@example.se", interests=["skola"])
+    prospect = post_prospect(membership, name="Nyfiken", email="ny@example.se", interests=["skola"])
     assert prospect == {
         "id": prospect["id"],
         "unit": "1280",
@@ -90,7 +90,7 @@ def test_prospect_can_be_registered_asked_and_joined(membership: Running) -> Non
 
 
 def test_decline_is_idempotent_but_conflicts_on_another_date(membership: Running) -> None:
-    path = f"/prospects/{registered(membership)['id']}/decline"
+    path = f"/prospects/{post_prospect(membership)['id']}/decline"
 
     first = post(membership, path, {"declined_on": "2024-04-01"})
     again = post(membership, path, {"declined_on": "2024-04-01"})
@@ -101,7 +101,7 @@ def test_decline_is_idempotent_but_conflicts_on_another_date(membership: Running
 
 def test_prospect_list_is_paged_oldest_consent_first(membership: Running) -> None:
     ids = [
-        registered(membership, unit="2584", consent_at=f"2024-03-0{day}T10:00:00Z")["id"]
+        post_prospect(membership, unit="2584", consent_at=f"2024-03-0{day}T10:00:00Z")["id"]
         for day in (3, 1, 2)
     ]
     path = "/prospects?unit=2584&limit=2"
@@ -115,14 +115,14 @@ def test_prospect_list_is_paged_oldest_consent_first(membership: Running) -> Non
 
 def test_district_token_is_limited_to_its_district(membership: Running) -> None:
     token = membership.token("membership:write membership:read", "skane")
-    there = registered(membership, unit="0114")["id"]
+    there = post_prospect(membership, unit="0114")["id"]
     asking = {"asked_on": "2024-04-01", "by": "v-1"}
 
     def status(method: str, path: str, body: Any = None) -> int:
         return membership.call(method, "membership", path, body, token).status_code
 
-    assert status("POST", "/prospects", registering()) == 201
-    assert status("POST", "/prospects", registering(unit="0114")) == 403
+    assert status("POST", "/prospects", prospect_body()) == 201
+    assert status("POST", "/prospects", prospect_body(unit="0114")) == 403
     assert status("POST", f"/prospects/{there}/asks", asking) == 403
     assert status("POST", f"/prospects/{there}/decline", {"declined_on": "2024-04-01"}) == 403
     for path in ("/prospects", "/funnel", "/segments"):
@@ -132,8 +132,8 @@ def test_district_token_is_limited_to_its_district(membership: Running) -> None:
 
 
 def test_caller_without_read_scope_always_gets_new_prospect(membership: Running) -> None:
-    body = registering(phone="070-174 06 31")
-    known = registered(membership, phone="070-174 06 31", name="Känd")
+    body = prospect_body(phone="070-174 06 31")
+    known = post_prospect(membership, phone="070-174 06 31", name="Känd")
     same = post(membership, "/prospects", body)
     assert (same[0], same[1]["id"]) == (200, known["id"])
     token = membership.token("membership:prospect")
@@ -150,9 +150,9 @@ def test_caller_without_read_scope_always_gets_new_prospect(membership: Running)
 def test_website_token_cannot_detect_known_person_through_later_requests(
     membership: Running, is_known: bool
 ) -> None:
-    body = registering(id=str(uuid4()), phone=f"070-174 06 3{2 + is_known}")
+    body = prospect_body(id=str(uuid4()), phone=f"070-174 06 3{2 + is_known}")
     if is_known:
-        registered(membership, phone=body["phone"], name="Känd")
+        post_prospect(membership, phone=body["phone"], name="Känd")
     join = {"unit": "1280", "joined_on": str(clock.today()), "source": "digital", "name": "Bo"}
     token = membership.token("membership:prospect membership:join")
 
@@ -170,7 +170,7 @@ def test_website_token_cannot_detect_known_person_through_later_requests(
 
 
 def test_join_cannot_claim_prospect_of_another_unit(membership: Running) -> None:
-    prospect = registered(membership, unit="0114", name="Nyfiken")
+    prospect = post_prospect(membership, unit="0114", name="Nyfiken")
     joining = {"unit": "1280", "joined_on": "2024-05-01", "source": "digital", "name": "Bo"}
     taking = {**joining, "prospect_id": prospect["id"]}
     unknown = {**joining, "prospect_id": NOBODY}
@@ -238,7 +238,7 @@ BAD_PROSPECTS: list[tuple[str, Any]] = [
 def test_invalid_field_is_named_and_nothing_is_stored(membership: Running) -> None:
     before = len(events(membership, "prospect_registered"))
     for field, value in BAD_PROSPECTS:
-        status, problem = post(membership, "/prospects", registering(**{field: value}))
+        status, problem = post(membership, "/prospects", prospect_body(**{field: value}))
         assert (field, status) == (field, 422)
         assert {name.split(".")[0] for name in problem["errors"]} == {field}, (field, value)
 
@@ -265,7 +265,7 @@ def test_invalid_field_is_named_and_nothing_is_stored(membership: Running) -> No
 def test_invalid_ask_or_decline_names_the_field(
     membership: Running, path: str, body: Row, fields: set[str]
 ) -> None:
-    prospect = registered(membership, unit="0180")
+    prospect = post_prospect(membership, unit="0180")
 
     status, problem = post(membership, f"/prospects/{prospect['id']}/{path}", body)
 
@@ -299,11 +299,11 @@ def test_unknown_id_returns_404(membership: Running) -> None:
 
 def test_responses_events_and_logs_omit_prospects_personal_data(membership: Running) -> None:
     told = {"name": "Sigrun Dold", "email": "dold@example.se", "phone": "0709998877"}
-    prospect = registered(membership, **told, union=union(organisation="Dolda facket"))
+    prospect = post_prospect(membership, **told, union=union(organisation="Dolda facket"))
     ask = {"asked_on": "2024-04-01", "by": "v-1", "answer": "declined"}
     post(membership, f"/prospects/{prospect['id']}/asks", ask)
 
-    refused = post(membership, "/prospects", registering(**{**told, "email": "dold"}))
+    refused = post(membership, "/prospects", prospect_body(**{**told, "email": "dold"}))
     seen = str(refused) + str(prospect)
     for path in ("/prospects?status=declined&limit=500", "/funnel", "/events?limit=5000"):
         seen += str(get(membership, path))
@@ -314,7 +314,7 @@ def test_responses_events_and_logs_omit_prospects_personal_data(membership: Runn
 
 
 def test_funnel_route_returns_counts_for_unit(membership: Running) -> None:
-    prospect = registered(membership, unit="0319", source="union")
+    prospect = post_prospect(membership, unit="0319", source="union")
     ask = {"asked_on": "2024-03-11", "by": "v-1"}
     post(membership, f"/prospects/{prospect['id']}/asks", ask)
 
@@ -353,10 +353,10 @@ def after_a_start(home: Path, ports: Any) -> Row:
 def test_jobs_count_segments_once_daily_and_delete_old_prospects(tmp_path: Path) -> None:
     first = fork_server.start(["membership"], tmp_path)
     try:
-        registered(first)
-        kept = registered(first, consent_at=f"{TODAY}T00:00:01Z")
+        post_prospect(first)
+        kept = post_prospect(first, consent_at=f"{TODAY}T00:00:01Z")
         born = [f"{TODAY.year - 20}-01-01", "1960-01-01"] * 12
-        members = [joining(f"Alva {n}", day, f"128{n // 2 % 6}") for n, day in enumerate(born)]
+        members = [batch_item(f"Alva {n}", day, f"128{n // 2 % 6}") for n, day in enumerate(born)]
         assert post(first, "/members/batch", {"items": members})[1]["created"] == 24
         assert first.stop() == 0
     finally:
@@ -372,7 +372,7 @@ def test_jobs_count_segments_once_daily_and_delete_old_prospects(tmp_path: Path)
         assert found["log"].count("segments_counted") == 1
 
 
-def joining(name: str, birth_date: str, unit: str) -> Row:
+def batch_item(name: str, birth_date: str, unit: str) -> Row:
     """Return one item for a batch request."""
     return {
         "unit": unit,
@@ -389,11 +389,11 @@ def joining(name: str, birth_date: str, unit: str) -> Row:
 def test_excluded_member_is_not_listed_regardless_of_contact_formatting(
     membership: Running, told: Row
 ) -> None:
-    member = {**joining("Utesluten", "1960-01-01", "2580"), "email": "utesluten@example.se"}
+    member = {**batch_item("Utesluten", "1960-01-01", "2580"), "email": "utesluten@example.se"}
     post(membership, "/members", {**member, "id": EXCLUDED, "phone": "070-998 11 22"})
     leaving = {"left_on": "2024-09-01", "reason": "exclusion"}
     assert post(membership, f"/members/{EXCLUDED}/leave", leaving)[0] == 200
-    prospect = registered(membership, unit="2580", **told)
+    prospect = post_prospect(membership, unit="2580", **told)
 
     for status in ("", "&status=registered"):
         listed = get(membership, f"/prospects?unit=2580&limit=500{status}")["items"]
@@ -402,7 +402,7 @@ def test_excluded_member_is_not_listed_regardless_of_contact_formatting(
 
 def test_prospect_personal_data_requires_scope_and_purpose(membership: Running) -> None:
     told = {"name": "Nyfiken Nilsson", "email": "nyfiken@example.se", "phone": None}
-    prospect = registered(membership, **told)
+    prospect = post_prospect(membership, **told)
     url = f"{membership.url('membership')}/prospects/{prospect['id']}"
 
     def ask(scopes: str, **headers: str) -> requests.Response:

@@ -8,13 +8,13 @@ import pytest
 from infra.database import Database
 from services.membership.personal_data.vault import Vault
 from services.membership.prospects.queries import decrypt_prospect
-from tests.membership.prospects.sample_prospects import (
+from tests.membership.factories.members import published_events
+from tests.membership.factories.prospects import (
     CONSENT,
-    decline,
-    register,
-    stored,
+    create_prospect,
+    decline_prospect,
+    stored_prospect,
 )
-from tests.membership.sample_members import published
 
 LATER = CONSENT + timedelta(days=40)
 ANNA: dict[str, Any] = {"name": "Anna Ek", "email": "anna@example.se", "phone": None}
@@ -23,17 +23,21 @@ ANNA: dict[str, Any] = {"name": "Anna Ek", "email": "anna@example.se", "phone": 
 def test_repeat_registration_adds_details_to_existing_prospect(
     database: Database, vault: Vault
 ) -> None:
-    first = register(database, vault, **ANNA, interests=["skola"])
+    first = create_prospect(database, vault, **ANNA, interests=["skola"])
     again = {"name": "anna", "email": "Anna@Example.se", "phone": "+46701112233"}
-    second = register(database, vault, **again, interests=["vård", "skola"], consent_at=LATER)
+    second = create_prospect(
+        database, vault, **again, interests=["vård", "skola"], consent_at=LATER
+    )
 
     assert second.id == first.id
-    prospect = stored(database, first.id)
+    prospect = stored_prospect(database, first.id)
     assert prospect.interests == ["skola", "vård"]
     assert (prospect.registered_on, prospect.heard_on) == (CONSENT.date(), LATER.date())
     assert decrypt_prospect(vault, prospect)["phone"] == "+46701112233"
-    assert register(database, vault, name=None, email=None, phone="+46701112233").id == first.id
-    assert [name for name, _ in published(database)] == ["prospect_registered"]
+    assert (
+        create_prospect(database, vault, name=None, email=None, phone="+46701112233").id == first.id
+    )
+    assert [name for name, _ in published_events(database)] == ["prospect_registered"]
 
 
 @pytest.mark.parametrize(
@@ -44,11 +48,11 @@ def test_repeat_registration_adds_details_to_existing_prospect(
 def test_different_name_unit_or_email_creates_new_prospect(
     database: Database, vault: Vault, changes: dict[str, Any]
 ) -> None:
-    first = register(database, vault, **ANNA)
-    assert register(database, vault, **{**ANNA, **changes}).id != first.id
+    first = create_prospect(database, vault, **ANNA)
+    assert create_prospect(database, vault, **{**ANNA, **changes}).id != first.id
 
 
 def test_declined_person_can_register_as_new_prospect(database: Database, vault: Vault) -> None:
-    first = register(database, vault, **ANNA)
-    decline(database, first.id, date(2024, 3, 2))
-    assert register(database, vault, **ANNA, consent_at=LATER).id != first.id
+    first = create_prospect(database, vault, **ANNA)
+    decline_prospect(database, first.id, date(2024, 3, 2))
+    assert create_prospect(database, vault, **ANNA, consent_at=LATER).id != first.id

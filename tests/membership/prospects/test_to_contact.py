@@ -16,14 +16,14 @@ from services.membership.personal_data.vault import Vault
 from services.membership.prospects.schemas import ProspectsQuery
 from services.membership.prospects.to_contact import count_not_yet_asked, list_prospects_to_contact
 from services.membership.units.use_cases import lock_tree, register_unit
-from tests.membership.prospects.sample_prospects import ask, decline, register
-from tests.membership.sample_members import joining, new_unit
+from tests.membership.factories.members import join_request, unit_request
+from tests.membership.factories.prospects import ask_prospect, create_prospect, decline_prospect
 from tests.typed_requests import request_of
 
 DAY = date(2024, 6, 1)
 
 
-def listed(database: Database, unit: str = "SE", status: str | None = None) -> list[UUID]:
+def listed_ids(database: Database, unit: str = "SE", status: str | None = None) -> list[UUID]:
     """Return the ids of the listed prospects, in order."""
     query = request_of(ProspectsQuery, {"unit": unit, "status": status})
     with database.read_only() as session:
@@ -37,7 +37,7 @@ def former(
     """Create a former member whose blind index column `mark` matches `value`."""
     with database.transaction() as session:
         tree = lock_tree(session)
-        member, _ = join(session, tree, joining(email=None, phone=None, unit=unit), vault)
+        member, _ = join(session, tree, join_request(email=None, phone=None, unit=unit), vault)
         end_membership(session, member.id, LeaveRequest(left_on=DAY, reason=reason))
         kind = mark.removesuffix("_mark")
         session.execute(
@@ -47,27 +47,27 @@ def former(
 
 
 def test_list_shows_open_prospects_oldest_consent_first(database: Database, vault: Vault) -> None:
-    late = register(database, vault, consent_at=datetime(2024, 5, 1, tzinfo=UTC))
-    early = register(database, vault, consent_at=datetime(2024, 4, 1, tzinfo=UTC))
-    declined, joined = register(database, vault), register(database, vault)
-    decline(database, declined.id, DAY)
+    late = create_prospect(database, vault, consent_at=datetime(2024, 5, 1, tzinfo=UTC))
+    early = create_prospect(database, vault, consent_at=datetime(2024, 4, 1, tzinfo=UTC))
+    declined, joined = create_prospect(database, vault), create_prospect(database, vault)
+    decline_prospect(database, declined.id, DAY)
     with database.transaction() as session:
         tree = lock_tree(session)
-        join(session, tree, joining(prospect_id=joined.id), vault)
-    ask(database, late.id, DAY)
+        join(session, tree, join_request(prospect_id=joined.id), vault)
+    ask_prospect(database, late.id, DAY)
 
-    assert listed(database) == [early.id, late.id]
-    assert listed(database, status="registered") == [early.id]
-    assert listed(database, status="asked") == [late.id]
-    assert listed(database, status="declined") == [declined.id]
-    assert listed(database, status="joined") == [joined.id]
+    assert listed_ids(database) == [early.id, late.id]
+    assert listed_ids(database, status="registered") == [early.id]
+    assert listed_ids(database, status="asked") == [late.id]
+    assert listed_ids(database, status="declined") == [declined.id]
+    assert listed_ids(database, status="joined") == [joined.id]
 
 
 def test_list_covers_unit_and_its_sub_units(database: Database, vault: Vault) -> None:
-    here, there = register(database, vault), register(database, vault, unit="0114")
+    here, there = create_prospect(database, vault), create_prospect(database, vault, unit="0114")
 
-    assert listed(database, "skane") == [here.id]
-    assert listed(database, "0114") == [there.id]
+    assert listed_ids(database, "skane") == [here.id]
+    assert listed_ids(database, "0114") == [there.id]
 
 
 @pytest.mark.parametrize("reason", ["exclusion", "own_request", "unpaid"])
@@ -77,36 +77,36 @@ def test_list_covers_unit_and_its_sub_units(database: Database, vault: Vault) ->
 def test_prospect_matching_former_member_is_not_listed(
     database: Database, vault: Vault, mark: str, value: str, reason: str
 ) -> None:
-    register(database, vault, email="Nyfiken@Example.se")
-    other = register(database, vault, email="annan@example.se", phone=None)
-    assert len(listed(database)) == 2
+    create_prospect(database, vault, email="Nyfiken@Example.se")
+    other = create_prospect(database, vault, email="annan@example.se", phone=None)
+    assert len(listed_ids(database)) == 2
 
     former(database, vault, mark, value, reason)
 
     for status in (None, "registered"):
-        assert listed(database, status=status) == [other.id]
+        assert listed_ids(database, status=status) == [other.id]
     with database.read_only() as session:
         tree = load_tree(session)
         assert count_not_yet_asked(session, tree) == {"1280": 1}
 
 
 def test_email_index_does_not_match_phone_index(database: Database, vault: Vault) -> None:
-    prospect = register(database, vault)
+    prospect = create_prospect(database, vault)
 
     former(database, vault, "email_mark", "0701234567", "exclusion")
 
-    assert listed(database) == [prospect.id]
+    assert listed_ids(database) == [prospect.id]
 
 
 @pytest.mark.parametrize("unit", ["1280", "SE"])
 def test_member_of_another_unit_does_not_hide_prospect(
     database: Database, vault: Vault, unit: str
 ) -> None:
-    prospect = register(database, vault)
+    prospect = create_prospect(database, vault)
 
     former(database, vault, "email_mark", "nyfiken@example.se", "exclusion", "0114")
 
-    assert listed(database, unit) == [prospect.id]
+    assert listed_ids(database, unit) == [prospect.id]
     with database.read_only() as session:
         assert count_not_yet_asked(session, load_tree(session)) == {"1280": 1}
 
@@ -116,11 +116,11 @@ def test_member_of_sub_unit_hides_matching_prospect(
     database: Database, vault: Vault, unit: str
 ) -> None:
     with database.transaction() as session:
-        request = new_unit("1280-rosengard", "association", "1280")
+        request = unit_request("1280-rosengard", "association", "1280")
         register_unit(session, lock_tree(session), request)
-    register(database, vault, unit=unit)
-    assert len(listed(database)) == 1
+    create_prospect(database, vault, unit=unit)
+    assert len(listed_ids(database)) == 1
 
     former(database, vault, "phone_mark", "0701234567", "unpaid", "1280-rosengard")
 
-    assert listed(database) == []
+    assert listed_ids(database) == []

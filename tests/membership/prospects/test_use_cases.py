@@ -11,23 +11,28 @@ from sqlalchemy import select, text
 from infra import clock
 from infra.database import Database
 from infra.errors import Conflict, Invalid, NotFound
-from services.membership.lifecycle.joins import join_all
-from services.membership.members.schemas import MemberRequest, UnionRequest
+from services.membership.members.schemas import UnionRequest
 from services.membership.personal_data.vault import Vault
 from services.membership.prospects.contacts import RecruitmentContact
 from services.membership.prospects.schemas import BirthYearRequest, ProspectRequest
 from services.membership.prospects.use_cases import register_prospect
 from services.membership.units.use_cases import lock_tree
-from tests.membership.prospects.sample_prospects import (
+from tests.membership.factories.members import (
+    Row,
+    clear_published,
+    join_request,
+    published_events,
+    register_members,
+)
+from tests.membership.factories.prospects import (
     CONSENT,
     CONSENT_DAY,
-    ask,
-    decline,
-    register,
-    registering,
-    stored,
+    ask_prospect,
+    create_prospect,
+    decline_prospect,
+    prospect_request,
+    stored_prospect,
 )
-from tests.membership.sample_members import Row, clear_published, joining, published
 
 TOMORROW = clock.today() + timedelta(days=1)
 NEXT = clock.now() + timedelta(days=2)
@@ -40,25 +45,19 @@ def register_again(database: Database, vault: Vault, request: ProspectRequest) -
         return register_prospect(session, lock_tree(session), request, vault)
 
 
-def join(database: Database, vault: Vault, *requests: MemberRequest) -> list[Any]:
-    """Process the join requests as one batch."""
-    with database.transaction() as session:
-        return join_all(session, lock_tree(session), requests, vault)
-
-
 def test_registering_stores_prospect_and_publishes_event(database: Database, vault: Vault) -> None:
-    prospect = register(database, vault)
+    prospect = create_prospect(database, vault)
 
     assert (prospect.status, prospect.registered_on) == ("registered", CONSENT_DAY)
     data = {"prospect_id": str(prospect.id), "unit": "1280", "source": "conversation"}
     expected = {**data, "registered_on": str(CONSENT_DAY)}
-    assert published(database) == [("prospect_registered", expected)]
+    assert published_events(database) == [("prospect_registered", expected)]
 
 
 def test_prospect_personal_data_is_never_stored_in_plaintext(
     database: Database, vault: Vault
 ) -> None:
-    prospect = register(
+    prospect = create_prospect(
         database,
         vault,
         name="Sigbritt",
@@ -79,7 +78,7 @@ def test_prospect_personal_data_is_never_stored_in_plaintext(
 
 
 def test_replayed_registration_returns_stored_prospect(database: Database, vault: Vault) -> None:
-    request = registering(
+    request = prospect_request(
         union=UnionRequest(organisation="TCO", official=False, consent_at=CONSENT)
     )
     register_again(database, vault, request)
@@ -89,7 +88,7 @@ def test_replayed_registration_returns_stored_prospect(database: Database, vault
 
     assert not new
     assert (again.id, again.consent_at) == (request.id, CONSENT)
-    assert len(published(database)) == 1
+    assert len(published_events(database)) == 1
 
 
 @pytest.mark.parametrize(
@@ -111,7 +110,7 @@ def test_replayed_registration_returns_stored_prospect(database: Database, vault
 def test_reusing_prospect_id_with_different_data_conflicts(
     database: Database, vault: Vault, other: Row
 ) -> None:
-    request = registering()
+    request = prospect_request()
     register_again(database, vault, request)
 
     with pytest.raises(Conflict):
@@ -122,7 +121,7 @@ def test_reusing_prospect_id_with_different_data_conflicts(
 def test_prospect_can_belong_to_unit_at_any_level(
     database: Database, vault: Vault, unit: str
 ) -> None:
-    assert register(database, vault, unit=unit).unit == unit
+    assert create_prospect(database, vault, unit=unit).unit == unit
 
 
 @pytest.mark.parametrize(
@@ -145,37 +144,37 @@ def test_invalid_registration_is_rejected_and_publishes_nothing(
     database: Database, vault: Vault, changes: Row, field: str
 ) -> None:
     with pytest.raises(Invalid) as refused:
-        register(database, vault, **changes)
+        create_prospect(database, vault, **changes)
 
     assert set(refused.value.errors) == {field}
-    assert published(database) == []
+    assert published_events(database) == []
 
 
 def test_ask_is_recorded_and_published(database: Database, vault: Vault) -> None:
-    prospect = register(database, vault)
+    prospect = create_prospect(database, vault)
     with database.transaction() as session:
         clear_published(session)
 
-    contact, new = ask(database, prospect.id, SPRING)
+    contact, new = ask_prospect(database, prospect.id, SPRING)
 
     assert new
     assert (contact.prospect_id, contact.unit, contact.by) == (prospect.id, "1280", "v-1")
-    after = stored(database, prospect.id)
+    after = stored_prospect(database, prospect.id)
     assert (after.status, after.asks, after.asked_on) == ("asked", 1, SPRING)
     data = {"prospect_id": str(prospect.id), "unit": "1280", "asked_on": "2024-04-01"}
-    assert published(database) == [("prospect_asked", data)]
+    assert published_events(database) == [("prospect_asked", data)]
 
 
 def test_multiple_asks_keep_earliest_date_and_latest_answer(
     database: Database, vault: Vault
 ) -> None:
-    prospect = register(database, vault)
+    prospect = create_prospect(database, vault)
 
-    ask(database, prospect.id, SUMMER, answer="joined")
-    ask(database, prospect.id, AUTUMN, answer="later")
-    ask(database, prospect.id, SPRING, answer="declined")
+    ask_prospect(database, prospect.id, SUMMER, answer="joined")
+    ask_prospect(database, prospect.id, AUTUMN, answer="later")
+    ask_prospect(database, prospect.id, SPRING, answer="declined")
 
-    after = stored(database, prospect.id)
+    after = stored_prospect(database, prospect.id)
     assert (after.asks, after.asked_on, after.last_asked_on) == (3, SPRING, AUTUMN)
     assert (after.status, after.answer, after.heard_on) == ("asked", "later", AUTUMN)
 
@@ -183,11 +182,11 @@ def test_multiple_asks_keep_earliest_date_and_latest_answer(
 def test_ask_replay_is_idempotent_but_changed_request_conflicts(
     database: Database, vault: Vault
 ) -> None:
-    prospect, other = register(database, vault), register(database, vault)
+    prospect, other = create_prospect(database, vault), create_prospect(database, vault)
     key = uuid4()
-    ask(database, prospect.id, SPRING, id=key, answer="declined")
+    ask_prospect(database, prospect.id, SPRING, id=key, answer="declined")
 
-    again, new = ask(database, prospect.id, SPRING, id=key, answer="declined")
+    again, new = ask_prospect(database, prospect.id, SPRING, id=key, answer="declined")
 
     assert (again.id, new) == (key, False)
     for prospect_id, changes in (
@@ -198,140 +197,142 @@ def test_ask_replay_is_idempotent_but_changed_request_conflicts(
     ):
         request: Row = {"asked_on": SPRING, "answer": "declined", **changes}
         with pytest.raises(Conflict):
-            ask(database, prospect_id, id=key, **request)
-    assert stored(database, other.id).asks == 0
+            ask_prospect(database, prospect_id, id=key, **request)
+    assert stored_prospect(database, other.id).asks == 0
 
 
 @pytest.mark.parametrize("day", [CONSENT_DAY - timedelta(days=1), TOMORROW])
 def test_ask_before_consent_or_in_future_is_rejected(
     database: Database, vault: Vault, day: date
 ) -> None:
-    prospect = register(database, vault)
+    prospect = create_prospect(database, vault)
 
     with pytest.raises(Invalid) as refused:
-        ask(database, prospect.id, day)
+        ask_prospect(database, prospect.id, day)
 
     assert set(refused.value.errors) == {"asked_on"}
-    assert stored(database, prospect.id).status == "registered"
+    assert stored_prospect(database, prospect.id).status == "registered"
 
 
 def test_declined_answer_marks_prospect_as_declined(database: Database, vault: Vault) -> None:
-    prospect = register(database, vault)
+    prospect = create_prospect(database, vault)
 
-    ask(database, prospect.id, SPRING, answer="declined")
+    ask_prospect(database, prospect.id, SPRING, answer="declined")
 
-    after = stored(database, prospect.id)
+    after = stored_prospect(database, prospect.id)
     assert (after.status, after.declined_on) == ("declined", SPRING)
     with pytest.raises(Conflict):
-        ask(database, prospect.id, SUMMER)
+        ask_prospect(database, prospect.id, SUMMER)
 
 
 def test_decline_is_idempotent_but_conflicts_on_another_date(
     database: Database, vault: Vault
 ) -> None:
-    prospect = register(database, vault)
+    prospect = create_prospect(database, vault)
 
-    assert decline(database, prospect.id, SPRING)[1]
-    assert not decline(database, prospect.id, SPRING)[1]
+    assert decline_prospect(database, prospect.id, SPRING)[1]
+    assert not decline_prospect(database, prospect.id, SPRING)[1]
     with pytest.raises(Conflict):
-        decline(database, prospect.id, SUMMER)
+        decline_prospect(database, prospect.id, SUMMER)
 
 
 @pytest.mark.parametrize("day", [SPRING - timedelta(days=1), TOMORROW])
 def test_decline_before_last_ask_or_in_future_is_rejected(
     database: Database, vault: Vault, day: date
 ) -> None:
-    prospect = register(database, vault)
-    ask(database, prospect.id, SPRING)
+    prospect = create_prospect(database, vault)
+    ask_prospect(database, prospect.id, SPRING)
 
     with pytest.raises(Invalid) as refused:
-        decline(database, prospect.id, day)
+        decline_prospect(database, prospect.id, day)
 
     assert set(refused.value.errors) == {"declined_on"}
 
 
 def test_asking_or_declining_unknown_prospect_raises_not_found(database: Database) -> None:
     with pytest.raises(NotFound):
-        ask(database, uuid4(), SPRING)
+        ask_prospect(database, uuid4(), SPRING)
     with pytest.raises(NotFound):
-        decline(database, uuid4(), SPRING)
+        decline_prospect(database, uuid4(), SPRING)
 
 
 def test_join_marks_prospect_joined_and_erases_personal_data(
     database: Database, vault: Vault
 ) -> None:
-    prospect = register(database, vault)
-    ask(database, prospect.id, SPRING, answer="joined")
-    request = joining(prospect_id=prospect.id, joined_on=SUMMER, unit="0114")
+    prospect = create_prospect(database, vault)
+    ask_prospect(database, prospect.id, SPRING, answer="joined")
+    request = join_request(prospect_id=prospect.id, joined_on=SUMMER, unit="0114")
 
-    (outcome,) = join(database, vault, request)
+    (outcome,) = register_members(database, vault, [request])
 
-    after = stored(database, prospect.id)
+    after = stored_prospect(database, prospect.id)
     assert outcome.created
     assert (after.status, after.member_id) == ("joined", request.id)
     assert (after.joined_on, after.unit) == (SUMMER, "1280")
     assert (after.personal, after.email_mark, after.phone_mark) == (None, None, None)
     with pytest.raises(Conflict):
-        ask(database, prospect.id, AUTUMN)
+        ask_prospect(database, prospect.id, AUTUMN)
     with pytest.raises(Conflict):
-        decline(database, prospect.id, AUTUMN)
+        decline_prospect(database, prospect.id, AUTUMN)
 
 
 def test_batch_join_links_each_prospect_to_its_member(database: Database, vault: Vault) -> None:
-    prospects = [register(database, vault) for _ in range(20)]
-    requests = [joining(prospect_id=prospect.id) for prospect in prospects]
+    prospects = [create_prospect(database, vault) for _ in range(20)]
+    requests = [join_request(prospect_id=prospect.id) for prospect in prospects]
 
-    join(database, vault, *requests, joining())
+    register_members(database, vault, [*requests, join_request()])
 
     became = {request.prospect_id: request.id for request in requests}
     for prospect in prospects:
-        assert stored(database, prospect.id).member_id == became[prospect.id]
+        assert stored_prospect(database, prospect.id).member_id == became[prospect.id]
 
 
 def test_unknown_prospect_rejects_only_its_own_batch_item(database: Database, vault: Vault) -> None:
-    bad, good = join(database, vault, joining(prospect_id=uuid4()), joining())
+    bad, good = register_members(
+        database, vault, [join_request(prospect_id=uuid4()), join_request()]
+    )
 
     assert set(bad.problem.errors) == {"prospect_id"}
     assert good.created
 
 
 def test_prospect_can_become_only_one_member(database: Database, vault: Vault) -> None:
-    prospect = register(database, vault)
-    first = joining(prospect_id=prospect.id)
-    one, other = join(database, vault, first, joining(prospect_id=prospect.id))
-    (again,) = join(database, vault, first)
-    (later,) = join(database, vault, joining(prospect_id=prospect.id))
+    prospect = create_prospect(database, vault)
+    first = join_request(prospect_id=prospect.id)
+    one, other = register_members(database, vault, [first, join_request(prospect_id=prospect.id)])
+    (again,) = register_members(database, vault, [first])
+    (later,) = register_members(database, vault, [join_request(prospect_id=prospect.id)])
 
     assert one.created
     assert (again.problem, again.created) == (None, False)
     for outcome in (other, later):
         assert set(outcome.problem.errors) == {"prospect_id"}
-    assert stored(database, prospect.id).member_id == first.id
+    assert stored_prospect(database, prospect.id).member_id == first.id
 
 
 def test_repeated_join_with_added_prospect_id_conflicts(database: Database, vault: Vault) -> None:
-    prospect, request = register(database, vault), joining()
-    join(database, vault, request)
+    prospect, request = create_prospect(database, vault), join_request()
+    register_members(database, vault, [request])
 
-    (outcome,) = join(database, vault, replace(request, prospect_id=prospect.id))
+    (outcome,) = register_members(database, vault, [replace(request, prospect_id=prospect.id)])
 
     assert isinstance(outcome.problem, Conflict)
-    assert stored(database, prospect.id).status == "registered"
+    assert stored_prospect(database, prospect.id).status == "registered"
 
 
 def test_declined_prospect_can_still_join(database: Database, vault: Vault) -> None:
-    prospect = register(database, vault)
-    decline(database, prospect.id, SPRING)
+    prospect = create_prospect(database, vault)
+    decline_prospect(database, prospect.id, SPRING)
 
-    join(database, vault, joining(prospect_id=prospect.id))
+    register_members(database, vault, [join_request(prospect_id=prospect.id)])
 
-    after = stored(database, prospect.id)
+    after = stored_prospect(database, prospect.id)
     assert (after.status, after.declined_on) == ("joined", None)
 
 
 def test_ask_row_stores_only_the_expected_columns(database: Database, vault: Vault) -> None:
-    prospect = register(database, vault, name="Sigbritt")
-    ask(database, prospect.id, SPRING)
+    prospect = create_prospect(database, vault, name="Sigbritt")
+    ask_prospect(database, prospect.id, SPRING)
 
     with database.read_only() as session:
         row = session.scalars(select(RecruitmentContact)).one()
@@ -349,4 +350,4 @@ def test_ask_row_stores_only_the_expected_columns(database: Database, vault: Vau
 def test_consent_day_uses_stockholm_time(database: Database, vault: Vault) -> None:
     late = datetime(2024, 2, 29, 23, 30, tzinfo=UTC)
 
-    assert register(database, vault, consent_at=late).registered_on == CONSENT_DAY
+    assert create_prospect(database, vault, consent_at=late).registered_on == CONSENT_DAY

@@ -4,7 +4,7 @@ from typing import Any
 
 import pytest
 
-from tests.membership.sample_members import Row
+from tests.membership.factories.members import Row
 from tests.process import TIMEOUT_SECONDS, Running
 
 SCOPES = "membership:read membership:write membership:personal events:read"
@@ -18,7 +18,7 @@ SVEA = {
 }
 
 
-def ask(membership: Running, method: str, path: str, body: Any = None, **headers: str) -> Any:
+def send_json(membership: Running, method: str, path: str, body: Any = None, **headers: str) -> Any:
     token = membership.token(SCOPES)
     response = membership.http.request(
         method,
@@ -30,16 +30,16 @@ def ask(membership: Running, method: str, path: str, body: Any = None, **headers
     return response.json()
 
 
-def send(membership: Running, *rows: Row, **options: bool) -> list[str]:
+def post_rows(membership: Running, *rows: Row, **options: bool) -> list[str]:
     """Send the rows as an update batch and return each row's status."""
     body = {"items": rows, "update": True, **options}
-    response = ask(membership, "POST", "/members/batch", body, **{"X-Purpose": "Import"})
+    response = send_json(membership, "POST", "/members/batch", body, **{"X-Purpose": "Import"})
     return [result["status"] for result in response["results"]]
 
 
-def read(membership: Running, **details: str) -> Row:
+def find_member(membership: Running, **details: str) -> Row:
     body = {**details, "unit": "SE"}
-    response = ask(membership, "POST", "/members/search", body, **{"X-Purpose": "Kontroll"})
+    response = send_json(membership, "POST", "/members/search", body, **{"X-Purpose": "Kontroll"})
     (member,) = response["members"]
     result: Row = member
     return result
@@ -49,35 +49,35 @@ def test_update_changes_only_fields_that_differ(membership: Running) -> None:
     moved = {**SVEA, "unit": "0180", "email": "svea@example.org"}
     del moved["phone"]
 
-    assert send(membership, SVEA, dry_run=True) == ["created"]
-    assert send(membership, SVEA, SVEA) == ["created", "exists"]
-    assert send(membership, moved, dry_run=True) == ["changed"]
-    assert read(membership, phone="0701740620")["unit"] == "1280"
-    assert send(membership, moved) == ["changed"]
-    assert send(membership, moved, SVEA) == ["exists", "changed"]
+    assert post_rows(membership, SVEA, dry_run=True) == ["created"]
+    assert post_rows(membership, SVEA, SVEA) == ["created", "exists"]
+    assert post_rows(membership, moved, dry_run=True) == ["changed"]
+    assert find_member(membership, phone="0701740620")["unit"] == "1280"
+    assert post_rows(membership, moved) == ["changed"]
+    assert post_rows(membership, moved, SVEA) == ["exists", "changed"]
 
-    member = read(membership, email="svea@example.org")
+    member = find_member(membership, email="svea@example.org")
     assert (member["unit"], member["personal"]["phone"]) == ("1280", "+46701740620")
-    log = ask(membership, "GET", f"/members/{member['id']}/access-log", **{"X-Purpose": "Insyn"})[
-        "items"
-    ]
+    log = send_json(
+        membership, "GET", f"/members/{member['id']}/access-log", **{"X-Purpose": "Insyn"}
+    )["items"]
     assert ("patch", "Import") in [(each["what"], each["purpose"]) for each in log]
 
 
 def test_rejected_row_changes_nothing(membership: Running) -> None:
     first = {**SVEA, "member_number": "7", "name": "Bo Ek", "phone": "070-174 06 21"}
     second = {**SVEA, "member_number": "8", "name": "Eva Ek", "phone": "070-174 06 22"}
-    assert send(membership, first, second) == ["created", "created"]
+    assert post_rows(membership, first, second) == ["created", "created"]
 
     as_the_second = {**second, "member_number": "7", "interests": ["skola"]}
-    assert send(membership, as_the_second) == ["rejected"]
-    assert read(membership, phone="0701740621")["interests"] == []
+    assert post_rows(membership, as_the_second) == ["rejected"]
+    assert find_member(membership, phone="0701740621")["interests"] == []
 
 
 def test_dry_run_returns_random_ids_for_new_members(membership: Running) -> None:
     row = {**SVEA, "member_number": None, "phone": None, "personal_number": "19800102-9811"}
     body = {"items": [row], "dry_run": True}
-    answers = [ask(membership, "POST", "/members/batch", body) for _ in range(2)]
+    answers = [send_json(membership, "POST", "/members/batch", body) for _ in range(2)]
     (first,), (second,) = (answer["results"] for answer in answers)
     assert first["status"] == second["status"] == "created", first
     assert first["id"] != second["id"]
@@ -89,42 +89,46 @@ def test_dry_run_does_not_reveal_existing_members(membership: Running) -> None:
         person = {**SVEA, "member_number": None, "name": name, "phone": phone}
         person["personal_number"] = "19800102-9811"
         items = [person, person, {**person, "source": "digital"}]
-        response = ask(membership, "POST", "/members/batch", {"items": items, "dry_run": True})
+        response = send_json(
+            membership, "POST", "/members/batch", {"items": items, "dry_run": True}
+        )
         return [{**result, "id": None} for result in response["results"]]
 
     member = {**SVEA, "member_number": "12", "name": "Siv Ek", "phone": "070-174 06 24"}
     member["personal_number"] = "19800104-1238"
-    assert send(membership, member) == ["created"]
+    assert post_rows(membership, member) == ["created"]
     assert answers("Siv Ek", "070-174 06 24") == answers("Ingen Alls", "070-174 06 25")
 
 
 def test_match_is_logged_even_if_nothing_changes(membership: Running) -> None:
     row = {**SVEA, "member_number": "11", "name": "Ida Ek", "phone": "070-174 06 23"}
-    assert send(membership, row) == ["created"]
-    assert send(membership, row, dry_run=True) == ["exists"]
-    member = read(membership, phone="0701740623")
+    assert post_rows(membership, row) == ["created"]
+    assert post_rows(membership, row, dry_run=True) == ["exists"]
+    member = find_member(membership, phone="0701740623")
     path = f"/members/{member['id']}/access-log"
-    log = ask(membership, "GET", path, **{"X-Purpose": "Insyn"})["items"]
+    log = send_json(membership, "GET", path, **{"X-Purpose": "Insyn"})["items"]
     assert [each["what"] for each in log].count("patch") == 1
 
 
 @pytest.mark.parametrize("dry_run", [False, True])
 def test_match_is_logged_even_if_row_is_rejected(membership: Running, dry_run: bool) -> None:
     row = {**SVEA, "member_number": f"12-{dry_run}", "phone": None}
-    member = ask(membership, "POST", "/members", row)
+    member = send_json(membership, "POST", "/members", row)
     early = {**row, "paid_until": "2001-12-31"}
     body = {"items": [early], "update": True, "dry_run": dry_run}
 
-    (result,) = ask(membership, "POST", "/members/batch", body, **{"X-Purpose": "Sök"})["results"]
+    (result,) = send_json(membership, "POST", "/members/batch", body, **{"X-Purpose": "Sök"})[
+        "results"
+    ]
 
     assert (result["status"], list(result["errors"])) == ("rejected", ["paid_until"])
     path = f"/members/{member['id']}/access-log"
-    log = ask(membership, "GET", path, **{"X-Purpose": "Insyn"})["items"]
+    log = send_json(membership, "GET", path, **{"X-Purpose": "Insyn"})["items"]
     assert [each["purpose"] for each in log] == ["Sök", "Insyn"]
 
 
 def test_importing_former_member_publishes_no_events(membership: Running) -> None:
-    head = ask(membership, "GET", "/events?limit=1")["head"]
+    head = send_json(membership, "GET", "/events?limit=1")["head"]
     former = {
         **SVEA,
         "member_number": "9",
@@ -135,19 +139,19 @@ def test_importing_former_member_publishes_no_events(membership: Running) -> Non
         "reason": "own_request",
     }
 
-    assert send(membership, former) == ["created"]
+    assert post_rows(membership, former) == ["created"]
 
-    member = read(membership, email="per@example.org")
+    member = find_member(membership, email="per@example.org")
     assert (member["status"], member["left_on"]) == ("left", "2022-01-31")
-    events = ask(membership, "GET", f"/events?after={head}")["items"]
+    events = send_json(membership, "GET", f"/events?after={head}")["items"]
     assert member["id"] not in str(events)
 
 
 @pytest.mark.parametrize("changes", [{"left_on": "2022-01-31"}, {"reason": "death"}])
 def test_leave_requires_both_date_and_reason(membership: Running, changes: Row) -> None:
-    assert send(membership, {**SVEA, **changes}) == ["rejected"]
+    assert post_rows(membership, {**SVEA, **changes}) == ["rejected"]
 
 
 def test_update_requires_purpose_header(membership: Running) -> None:
-    response = ask(membership, "POST", "/members/batch", {"items": [SVEA], "update": True})
+    response = send_json(membership, "POST", "/members/batch", {"items": [SVEA], "update": True})
     assert set(response["errors"]) == {"X-Purpose"}

@@ -23,7 +23,13 @@ from services.membership.privacy.erasure import erase_member
 from services.membership.register.schemas import RegisterRow
 from services.membership.register.use_cases import RegisterImport
 from services.membership.units.use_cases import lock_tree, register_unit
-from tests.membership.sample_members import Row, clear_published, new_unit, number_of, published
+from tests.membership.factories.members import (
+    Row,
+    clear_published,
+    personal_number_of,
+    published_events,
+    unit_request,
+)
 
 TODAY = clock.today().isoformat()
 LEAVE = {"left_on": "2024-12-01", "reason": "unpaid"}
@@ -71,7 +77,7 @@ class Register:
 
     @property
     def events(self) -> list[str]:
-        return [name for name, _ in published(self.database)]
+        return [name for name, _ in published_events(self.database)]
 
 
 @pytest.fixture
@@ -88,7 +94,7 @@ DIFFERENCES: list[Row] = [
     {"name": "Ulf Provberg"},
     {"email": "ulf@example.org"},
     {"phone": "070-174 06 20"},
-    {"personal_number": number_of("19600101")},
+    {"personal_number": personal_number_of("19600101")},
     {"birth_date": "1960-01-01"},
     {"union": {"organisation": "Kommunal", "consent_at": "2024-05-06T12:00:00Z"}},
     {"affiliations": ["ssu"]},
@@ -204,7 +210,7 @@ def test_update_publishes_the_events_of_its_change(
 
 def test_row_with_only_the_branch_keeps_the_association(register: Register) -> None:
     with register.database.transaction() as session:
-        register_unit(session, lock_tree(session), new_unit("1266-by", "association", "1266"))
+        register_unit(session, lock_tree(session), unit_request("1266-by", "association", "1266"))
     member = register.add(person(unit="1266-by"))
 
     assert register.status(person(unit="1266", paid_until="2030-12-31")) == "changed"
@@ -247,8 +253,8 @@ def test_outdated_row_does_not_undo_rejoin(register: Register, row: Row) -> None
         ({}, {"name": "Eva Annan"}, "name"),
         ({"protected": True}, {"protected": False}, "protected"),
         (
-            {"personal_number": number_of("19600101")},
-            {"personal_number": number_of("19700101"), "name": "Eva Annan"},
+            {"personal_number": personal_number_of("19600101")},
+            {"personal_number": personal_number_of("19700101"), "name": "Eva Annan"},
             "personal_number",
         ),
     ],
@@ -261,7 +267,7 @@ def test_invalid_row_is_rejected_and_names_the_field(
 
 
 def test_row_with_numbers_of_two_members_is_rejected(register: Register) -> None:
-    number = number_of("19600101")
+    number = personal_number_of("19600101")
     register.store(person(), person(member_number="8", personal_number=number))
 
     errors = register.errors(person(personal_number=number))
@@ -278,7 +284,7 @@ def test_later_row_finds_member_created_in_same_batch(register: Register) -> Non
     "key",
     [
         {"member_number": "7002"},
-        {"personal_number": number_of("19610102")},
+        {"personal_number": personal_number_of("19610102")},
         {"email": "glomd@example.org"},
     ],
     ids="".join,
@@ -336,7 +342,10 @@ def test_merged_duplicate_stays_out_with_another_joining_day(register: Register)
     [
         ({}, {"name": "Eva Provsson"}),
         (LEAVE, {"name": "Eva Provsson"}),
-        ({"personal_number": number_of("19600101")}, {"personal_number": number_of("19700101")}),
+        (
+            {"personal_number": personal_number_of("19600101")},
+            {"personal_number": personal_number_of("19700101")},
+        ),
     ],
     ids=["same_surname", "number_of_former_member", "same_name"],
 )

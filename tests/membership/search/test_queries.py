@@ -3,35 +3,18 @@
 from uuid import UUID
 
 import pytest
-from cryptography.fernet import Fernet
 from sqlalchemy import select
 
 from infra import clock
 from infra.database import Database
 from infra.organisation.units import load_tree
-from infra.security.encryption import BlindIndex, Cipher
-from services.membership.lifecycle.joins import join_all
 from services.membership.personal_data.name_index import ProspectNameWord
 from services.membership.personal_data.vault import Vault
 from services.membership.prospects.retention import delete_old_prospects
 from services.membership.search.queries import search_members, search_prospects
 from services.membership.search.schemas import SearchRequest
-from services.membership.units.use_cases import lock_tree
-from tests.membership.prospects.sample_prospects import register
-from tests.membership.sample_members import joining
-
-
-@pytest.fixture(scope="module")
-def vault() -> Vault:
-    """One vault for all tests, because they share the PostgreSQL database."""
-    return Vault(Cipher([Fernet.generate_key().decode()]), BlindIndex(b"a key for tests"))
-
-
-def join(database: Database, vault: Vault, **changes: object) -> UUID:
-    request = joining(**changes)
-    with database.transaction() as session:
-        join_all(session, lock_tree(session), [request], vault)
-    return request.id
+from tests.membership.factories.members import create_member
+from tests.membership.factories.prospects import create_prospect
 
 
 def search(database: Database, vault: Vault, name: str) -> set[UUID]:
@@ -59,7 +42,10 @@ def search(database: Database, vault: Vault, name: str) -> set[UUID]:
 def test_search_ignores_accents_and_matches_word_starts(
     either: Database, vault: Vault, name: str, finding: list[str], missing: list[str]
 ) -> None:
-    both = {join(either, vault, name=name), register(either, vault, name=name).id}
+    both = {
+        create_member(either, vault, name=name).id,
+        create_prospect(either, vault, name=name).id,
+    }
 
     for typed in finding:
         assert both <= search(either, vault, typed), typed
@@ -68,8 +54,8 @@ def test_search_ignores_accents_and_matches_word_starts(
 
 
 def test_reregistered_prospect_is_found_by_new_name(database: Database, vault: Vault) -> None:
-    prospect = register(database, vault, name="Kim Ek")
-    register(database, vault, name="Kim Lund")
+    prospect = create_prospect(database, vault, name="Kim Ek")
+    create_prospect(database, vault, name="Kim Lund")
 
     assert search(database, vault, "Lund") == {prospect.id}
     assert search(database, vault, "Ek") == set()
@@ -82,8 +68,8 @@ def test_join_and_retention_remove_the_prospect_name_index(
         with database.read_only() as session:
             return set(session.scalars(select(ProspectNameWord.prospect_id)))
 
-    joins, expires = register(database, vault), register(database, vault)
-    join(database, vault, prospect_id=joins.id)
+    joins, expires = create_prospect(database, vault), create_prospect(database, vault)
+    create_member(database, vault, prospect_id=joins.id)
     assert indexed() == {expires.id}
 
     with database.transaction() as session:

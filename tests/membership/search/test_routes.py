@@ -7,14 +7,14 @@ from uuid import uuid4
 
 import pytest
 
+from tests.membership.factories.members import Row
 from tests.membership.requests import post
-from tests.membership.sample_members import Row
 from tests.process import TIMEOUT_SECONDS, Running
 
 SCOPES = "membership:read membership:personal"
 
 
-def ask(membership: Running, method: str, path: str, unit: str, body: Any = None) -> Any:
+def send_from(membership: Running, method: str, path: str, unit: str, body: Any = None) -> Any:
     """Send a request with an X-Purpose header and a token for `unit`."""
     headers = {
         "Authorization": f"Bearer {membership.token(SCOPES, unit)}",
@@ -27,7 +27,7 @@ def ask(membership: Running, method: str, path: str, unit: str, body: Any = None
 
 
 def search(membership: Running, from_unit: str = "1280", **details: Any) -> tuple[int, Row]:
-    response = ask(membership, "POST", "/members/search", from_unit, details)
+    response = send_from(membership, "POST", "/members/search", from_unit, details)
     return response.status_code, response.json()
 
 
@@ -78,7 +78,7 @@ def test_search_excludes_non_matches_and_other_units(membership: Running, svea: 
 
 def test_search_is_logged_and_requires_its_scope(membership: Running, svea: Row) -> None:
     names(membership, name="Sigrun")
-    log = ask(membership, "GET", f"/members/{svea['id']}/access-log", "1280").json()["items"]
+    log = send_from(membership, "GET", f"/members/{svea['id']}/access-log", "1280").json()["items"]
     assert ("search", "Medlemmen ringer") in [(each["what"], each["purpose"]) for each in log]
     token = membership.token("membership:read membership:write")
     assert post(membership, "/members/search", {"name": "Sigrun"}, token=token)[0] == 403
@@ -103,7 +103,7 @@ def test_prospect_search_is_limited_to_the_callers_unit(membership: Running) -> 
 
     for details in ({"name": "Kar aberg"}, {"phone": "070-174 06 17"}):
         own, other = (
-            ask(membership, "POST", "/prospects/search", unit, details).json()["prospects"]
+            send_from(membership, "POST", "/prospects/search", unit, details).json()["prospects"]
             for unit in ("1280", "0180")
         )
         assert ([each["contact"] for each in own], other) == ([person], [])

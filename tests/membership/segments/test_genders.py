@@ -11,11 +11,11 @@ from services.membership.members.updates import update_member
 from services.membership.personal_data.vault import Vault
 from services.membership.privacy.export import export_member
 from services.membership.segments.genders import set_gender
-from tests.membership.assignments.sample_assignments import member
+from tests.membership.factories.members import seed_member
 
 
 def test_gender_survives_member_update_and_is_exported(database: Database, vault: Vault) -> None:
-    member_id = member(database, vault)
+    member_id = seed_member(database, vault)
     for gender in ("man", "woman"):
         with database.transaction() as session:
             set_gender(session.get_one(Member, member_id), gender, vault)
@@ -28,7 +28,7 @@ def test_gender_survives_member_update_and_is_exported(database: Database, vault
 
 
 def test_setting_gender_of_erased_member_conflicts(database: Database, vault: Vault) -> None:
-    member_id = member(database, vault)
+    member_id = seed_member(database, vault)
     with database.transaction() as session:
         session.get_one(Member, member_id).personal = b""
 

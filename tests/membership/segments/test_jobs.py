@@ -17,7 +17,7 @@ from services.membership.segments.models import SegmentRun
 from services.membership.segments.runs import members_to_count, segments_of_unit
 from services.membership.service import MembershipService
 from services.membership.units.use_cases import lock_tree
-from tests.membership.sample_members import joining, published
+from tests.membership.factories.members import join_request, published_events
 
 
 class Settings:
@@ -41,7 +41,7 @@ def service(database: Database, vault: Vault, monkeypatch: pytest.MonkeyPatch) -
         born = [date(1950, 1, 1), date(1960, 1, 1), clock.today().replace(day=1)] * 15
         units = ("1280", "1281", "1282", "1283", "0114") * 9
         requests = [
-            joining(joined_on=born[2], birth_date=each, unit=unit)
+            join_request(joined_on=born[2], birth_date=each, unit=unit)
             for each, unit in zip(born, units, strict=True)
         ]
         outcomes = join_all(session, lock_tree(session), requests, vault)
@@ -116,16 +116,16 @@ def test_segments_are_counted_once_after_member_count_stabilises(
 
     service.count_segments_soon()
     with database.transaction() as session:
-        join(session, lock_tree(session), joining(), vault)
+        join(session, lock_tree(session), join_request(), vault)
     service.count_segments_soon()
     assert young(database) is None
 
     service.count_segments_soon()
     assert young(database) == 15
-    events = published(database)
+    events = published_events(database)
     for _ in range(3):
         service.count_segments_soon()
-    assert published(database) == events
+    assert published_events(database) == events
 
 
 def test_early_count_is_not_triggered_without_members(database: Database) -> None:

@@ -17,11 +17,7 @@ from infra.organisation.units import load_tree
 from services.membership.lifecycle.joins import join_all
 from services.membership.lifecycle.use_cases import end_membership, transfer_member
 from services.membership.members.models import Member
-from services.membership.members.schemas import (
-    LeaveRequest,
-    TransferRequest,
-    UnionRequest,
-)
+from services.membership.members.schemas import LeaveRequest, TransferRequest, UnionRequest
 from services.membership.personal_data.vault import Vault
 from services.membership.segments import published_numbers
 from services.membership.segments.models import SegmentCount
@@ -29,8 +25,8 @@ from services.membership.segments.published_numbers import Cell
 from services.membership.segments.runs import begin_run, finish_run, segments_of_unit, store_counts
 from services.membership.segments.tally import Tally, holders_of_posts, next_members
 from services.membership.units.use_cases import lock_tree
-from tests.membership.prospects.sample_prospects import ask, register
-from tests.membership.sample_members import Row, clear_published, joining, published
+from tests.membership.factories.members import Row, clear_published, join_request, published_events
+from tests.membership.factories.prospects import ask_prospect, create_prospect
 
 TODAY = date(2025, 6, 1)
 NOW = datetime(2025, 6, 1, 1, tzinfo=UTC)
@@ -50,7 +46,7 @@ def join(database: Database, vault: Vault, times: int, **changes: Any) -> list[A
     units = [changes.pop("unit")] if "unit" in changes else BRANCHES
     with database.transaction() as session:
         requests = [
-            joining(**{"birth_date": None, "unit": unit, **changes})
+            join_request(**{"birth_date": None, "unit": unit, **changes})
             for unit in units
             for _ in range(times)
         ]
@@ -110,7 +106,7 @@ def facts(database: Database) -> dict[tuple[str, str], int]:
     """Return the counts from `segment_counted` events, keyed by unit and segment."""
     return {
         (data["unit"], data["segment"]): data["count"]
-        for name, data in published(database)
+        for name, data in published_events(database)
         if name == "segment_counted"
     }
 
@@ -134,8 +130,8 @@ def test_every_segment_is_counted_for_the_party(database: Database, vault: Vault
     join(database, vault, 3, union=ACTIVE, interests=["skola"])
     join(database, vault, 4, union=OFFICIAL)
     for _ in range(5):
-        register(database, vault)
-    ask(database, register(database, vault).id, date(2024, 4, 1))
+        create_prospect(database, vault)
+    ask_prospect(database, create_prospect(database, vault).id, date(2024, 4, 1))
 
     count(database, vault)
 
@@ -254,7 +250,7 @@ def test_this_years_recruits_are_published_separately(database: Database, vault:
     count(database, vault)
 
     assert facts(database) == {("SE", "young"): 20, ("SE", "young_recruited"): 10}
-    assert published(database)[0][1]["on"] == "2025-06-01"
+    assert published_events(database)[0][1]["on"] == "2025-06-01"
 
 
 def test_member_who_rejoins_in_same_year_is_not_recruit(database: Database, vault: Vault) -> None:
@@ -277,7 +273,7 @@ def test_each_day_is_counted_and_published_once(database: Database, vault: Vault
 
     assert begin(database) is None
     assert begin(database, TODAY - timedelta(days=1)) is None
-    assert Counter(name for name, _ in published(database))["segment_counted"] == 1
+    assert Counter(name for name, _ in published_events(database))["segment_counted"] == 1
 
 
 def test_count_is_frozen_until_enough_members_join(database: Database, vault: Vault) -> None:

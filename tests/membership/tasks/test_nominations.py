@@ -26,8 +26,12 @@ from services.membership.tasks.nominations import (
     office_holders,
 )
 from services.membership.tasks.schemas import NominationsQuery, WillingnessRequest
-from tests.membership.assignments.sample_assignments import assigning, elected, member, start
-from tests.membership.sample_members import Row
+from tests.membership.factories.assignments import (
+    assignment_request,
+    create_assignment,
+    elected_post_request,
+)
+from tests.membership.factories.members import Row, seed_member
 
 TODAY = clock.today()
 CONSENT = datetime(2024, 6, 1, 12, tzinfo=UTC)
@@ -62,14 +66,16 @@ def candidates(database: Database, unit: str = "SE") -> list[Row]:
 
 def holder(database: Database, vault: Vault, title: str, **told: Any) -> UUID:
     """Create a member with an elected post."""
-    found = member(database, vault, **told)
-    start(database, elected(found, title=title, unit=told.get("unit", "1280")))
+    found = seed_member(database, vault, **told)
+    create_assignment(
+        database, elected_post_request(found, title=title, unit=told.get("unit", "1280"))
+    )
     return found
 
 
 def hopeful(database: Database, vault: Vault, *competences: str, **changes: Any) -> UUID:
     """Create a member who is willing to stand for election."""
-    found = member(database, vault, competences=list(competences), **changes)
+    found = seed_member(database, vault, competences=list(competences), **changes)
     told = WillingnessRequest(tasks=False, posts=True, consent_at=CONSENT)
     with database.transaction() as session:
         set_consent(session, found, told)
@@ -79,12 +85,12 @@ def hopeful(database: Database, vault: Vault, *competences: str, **changes: Any)
 def test_mandates_ending_within_period_are_listed_by_end_date(
     database: Database, vault: Vault
 ) -> None:
-    one = member(database, vault)
+    one = seed_member(database, vault)
     days = {"A": 40, "B": -5, "C": 400, "D": None}
     for title, ahead in days.items():
         until = None if ahead is None else TODAY + timedelta(days=ahead)
-        start(database, elected(one, title=title, mandate_until=until))
-    start(database, assigning(one, role="mentor"))
+        create_assignment(database, elected_post_request(one, title=title, mandate_until=until))
+    create_assignment(database, assignment_request(one, role="mentor"))
 
     assert [each.title for each in mandates(database).items] == ["B", "A"]
     assert [each.title for each in mandates(database, months=24).items] == ["B", "A", "C"]
@@ -95,8 +101,8 @@ def test_mandates_ending_within_period_are_listed_by_end_date(
 
 
 def test_ended_assignment_is_not_listed_as_ending_mandate(database: Database, vault: Vault) -> None:
-    request = elected(member(database, vault), mandate_until=TODAY)
-    assignment, _ = start(database, request)
+    request = elected_post_request(seed_member(database, vault), mandate_until=TODAY)
+    assignment, _ = create_assignment(database, request)
     with database.transaction() as session:
         end_assignment(session, assignment.id, date(2024, 9, 1))
 
@@ -109,7 +115,7 @@ def test_candidates_are_willing_members_grouped_by_competence(
     both = hopeful(database, vault, "ekonomi", "juridik")
     other = hopeful(database, vault, "ekonomi")
     hopeful(database, vault, "ekonomi", unit="0114")
-    member(database, vault, competences=["ekonomi"])
+    seed_member(database, vault, competences=["ekonomi"])
 
     found = {row["competence"]: row for row in candidates(database, "skane")}
     monkeypatch.setattr("services.membership.tasks.nominations.MAX_CANDIDATES", 1)
@@ -135,8 +141,8 @@ def test_holder_shares_come_from_daily_segment_count(database: Database, vault: 
         for unit in BRANCHES:
             union = UNION if number < 3 else None
             one = holder(database, vault, f"{unit} {number}", unit=unit, union=union)
-    start(database, elected(one, title="Z", unit="1284"))
-    member(database, vault, union=UNION)
+    create_assignment(database, elected_post_request(one, title="Z", unit="1284"))
+    seed_member(database, vault, union=UNION)
 
     assert holders(database) == {"members": 30, "young": None, "union": None, "women": None}
     count_segments(database, vault)
@@ -159,9 +165,11 @@ def test_mass_appointments_and_dismissals_do_not_reveal_one_holder(
     assert holders(database)["union"] == 0.5
 
     others = [
-        start(
+        create_assignment(
             database,
-            elected(member(database, vault, unit=unit, union=union), title=f"{n}", unit=unit),
+            elected_post_request(
+                seed_member(database, vault, unit=unit, union=union), title=f"{n}", unit=unit
+            ),
         )
         for unit in BRANCHES
         for n, union in enumerate([UNION, UNION, UNION, None, None, None])
@@ -197,7 +205,7 @@ def test_share_of_women_counts_only_holders_with_stated_gender(
         for number in range(6)
         for unit in BRANCHES
     ]
-    without_post = member(database, vault)
+    without_post = seed_member(database, vault)
     genders = ["woman"] * 15 + ["man"] * 10 + [None] * 5 + ["man"]
     with database.transaction() as session:
         for member_id, gender in zip([*members, without_post], genders, strict=True):

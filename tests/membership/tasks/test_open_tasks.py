@@ -32,8 +32,8 @@ from services.membership.tasks.schemas import (
 )
 from services.membership.tasks.use_cases import add_task, change_task, withdraw_task
 from services.membership.units.use_cases import lock_tree
-from tests.membership.assignments.sample_assignments import assigning, leave, member, start
-from tests.membership.sample_members import published
+from tests.membership.factories.assignments import assignment_request, create_assignment
+from tests.membership.factories.members import leave, published_events, seed_member
 from tests.typed_requests import request_of
 
 CONSENT = datetime(2024, 6, 1, 12, tzinfo=UTC)
@@ -47,12 +47,12 @@ def add(database: Database, **changes: Any) -> tuple[LocalTask, bool]:
 
 def willing(database: Database, vault: Vault, *interests: str, **changes: Any) -> UUID:
     """Create a member who is willing to take a task."""
-    found = member(database, vault, interests=list(interests), **changes)
-    agree(database, found, tasks=True)
+    found = seed_member(database, vault, interests=list(interests), **changes)
+    give_consent(database, found, tasks=True)
     return found
 
 
-def agree(database: Database, member_id: UUID, **changes: Any) -> TaskConsent:
+def give_consent(database: Database, member_id: UUID, **changes: Any) -> TaskConsent:
     """Store the member's consent to be considered for tasks or posts."""
     request = WillingnessRequest(
         **{"tasks": False, "posts": False, "consent_at": CONSENT, **changes}
@@ -61,7 +61,9 @@ def agree(database: Database, member_id: UUID, **changes: Any) -> TaskConsent:
         return set_consent(session, member_id, request)
 
 
-def shown(database: Database, unit: str = "SE", **changes: Any) -> dict[UUID, list[UUID]]:
+def suggested_members(
+    database: Database, unit: str = "SE", **changes: Any
+) -> dict[UUID, list[UUID]]:
     """Return the suggested member ids for each open task in the unit's subtree."""
     query = request_of(OpenTasksQuery, {"unit": unit, "limit": 1, **changes})
     found: dict[UUID, list[UUID]] = {}
@@ -81,7 +83,7 @@ def test_adding_task_is_idempotent(database: Database) -> None:
     assert add(database, id=task.id)[1] is False
     with pytest.raises(Conflict):
         add(database, id=task.id, title="Läxhjälp")
-    assert list(shown(database)) == [task.id]
+    assert list(suggested_members(database)) == [task.id]
 
 
 def test_task_for_unknown_unit_is_rejected(database: Database) -> None:
@@ -93,18 +95,18 @@ def test_task_for_unknown_unit_is_rejected(database: Database) -> None:
 
 def test_task_is_listed_as_open_only_while_unassigned(database: Database, vault: Vault) -> None:
     task, other = add(database)[0], add(database, unit="1281")[0]
-    holder = member(database, vault)
+    holder = seed_member(database, vault)
     local = {"role": "local", "title": "Värd", "task_id": task.id}
 
-    assert set(shown(database)) == {task.id, other.id}
-    assert set(shown(database, "1281")) == {other.id}
-    assignment, _ = start(database, assigning(holder, **local))
-    assert set(shown(database)) == {other.id}
+    assert set(suggested_members(database)) == {task.id, other.id}
+    assert set(suggested_members(database, "1281")) == {other.id}
+    assignment, _ = create_assignment(database, assignment_request(holder, **local))
+    assert set(suggested_members(database)) == {other.id}
     with pytest.raises(Conflict):
-        start(database, assigning(member(database, vault), **local))
+        create_assignment(database, assignment_request(seed_member(database, vault), **local))
     with database.transaction() as session:
         end_assignment(session, assignment.id, date(2024, 9, 1))
-    assert set(shown(database)) == {task.id, other.id}
+    assert set(suggested_members(database)) == {task.id, other.id}
 
 
 def test_task_of_another_unit_cannot_be_assigned(database: Database, vault: Vault) -> None:
@@ -112,7 +114,7 @@ def test_task_of_another_unit_cannot_be_assigned(database: Database, vault: Vaul
     local = {"role": "local", "title": "Värd", "task_id": task.id}
 
     with pytest.raises(Invalid) as refused:
-        start(database, assigning(member(database, vault), **local))
+        create_assignment(database, assignment_request(seed_member(database, vault), **local))
 
     assert set(refused.value.errors) == {"task_id"}
 
@@ -124,12 +126,12 @@ def test_task_suggests_willing_unit_members_with_shared_interest(
     suits = {willing(database, vault, "skola", "kultur"), willing(database, vault, "vård")}
     willing(database, vault, "kultur")
     willing(database, vault, "skola", unit="1281")
-    silent = member(database, vault, interests=["skola"])
-    agree(database, silent, posts=True)
+    silent = seed_member(database, vault, interests=["skola"])
+    give_consent(database, silent, posts=True)
     gone = willing(database, vault, "skola")
     leave(database, gone, date(2024, 9, 1))
 
-    found = shown(database, "1280")[task.id]
+    found = suggested_members(database, "1280")[task.id]
 
     assert set(found) == suits
     assert len(found) == 2
@@ -159,23 +161,23 @@ def test_withdrawing_consent_removes_member_from_suggestions(
     one = willing(database, vault, "skola")
     task, _ = add(database)
 
-    assert shown(database)[task.id] == [one]
-    agree(database, one, tasks=False)
-    assert shown(database)[task.id] == []
-    assert published(database) == []
+    assert suggested_members(database)[task.id] == [one]
+    give_consent(database, one, tasks=False)
+    assert suggested_members(database)[task.id] == []
+    assert published_events(database) == []
 
 
 def test_consent_needs_current_member_and_no_future_date(database: Database, vault: Vault) -> None:
-    one = member(database, vault)
+    one = seed_member(database, vault)
 
     with pytest.raises(Invalid) as refused:
-        agree(database, one, consent_at=clock.now() + timedelta(days=1))
+        give_consent(database, one, consent_at=clock.now() + timedelta(days=1))
     assert set(refused.value.errors) == {"consent_at"}
     with pytest.raises(NotFound):
-        agree(database, uuid4())
+        give_consent(database, uuid4())
     leave(database, one, date(2024, 9, 1))
     with pytest.raises(Conflict):
-        agree(database, one)
+        give_consent(database, one)
 
 
 def test_rejoined_member_has_no_task_consent(database: Database, vault: Vault) -> None:
@@ -190,9 +192,9 @@ def test_rejoined_member_has_no_task_consent(database: Database, vault: Vault) -
 
 
 def test_merge_keeps_more_recent_consent(database: Database, vault: Vault) -> None:
-    gone, kept, third = (member(database, vault) for _ in range(3))
-    agree(database, gone, tasks=True, consent_at=CONSENT + timedelta(days=1))
-    agree(database, kept, posts=True)
+    gone, kept, third = (seed_member(database, vault) for _ in range(3))
+    give_consent(database, gone, tasks=True, consent_at=CONSENT + timedelta(days=1))
+    give_consent(database, kept, posts=True)
 
     with database.transaction() as session:
         reassign_consents(session, gone, kept)
@@ -211,11 +213,14 @@ def test_tasks_filter_by_interest_and_members_by_competence(
     keen = willing(database, vault, "skola")
     skilled = willing(database, vault, competences=["ekonomi"])
 
-    assert shown(database, interest="vård") == {care.id: []}
-    assert shown(database, interest="skola") == {school.id: [keen]}
-    assert shown(database, competence="ekonomi") == {school.id: [skilled], care.id: [skilled]}
+    assert suggested_members(database, interest="vård") == {care.id: []}
+    assert suggested_members(database, interest="skola") == {school.id: [keen]}
+    assert suggested_members(database, competence="ekonomi") == {
+        school.id: [skilled],
+        care.id: [skilled],
+    }
     with pytest.raises(Invalid):
-        shown(database, competence="trolleri")
+        suggested_members(database, competence="trolleri")
 
 
 def change(database: Database, task_id: UUID, **changes: Any) -> None:
@@ -230,21 +235,21 @@ def withdraw(database: Database, task_id: UUID) -> None:
 
 def test_assignment_keeps_task_title_from_its_start(database: Database, vault: Vault) -> None:
     task, _ = add(database)
-    request = assigning(member(database, vault), role="local", task_id=task.id)
+    request = assignment_request(seed_member(database, vault), role="local", task_id=task.id)
 
-    assignment, _ = start(database, request)
+    assignment, _ = create_assignment(database, request)
     with database.transaction() as session:
         end_assignment(session, assignment.id, date(2024, 9, 1))
     change(database, task.id, title="Läxhjälp")
 
     assert assignment.title == "Språkkafé"
-    assert start(database, request)[1] is False
+    assert create_assignment(database, request)[1] is False
 
 
 def test_only_unassigned_task_can_be_changed_or_withdrawn(database: Database, vault: Vault) -> None:
     task, _ = add(database)
-    assignment, _ = start(
-        database, assigning(member(database, vault), role="local", task_id=task.id)
+    assignment, _ = create_assignment(
+        database, assignment_request(seed_member(database, vault), role="local", task_id=task.id)
     )
     with pytest.raises(Conflict, match="holds the task"):
         change(database, task.id, title="Värd")
@@ -260,8 +265,11 @@ def test_only_unassigned_task_can_be_changed_or_withdrawn(database: Database, va
     for _ in range(2):
         withdraw(database, task.id)
 
-    assert shown(database) == {}
+    assert suggested_members(database) == {}
     with pytest.raises(Conflict, match="withdrawn"):
         change(database, task.id, title="Kock")
     with pytest.raises(Invalid):
-        start(database, assigning(member(database, vault), role="local", task_id=task.id))
+        create_assignment(
+            database,
+            assignment_request(seed_member(database, vault), role="local", task_id=task.id),
+        )

@@ -8,28 +8,28 @@ import pytest
 
 from infra import clock
 from tests.membership import requests
+from tests.membership.factories.members import Row
 from tests.membership.requests import get, post
-from tests.membership.sample_members import Row
 from tests.process import Running
 
 TOMORROW = (clock.today() + timedelta(days=1)).isoformat()
 NOBODY = "6f1d0f0e-8a37-4d0a-9f39-0d2b2c0c4a11"
 
 
-def joined(membership: Running, **changes: Any) -> str:
+def post_member_id(membership: Running, **changes: Any) -> str:
     """Create a member and return its id."""
-    return str(requests.joined(membership, **changes)["id"])
+    return str(requests.post_member(membership, **changes)["id"])
 
 
-def assigning(member_id: str, **changes: Any) -> Row:
+def assignment_body(member_id: str, **changes: Any) -> Row:
     """Return a request body for starting an assignment."""
     body = {"member_id": member_id, "unit": "1280", "role": "mentor", "started_on": "2024-06-01"}
     return {**body, **changes}
 
 
 def test_assignment_can_be_started_listed_and_ended(membership: Running) -> None:
-    member = joined(membership, unit="1262")
-    body = assigning(
+    member = post_member_id(membership, unit="1262")
+    body = assignment_body(
         member,
         id=str(uuid4()),
         unit="1262",
@@ -58,9 +58,9 @@ def test_assignment_can_be_started_listed_and_ended(membership: Running) -> None
 
 
 def test_assignments_end_when_member_leaves_or_transfers(membership: Running) -> None:
-    mentor, mentee = joined(membership), joined(membership)
-    post(membership, "/assignments", assigning(mentor, unit="skane"))
-    post(membership, "/assignments", assigning(mentor, role="activity_leader"))
+    mentor, mentee = post_member_id(membership), post_member_id(membership)
+    post(membership, "/assignments", assignment_body(mentor, unit="skane"))
+    post(membership, "/assignments", assignment_body(mentor, role="activity_leader"))
     body = {"mentor_id": mentor, "mentee_id": mentee, "unit": "1280", "started_on": "2024-06-02"}
     status, mentorship = post(membership, "/mentorships", body)
 
@@ -85,8 +85,8 @@ def test_assignments_end_when_member_leaves_or_transfers(membership: Running) ->
 def test_assignment_removes_vacancy(membership: Running) -> None:
     path = "/vacancies?unit=1263"
     before = get(membership, path)["items"]
-    member = joined(membership, unit="1263")
-    post(membership, "/assignments", assigning(member, unit="1263", role="welcome_officer"))
+    member = post_member_id(membership, unit="1263")
+    post(membership, "/assignments", assignment_body(member, unit="1263", role="welcome_officer"))
 
     roles = ["programme_officer", "union_leader", "welcome_officer"]
     assert before == [{"unit": "1263", "role": role} for role in roles]
@@ -95,14 +95,14 @@ def test_assignment_removes_vacancy(membership: Running) -> None:
 
 
 def test_open_task_lists_suitable_members_until_assigned(membership: Running) -> None:
-    member = joined(membership, unit="1264", interests=["kultur"], competences=["ekonomi"])
+    member = post_member_id(membership, unit="1264", interests=["kultur"], competences=["ekonomi"])
     consent = {"tasks": True, "posts": True, "consent_at": "2024-06-01T10:00:00Z"}
     agreed = membership.call("PUT", "membership", f"/members/{member}/willingness", consent)
     body = {"unit": "1264", "title": "Språkkafé", "interests": ["kultur"]}
     status, task = post(membership, "/tasks", body)
     shown = get(membership, "/open-tasks?unit=1264")["items"]
     nominations = get(membership, "/nominations?unit=1264")
-    local = assigning(member, unit="1264", role="local", title="Värd", task_id=task["id"])
+    local = assignment_body(member, unit="1264", role="local", title="Värd", task_id=task["id"])
     assigned = post(membership, "/assignments", local)
 
     assert (status, assigned[0], agreed.json()["member_id"]) == (201, 201, member)
@@ -114,7 +114,7 @@ def test_open_task_lists_suitable_members_until_assigned(membership: Running) ->
 
 
 def test_new_member_appears_on_welcome_list(membership: Running) -> None:
-    member = joined(membership, unit="1265", joined_on=clock.today().isoformat())
+    member = post_member_id(membership, unit="1265", joined_on=clock.today().isoformat())
 
     (row,) = get(membership, "/welcome?unit=1265")["items"]
     journey = get(membership, f"/members/{member}/journey")
@@ -147,16 +147,16 @@ BAD_ASSIGNMENTS: list[tuple[Row, set[str]]] = [
 def test_invalid_assignment_names_fields_and_stores_nothing(
     membership: Running,
 ) -> None:
-    member = joined(membership)
+    member = post_member_id(membership)
     for changes, fields in BAD_ASSIGNMENTS:
-        status, problem = post(membership, "/assignments", {**assigning(member), **changes})
+        status, problem = post(membership, "/assignments", {**assignment_body(member), **changes})
         assert (changes, status) == (changes, 422)
         assert set(problem["errors"]) == fields, changes
     assert get(membership, f"/assignments?member_id={member}")["items"] == []
 
 
 def test_invalid_end_date_names_the_field(membership: Running) -> None:
-    _, assignment = post(membership, "/assignments", assigning(joined(membership)))
+    _, assignment = post(membership, "/assignments", assignment_body(post_member_id(membership)))
     path = f"/assignments/{assignment['id']}/end"
 
     for body in ({}, {"ended_on": "2024-05-31"}, {"ended_on": TOMORROW}, {"ended_on": 7}):
@@ -168,10 +168,10 @@ def test_invalid_end_date_names_the_field(membership: Running) -> None:
 
 def test_district_token_is_limited_to_its_district(membership: Running) -> None:
     token = membership.token("membership:write membership:read", "skane")
-    here, there = joined(membership), joined(membership, unit="0114")
-    _, assignment = post(membership, "/assignments", assigning(there, unit="0114"))
+    here, there = post_member_id(membership), post_member_id(membership, unit="0114")
+    _, assignment = post(membership, "/assignments", assignment_body(there, unit="0114"))
     started = {"started_on": "2024-06-02", "unit": "0114"}
-    pair = {"mentor_id": there, "mentee_id": joined(membership, unit="0114"), **started}
+    pair = {"mentor_id": there, "mentee_id": post_member_id(membership, unit="0114"), **started}
     _, mentorship = post(membership, "/mentorships", pair)
     consent = {"tasks": True, "posts": True, "consent_at": "2024-06-01T10:00:00Z"}
     ending = {"ended_on": "2024-09-01"}
@@ -179,9 +179,9 @@ def test_district_token_is_limited_to_its_district(membership: Running) -> None:
     def status(method: str, path: str, body: Any = None) -> int:
         return membership.call(method, "membership", path, body, token).status_code
 
-    assert status("POST", "/assignments", assigning(here)) == 201
-    assert status("POST", "/assignments", assigning(here, unit="SE")) == 403
-    assert status("POST", "/assignments", assigning(there, unit="0114")) == 403
+    assert status("POST", "/assignments", assignment_body(here)) == 201
+    assert status("POST", "/assignments", assignment_body(here, unit="SE")) == 403
+    assert status("POST", "/assignments", assignment_body(there, unit="0114")) == 403
     assert status("POST", f"/assignments/{assignment['id']}/end", ending) == 403
     assert status("POST", "/mentorships", {**pair, "mentee_id": here}) == 403
     assert status("POST", f"/mentorships/{mentorship['id']}/end", ending) == 403

@@ -19,7 +19,7 @@ from services.membership.units.organisation_file import (
 )
 from services.membership.units.schemas import EditionUnit
 from services.membership.units.use_cases import load_edition
-from tests.membership.sample_members import published, small_edition, unit
+from tests.membership.factories.members import edition_unit, published_events, small_edition
 
 GOOD = ("0001", "By", "1", "norr", "Norr")
 
@@ -87,19 +87,19 @@ def test_invalid_row_is_reported_by_number_and_column(
 
 
 def test_edition_with_every_unit_kind_is_valid() -> None:
-    check_organisation([*small_edition(), unit("0001-ssu", "club", "0001")], national=False)
+    check_organisation([*small_edition(), edition_unit("0001-ssu", "club", "0001")], national=False)
 
 
 def test_edition_must_have_exactly_one_root() -> None:
-    two = [*small_edition(), unit("NO", "party", None)]
-    other = [unit("NO", "party", None)]
+    two = [*small_edition(), edition_unit("NO", "party", None)]
+    other = [edition_unit("NO", "party", None)]
 
     for edition in (small_edition()[1:], two, other, []):
         assert "one root" in wrong_with(edition)["units"][0]
 
 
 def test_district_without_parent_is_rejected_as_second_root() -> None:
-    edition = [*small_edition(), unit("vast", "district", None)]
+    edition = [*small_edition(), edition_unit("vast", "district", None)]
 
     errors = wrong_with(edition)
 
@@ -107,20 +107,20 @@ def test_district_without_parent_is_rejected_as_second_root() -> None:
 
 
 def test_unit_with_unknown_parent_is_rejected() -> None:
-    edition = [*small_edition(), unit("0009", "branch", "nowhere")]
+    edition = [*small_edition(), edition_unit("0009", "branch", "nowhere")]
 
     assert wrong_with(edition) == {"units.8.parent": ["There is no such unit in the edition."]}
 
 
 def test_cycle_is_rejected_and_its_units_are_named() -> None:
-    edition = [*small_edition(), unit("a", "branch", "b"), unit("b", "branch", "a")]
-    edition.append(unit("own", "branch", "own"))
+    edition = [*small_edition(), edition_unit("a", "branch", "b"), edition_unit("b", "branch", "a")]
+    edition.append(edition_unit("own", "branch", "own"))
 
     assert set(wrong_with(edition)) == {f"units.{index}.parent" for index in (8, 9, 10)}
 
 
 def test_cycle_of_5000_units_is_detected() -> None:
-    ring = [unit(f"c{index}", "branch", f"c{(index + 1) % 5000}") for index in range(5000)]
+    ring = [edition_unit(f"c{index}", "branch", f"c{(index + 1) % 5000}") for index in range(5000)]
 
     errors = wrong_with(ring)
 
@@ -129,7 +129,7 @@ def test_cycle_of_5000_units_is_detected() -> None:
 
 
 def test_duplicate_unit_code_is_rejected() -> None:
-    edition = [*small_edition(), unit("0003", "branch", "norr")]
+    edition = [*small_edition(), edition_unit("0003", "branch", "norr")]
 
     assert set(wrong_with(edition)) == {"units.5.code", "units.8.code"}
 
@@ -147,7 +147,7 @@ def test_duplicate_unit_code_is_rejected() -> None:
     ],
 )
 def test_parent_of_wrong_kind_is_rejected(kind: str, parent: str) -> None:
-    edition = [*small_edition(), unit("new", kind, parent)]
+    edition = [*small_edition(), edition_unit("new", kind, parent)]
 
     assert "The parent must be" in wrong_with(edition)["units.8.parent"][0]
 
@@ -183,7 +183,7 @@ def repeat_one(edition: list[EditionUnit]) -> None:
 
 def add_a_root(edition: list[EditionUnit]) -> None:
     """Add a second party unit."""
-    edition.append(unit("NO", "party", None))
+    edition.append(edition_unit("NO", "party", None))
 
 
 @pytest.mark.parametrize(
@@ -203,4 +203,4 @@ def test_invalid_edition_keeps_old_tree_and_publishes_nothing(
         assert {node.code: node.name for node in load_tree(session)} == {
             row.code: row.name for row in reference_units()
         }
-    assert published(database) == []
+    assert published_events(database) == []

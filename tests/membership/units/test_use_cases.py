@@ -15,9 +15,7 @@ from infra.errors import Conflict, Invalid, NotFound
 from infra.organisation.units import TreeVersion, Unit, VersionCache, load_tree
 from services.membership.assignments.models import Assignment
 from services.membership.checks import SIDE_ORGANISATIONS
-from services.membership.lifecycle import joins as members_joins
 from services.membership.lifecycle.use_cases import end_membership
-from services.membership.members.models import Member
 from services.membership.members.schemas import LeaveRequest
 from services.membership.personal_data.vault import Vault
 from services.membership.units.organisation_file import reference_units
@@ -29,14 +27,16 @@ from services.membership.units.use_cases import (
     lock_tree,
     register_unit,
 )
-from tests.membership.assignments.sample_assignments import assigning, forget, member, start
-from tests.membership.sample_members import (
+from tests.membership.factories.assignments import assignment_request, create_assignment
+from tests.membership.factories.members import (
+    clear_outbox,
     clear_published,
-    joining,
-    new_unit,
-    published,
+    create_member,
+    edition_unit,
+    published_events,
+    seed_member,
     small_edition,
-    unit,
+    unit_request,
 )
 from tests.switches import count_switches
 
@@ -49,7 +49,7 @@ def load(database: Database, edition: list[EditionUnit]) -> EditionResponse:
         return load_edition(session, edition, national=False)
 
 
-def register(database: Database, **request: Any) -> tuple[Unit, bool]:
+def create_unit(database: Database, **request: Any) -> tuple[Unit, bool]:
     full = UnitRequest(**{"population": None, "on": None, **request})
     with database.transaction() as session:
         return register_unit(session, lock_tree(session), full)
@@ -61,14 +61,7 @@ def change(database: Database, code: str, on: date = DAY, **request: Any) -> tup
         return change_unit(session, lock_tree(session), code, full)
 
 
-def join(database: Database, vault: Vault, unit_code: str) -> Member:
-    """Create a member in the unit."""
-    with database.transaction() as session:
-        tree = lock_tree(session)
-        return members_joins.join(session, tree, joining(unit=unit_code), vault)[0]
-
-
-def found(database: Database, code: str) -> Unit:
+def stored_unit(database: Database, code: str) -> Unit:
     """Read the unit from the database."""
     with database.read_only() as session:
         return get_unit(session, code)
@@ -80,20 +73,11 @@ def tree_version(database: Database) -> int:
         return session.scalars(select(TreeVersion.version)).one()
 
 
-@pytest.fixture
-def small(empty: Database) -> Database:
-    """A database with the small unit tree and an empty outbox."""
-    load(empty, small_edition())
-    with empty.transaction() as session:
-        clear_published(session)
-    return empty
-
-
 def test_first_edition_registers_all_units_valid_from_1900(empty: Database) -> None:
     with empty.transaction() as session:
         counts = load_edition(session, reference_units(), national=True)
 
-    facts = published(empty)
+    facts = published_events(empty)
     assert counts == EditionResponse(registered=322, changed=0, closed=0, unchanged=0)
     assert {name for name, _ in facts} == {"unit_registered"}
     assert facts[0][1] == {
@@ -110,7 +94,7 @@ def test_first_edition_registers_all_units_valid_from_1900(empty: Database) -> N
 def test_parents_are_published_before_their_children(empty: Database) -> None:
     load(empty, small_edition()[::-1])
 
-    codes = [data["code"] for _, data in published(empty)]
+    codes = [data["code"] for _, data in published_events(empty)]
     parents = {row.code: row.parent for row in small_edition()}
     for place, code in enumerate(codes):
         assert parents[code] is None or parents[code] in codes[:place]
@@ -123,7 +107,7 @@ def test_loading_same_edition_twice_changes_nothing(database: Database) -> None:
         counts = load_edition(session, reference_units(), national=True)
 
     assert counts == EditionResponse(registered=0, changed=0, closed=0, unchanged=322)
-    assert published(database) == []
+    assert published_events(database) == []
     assert tree_version(database) == before
 
 
@@ -131,11 +115,11 @@ def test_later_edition_publishes_only_differences_dated_today(small: Database) -
     edition = small_edition()
     edition[3] = replace(edition[3], name="Nytt namn")
     edition[5] = replace(edition[5], parent="norr")
-    edition.append(unit("0004", "branch", "syd"))
+    edition.append(edition_unit("0004", "branch", "syd"))
 
     counts = load(small, edition)
 
-    facts = {data["code"]: (name, data) for name, data in published(small)}
+    facts = {data["code"]: (name, data) for name, data in published_events(small)}
     today = clock.today().isoformat()
     assert counts == EditionResponse(registered=1, changed=2, closed=0, unchanged=6)
     assert Counter(name for name, _ in facts.values()) == {"unit_changed": 2, "unit_registered": 1}
@@ -151,25 +135,25 @@ def test_edition_closes_omitted_branch_but_keeps_omitted_association(small: Data
     counts = load(small, edition)
 
     assert counts == EditionResponse(registered=0, changed=0, closed=1, unchanged=5)
-    assert [(name, data["code"], data["open"]) for name, data in published(small)] == [
+    assert [(name, data["code"], data["open"]) for name, data in published_events(small)] == [
         ("unit_changed", "0003", False)
     ]
-    assert found(small, "0001-by").open
-    assert found(small, "ssu").open
+    assert stored_unit(small, "0001-by").open
+    assert stored_unit(small, "ssu").open
 
 
 def test_edition_reopens_closed_unit_that_it_lists(small: Database) -> None:
     change(small, "0003", open=False)
 
     assert load(small, small_edition()).changed == 1
-    assert found(small, "0003").open
+    assert stored_unit(small, "0003").open
 
 
 @pytest.mark.parametrize("left_out", ["0001", "0002"])
 def test_edition_that_closes_non_empty_unit_is_rejected(
     small: Database, vault: Vault, left_out: str
 ) -> None:
-    join(small, vault, "0002")
+    create_member(small, vault, unit="0002")
     with small.transaction() as session:
         clear_published(session)
     edition = [row for row in small_edition() if row.code not in (left_out, "0001-by")]
@@ -178,9 +162,9 @@ def test_edition_that_closes_non_empty_unit_is_rejected(
     with pytest.raises(Conflict, match=r"1 members, 0|0 members, 1"):
         load(small, edition)
 
-    assert found(small, left_out).open
-    assert found(small, "norr").version == 1
-    assert published(small) == []
+    assert stored_unit(small, left_out).open
+    assert stored_unit(small, "norr").version == 1
+    assert published_events(small) == []
 
 
 def test_edition_can_close_district_after_moving_its_branches(small: Database) -> None:
@@ -195,7 +179,7 @@ def test_edition_can_close_district_after_moving_its_branches(small: Database) -
 
 def test_edition_cannot_change_unit_kind(small: Database) -> None:
     edition = [row for row in small_edition() if row.code != "0001-by"]
-    edition.append(unit("0001-by", "club", "0001"))
+    edition.append(edition_unit("0001-by", "club", "0001"))
 
     with pytest.raises(Invalid) as refused:
         load(small, edition)
@@ -206,11 +190,11 @@ def test_edition_cannot_change_unit_kind(small: Database) -> None:
 def test_registering_unit_is_idempotent(small: Database) -> None:
     request = {"code": "0002-by", "name": "Byn", "kind": "association", "parent": "0002"}
 
-    first = register(small, **request)
-    again = register(small, **request)
+    first = create_unit(small, **request)
+    again = create_unit(small, **request)
 
     assert (first[1], again[1]) == (True, False)
-    assert published(small) == [
+    assert published_events(small) == [
         (
             "unit_registered",
             {
@@ -225,23 +209,23 @@ def test_registering_unit_is_idempotent(small: Database) -> None:
 
 def test_association_cannot_use_municipality_code(small: Database) -> None:
     with pytest.raises(Invalid, match="municipality"):
-        register(small, code="0199", name="Byn", kind="association", parent="0002")
+        create_unit(small, code="0199", name="Byn", kind="association", parent="0002")
 
 
 def test_unit_registration_can_be_backdated(small: Database) -> None:
     request = {"code": "0002-by", "name": "Byn", "kind": "association", "parent": "0002"}
 
-    created, _ = register(small, **request, on=DAY)
+    created, _ = create_unit(small, **request, on=DAY)
 
     assert created.valid_from == DAY
-    assert register(small, **request, on=DAY)[1] is False
+    assert create_unit(small, **request, on=DAY)[1] is False
     with pytest.raises(Conflict):
-        register(small, **request, on=DAY + timedelta(days=1))
+        create_unit(small, **request, on=DAY + timedelta(days=1))
 
 
 def test_registering_existing_code_conflicts(small: Database) -> None:
     with pytest.raises(Conflict):
-        register(small, code="0002", name="Other", kind="branch", parent="norr")
+        create_unit(small, code="0002", name="Other", kind="branch", parent="norr")
 
 
 @pytest.mark.parametrize(
@@ -260,11 +244,11 @@ def test_new_unit_needs_open_parent_of_right_kind(
 ) -> None:
     change(small, "0003", open=False)
     if field is None:
-        assert register(small, code="new", name="New", kind=kind, parent=parent)[1]
+        assert create_unit(small, code="new", name="New", kind=kind, parent=parent)[1]
         return
 
     with pytest.raises(Invalid) as refused:
-        register(small, code="new", name="New", kind=kind, parent=parent)
+        create_unit(small, code="new", name="New", kind=kind, parent=parent)
 
     assert set(refused.value.errors) == {field}
 
@@ -273,7 +257,7 @@ def test_future_dated_registration_or_change_is_rejected(small: Database) -> Non
     tomorrow = clock.today() + timedelta(days=1)
 
     with pytest.raises(Invalid) as registering:
-        register(small, code="n", name="N", kind="district", parent="SE", on=tomorrow)
+        create_unit(small, code="n", name="N", kind="district", parent="SE", on=tomorrow)
     with pytest.raises(Invalid) as changing:
         change(small, "0001", on=tomorrow, name="N")
 
@@ -285,7 +269,7 @@ def test_combined_rename_and_move_publish_one_event(small: Database) -> None:
 
     assert new
     assert (changed.version, changed.valid_from) == (2, DAY)
-    assert published(small) == [
+    assert published_events(small) == [
         (
             "unit_changed",
             {
@@ -302,25 +286,25 @@ def test_combined_rename_and_move_publish_one_event(small: Database) -> None:
 
 
 def test_move_can_be_backdated_before_members_joined(small: Database, vault: Vault) -> None:
-    join(small, vault, "0003")
+    create_member(small, vault, unit="0003")
     with small.transaction() as session:
         clear_published(session)
 
     changed, _ = change(small, "0003", on=date(2020, 2, 29), parent="norr")
 
     assert (changed.parent, changed.valid_from) == ("norr", date(2020, 2, 29))
-    assert [data["valid_from"] for _, data in published(small)] == ["2020-02-29"]
+    assert [data["valid_from"] for _, data in published_events(small)] == ["2020-02-29"]
 
 
 def test_members_can_join_club_but_not_side_organisation(small: Database, vault: Vault) -> None:
     for code in set(SIDE_ORGANISATIONS) - {"ssu"}:
-        register(small, code=code, name=code, kind="side_organisation", parent="SE", on=DAY)
-        register(small, code=f"0003-{code}", name=code, kind="club", parent="0003", on=DAY)
+        create_unit(small, code=code, name=code, kind="side_organisation", parent="SE", on=DAY)
+        create_unit(small, code=f"0003-{code}", name=code, kind="club", parent="0003", on=DAY)
 
     for code in SIDE_ORGANISATIONS:
         with pytest.raises(Invalid):
-            join(small, vault, code)
-    assert join(small, vault, "0003-s-kvinnor").unit == "0003-s-kvinnor"
+            create_member(small, vault, unit=code)
+    assert create_member(small, vault, unit="0003-s-kvinnor").unit == "0003-s-kvinnor"
     with pytest.raises(Conflict, match="1 members, 0 open units"):
         change(small, "0003-s-kvinnor", open=False)
 
@@ -333,7 +317,7 @@ def test_repeating_unit_change_is_idempotent(small: Database) -> None:
 
     assert not new
     assert again.version == 2
-    assert len(published(small)) == 1
+    assert len(published_events(small)) == 1
     assert tree_version(small) == version
 
 
@@ -355,7 +339,7 @@ def test_move_to_invalid_parent_is_rejected(small: Database, code: str, parent: 
         change(small, code, parent=parent)
 
     assert set(refused.value.errors) == {"parent"}
-    assert found(small, code).version == 1
+    assert stored_unit(small, code).version == 1
 
 
 def test_move_backdated_before_rename_keeps_current_name(
@@ -367,11 +351,11 @@ def test_move_backdated_before_rename_keeps_current_name(
 
     assert (moved.name, moved.parent, moved.version) == ("Sydby", "norr", 3)
     assert moved.valid_from == DAY - timedelta(days=1)
-    assert len(published(small)) == 2
+    assert len(published_events(small)) == 2
 
 
 def test_backdated_move_lasts_until_next_move_and_republishes_it(small: Database) -> None:
-    register(small, code="mitt", name="Mitt", kind="district", parent="SE", on=DAY)
+    create_unit(small, code="mitt", name="Mitt", kind="district", parent="SE", on=DAY)
     change(small, "0003", parent="norr")
     with small.transaction() as session:
         clear_published(session)
@@ -381,7 +365,7 @@ def test_backdated_move_lasts_until_next_move_and_republishes_it(small: Database
     _, again = change(small, "0003", on=earlier, parent="mitt")
 
     assert (moved.parent, moved.version, again) == ("norr", 4, False)
-    versions = [(data["parent"], data["valid_from"]) for _, data in published(small)]
+    versions = [(data["parent"], data["valid_from"]) for _, data in published_events(small)]
     assert versions == [("mitt", earlier.isoformat()), ("norr", DAY.isoformat())]
 
 
@@ -402,7 +386,7 @@ def test_backdated_rename_takes_effect_from_latest_change(small: Database) -> No
 
 
 def test_change_dated_before_unit_existed_is_rejected(small: Database) -> None:
-    register(small, code="0004", name="Ny", kind="branch", parent="syd", on=DAY)
+    create_unit(small, code="0004", name="Ny", kind="branch", parent="syd", on=DAY)
 
     with pytest.raises(Invalid) as refused:
         change(small, "0004", on=DAY - timedelta(days=1), parent="norr")
@@ -412,7 +396,7 @@ def test_change_dated_before_unit_existed_is_rejected(small: Database) -> None:
 
 def test_unit_with_members_or_open_children_cannot_be_closed(small: Database, vault: Vault) -> None:
     for _ in range(3):
-        join(small, vault, "0003")
+        create_member(small, vault, unit="0003")
 
     with pytest.raises(Conflict, match="3 members, 0 open units"):
         change(small, "0003", open=False)
@@ -421,7 +405,7 @@ def test_unit_with_members_or_open_children_cannot_be_closed(small: Database, va
 
 
 def test_empty_unit_can_be_closed(small: Database, vault: Vault) -> None:
-    member = join(small, vault, "0003")
+    member = create_member(small, vault, unit="0003")
     with small.transaction() as session:
         end_membership(session, member.id, LeaveRequest(left_on=DAY, reason="unpaid"))
     change(small, "0001-by", open=False)
@@ -431,7 +415,7 @@ def test_empty_unit_can_be_closed(small: Database, vault: Vault) -> None:
 
 
 def test_party_cannot_be_closed(empty: Database) -> None:
-    load(empty, [unit("SE", "party", None)])
+    load(empty, [edition_unit("SE", "party", None)])
 
     with pytest.raises(Conflict):
         change(empty, "SE", open=False)
@@ -455,7 +439,7 @@ def test_cached_tree_follows_transaction_and_rollback(small: Database) -> None:
     with small.read_only() as session:
         assert exact.get(session).get("0001-x") is None
 
-    register(small, code="0001-x", name="X", kind="club", parent="0001")
+    create_unit(small, code="0001-x", name="X", kind="club", parent="0001")
     with small.transaction() as session:
         assert exact.get(session, lock=True).within("0001-x", "norr")
         request = UnitPatch(on=DAY, name=None, parent="syd", open=None)
@@ -468,27 +452,27 @@ def test_cached_tree_follows_transaction_and_rollback(small: Database) -> None:
 
 def test_closing_unit_ends_its_assignments(database: Database, vault: Vault) -> None:
     with database.transaction() as session:
-        request = new_unit("nytt", "district", "SE", on=date(2020, 1, 1))
+        request = unit_request("nytt", "district", "SE", on=date(2020, 1, 1))
         register_unit(session, lock_tree(session), request)
     change(database, "1280", parent="nytt")
-    holder = member(database, vault, unit="1280")
-    kept, _ = start(database, assigning(holder, unit="1280"))
-    ended, _ = start(database, assigning(holder, unit="nytt"))
+    holder = seed_member(database, vault, unit="1280")
+    kept, _ = create_assignment(database, assignment_request(holder, unit="1280"))
+    ended, _ = create_assignment(database, assignment_request(holder, unit="nytt"))
     change(database, "1280", on=clock.today(), parent="skane")
-    forget(database)
+    clear_outbox(database)
 
     change(database, "nytt", on=clock.today(), open=False)
 
-    names = [name for name, _ in published(database)]
+    names = [name for name, _ in published_events(database)]
     assert names == ["unit_changed", "assignment_ended"]
-    assert published(database)[1][1]["ended_on"] == clock.today().isoformat()
+    assert published_events(database)[1][1]["ended_on"] == clock.today().isoformat()
     with database.read_only() as session:
         assert get_row(session, Assignment, ended.id).ended_on == clock.today()
         assert get_row(session, Assignment, kept.id).ended_on is None
 
 
 def test_loading_large_edition_yields_to_other_requests(small: Database) -> None:
-    new = [unit(f"f-{n}", "association", "0001") for n in range(201)]
+    new = [edition_unit(f"f-{n}", "association", "0001") for n in range(201)]
     renamed = [replace(each, name="Nyare") for each in new]
     with count_switches() as switches:
         assert load(small, [*small_edition(), *new]).registered == 201
@@ -496,4 +480,4 @@ def test_loading_large_edition_yields_to_other_requests(small: Database) -> None
         assert load(small, [*small_edition(), *renamed]).changed == 201
         # The second load also reads the stored units in three chunks, which adds two switches.
         assert switches.call_count == 2 + 2 + 2
-    assert {found(small, each.code).name for each in new} == {"Nyare"}
+    assert {stored_unit(small, each.code).name for each in new} == {"Nyare"}

@@ -18,8 +18,8 @@ from services.membership.members.schemas import MembersQuery
 from services.membership.personal_data.vault import Vault
 from services.membership.prospects.schemas import ProspectsQuery
 from services.membership.prospects.to_contact import list_prospects_to_contact
-from tests.membership.assignments.sample_assignments import member
-from tests.membership.prospects.sample_prospects import register
+from tests.membership.factories.members import seed_member
+from tests.membership.factories.prospects import create_prospect
 from tests.typed_requests import request_of
 
 LISTS = (
@@ -29,19 +29,15 @@ LISTS = (
 )
 
 
-@pytest.fixture(params=["sqlite", "postgresql"])
-def either(request: pytest.FixtureRequest) -> Database:
-    """Run on both SQLite and PostgreSQL, because they store JSON differently."""
-    return request.getfixturevalue("database" if request.param == "sqlite" else "postgresql")
-
-
 def test_member_lists_filter_by_interest_competence_and_mapped(
     either: Database, vault: Vault
 ) -> None:
     recent = {"unit": "1281", "joined_on": clock.today(), "paid_until": clock.today()}
-    care = member(either, vault, interests=["vård", "skola"], competences=["ekonomi"], **recent)
-    school = member(either, vault, interests=["skola"], **recent)
-    unknown = member(either, vault, **recent)
+    care = seed_member(
+        either, vault, interests=["vård", "skola"], competences=["ekonomi"], **recent
+    )
+    school = seed_member(either, vault, interests=["skola"], **recent)
+    unknown = seed_member(either, vault, **recent)
 
     def listed(**changes: Any) -> list[set[Any]]:
         with either.read_only() as session:
@@ -66,8 +62,8 @@ def test_member_lists_filter_by_interest_competence_and_mapped(
 
 
 def test_prospects_are_listed_by_interest_and_source(database: Database, vault: Vault) -> None:
-    care = register(database, vault, interests=["vård"], source="union")
-    register(database, vault, interests=["skola"])
+    care = create_prospect(database, vault, interests=["vård"], source="union")
+    create_prospect(database, vault, interests=["skola"])
 
     def listed(**changes: Any) -> list[Any]:
         with database.read_only() as session:

@@ -25,7 +25,7 @@ from services.membership.vocabulary.use_cases import (
     list_words,
 )
 from tests.databases import new_database
-from tests.membership.sample_members import joining
+from tests.membership.factories.members import join_request
 
 
 def add(database: Database, word: str, kind: str = "interest", label: str | None = None) -> Any:
@@ -40,7 +40,7 @@ def check(database: Database, **request: list[str]) -> None:
         check_words(session, load(MemberPatch, {"name": "Åsa Öberg", **request}))
 
 
-def listed(database: Database, kind: str | None = None) -> list[VocabularyWord]:
+def words_of(database: Database, kind: str | None = None) -> list[VocabularyWord]:
     """Return all vocabulary words, optionally of one kind."""
     with database.read_only() as session:
         query = VocabularyQuery(kind=kind, limit=500, cursor=None)
@@ -48,7 +48,7 @@ def listed(database: Database, kind: str | None = None) -> list[VocabularyWord]:
 
 
 def test_initial_vocabulary_has_interests_and_competences(database: Database) -> None:
-    labels = {(str(each.kind), each.word): each.label for each in listed(database)}
+    labels = {(str(each.kind), each.word): each.label for each in words_of(database)}
 
     assert labels["interest", "skola"] == "Skola"
     assert labels["interest", "hbtq"] == "HBTQ"
@@ -68,8 +68,8 @@ def test_added_word_is_valid_only_for_its_kind(database: Database) -> None:
 
     assert (added.label, new) == ("cykling", True)
     assert set(refused.value.errors) == {"competences"}
-    assert "cykling" in {each.word for each in listed(database, "interest")}
-    assert "cykling" not in {each.word for each in listed(database, "competence")}
+    assert "cykling" in {each.word for each in words_of(database, "interest")}
+    assert "cykling" not in {each.word for each in words_of(database, "competence")}
 
 
 def test_adding_word_is_idempotent_but_different_label_conflicts(database: Database) -> None:
@@ -109,10 +109,10 @@ def test_malformed_word_is_rejected(word: str) -> None:
 
 def test_unknown_word_rejects_only_its_own_batch_item(database: Database, vault: Vault) -> None:
     rows = [
-        joining(interests=["skola"], competences=["ekonomi"]),
-        joining(interests=["skola", "finns inte"]),
-        joining(interests=["finns inte"], competences=["skola"]),
-        joining(),
+        join_request(interests=["skola"], competences=["ekonomi"]),
+        join_request(interests=["skola", "finns inte"]),
+        join_request(interests=["finns inte"], competences=["skola"]),
+        join_request(),
     ]
 
     with database.transaction() as session:
@@ -140,7 +140,7 @@ def test_every_conversation_topic_is_valid_interest(database: Database, tmp_path
     assert {"jobb", "mänskliga rättigheter", "simhall"} < topics
     for word in topics:
         check(database, interests=[word])
-    interests = {each.word.replace("_", " ") for each in listed(database, "interest")}
+    interests = {each.word.replace("_", " ") for each in words_of(database, "interest")}
     assert interests == topics - set(ALIASES)
 
 
@@ -153,7 +153,7 @@ def test_old_word_is_replaced_by_current_word() -> None:
 def test_vocabulary_is_queried_once_and_then_cached(database: Database, vault: Vault) -> None:
     statements: list[str] = []
     event.listen(database.engine, "before_cursor_execute", lambda *args: statements.append(args[2]))
-    rows = [joining(interests=["skola"], competences=["ekonomi"]) for _ in range(1000)]
+    rows = [join_request(interests=["skola"], competences=["ekonomi"]) for _ in range(1000)]
 
     for some in (rows[:900], rows[900:]):
         with database.transaction() as session:

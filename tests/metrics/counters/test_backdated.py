@@ -20,7 +20,7 @@ from services.membership.units.schemas import UnitPatch
 from services.membership.units.use_cases import change_unit, get_unit, load_edition, lock_tree
 from services.metrics.counters.queries import values_in_year
 from tests.databases import new_database
-from tests.membership.sample_members import small_edition, unit
+from tests.membership.factories.members import edition_unit, small_edition
 from tests.metrics.feeds import Metrics, rows
 
 CODES = ("SE", "norr", "syd", "mitt", "0001", "0002", "0003", "0001-by")
@@ -39,7 +39,7 @@ class Story:
         self.parents = {unit.code: {BEGAN: unit.parent} for unit in small_edition()}
         self.parents["mitt"] = {BEGAN: "SE"}
         self.facts: list[tuple[str, str, date]] = []
-        edition = [*small_edition(), unit("mitt", "district", "SE")]
+        edition = [*small_edition(), edition_unit("mitt", "district", "SE")]
         with self.membership.transaction() as session:
             load_edition(session, edition, national=False)
         self._publish()

@@ -14,21 +14,21 @@ from services.membership.panel.schemas import InvitationsRequest, PanelRequest, 
 from services.membership.panel.use_cases import close_wave, plan_wave, record_answer
 from services.membership.personal_data.vault import Vault
 from services.membership.units.use_cases import lock_tree
-from tests.membership.sample_members import Row, clear_published, joining
+from tests.membership.factories.members import Row, clear_published, join_request
 
 TODAY = clock.today()
 
 
-def people(database: Database, vault: Vault, count: int, unit: str) -> list[UUID]:
+def seed_members(database: Database, vault: Vault, count: int, unit: str) -> list[UUID]:
     """Create `count` members in the unit, discard their events, and return their ids."""
     with database.transaction() as session:
-        requests = [joining(unit=unit) for _ in range(count)]
+        requests = [join_request(unit=unit) for _ in range(count)]
         outcomes = join_all(session, lock_tree(session), requests, vault)
         clear_published(session)
     return [outcome.result()[0].id for outcome in outcomes]
 
 
-def wave(database: Database, **changes: Any) -> Wave:
+def create_wave(database: Database, **changes: Any) -> Wave:
     """Create a wave that is open today."""
     request = {
         "id": uuid4(),
@@ -50,14 +50,14 @@ def invite(
         return invite_sample(session, tree, wave_id, InvitationsRequest(seed=seed, size=size))[1]
 
 
-def tokens(database: Database, wave_id: UUID, size: int, seed: int = 1) -> list[str]:
+def draw_tokens(database: Database, wave_id: UUID, size: int, seed: int = 1) -> list[str]:
     """Draw members and return their tokens."""
     invitations = invite(database, wave_id, size, seed)
     assert invitations is not None
     return [token for _, token in invitations]
 
 
-def said(**changes: Any) -> Row:
+def answer_fields(**changes: Any) -> Row:
     """Return the fields of a valid panel answer, with `changes` applied."""
     answers = {
         "participated": True,
@@ -70,13 +70,13 @@ def said(**changes: Any) -> Row:
     return {**answers, **changes}
 
 
-def answer(database: Database, token: str, **changes: Any) -> None:
+def submit_answer(database: Database, token: str, **changes: Any) -> None:
     """Submit a panel answer with the token."""
     with database.transaction() as session:
-        record_answer(session, PanelRequest(token=token, **said(**changes)))
+        record_answer(session, PanelRequest(token=token, **answer_fields(**changes)))
 
 
-def close(database: Database, wave_id: UUID) -> Wave:
+def end_wave(database: Database, wave_id: UUID) -> Wave:
     with database.transaction() as session:
         return close_wave(session, wave_id)
 

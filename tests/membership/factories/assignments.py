@@ -1,4 +1,4 @@
-"""Test helpers that create members, assignments and mentorships."""
+"""Factories for assignments and mentorships."""
 
 from datetime import date
 from typing import Any
@@ -8,31 +8,17 @@ from infra.database import Database
 from services.membership.assignments.models import Assignment
 from services.membership.assignments.schemas import AssignmentRequest
 from services.membership.assignments.use_cases import start_assignment
-from services.membership.lifecycle.joins import join
-from services.membership.lifecycle.use_cases import end_membership
-from services.membership.members.schemas import LeaveRequest
 from services.membership.mentorships.models import Mentorship
 from services.membership.mentorships.schemas import MentorshipRequest
 from services.membership.mentorships.use_cases import start_mentorship
 from services.membership.personal_data.vault import Vault
 from services.membership.units.use_cases import lock_tree
-from tests.membership.sample_members import clear_published, joining
+from tests.membership.factories.members import clear_outbox, seed_member
 
-JOINED = date(2024, 5, 6)
 STARTED = date(2024, 6, 1)
 
 
-def member(database: Database, vault: Vault, **changes: Any) -> UUID:
-    """Create a member, clear the outbox and return the member's id."""
-    request = joining(**{"joined_on": JOINED, **changes})
-    with database.transaction() as session:
-        join(session, lock_tree(session), request, vault)
-        clear_published(session)
-    assert request.id is not None
-    return request.id
-
-
-def assigning(member_id: UUID, **changes: Any) -> AssignmentRequest:
+def assignment_request(member_id: UUID, **changes: Any) -> AssignmentRequest:
     """Build an assignment request with default values."""
     request = {
         "id": uuid4(),
@@ -50,45 +36,33 @@ def assigning(member_id: UUID, **changes: Any) -> AssignmentRequest:
     return AssignmentRequest(**{**request, **changes})
 
 
-def elected(member_id: UUID, **changes: Any) -> AssignmentRequest:
+def elected_post_request(member_id: UUID, **changes: Any) -> AssignmentRequest:
     """Build an assignment request for an elected post."""
     post = {"role": "elected_post", "title": "Ordförande", "sphere": "party"}
-    return assigning(member_id, **{**post, **changes})
+    return assignment_request(member_id, **{**post, **changes})
 
 
-def start(database: Database, request: AssignmentRequest) -> tuple[Assignment, bool]:
+def create_assignment(database: Database, request: AssignmentRequest) -> tuple[Assignment, bool]:
     """Start an assignment in its own transaction."""
     with database.transaction() as session:
         return start_assignment(session, lock_tree(session), request)
 
 
-def mentoring(mentor_id: UUID, mentee_id: UUID, **changes: Any) -> MentorshipRequest:
+def mentorship_request(mentor_id: UUID, mentee_id: UUID, **changes: Any) -> MentorshipRequest:
     """Build a mentorship request with default values."""
     request = {"id": uuid4(), "mentor_id": mentor_id, "mentee_id": mentee_id, "unit": "1280"}
     return MentorshipRequest(**{**request, "started_on": STARTED, **changes})
 
 
-def mentor(database: Database, vault: Vault, **changes: Any) -> UUID:
+def seed_mentor(database: Database, vault: Vault, **changes: Any) -> UUID:
     """Create a member with the mentor role in the branch, and return their id."""
-    member_id = member(database, vault)
-    start(database, assigning(member_id, role="mentor", **changes))
-    forget(database)
+    member_id = seed_member(database, vault)
+    create_assignment(database, assignment_request(member_id, role="mentor", **changes))
+    clear_outbox(database)
     return member_id
 
 
-def begin(database: Database, request: MentorshipRequest) -> tuple[Mentorship, bool]:
+def create_mentorship(database: Database, request: MentorshipRequest) -> tuple[Mentorship, bool]:
     """Give a member a mentor."""
     with database.transaction() as session:
         return start_mentorship(session, lock_tree(session), request)
-
-
-def leave(database: Database, member_id: UUID, left_on: date) -> None:
-    """End a membership, along with its assignments and mentorships."""
-    with database.transaction() as session:
-        end_membership(session, member_id, LeaveRequest(left_on=left_on, reason="own_request"))
-
-
-def forget(database: Database) -> None:
-    """Empty the outbox, so that the test sees only later events."""
-    with database.transaction() as session:
-        clear_published(session)

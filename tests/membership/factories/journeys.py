@@ -13,12 +13,12 @@ MET = "training.obligation_met.v1"
 COMPLETED = "training.course_completed.v1"
 
 
-def event(event_type: str, **data: Any) -> Event:
+def training_event(event_type: str, **data: Any) -> Event:
     """Build an event with only the fields that membership reads."""
     return Event(uuid4(), "training", event_type, "2024-05-06T10:00:00Z", data, 1, "epoch")
 
 
-def opened(member_id: UUID, kind: str = "digital_introduction", **changes: Any) -> Event:
+def obligation_opened(member_id: UUID, kind: str = "digital_introduction", **changes: Any) -> Event:
     """Build an `obligation_opened` event for the member."""
     defaults = {
         "obligation_id": uuid4(),
@@ -29,27 +29,27 @@ def opened(member_id: UUID, kind: str = "digital_introduction", **changes: Any) 
         "due_on": date(2024, 6, 6),
         "offered_on": None,
     }
-    return event(OPENED, **{**defaults, **changes})
+    return training_event(OPENED, **{**defaults, **changes})
 
 
-def met(before: Event, offered_on: date) -> Event:
+def obligation_met(before: Event, offered_on: date) -> Event:
     """Build the `obligation_met` event that follows `before`."""
     later = {"version": before.data["version"] + 1, "offered_on": offered_on}
-    return event(MET, **{**before.data, **later})
+    return training_event(MET, **{**before.data, **later})
 
 
-def completed(member_id: UUID, on: date, kind: str = "digital_introduction") -> Event:
+def course_completed(member_id: UUID, on: date, kind: str = "digital_introduction") -> Event:
     """Build a `course_completed` event for the member."""
-    return event(COMPLETED, member_id=member_id, kind=kind, completed_on=on)
+    return training_event(COMPLETED, member_id=member_id, kind=kind, completed_on=on)
 
 
-def follow(database: Database, *events: Event) -> None:
+def handle_obligations(database: Database, *events: Event) -> None:
     """Apply obligation events in one transaction."""
     with database.transaction() as session:
         apply_obligations(session, events)
 
 
-def complete(database: Database, *events: Event, change: int = 1) -> None:
+def handle_completions(database: Database, *events: Event, change: int = 1) -> None:
     """Apply course completion events. Pass `change=-1` to void them."""
     with database.transaction() as session:
         apply_completions(session, events, change)

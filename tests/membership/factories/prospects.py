@@ -23,7 +23,7 @@ Prospects with the same contact details and first name would be deduplicated.
 """
 
 
-def registering(**changes: Any) -> ProspectRequest:
+def prospect_request(**changes: Any) -> ProspectRequest:
     """Build a ProspectRequest with `changes` applied."""
     request = {
         "id": uuid4(),
@@ -42,36 +42,36 @@ def registering(**changes: Any) -> ProspectRequest:
     return ProspectRequest(**{**request, **changes})
 
 
-def register(database: Database, vault: Vault, **changes: Any) -> Prospect:
+def create_prospect(database: Database, vault: Vault, **changes: Any) -> Prospect:
     """Register a prospect and return it."""
     with database.transaction() as session:
         tree = lock_tree(session)
-        prospect, _ = register_prospect(session, tree, registering(**changes), vault)
+        prospect, _ = register_prospect(session, tree, prospect_request(**changes), vault)
     return prospect
 
 
-def asking(asked_on: date, **changes: Any) -> AskRequest:
+def ask_request(asked_on: date, **changes: Any) -> AskRequest:
     """Build an AskRequest with `changes` applied."""
     request = {"id": uuid4(), "asked_on": asked_on, "by": "v-1", "answer": None}
     return AskRequest(**{**request, **changes})
 
 
-def ask(
+def ask_prospect(
     database: Database, prospect_id: UUID, asked_on: date, **changes: Any
 ) -> tuple[RecruitmentContact, bool]:
     """Record that the prospect was asked to join."""
     with database.transaction() as session:
-        return contact_prospect(session, prospect_id, asking(asked_on, **changes))
+        return contact_prospect(session, prospect_id, ask_request(asked_on, **changes))
 
 
-def decline(database: Database, prospect_id: UUID, on: date) -> tuple[Prospect, bool]:
+def decline_prospect(database: Database, prospect_id: UUID, on: date) -> tuple[Prospect, bool]:
     """Record that the prospect declined."""
     with database.transaction() as session:
         prospect = get_prospect(session, prospect_id, lock=True)
         return prospect, prospect.decline(on)
 
 
-def stored(database: Database, prospect_id: UUID) -> Prospect:
+def stored_prospect(database: Database, prospect_id: UUID) -> Prospect:
     """Return the prospect's row, even if it is marked as deleted."""
     with database.read_only() as session:
         prospect = session.get(Prospect, prospect_id)

@@ -1,0 +1,166 @@
+"""Factories for members and units, and helpers to inspect events."""
+
+import json
+from collections.abc import Sequence
+from datetime import date
+from typing import Any
+from uuid import UUID, uuid4
+
+from sqlalchemy import delete, func, select
+from sqlalchemy.orm import Session
+from stdnum import luhn
+
+from infra.database import Database
+from infra.database.idempotent_create import Outcome
+from infra.database.queries import get_row
+from infra.events.outbox import OutboxRow
+from services.membership.lifecycle.joins import join, join_all
+from services.membership.lifecycle.use_cases import end_membership, transfer_member
+from services.membership.members.models import Member
+from services.membership.members.schemas import LeaveRequest, MemberRequest, TransferRequest
+from services.membership.personal_data.normalisation import normalise_phone
+from services.membership.personal_data.vault import Vault
+from services.membership.units.schemas import EditionUnit, UnitRequest
+from services.membership.units.use_cases import lock_tree
+from tests import people
+
+Row = dict[str, Any]
+
+JOINED = date(2024, 5, 6)
+
+
+def published_events(database: Database) -> list[tuple[str, Row]]:
+    """Return the events in the outbox as (name, data) pairs, in order."""
+    with database.read_only() as session:
+        rows = session.scalars(select(OutboxRow).order_by(OutboxRow.id)).all()
+        return [(row.name, json.loads(row.body)["data"]) for row in rows]
+
+
+def clear_published(session: Session) -> None:
+    """Empty the outbox, so that the test sees only later events."""
+    session.execute(delete(OutboxRow))
+
+
+def clear_outbox(database: Database) -> None:
+    """Like `clear_published`, in a transaction of its own."""
+    with database.transaction() as session:
+        clear_published(session)
+
+
+def join_request(**changes: Any) -> MemberRequest:
+    """Build a join request for a different person on each call."""
+    person = people.somebody()
+    request = {
+        "id": uuid4(),
+        "unit": "1280",
+        "joined_on": JOINED,
+        "source": "digital",
+        "prospect_id": None,
+        "recruited_by": None,
+        "name": person["name"],
+        "email": person["email"],
+        "phone": normalise_phone(person["phone"]),
+        "personal_number": None,
+        "birth_date": date(1980, 1, 2),
+        "union": None,
+        "interests": [],
+        "competences": [],
+        "affiliations": [],
+        "paid_until": None,
+        "member_number": None,
+        "left_on": None,
+        "reason": None,
+        "protected": False,
+    }
+    return MemberRequest(**{**request, **changes})
+
+
+def register_member(
+    database: Database, vault: Vault, request: MemberRequest
+) -> tuple[Member, bool]:
+    """Return the member, and False for a replayed request."""
+    with database.transaction() as session:
+        return join(session, lock_tree(session), request, vault)
+
+
+def register_members(
+    database: Database, vault: Vault, requests: Sequence[MemberRequest]
+) -> list[Outcome[Member]]:
+    with database.transaction() as session:
+        return join_all(session, lock_tree(session), requests, vault)
+
+
+def create_member(database: Database, vault: Vault, **changes: Any) -> Member:
+    return register_member(database, vault, join_request(**changes))[0]
+
+
+def create_members(database: Database, vault: Vault, *requests: MemberRequest) -> list[UUID]:
+    """Register the members, assert that all are new, and return their ids."""
+    outcomes = register_members(database, vault, requests)
+    assert all(outcome.created for outcome in outcomes)
+    return [outcome.id for outcome in outcomes]
+
+
+def seed_member(database: Database, vault: Vault, **changes: Any) -> UUID:
+    """Create a member, clear the outbox and return the member's id."""
+    member_id = create_member(database, vault, **changes).id
+    clear_outbox(database)
+    return member_id
+
+
+def leave(
+    database: Database, member_id: UUID, left_on: date, reason: str = "own_request"
+) -> tuple[Member, bool]:
+    with database.transaction() as session:
+        return end_membership(session, member_id, LeaveRequest(left_on=left_on, reason=reason))
+
+
+def transfer(database: Database, member_id: UUID, unit: str, on: date) -> tuple[Member, bool]:
+    request = TransferRequest(unit=unit, on=on)
+    with database.transaction() as session:
+        return transfer_member(session, lock_tree(session), member_id, request)
+
+
+def stored_member(database: Database, member_id: UUID) -> Member:
+    with database.read_only() as session:
+        return get_row(session, Member, member_id)
+
+
+def count_members(database: Database) -> int:
+    with database.read_only() as session:
+        return session.scalar(select(func.count()).select_from(Member)) or 0
+
+
+def personal_number_of(day: str) -> str:
+    """Return a valid personal number for the birth date `day` (YYYYMMDD)."""
+    digits = f"{day}123"
+    return digits + luhn.calc_check_digit(digits[2:])
+
+
+def edition_unit(code: str, kind: str, parent: str | None, name: str = "") -> EditionUnit:
+    """Build an EditionUnit."""
+    return EditionUnit(
+        code=code, name=name or code.title(), kind=kind, parent=parent, population=None
+    )
+
+
+def unit_request(code: str, kind: str, parent: str, on: date | None = None) -> UnitRequest:
+    """Build a request to register a unit."""
+    return UnitRequest(code=code, name=code, kind=kind, parent=parent, population=None, on=on)
+
+
+def small_edition() -> list[EditionUnit]:
+    """Return a small unit tree for tests.
+
+    It has the party, two districts, three branches, an association and a side organisation.
+    """
+    return [
+        edition_unit("SE", "party", None),
+        edition_unit("norr", "district", "SE"),
+        edition_unit("syd", "district", "SE"),
+        edition_unit("0001", "branch", "norr"),
+        edition_unit("0002", "branch", "norr"),
+        edition_unit("0003", "branch", "syd"),
+        edition_unit("0001-by", "association", "0001"),
+        edition_unit("ssu", "side_organisation", "SE"),
+    ]

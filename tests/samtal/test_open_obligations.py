@@ -8,15 +8,14 @@ import pytest
 
 from tests import fork_server
 from tests.process import Running
-from tests.training.sample_courses import people
-from tests.training.sample_events import deliver, joined, made
+from tests.training.factories import create_database, deliver, joined, people
 
 
 @pytest.fixture(scope="module")
 def running(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Running]:
     """The training service on its own, with five imported members."""
     home = tmp_path_factory.mktemp("opening")
-    database = made(home)
+    database = create_database(home)
     with database.transaction() as session:
         deliver(session, [joined(date(2020, 1, 1), each, source="import") for each in people(5)])
     database.close()

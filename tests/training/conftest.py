@@ -1,21 +1,35 @@
-"""Fixtures for testing the training service with a database session and no broker."""
+"""Fixtures for testing the training service without a broker."""
 
 from collections.abc import Iterator
 from pathlib import Path
+from typing import Any
+from uuid import uuid4
 
 import pytest
 from sqlalchemy.orm import Session
 
+from infra import clock
 from infra.database import Database
 from infra.organisation import units
 from infra.organisation.tree import Tree
-from tests.training.sample_events import made
+from services.training.courses.models import Course
+from tests import fork_server
+from tests.databases import copied, new_database
+from tests.process import Running
+from tests.servers import PostgresServer
+from tests.training.factories import NOW, UNITS, course, create_database
+
+
+@pytest.fixture
+def fixed_now(monkeypatch: pytest.MonkeyPatch) -> None:
+    """Stop the clock at `NOW`."""
+    monkeypatch.setattr(clock, "now", lambda: NOW)
 
 
 @pytest.fixture
 def database(tmp_path: Path) -> Iterator[Database]:
     """A database with a few units and no members."""
-    database = made(tmp_path)
+    database = create_database(tmp_path)
     yield database
     database.close()
 
@@ -29,3 +43,55 @@ def session(database: Database) -> Iterator[Session]:
 @pytest.fixture
 def tree(session: Session) -> Tree:
     return units.load_tree(session)
+
+
+@pytest.fixture
+def basic_course(session: Session, tree: Tree) -> Course:
+    return course(session, tree)
+
+
+@pytest.fixture(scope="module")
+def home(tmp_path_factory: pytest.TempPathFactory) -> Path:
+    return tmp_path_factory.mktemp("training")
+
+
+@pytest.fixture(scope="module")
+def module_database(home: Path) -> Iterator[Database]:
+    """Like `database`, but shared by a module's tests and their Hypothesis examples."""
+    database = create_database(home)
+    yield database
+    database.close()
+
+
+@pytest.fixture(scope="module")
+def postgresql(databases: PostgresServer) -> Iterator[Database]:
+    """Like `module_database`, but on PostgreSQL."""
+    url = copied(databases, f"training_{uuid4().hex[:12]}", "training")
+    database = new_database(url, "training")
+    with database.transaction() as session:
+        units.copy(session, UNITS)
+    yield database
+    database.close()
+
+
+@pytest.fixture(scope="module")
+def training(home: Path, module_database: Database) -> Iterator[Running]:
+    """The running service. A module fills `module_database` first, in an autouse fixture."""
+    module_database.close()
+    running = fork_server.start(["training"], home)
+    yield running
+    running.close()
+
+
+@pytest.fixture
+def call(training: Running) -> Any:
+    """Return a function that sends a request and returns the status code and JSON body."""
+
+    def send(
+        method: str, path: str, body: Any = None, unit: str = "SE", scopes: str | None = None
+    ) -> tuple[int, dict[str, Any]]:
+        token = training.token(scopes or "training:read training:write", unit)
+        response = training.call(method, "training", path, body, token)
+        return response.status_code, response.json()
+
+    return send

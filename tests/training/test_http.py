@@ -1,6 +1,5 @@
 """HTTP tests for the training service."""
 
-from collections.abc import Iterator
 from datetime import timedelta
 from typing import Any
 from uuid import UUID, uuid4
@@ -9,9 +8,9 @@ import pytest
 import requests
 
 from infra import clock
-from tests import fork_server
+from infra.database import Database
 from tests.process import Running, eventually
-from tests.training.sample_events import EDUCATION, INTRODUCTION, deliver, joined, left, made
+from tests.training.factories import EDUCATION, INTRODUCTION, deliver, joined, left
 
 TODAY = clock.today()
 TOMORROW = TODAY + timedelta(days=1)
@@ -27,14 +26,10 @@ def members() -> dict[str, UUID]:
     return {name: uuid4() for name in names}
 
 
-@pytest.fixture(scope="module")
-def training(
-    tmp_path_factory: pytest.TempPathFactory, members: dict[str, UUID]
-) -> Iterator[Running]:
-    """Run the training service with sample members in several units."""
-    home = tmp_path_factory.mktemp("training")
-    database = made(home)
-    with database.transaction() as session:
+@pytest.fixture(scope="module", autouse=True)
+def _members_in_units(module_database: Database, members: dict[str, UUID]) -> None:
+    """Store sample members in several units."""
+    with module_database.transaction() as session:
         at_home = [joined(JOINED, members[name]) for name in ("anna", "bertil", "cecilia")]
         in_1281 = [joined(JOINED, members[name], unit="1281") for name in ("david", "elsa")]
         deliver(session, at_home + in_1281)
@@ -42,24 +37,6 @@ def training(
         deliver(session, [joined(JOINED, members["north"], unit="0180")])
         deliver(session, [joined(JOINED, members["ingrid"], unit="skane")])
         deliver(session, [joined(LONG_AGO, members["late"], unit="0180")])
-    database.close()
-    running = fork_server.start(["training"], home)
-    yield running
-    running.close()
-
-
-@pytest.fixture
-def call(training: Running) -> Any:
-    """Return a function that sends a request and returns the status code and JSON body."""
-
-    def send(
-        method: str, path: str, body: Any = None, unit: str = "SE", scopes: str | None = None
-    ) -> tuple[int, Answer]:
-        token = training.token(scopes or "training:read training:write", unit)
-        answer = training.call(method, "training", path, body, token)
-        return answer.status_code, answer.json()
-
-    return send
 
 
 def test_offer_creation_is_idempotent_and_rejects_different_values(
@@ -223,19 +200,19 @@ def test_course_flow_from_creation_to_completion_meets_obligation(
     status, created = call("POST", "/courses", course)
     assert (status, created["unit"]) == (201, "SE")
     assert call("POST", "/courses", course)[0] == 200
-    held = {
+    body = {
         "id": str(uuid4()),
         "course_id": course["id"],
         "unit": "1280",
         "starts_on": str(TODAY),
         "mode": "remote",
     }
-    assert call("POST", "/sessions", held, unit="1281")[0] == 403
-    assert call("POST", "/sessions", held, unit="1280")[0] == 201
-    assert call("POST", "/sessions", {**held, "mode": "hybrid"})[0] == 409
-    path = f"/sessions/{held['id']}/enrolments"
+    assert call("POST", "/sessions", body, unit="1281")[0] == 403
+    assert call("POST", "/sessions", body, unit="1280")[0] == 201
+    assert call("POST", "/sessions", {**body, "mode": "hybrid"})[0] == 409
+    path = f"/sessions/{body['id']}/enrolments"
     assert call("POST", path, {"member_ids": [str(members["cecilia"])]})[0] == 200
-    path = f"/sessions/{held['id']}/completions"
+    path = f"/sessions/{body['id']}/completions"
     completion_body = {"member_id": str(members["cecilia"]), "completed_on": str(TODAY)}
     assert call("POST", path, completion_body, unit="1281")[0] == 403
     status, completion = call("POST", path, completion_body)

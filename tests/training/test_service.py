@@ -16,7 +16,14 @@ from infra.errors import Invalid
 from infra.organisation.units import Units
 from infra.security.auth import Caller
 from services.training.service import TrainingService
-from tests.training.sample_events import INTRODUCTION, MEMBER, deliver, joined, left, states
+from tests.training.factories import (
+    INTRODUCTION,
+    MEMBER,
+    deliver,
+    joined,
+    left,
+    obligation_statuses,
+)
 
 TODAY = date(2026, 3, 10)
 
@@ -77,7 +84,7 @@ def test_overdue_job_processes_all_batches(
         deliver(session, [joined(date(2026, 1, 1), each) for each in members])
     watch_deadlines(service)
     with database.read_only() as session:
-        assert {states(session, each)[INTRODUCTION] for each in members} == {"overdue"}
+        assert {obligation_statuses(session, each)[INTRODUCTION] for each in members} == {"overdue"}
 
 
 @pytest.mark.parametrize(
@@ -103,7 +110,7 @@ def test_deadline_ends_at_stockholm_midnight_across_daylight_saving_changes(
     monkeypatch.setattr(clock, "now", lambda: datetime.fromisoformat(now))
     watch_deadlines(service)
     with database.read_only() as session:
-        assert states(session)[INTRODUCTION] == status
+        assert obligation_statuses(session)[INTRODUCTION] == status
 
 
 def test_overdue_job_recovers_after_database_outage(service: Any, database: Database) -> None:
@@ -122,4 +129,4 @@ def test_overdue_job_recovers_after_database_outage(service: Any, database: Data
         deliver(session, [joined(date(2026, 1, 1))])
     watch_deadlines(service)
     with database.read_only() as session:
-        assert states(session)[INTRODUCTION] == "overdue"
+        assert obligation_statuses(session)[INTRODUCTION] == "overdue"

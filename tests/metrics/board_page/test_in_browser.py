@@ -181,7 +181,7 @@ def test_token_link_replaces_session_only_after_confirmation(page: Page, embedde
 
 
 def test_panel_wave_shows_share_and_answer_count(page: Page, embedded: System) -> None:
-    key = ask_the_panel(embedded, 12)
+    key = run_panel_wave(embedded, 12)
     visit(page, embedded, "?goal=voice_matters")
     wave = page.locator(f"#waves li[data-key='{key}']")
     expect(wave).to_contain_text("12 svar")
@@ -215,7 +215,7 @@ def test_board_is_accessible_and_fits_all_screen_sizes(
     browser: Browser, embedded: System, scheme: str
 ) -> None:
     PICTURES.mkdir(parents=True, exist_ok=True)
-    talk_everywhere(embedded)
+    report_in_every_branch(embedded)
     context = browser.new_context(locale="sv-SE", color_scheme=scheme)  # type: ignore[arg-type]
     page = context.new_page()
     page.goto(embedded.url("metrics"))
@@ -231,7 +231,7 @@ def test_board_is_accessible_and_fits_all_screen_sizes(
     context.close()
 
 
-def ask_the_panel(system: System, members: int) -> str:
+def run_panel_wave(system: System, members: int) -> str:
     """Create and close a panel wave with only positive grades, and return its id."""
     wave_id = answered_wave(system, "2523", members, participated=False)
     assert system.call("POST", "membership", f"/panel/waves/{wave_id}/close", {}).ok
@@ -239,7 +239,7 @@ def ask_the_panel(system: System, members: int) -> str:
     return wave_id
 
 
-def talk_everywhere(system: System) -> None:
+def report_in_every_branch(system: System) -> None:
     """Log a few conversations in every branch, so that the screenshots show data."""
     year = system.call("GET", "metrics", "/goals").json()["year"]
     branches = system.call(

@@ -15,12 +15,6 @@ from tests.conftest import System
 LANGUAGES = ("sv", "en")
 
 
-@pytest.fixture
-def metrics(embedded: System) -> System:
-    """The shared embedded system, since these tests need no particular data."""
-    return embedded
-
-
 def text(name: str) -> str:
     """Return the content of one of the page's static files."""
     body = FILES[name].body
@@ -28,8 +22,8 @@ def text(name: str) -> str:
     return body.decode()
 
 
-def test_page_is_public_with_strict_content_security_policy(metrics: System) -> None:
-    page = requests.get(metrics.url("metrics") + "/", timeout=90)
+def test_page_is_public_with_strict_content_security_policy(embedded: System) -> None:
+    page = requests.get(embedded.url("metrics") + "/", timeout=90)
     assert page.status_code == 200
     assert page.headers["Content-Type"] == "text/html; charset=utf-8"
     policy = page.headers["Content-Security-Policy"]
@@ -37,12 +31,12 @@ def test_page_is_public_with_strict_content_security_policy(metrics: System) -> 
     assert "unsafe" not in policy
 
 
-def test_all_referenced_files_are_served(metrics: System) -> None:
+def test_all_referenced_files_are_served(embedded: System) -> None:
     named = re.findall(r'(?:href|src)="(web/[^"]+)"', text("index.html"))
     named += [f"web/{name}" for name in re.findall(r'from "\./([^"]+)"', text("board.js"))]
     kinds = {}
     for name in named:
-        response = requests.get(f"{metrics.url('metrics')}/{name}", timeout=90)
+        response = requests.get(f"{embedded.url('metrics')}/{name}", timeout=90)
         assert response.status_code == 200, name
         kinds[name.rsplit(".", 1)[1]] = response.headers["Content-Type"].split(";")[0]
     assert kinds == {
@@ -61,16 +55,16 @@ def test_every_goal_and_figure_has_translated_name(language: str) -> None:
     assert figures <= set(texts["parts"])
 
 
-def test_matching_etag_returns_304(metrics: System) -> None:
-    url = metrics.url("metrics") + "/web/board.js"
+def test_matching_etag_returns_304(embedded: System) -> None:
+    url = embedded.url("metrics") + "/web/board.js"
     tag = requests.get(url, timeout=90).headers["ETag"]
     again = requests.get(url, headers={"If-None-Match": tag}, timeout=90)
     assert (again.status_code, again.content) == (304, b"")
 
 
 @pytest.mark.parametrize("name", ["board.jsx", "..%2fpage.py", "%00", "__init__.py", "locales"])
-def test_unknown_file_returns_404(metrics: System, name: str) -> None:
-    response = requests.get(f"{metrics.url('metrics')}/web/{name}", timeout=90)
+def test_unknown_file_returns_404(embedded: System, name: str) -> None:
+    response = requests.get(f"{embedded.url('metrics')}/web/{name}", timeout=90)
     assert response.status_code == 404
     assert response.headers["Content-Type"] == "application/problem+json"
 

@@ -3,16 +3,18 @@
 from datetime import date
 
 from services.metrics.counting.commitments import open_commitments
-from tests.metrics.counting.test_commitments import ONCE, YEARLY, fulfilled
-from tests.metrics.feeds import Metrics
-from tests.metrics.sample_events import (
+from tests.metrics.factories import (
     DAYS,
-    tell,
+    ONCE,
+    YEARLY,
+    deliver,
+    fulfilled,
 )
+from tests.metrics.feeds import Metrics
 
 
 def test_open_commitments_include_expired_yearly_commitment(metrics: Metrics) -> None:
-    tell(metrics, fulfilled("1001", YEARLY, DAYS[0]), fulfilled("1001", ONCE, DAYS[0]))
+    deliver(metrics, fulfilled("1001", YEARLY, DAYS[0]), fulfilled("1001", ONCE, DAYS[0]))
     with metrics.database.read_only() as session:
         same_year = open_commitments(session, "1001", "branch", DAYS[0])
         later = open_commitments(session, "1001", "branch", date(DAYS[0].year + 1, 1, 1))

@@ -127,32 +127,32 @@ def _database(folder: Path, service: str) -> Database:
 @pytest.fixture
 def story(tmp_path: Path) -> Any:
     """A Story with the small test organisation and a third district."""
-    made = Story(tmp_path)
-    yield made
-    made.close()
+    story = Story(tmp_path)
+    yield story
+    story.close()
 
 
 @pytest.mark.parametrize("seed", range(6))
 def test_counters_match_model_after_random_backdated_moves(
     story: Story, tmp_path: Path, seed: int
 ) -> None:
-    chance = random.Random(seed)
+    rng = random.Random(seed)
 
     def day() -> date:
-        return date(2023, 1, 1) + timedelta(days=chance.randrange(0, 1050, 7))
+        return date(2023, 1, 1) + timedelta(days=rng.randrange(0, 1050, 7))
 
     for step in range(14):
-        code = chance.choice(BRANCHES)
-        story.happen(chance.choice(("0001-by", code)), day())
-        if chance.random() < 0.3:
+        code = rng.choice(BRANCHES)
+        story.happen(rng.choice(("0001-by", code)), day())
+        if rng.random() < 0.3:
             story.change(code, day(), name=f"Namn {step}")
-        story.move(code, day(), chance.choice(DISTRICTS))
+        story.move(code, day(), rng.choice(DISTRICTS))
         assert story.counted() == story.expected()
 
     (tmp_path / "again").mkdir()
     shuffled = Metrics(_database(tmp_path / "again", "metrics"))
     entries = [entry for feed in story.metrics.feeds.values() for entry in feed.entries]
-    chance.shuffle(entries)
+    rng.shuffle(entries)
     shuffled.handle(entries)
     assert rows(shuffled.database) == rows(story.metrics.database)
     shuffled.database.close()

@@ -19,8 +19,8 @@ from services.metrics.counters.models import DayCounter, YearCounter
 from tests import bulk_data
 from tests.bulk_data import Years
 from tests.databases import new_database
+from tests.metrics.factories import run_inline, unit_data
 from tests.metrics.feeds import Metrics, rows
-from tests.metrics.rebuilds.test_routes import at_once, unit
 from tests.servers import PostgresServer
 
 COUNT = 80_000
@@ -38,7 +38,7 @@ def stack() -> Iterator[ExitStack]:
         yield exit_stack
 
 
-def empty(server: PostgresServer, service: str, stack: ExitStack) -> tuple[str, Database]:
+def create_database(server: PostgresServer, service: str, stack: ExitStack) -> tuple[str, Database]:
     """Create an empty, migrated database for a service and return (name, database)."""
     name = f"{service}_{uuid4().hex[:12]}"
     server.create_databases([name])
@@ -48,11 +48,11 @@ def empty(server: PostgresServer, service: str, stack: ExitStack) -> tuple[str, 
     return name, database
 
 
-def listening(metrics: Metrics, campaign: Database) -> FeedReader:
+def feed_reader(metrics: Metrics, campaign: Database) -> FeedReader:
     """Register the units and return a feed reader that reads the campaign database."""
     for code in ("SE", "north", "south", *YEARS.units):
         above = None if code == "SE" else YEARS.units.get(code, "SE")
-        metrics.feeds["membership"].publish("unit_registered", unit(code, above))
+        metrics.feeds["membership"].publish("unit_registered", unit_data(code, above))
     metrics.deliver()
     metrics.feeds["campaign"] = LocalFeed(campaign)  # type: ignore[assignment]
     return FeedReader(metrics.subscription, metrics.feeds)
@@ -73,15 +73,15 @@ def test_partitioned_feed_supports_counting_new_events_and_rebuild(
 ) -> None:
     monkeypatch.setattr(partitions, "PARTITION_POSITIONS", COUNT // 16)
     monkeypatch.setattr("infra.events.rebuild.job.BATCH_PAUSE_SECONDS", 0.0)
-    name, campaign = empty(databases, "campaign", stack)
+    name, campaign = create_database(databases, "campaign", stack)
     bulk_data.fill_campaign(databases, name, YEARS)
     partitioned = "SELECT count(*) FROM pg_partition_tree('feed') WHERE isleaf"
     assert databases.execute(partitioned, database=name) == "17"
     epoch = databases.execute("SELECT epoch FROM feed_head", database=name)
-    copy_name, copy = empty(databases, "metrics", stack)
+    copy_name, copy = create_database(databases, "metrics", stack)
     bulk_data.fill_metrics(databases, copy_name, YEARS, epoch)
-    metrics = Metrics(empty(databases, "metrics", stack)[1])
-    pump = listening(metrics, campaign)
+    metrics = Metrics(create_database(databases, "metrics", stack)[1])
+    pump = feed_reader(metrics, campaign)
 
     pump.run("campaign", lambda: True)
     counted = rows(metrics.database, *COUNTERS)
@@ -103,7 +103,7 @@ def test_partitioned_feed_supports_counting_new_events_and_rebuild(
     before = rows(metrics.database)
     assert rows(metrics.database, *COUNTERS) != counted
 
-    rebuilds = Rebuilds(metrics.database, metrics.plan, at_once)
+    rebuilds = Rebuilds(metrics.database, metrics.plan, run_inline)
     rebuilds.begin(uuid4())
     status = rebuilds.status()
     assert (status.state, status.error) == ("done", None)

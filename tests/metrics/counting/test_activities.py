@@ -1,13 +1,10 @@
 """Tests the counting of activities and conference attendance, in any event order."""
 
-from collections.abc import Iterator
 from datetime import date
-from pathlib import Path
 from tempfile import TemporaryDirectory
 from typing import Any
 from uuid import UUID, uuid4
 
-import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
@@ -15,69 +12,34 @@ from infra.organisation import units
 from services.metrics.goals.reader import GoalReader
 from services.metrics.goals.schemas import Board, GoalResponse
 from services.metrics.programme.period import Period
-from tests.databases import new_database
 from tests.example_counts import tried
+from tests.metrics.factories import TODAY, UNITS, SampleEvent, create_metrics, unit_data
 from tests.metrics.feeds import Metrics
 
-UNITS = {
-    "SE": ("party", None),
-    "skane": ("district", "SE"),
-    "1280": ("branch", "skane"),
-    "1281": ("branch", "skane"),
-    "club": ("club", "1280"),
-}
-TODAY = date(2026, 6, 30)
 IDS = [uuid4() for _ in range(3)]
 KINDS = ("theme_meeting", "study_circle", "decision_meeting")
 
-Told = tuple[str, dict[str, Any]]
-
-
-@pytest.fixture
-def metrics(tmp_path: Path) -> Iterator[Metrics]:
-    """A metrics service with a few units registered."""
-    metrics = made(tmp_path)
-    yield metrics
-    metrics.database.close()
-
-
-def made(folder: Path) -> Metrics:
-    """Create a metrics service with its own database and the test units."""
-    database = new_database(f"sqlite:///{folder}/metrics.db", "metrics")
-    metrics = Metrics(database)
-    for code, (kind, parent) in UNITS.items():
-        register(metrics, code, kind, parent)
-    metrics.deliver()
-    return metrics
-
-
-def register(metrics: Metrics, code: str, kind: str, parent: str | None) -> None:
-    """Publish a `unit_registered` event."""
-    unit = {"code": code, "name": code, "kind": kind, "parent": parent, "population": None}
-    place = {"open": True, "version": 1, "valid_from": "1900-01-01"}
-    metrics.feeds["membership"].publish("unit_registered", {**unit, **place})
-
 
 def activity(
-    activity_id: UUID, version: int, unit: str = "1280", kind: str = KINDS[0], **changes: Any
+    activity_id: UUID, version: int, unit: str = "1001", kind: str = KINDS[0], **changes: Any
 ) -> dict[str, Any]:
     """Return the data of an activity event."""
     data = {"activity_id": str(activity_id), "unit": unit, "kind": kind, "held_on": "2026-05-01"}
     return {**data, "members": 4, "guests": 2, "version": version, **changes}
 
 
-def board(metrics: Metrics, unit: str, year: int = 2026) -> Board:
+def full_board(metrics: Metrics, unit: str, year: int = 2026) -> Board:
     with metrics.database.read_only() as session:
         return GoalReader(session, units.load_tree(session), Period(year, TODAY)).board(unit)
 
 
 def goal(metrics: Metrics, unit: str, key: str = "local_activities") -> GoalResponse:
-    return next(each for each in board(metrics, unit).goals if each.key == key)
+    return next(each for each in full_board(metrics, unit).goals if each.key == key)
 
 
-def hold(metrics: Metrics, *told: dict[str, Any]) -> None:
+def hold_activities(metrics: Metrics, *events: dict[str, Any]) -> None:
     """Publish and deliver an `activity_held` event for each activity."""
-    for each in told:
+    for each in events:
         metrics.feeds["campaign"].publish("activity_held", each)
     metrics.deliver()
 
@@ -97,21 +59,21 @@ states = st.builds(
     st.integers(0, 2),
     st.integers(1, 4),
     st.sampled_from(("activity_held", "activity_held", "activity_cancelled")),
-    st.sampled_from(("1280", "1281", "skane", "club", "late")),
+    st.sampled_from(("1001", "1002", "north", "1001-c", "late")),
     st.sampled_from(KINDS),
     st.dates(date(2025, 12, 30), date(2026, 1, 2)),
     st.integers(0, 5),
 )
 
 
-def recount(told: list[Told], unit: str, year: int) -> tuple[int, int]:
+def recount(events: list[SampleEvent], unit: str, year: int) -> tuple[int, int]:
     """Return the expected activity and participant counts, from the latest versions."""
-    last: dict[str, Told] = {}
-    for each in told:
+    last: dict[str, SampleEvent] = {}
+    for each in events:
         known = last.get(each[1]["activity_id"])
         if known is None or known[1]["version"] < each[1]["version"]:
             last[each[1]["activity_id"]] = each
-    parents = {code: parent for code, (_, parent) in UNITS.items()} | {"late": "1281"}
+    parents = {code: parent for code, (_, parent) in UNITS.items()} | {"late": "1002"}
     counted = []
     for name, data in last.values():
         path, at = [], data["unit"]
@@ -126,57 +88,63 @@ def recount(told: list[Told], unit: str, year: int) -> tuple[int, int]:
 
 @tried(40)
 @given(st.lists(states, max_size=8, unique_by=lambda s: (s[1]["activity_id"], s[1]["version"])))
-def test_latest_activity_version_counts_despite_reordering_and_duplicates(told: list[Told]) -> None:
+def test_latest_activity_version_counts_despite_reordering_and_duplicates(
+    events: list[SampleEvent],
+) -> None:
     with TemporaryDirectory() as folder:
-        metrics = made(Path(folder))
-        for name, data in told:
+        metrics = create_metrics(folder)
+        for name, data in events:
             metrics.feeds["campaign"].publish(name, data)
         metrics.deliver(limit=3)
         metrics.deliver()
         # This unit is registered after its activities were counted.
-        register(metrics, "late", "branch", "1281")
+        metrics.feeds["membership"].publish("unit_registered", unit_data("late", "1002"))
         metrics.deliver()
         metrics.handle(metrics.feeds["campaign"].entries)
         for unit in UNITS:
             for year in (2025, 2026):
-                result = board(metrics, unit, year)
+                result = full_board(metrics, unit, year)
                 values = {each.key: each.value for each in result.goals}
                 counts = (values["local_activities"], result.counters["participants"])
-                assert counts == recount(told, unit, year)
+                assert counts == recount(events, unit, year)
         metrics.database.close()
 
 
 def test_activity_goal_is_met_by_exceeding_previous_year(metrics: Metrics) -> None:
-    hold(metrics, activity(uuid4(), 1, held_on="2025-03-01"), activity(uuid4(), 1))
-    result = goal(metrics, "skane")
+    hold_activities(metrics, activity(uuid4(), 1, held_on="2025-03-01"), activity(uuid4(), 1))
+    result = goal(metrics, "north")
     assert (result.target, result.value, result.status) == (1, 1, "on_pace")
 
-    hold(metrics, activity(uuid4(), 1, "club"), activity(uuid4(), 1, kind="decision_meeting"))
-    result = goal(metrics, "skane")
+    hold_activities(
+        metrics, activity(uuid4(), 1, "1001-c"), activity(uuid4(), 1, kind="decision_meeting")
+    )
+    result = goal(metrics, "north")
     assert (result.value, result.status, result.split) == (2, "met", {"theme_meeting": 2})
     shown = {"participants": 8, "guests": 4, "decision_meetings": 1}
-    assert board(metrics, "skane").counters.items() >= shown.items()
+    assert full_board(metrics, "north").counters.items() >= shown.items()
 
 
 def test_previous_year_without_activities_gives_no_target(metrics: Metrics) -> None:
-    hold(metrics, activity(uuid4(), 1))
-    result = goal(metrics, "skane")
+    hold_activities(metrics, activity(uuid4(), 1))
+    result = goal(metrics, "north")
     assert (result.value, result.target, result.status) == (1, None, "no_target")
 
 
 def test_conference_target_counts_every_district_and_branch(metrics: Metrics) -> None:
-    for unit in ("skane", "1280"):
+    for unit in ("north", "1001"):
         data = {"activity_id": str(IDS[0]), "unit": unit, "held_on": "2026-03-01"}
         metrics.feeds["campaign"].publish("conference_attended", data)
     metrics.deliver()
 
     goals = {unit: goal(metrics, unit, "conference_attendance") for unit in UNITS}
     assert {unit: (result.value, result.target) for unit, result in goals.items()} == {
-        "SE": (2, 3),
-        "skane": (2, 3),
-        "1280": (1, 1),
-        "1281": (0, 1),
-        "club": (0, None),
+        "SE": (2, 4),
+        "north": (2, 3),
+        "south": (0, 1),
+        "1001": (1, 1),
+        "1002": (0, 1),
+        "1001-a": (0, None),
+        "1001-c": (0, None),
     }
-    assert goals["1280"].status == "met"
-    assert goals["club"].status == "no_target"
+    assert goals["1001"].status == "met"
+    assert goals["1001-c"].status == "no_target"

@@ -15,38 +15,32 @@ from infra.organisation.commitments import CATALOGUE, LEVEL_OF_KIND
 from tests.conftest import System
 from tests.example_counts import tried
 from tests.membership.concurrency import during
-from tests.metrics.feeds import Metrics, rows
-from tests.metrics.goals.test_board import one
-from tests.metrics.sample_events import (
+from tests.metrics.factories import (
     DAYS,
+    OF_TWO,
+    ONCE,
     UNITS,
-    Told,
+    YEARLY,
+    SampleEvent,
     board,
     counted,
-    handling,
-    hear,
-    made,
+    create_empty_metrics,
+    deliver,
+    deliver_in_batches,
+    expected_totals,
+    fetch_goal,
+    fulfilled,
+    handler_call,
     on_postgresql,
     organisations,
     registered,
-    summed,
-    tell,
+    reopened,
 )
+from tests.metrics.feeds import Metrics, rows
 from tests.servers import PostgresServer
 
 GOAL = "commitments_fulfilled"
-YEARLY, ONCE, OF_TWO = "planning.open_activity", "organise.delegate_roles", "organise.values"
 KEYS = (YEARLY, ONCE, OF_TWO, "planning.conference", "digital.train", "tomorrow.something")
-
-
-def fulfilled(unit: str, key: str, day: date) -> Told:
-    """Return a `commitment_fulfilled` event."""
-    return "commitment_fulfilled", {"unit": unit, "key": key, "fulfilled_on": str(day)}
-
-
-def reopened(unit: str, key: str, day: date) -> Told:
-    """Return a `commitment_reopened` event."""
-    return "commitment_reopened", {"unit": unit, "key": key, "reopened_on": str(day)}
 
 
 def values(metrics: Metrics, unit: str, *years: int) -> list[float | None]:
@@ -55,27 +49,27 @@ def values(metrics: Metrics, unit: str, *years: int) -> list[float | None]:
 
 
 def test_yearly_commitment_expires_but_one_off_commitment_persists(metrics: Metrics) -> None:
-    tell(metrics, fulfilled("1001", ONCE, date(2025, 3, 1)))
-    tell(metrics, fulfilled("1001", YEARLY, date(2025, 4, 1)))
-    tell(metrics, fulfilled("1001", YEARLY, date(2027, 2, 1)))
+    deliver(metrics, fulfilled("1001", ONCE, date(2025, 3, 1)))
+    deliver(metrics, fulfilled("1001", YEARLY, date(2025, 4, 1)))
+    deliver(metrics, fulfilled("1001", YEARLY, date(2027, 2, 1)))
     for unit in ("1001", "north", "SE"):
         assert values(metrics, unit, 2024, 2025, 2026, 2027) == [0, 2, 1, 2]
 
 
 def test_reopened_commitment_stops_counting_on_reopening_day(metrics: Metrics) -> None:
-    tell(metrics, reopened("1001", ONCE, date(2026, 5, 1)))
+    deliver(metrics, reopened("1001", ONCE, date(2026, 5, 1)))
     assert values(metrics, "SE", 2025, 2026) == [0, 0]
-    tell(metrics, fulfilled("1001", ONCE, date(2025, 3, 1)))
-    tell(metrics, fulfilled("1001", ONCE, date(2027, 3, 1)))
+    deliver(metrics, fulfilled("1001", ONCE, date(2025, 3, 1)))
+    deliver(metrics, fulfilled("1001", ONCE, date(2027, 3, 1)))
     assert values(metrics, "SE", 2024, 2025, 2026, 2027) == [0, 1, 0, 1]
 
 
 def test_commitment_reopened_on_same_day_never_counts(metrics: Metrics) -> None:
     day, later = date(2025, 3, 1), date(2025, 6, 1)
-    tell(metrics, fulfilled("1001", YEARLY, day), reopened("1001", YEARLY, day))
+    deliver(metrics, fulfilled("1001", YEARLY, day), reopened("1001", YEARLY, day))
     assert values(metrics, "SE", 2025) == [0]
-    tell(metrics, fulfilled("1001", YEARLY, day), fulfilled("1001", YEARLY, later))
-    tell(metrics, reopened("1001", YEARLY, day))
+    deliver(metrics, fulfilled("1001", YEARLY, day), fulfilled("1001", YEARLY, later))
+    deliver(metrics, reopened("1001", YEARLY, day))
     assert values(metrics, "SE", 2025, 2026) == [1, 0]
     assert board(metrics, "SE", 2025, later - timedelta(days=1))[GOAL].value == 0
 
@@ -96,52 +90,52 @@ def test_target_sums_commitments_of_all_units_in_subtree(metrics: Metrics) -> No
 
 def test_goal_is_met_when_all_commitments_are_fulfilled(metrics: Metrics) -> None:
     keys = [key for key, each in CATALOGUE.items() if "branch" in each.levels]
-    tell(metrics, *(fulfilled("1002", key, DAYS[9]) for key in keys[1:]))
+    deliver(metrics, *(fulfilled("1002", key, DAYS[9]) for key in keys[1:]))
     assert board(metrics, "1002")[GOAL].status == "behind"
-    tell(metrics, fulfilled("1002", keys[0], DAYS[9]))
+    deliver(metrics, fulfilled("1002", keys[0], DAYS[9]))
     result = board(metrics, "1002")[GOAL]
     assert (result.status, result.value) == ("met", len(keys))
 
 
 def test_fulfilled_commitments_are_split_by_level(metrics: Metrics) -> None:
-    tell(metrics, *(fulfilled(unit, OF_TWO, DAYS[9]) for unit in ("SE", "north")))
-    tell(metrics, *(fulfilled(unit, ONCE, DAYS[9]) for unit in ("1001", "1001-a")))
+    deliver(metrics, *(fulfilled(unit, OF_TWO, DAYS[9]) for unit in ("SE", "north")))
+    deliver(metrics, *(fulfilled(unit, ONCE, DAYS[9]) for unit in ("1001", "1001-a")))
     assert board(metrics, "SE")[GOAL].split == {"party": 1, "district": 1, "branch": 2}
     assert board(metrics, "1001")[GOAL].split == {"branch": 2}
 
 
 def test_inapplicable_and_unknown_commitments_are_ignored(metrics: Metrics) -> None:
-    tell(metrics, fulfilled("1001", "planning.conference", DAYS[9]))
-    tell(metrics, fulfilled("1001-c", ONCE, DAYS[9]))
-    tell(metrics, fulfilled("1001", "tomorrow.something", DAYS[9]))
+    deliver(metrics, fulfilled("1001", "planning.conference", DAYS[9]))
+    deliver(metrics, fulfilled("1001-c", ONCE, DAYS[9]))
+    deliver(metrics, fulfilled("1001", "tomorrow.something", DAYS[9]))
     assert values(metrics, "SE", 2026) == [0]
 
 
 def test_commitments_stop_counting_when_unit_closes(metrics: Metrics) -> None:
-    tell(metrics, fulfilled("1002", ONCE, date(2025, 3, 1)))
-    tell(metrics, registered("1002", 2, open=False, valid_from="2026-02-01"))
+    deliver(metrics, fulfilled("1002", ONCE, date(2025, 3, 1)))
+    deliver(metrics, registered("1002", 2, open=False, valid_from="2026-02-01"))
     assert values(metrics, "SE", 2025, 2026) == [1, 0]
 
 
 @st.composite
-def histories(draw: st.DrawFn) -> tuple[list[Told], list[Told], list[int]]:
+def histories(draw: st.DrawFn) -> tuple[list[SampleEvent], list[SampleEvent], list[int]]:
     """Generate events, a shuffled copy of them, and the indexes of events to redeliver."""
-    happened = draw(organisations())
+    events = draw(organisations())
     for _ in range(draw(st.integers(1, 8))):
         place = draw(st.sampled_from(sorted(UNITS))), draw(st.sampled_from(KEYS))
         day = draw(st.sampled_from(DAYS))
-        happened.append(fulfilled(*place, day))
+        events.append(fulfilled(*place, day))
         if draw(st.booleans()):
-            happened.append(reopened(*place, draw(st.sampled_from([d for d in DAYS if d >= day]))))
-    order = draw(st.permutations(happened))
-    again = draw(st.lists(st.integers(0, len(order) - 1), max_size=4))
-    return happened, order, again
+            events.append(reopened(*place, draw(st.sampled_from([d for d in DAYS if d >= day]))))
+    order = draw(st.permutations(events))
+    duplicates = draw(st.lists(st.integers(0, len(order) - 1), max_size=4))
+    return events, order, duplicates
 
 
-def recount(happened: list[Told], day: date) -> dict[tuple[str, str], int]:
+def recount(events: list[SampleEvent], day: date) -> dict[tuple[str, str], int]:
     """Return the expected number of fulfilled commitments on `day`, by unit and measure."""
     times: Counter[tuple[str, str, str]] = Counter()
-    for _, data in happened:
+    for _, data in events:
         level = LEVEL_OF_KIND.get(UNITS[data["unit"]][0]) if "key" in data else None
         if level is None or data["key"] not in CATALOGUE:
             continue
@@ -150,27 +144,27 @@ def recount(happened: list[Told], day: date) -> dict[tuple[str, str], int]:
         if level in kind.levels and is_counted:
             times[data["unit"], data["key"], level] += 1 if "fulfilled_on" in data else -1
     fulfilled_keys = [each for each, count in times.items() if count > 0]
-    return summed(
-        happened, Counter((unit, f"commitments.{level}") for unit, _, level in fulfilled_keys), day
+    return expected_totals(
+        events, Counter((unit, f"commitments.{level}") for unit, _, level in fulfilled_keys), day
     )
 
 
 @tried(30)
 @given(histories(), st.integers(1, 7), st.sampled_from(DAYS))
 def test_commitment_counts_match_recount_despite_reordering_and_duplicates(
-    history: tuple[list[Told], list[Told], list[int]], batch: int, day: date
+    history: tuple[list[SampleEvent], list[SampleEvent], list[int]], batch: int, day: date
 ) -> None:
-    happened, order, again = history
+    events, order, duplicates = history
     with TemporaryDirectory() as folder:
-        metrics = made(folder)
-        hear(metrics, order, again, batch)
-        assert counted(metrics, ("commitments.",), day) == recount(happened, day)
+        metrics = create_empty_metrics(folder)
+        deliver_in_batches(metrics, order, duplicates, batch)
+        assert counted(metrics, ("commitments.",), day) == recount(events, day)
         metrics.database.close()
 
 
 def test_rebuild_reproduces_commitment_counts(metrics: Metrics) -> None:
-    tell(metrics, fulfilled("1001", YEARLY, DAYS[0]), fulfilled("1001", YEARLY, DAYS[9]))
-    tell(metrics, fulfilled("north", OF_TWO, DAYS[2]))
+    deliver(metrics, fulfilled("1001", YEARLY, DAYS[0]), fulfilled("1001", YEARLY, DAYS[9]))
+    deliver(metrics, fulfilled("north", OF_TWO, DAYS[2]))
     before = rows(metrics.database)
     rebuilds = Rebuilds(metrics.database, metrics.plan, lambda work: work())
     rebuilds.begin(uuid4())
@@ -184,16 +178,16 @@ def test_invalid_commitment_events_do_not_block_valid_ones(metrics: Metrics) -> 
     name, data = fulfilled("1001", ONCE, DAYS[0])
     bad = ({**data, "unit": "a b"}, {**data, "fulfilled_on": None}, {**data, "key": "x" * 65})
     for each in bad:
-        tell(metrics, (name, each))
-    tell(metrics, (name, data))
+        deliver(metrics, (name, each))
+    deliver(metrics, (name, data))
     assert values(metrics, "SE", 2026) == [1]
 
 
 def test_commitment_on_max_date_does_not_block_unit_registration(tmp_path: Path) -> None:
-    metrics = made(tmp_path)
-    tell(metrics, fulfilled("1001", YEARLY, date.max))
-    tell(metrics, *(registered(code) for code in UNITS))
-    tell(metrics, fulfilled("1001", ONCE, DAYS[0]))
+    metrics = create_empty_metrics(tmp_path)
+    deliver(metrics, fulfilled("1001", YEARLY, date.max))
+    deliver(metrics, *(registered(code) for code in UNITS))
+    deliver(metrics, fulfilled("1001", ONCE, DAYS[0]))
     assert values(metrics, "SE", 2026) == [1]
     metrics.database.close()
 
@@ -201,17 +195,17 @@ def test_commitment_on_max_date_does_not_block_unit_registration(tmp_path: Path)
 def test_concurrent_fulfilments_of_one_commitment_count_once(databases: PostgresServer) -> None:
     with on_postgresql(databases) as metrics:
         days = date(2026, 3, 1), date(2026, 3, 2)
-        first, second = (handling(metrics, fulfilled("1001", YEARLY, day)) for day in days)
+        first, second = (handler_call(metrics, fulfilled("1001", YEARLY, day)) for day in days)
         during(metrics.database, first, second).result()
         assert values(metrics, "SE", 2026, 2027) == [1, 0]
 
 
 def test_fulfilled_commitment_appears_on_board(system: System) -> None:
     unit, today = "1273", clock.today() - timedelta(days=1)
-    before = one(system, GOAL, unit, today.year)
+    before = fetch_goal(system, GOAL, unit, today.year)
     path = f"/units/{unit}/commitments/{ONCE}"
     response = system.call("POST", "membership", path, {"fulfilled_on": str(today)})
     assert response.ok, response.text
     system.settle()
-    after = one(system, GOAL, unit, today.year)
+    after = fetch_goal(system, GOAL, unit, today.year)
     assert (after["value"], after["target"]) == (before["value"] + 1, before["target"])

@@ -20,20 +20,20 @@ from tests import people
 from tests.conftest import System
 from tests.example_counts import tried
 from tests.membership.concurrency import during
-from tests.metrics.feeds import Metrics, rows
-from tests.metrics.sample_events import (
+from tests.metrics.factories import (
     DAYS,
     TODAY,
     UNITS,
-    Told,
+    SampleEvent,
     counted,
-    handling,
-    hear,
-    made,
+    create_empty_metrics,
+    deliver,
+    deliver_in_batches,
+    expected_totals,
+    handler_call,
     organisations,
-    summed,
-    tell,
 )
+from tests.metrics.feeds import Metrics, rows
 
 IDS = [str(UUID(int=number)) for number in range(1, 4)]
 PUBLISHED = date(2026, 1, 1)
@@ -53,24 +53,24 @@ def numbers(metrics: Metrics, unit: str, year: int = 2026, day: date = TODAY) ->
     return {**result.counters, "splits": result.counter_splits}
 
 
-def asked(key: str, unit: str, day: date) -> Told:
+def asked(key: str, unit: str, day: date) -> SampleEvent:
     """Return a `prospect_asked` event."""
     return "prospect_asked", {"prospect_id": key, "unit": unit, "asked_on": str(day)}
 
 
-def first_task(unit: str, day: date, days: int, *, first: bool = True) -> Told:
+def first_task(unit: str, day: date, days: int, *, first: bool = True) -> SampleEvent:
     """Return an `assignment_started` event for a member who joined `days` days earlier."""
     assignment = {"assignment_id": str(UUID(int=days)), "member_id": IDS[0], "unit": unit}
     task = {"role": "activity_leader", "started_on": str(day)}
     return "assignment_started", {**assignment, **task, "first": first, "days_since_joined": days}
 
 
-def segment(unit: str, on: str, name: str, count: int) -> Told:
+def segment(unit: str, on: str, name: str, count: int) -> SampleEvent:
     """Return a `segment_counted` event."""
     return "segment_counted", {"unit": unit, "on": on, "segment": name, "count": count}
 
 
-def year(unit: str, version: int, volunteers: int, workplaces: int) -> Told:
+def year(unit: str, version: int, volunteers: int, workplaces: int) -> SampleEvent:
     """Return a `year_counted` event for 2026."""
     result = {"volunteers": volunteers, "workplaces": workplaces, "version": version}
     return "year_counted", {"unit": unit, "year": 2026, **result}
@@ -78,7 +78,7 @@ def year(unit: str, version: int, volunteers: int, workplaces: int) -> Told:
 
 def test_withdrawn_prospect_leaves_the_figures(metrics: Metrics) -> None:
     curious = {"unit": "1001", "source": "digital", "registered_on": "2026-02-01"}
-    tell(
+    deliver(
         metrics,
         ("prospect_withdrawn", {**curious, "asked_on": "2026-02-02"}),
         ("prospect_withdrawn", {**curious, "asked_on": None}),
@@ -92,7 +92,7 @@ def test_withdrawn_prospect_leaves_the_figures(metrics: Metrics) -> None:
 def test_board_counts_registered_asked_and_joined_prospects(metrics: Metrics) -> None:
     curious = {"unit": "1001", "source": "conversation", "registered_on": "2026-02-01"}
     joined = {"unit": "1001", "joined_on": "2026-04-01", "source": "recruiter"}
-    tell(
+    deliver(
         metrics,
         ("prospect_registered", curious),
         ("prospect_registered", {**curious, "source": "digital"}),
@@ -120,9 +120,9 @@ def test_days_to_first_task_is_exact_median(metrics: Metrics) -> None:
     assert numbers(metrics, "SE")["days_to_first_task"] is None
     # The last member joined 20 years ago and is excluded from the median.
     days = enumerate((3, 90, 300, 7300), start=1)
-    told = [first_task("1001", date(2026, 2, day), number) for day, number in days]
-    tell(metrics, *told, first_task("1002", date(2026, 3, 1), 10))
-    tell(metrics, first_task("1001", date(2026, 3, 1), 1, first=False))
+    event_data = [first_task("1001", date(2026, 2, day), number) for day, number in days]
+    deliver(metrics, *event_data, first_task("1002", date(2026, 3, 1), 10))
+    deliver(metrics, first_task("1001", date(2026, 3, 1), 1, first=False))
     assert {unit: numbers(metrics, unit)["days_to_first_task"] for unit in ("SE", "1001")} == {
         "SE": 50,
         "1001": 90,
@@ -133,19 +133,19 @@ def test_days_to_first_task_is_exact_median(metrics: Metrics) -> None:
 
 def test_moving_branch_updates_median_of_its_old_district(metrics: Metrics) -> None:
     day = date(2026, 3, 1)
-    tell(
+    deliver(
         metrics, *(first_task(unit, day, n) for unit, n in (("1001", 5), ("1002", 3), ("1002", 9)))
     )
     assert numbers(metrics, "north")["days_to_first_task"] == 5
     moved = {"code": "1001", "name": "1001", "kind": "branch", "parent": "south", "open": True}
-    tell(metrics, ("unit_changed", {**moved, "version": 2, "valid_from": "2026-01-20"}))
+    deliver(metrics, ("unit_changed", {**moved, "version": 2, "valid_from": "2026-01-20"}))
     assert numbers(metrics, "north")["days_to_first_task"] == 6
 
 
 def test_segment_missing_from_latest_report_is_suppressed(
     metrics: Metrics,
 ) -> None:
-    tell(
+    deliver(
         metrics,
         segment("SE", "2026-05-01", "young_recruited", 20),
         segment("north", "2026-05-01", "young_recruited", 7),
@@ -160,14 +160,14 @@ def test_segment_missing_from_latest_report_is_suppressed(
 
 
 def test_volunteers_and_workplaces_come_from_latest_report(metrics: Metrics) -> None:
-    tell(metrics, year("north", 2, 12, 3), year("north", 1, 10, 2), year("1001", 1, 4, 1))
+    deliver(metrics, year("north", 2, 12, 3), year("north", 1, 10, 2), year("1001", 1, 4, 1))
     result = numbers(metrics, "north")
     assert (result["volunteers"], result["workplaces_reached"]) == (12, 3)
     assert numbers(metrics, "SE")["volunteers"] is None
     assert "volunteers" not in numbers(metrics, "1001-c")
 
 
-def _facts(draw: st.DrawFn) -> tuple[Told, list[Row]]:
+def _facts(draw: st.DrawFn) -> tuple[SampleEvent, list[Row]]:
     """Draw a random event and the increments that it should cause."""
     unit, day = draw(st.sampled_from(sorted(UNITS))), draw(st.sampled_from(DAYS))
     kind = draw(
@@ -177,8 +177,8 @@ def _facts(draw: st.DrawFn) -> tuple[Told, list[Row]]:
     )
     at: dict[str, Any] = {"unit": unit}
     if kind == "prospect":
-        told = {**at, "source": "digital", "registered_on": str(day)}
-        return ("prospect_registered", told), [(unit, "prospects.digital", day, 1)]
+        event_data = {**at, "source": "digital", "registered_on": str(day)}
+        return ("prospect_registered", event_data), [(unit, "prospects.digital", day, 1)]
     if kind == "start":
         return ("mentorship_started", {**at, "started_on": str(day)}), [
             (unit, "mentorships", day, 1)
@@ -186,23 +186,25 @@ def _facts(draw: st.DrawFn) -> tuple[Told, list[Row]]:
     if kind == "end":
         return ("mentorship_ended", {**at, "ended_on": str(day)}), [(unit, "mentorships", day, -1)]
     if kind == "course":
-        told = {**at, "kind": "academy", "completed_on": str(day)}
-        return ("course_completed", told), [(unit, "courses.academy", day, 1)]
+        event_data = {**at, "kind": "academy", "completed_on": str(day)}
+        return ("course_completed", event_data), [(unit, "courses.academy", day, 1)]
     if kind == "mistake":
-        told = {**at, "kind": "academy", "completed_on": str(day)}
-        return ("course_completion_voided", told), [(unit, "courses.academy", day, -1)]
+        event_data = {**at, "kind": "academy", "completed_on": str(day)}
+        return ("course_completion_voided", event_data), [(unit, "courses.academy", day, -1)]
     if kind == "heard":
-        told = {**at, "from": "member"}
-        return ("policy_input_received", told), [(unit, "policy_inputs.member", PUBLISHED, 1)]
+        event_data = {**at, "from": "member"}
+        return ("policy_input_received", event_data), [(unit, "policy_inputs.member", PUBLISHED, 1)]
     if kind == "answered":
-        told = {**at, "from": "member", "answered_on": str(day)}
-        return ("policy_input_answered", told), [(unit, "policy_inputs_answered.member", day, 1)]
-    told = {**at, "joined_on": str(day), "source": "union", "was_prospect": True}
-    return ("member_joined", told), [(unit, "prospects_joined", day, 1)]
+        event_data = {**at, "from": "member", "answered_on": str(day)}
+        return ("policy_input_answered", event_data), [
+            (unit, "policy_inputs_answered.member", day, 1)
+        ]
+    event_data = {**at, "joined_on": str(day), "source": "union", "was_prospect": True}
+    return ("member_joined", event_data), [(unit, "prospects_joined", day, 1)]
 
 
 @st.composite
-def histories(draw: st.DrawFn) -> tuple[list[Told], list[Row], list[Told], list[int]]:
+def histories(draw: st.DrawFn) -> tuple[list[SampleEvent], list[Row], list[SampleEvent], list[int]]:
     """Generate unit events, expected increments, shuffled events and indexes to redeliver."""
     organisation = draw(organisations(closing=False))
     result = [_facts(draw) for _ in range(draw(st.integers(0, 10)))]
@@ -220,12 +222,14 @@ def histories(draw: st.DrawFn) -> tuple[list[Told], list[Row], list[Told], list[
         ask = data["asked_on"], data["unit"]
         first[data["prospect_id"]] = min(ask, first.get(data["prospect_id"], ask))
     added += [(unit, "prospects_asked", date.fromisoformat(on), 1) for on, unit in first.values()]
-    order = draw(st.permutations([*organisation, *(told for told, _ in result), *asks]))
-    again = draw(st.lists(st.integers(0, len(order) - 1), max_size=4))
-    return organisation, added, order, again
+    order = draw(st.permutations([*organisation, *(event_data for event_data, _ in result), *asks]))
+    duplicates = draw(st.lists(st.integers(0, len(order) - 1), max_size=4))
+    return organisation, added, order, duplicates
 
 
-def recount(organisation: list[Told], added: list[Row], day: date) -> dict[tuple[str, str], int]:
+def recount(
+    organisation: list[SampleEvent], added: list[Row], day: date
+) -> dict[tuple[str, str], int]:
     """Return the expected totals by unit and measure.
 
     Flows in the year of `day` count under the unit's ancestors on the event day. Stocks count under
@@ -235,7 +239,7 @@ def recount(organisation: list[Told], added: list[Row], day: date) -> dict[tuple
     for unit, measure, on, amount in added:
         stock = measure == "mentorships"
         if on <= day if stock else on.year == day.year:
-            for key, value in summed(
+            for key, value in expected_totals(
                 organisation, {(unit, measure): amount}, day if stock else on
             ).items():
                 result[key] += value
@@ -245,12 +249,14 @@ def recount(organisation: list[Told], added: list[Row], day: date) -> dict[tuple
 @tried(60)
 @given(histories(), st.integers(1, 7), st.sampled_from(DAYS))
 def test_figures_match_recount_despite_reordering_duplicates_and_moves(
-    history: tuple[list[Told], list[Row], list[Told], list[int]], batch: int, day: date
+    history: tuple[list[SampleEvent], list[Row], list[SampleEvent], list[int]],
+    batch: int,
+    day: date,
 ) -> None:
-    organisation, added, order, again = history
+    organisation, added, order, duplicates = history
     with TemporaryDirectory() as folder:
-        metrics = made(folder)
-        hear(metrics, order, again, batch)
+        metrics = create_empty_metrics(folder)
+        deliver_in_batches(metrics, order, duplicates, batch)
         assert counted(metrics, MEASURES, day) == recount(organisation, added, day)
         metrics.database.close()
 
@@ -261,16 +267,17 @@ def test_median_covers_all_first_tasks_in_subtree(data: st.DataObject) -> None:
     organisation = data.draw(organisations(closing=False))
     task = st.tuples(st.sampled_from(sorted(UNITS)), st.sampled_from(DAYS), st.integers(0, 9))
     tasks = data.draw(st.lists(task, max_size=8))
-    told = data.draw(st.permutations([*organisation, *(first_task(*each) for each in tasks)]))
+    event_data = data.draw(st.permutations([*organisation, *(first_task(*each) for each in tasks)]))
     with TemporaryDirectory() as folder:
-        metrics = made(folder)
-        hear(metrics, told, [0], 3)
+        metrics = create_empty_metrics(folder)
+        deliver_in_batches(metrics, event_data, [0], 3)
         with metrics.database.read_only() as session:
             for unit in UNITS:
                 days = [
                     days
                     for at, on, days in tasks
-                    if on.year == 2026 and (unit, "x") in summed(organisation, {(at, "x"): 1}, on)
+                    if on.year == 2026
+                    and (unit, "x") in expected_totals(organisation, {(at, "x"): 1}, on)
                 ]
                 result = days_to_first_task(session, unit, Period(2026, TODAY))
                 assert result == (median(days) if days else None)
@@ -278,7 +285,7 @@ def test_median_covers_all_first_tasks_in_subtree(data: st.DataObject) -> None:
 
 
 def test_rebuild_reproduces_figures(metrics: Metrics) -> None:
-    tell(
+    deliver(
         metrics,
         asked(IDS[0], "1001", DAYS[5]),
         asked(IDS[0], "1002", DAYS[1]),
@@ -297,7 +304,7 @@ def test_rebuild_reproduces_figures(metrics: Metrics) -> None:
 
 def test_prospect_counts_once_for_concurrent_ask_events(postgresql: Metrics) -> None:
     first, second = (
-        handling(postgresql, asked(IDS[0], "1001", day)) for day in (DAYS[14], DAYS[13])
+        handler_call(postgresql, asked(IDS[0], "1001", day)) for day in (DAYS[14], DAYS[13])
     )
     during(postgresql.database, first, second).result()
     assert numbers(postgresql, "SE")["prospects_asked"] == 1

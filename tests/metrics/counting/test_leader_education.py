@@ -17,44 +17,40 @@ from tests import people
 from tests.conftest import System
 from tests.example_counts import tried
 from tests.membership.concurrency import during
-from tests.metrics.feeds import Metrics
-from tests.metrics.goals.test_board import one
-from tests.metrics.sample_events import (
+from tests.metrics.factories import (
+    ANNA,
+    BO,
+    CLAES,
     DAYS,
+    POSTS,
     TODAY,
     UNITS,
-    Told,
+    SampleEvent,
     board,
     counted,
-    handling,
-    hear,
-    made,
+    create_empty_metrics,
+    deliver,
+    deliver_in_batches,
+    elected,
+    expected_totals,
+    fetch_goal,
+    handler_call,
+    leader_split,
+    merged,
     on_postgresql,
     organisations,
-    summed,
-    tell,
+    resigned,
 )
+from tests.metrics.feeds import Metrics
 from tests.servers import PostgresServer
 
 GOAL = "leader_education_offered"
-POSTS = [UUID(int=number) for number in range(1, 6)]
-ANNA, BO, CLAES = (UUID(int=number) for number in range(101, 104))
 OBLIGATIONS = {ANNA: UUID(int=201), BO: UUID(int=202), CLAES: UUID(int=203)}
 
 
-def started(key: UUID, member: UUID, unit: str, day: date) -> Told:
-    """Return an `assignment_started` event for an elected post."""
-    base = {"assignment_id": str(key), "member_id": str(member), "unit": unit}
-    return "assignment_started", {**base, "role": "elected_post", "started_on": str(day)}
-
-
-def ended(key: UUID, member: UUID, unit: str, day: date) -> Told:
-    """Return an `assignment_ended` event for an elected post."""
-    base = {"assignment_id": str(key), "member_id": str(member), "unit": unit}
-    return "assignment_ended", {**base, "role": "elected_post", "ended_on": str(day)}
-
-
-def owed(member: UUID, version: int, offered_on: date | None, name: str = "opened") -> Told:
+def leader_obligation(
+    member: UUID, version: int, offered_on: date | None, name: str = "opened"
+) -> SampleEvent:
     """Return an `obligation_<name>` event for the member's leader education."""
     base = {"obligation_id": str(OBLIGATIONS[member]), "member_id": str(member), "unit": "1001"}
     day = None if offered_on is None else str(offered_on)
@@ -62,78 +58,91 @@ def owed(member: UUID, version: int, offered_on: date | None, name: str = "opene
     return f"obligation_{name}", data
 
 
-def merged(member: UUID, into: UUID) -> Told:
-    """Return a `member_merged` event."""
-    both = {"member_id": str(member), "into_id": str(into), "transfers": []}
-    return "member_merged", {**both, "unit": "1001", "joined_on": "2025-01-01", "source": "union"}
-
-
-def split(metrics: Metrics, unit: str) -> dict[str, int]:
-    """Return the number of post holders (`due`) and how many had an offer (`on_time`)."""
-    return board(metrics, unit)[GOAL].split
-
-
 def test_share_counts_only_current_post_holders(metrics: Metrics) -> None:
     assert board(metrics, "SE")[GOAL].value is None
     assert board(metrics, "SE")[GOAL].status == "no_target"
 
-    tell(metrics, started(POSTS[0], ANNA, "1001", DAYS[0]), owed(ANNA, 1, None))
-    tell(metrics, started(POSTS[1], BO, "1002", DAYS[0]), owed(BO, 1, None))
+    deliver(metrics, elected(POSTS[0], ANNA, "1001", DAYS[0]), leader_obligation(ANNA, 1, None))
+    deliver(metrics, elected(POSTS[1], BO, "1002", DAYS[0]), leader_obligation(BO, 1, None))
     assert (board(metrics, "SE")[GOAL].value, board(metrics, "SE")[GOAL].status) == (
         0,
         "behind",
     )
-    tell(metrics, owed(ANNA, 2, DAYS[5], "met"))
+    deliver(metrics, leader_obligation(ANNA, 2, DAYS[5], "met"))
     assert [board(metrics, unit)[GOAL].value for unit in ("SE", "1001", "1002")] == [0.5, 1, 0]
 
-    tell(metrics, ended(POSTS[1], BO, "1002", DAYS[7]), owed(BO, 2, None, "cancelled"))
+    deliver(
+        metrics,
+        resigned(POSTS[1], BO, "1002", DAYS[7]),
+        leader_obligation(BO, 2, None, "cancelled"),
+    )
     result = board(metrics, "SE")[GOAL]
     assert (result.value, result.status) == (1, "met")
-    tell(metrics, ended(POSTS[0], ANNA, "1001", DAYS[8]))
+    deliver(metrics, resigned(POSTS[0], ANNA, "1001", DAYS[8]))
     assert board(metrics, "SE")[GOAL].value is None
 
 
 def test_member_counts_once_in_unit_of_longest_held_post(
     metrics: Metrics,
 ) -> None:
-    tell(metrics, started(POSTS[0], ANNA, "1001", DAYS[0]))
-    tell(metrics, started(POSTS[1], ANNA, "1002", DAYS[1]))
-    assert [split(metrics, unit) for unit in ("SE", "1001", "1002")] == [{"due": 1}, {"due": 1}, {}]
-    tell(metrics, ended(POSTS[0], ANNA, "1001", DAYS[3]))
-    assert [split(metrics, unit) for unit in ("SE", "1001", "1002")] == [{"due": 1}, {}, {"due": 1}]
+    deliver(metrics, elected(POSTS[0], ANNA, "1001", DAYS[0]))
+    deliver(metrics, elected(POSTS[1], ANNA, "1002", DAYS[1]))
+    assert [leader_split(metrics, unit) for unit in ("SE", "1001", "1002")] == [
+        {"due": 1},
+        {"due": 1},
+        {},
+    ]
+    deliver(metrics, resigned(POSTS[0], ANNA, "1001", DAYS[3]))
+    assert [leader_split(metrics, unit) for unit in ("SE", "1001", "1002")] == [
+        {"due": 1},
+        {},
+        {"due": 1},
+    ]
 
 
 def test_withdrawn_offer_is_not_counted(metrics: Metrics) -> None:
-    tell(metrics, started(POSTS[0], ANNA, "1001", DAYS[0]))
-    tell(metrics, owed(ANNA, 3, None, "reopened"), owed(ANNA, 2, DAYS[2], "met"))
-    assert split(metrics, "SE") == {"due": 1}
-    tell(metrics, owed(ANNA, 4, DAYS[3], "met"))
-    assert split(metrics, "SE") == {"due": 1, "on_time": 1}
+    deliver(metrics, elected(POSTS[0], ANNA, "1001", DAYS[0]))
+    deliver(
+        metrics,
+        leader_obligation(ANNA, 3, None, "reopened"),
+        leader_obligation(ANNA, 2, DAYS[2], "met"),
+    )
+    assert leader_split(metrics, "SE") == {"due": 1}
+    deliver(metrics, leader_obligation(ANNA, 4, DAYS[3], "met"))
+    assert leader_split(metrics, "SE") == {"due": 1, "on_time": 1}
 
 
 def test_other_obligation_kinds_and_roles_are_ignored(metrics: Metrics) -> None:
-    name, data = owed(ANNA, 1, DAYS[2], "met")
-    tell(metrics, (name, {**data, "kind": "academy"}))
-    name, data = started(POSTS[0], ANNA, "1001", DAYS[0])
-    tell(metrics, (name, {**data, "role": "nominating_committee"}))
-    assert split(metrics, "SE") == {}
+    name, data = leader_obligation(ANNA, 1, DAYS[2], "met")
+    deliver(metrics, (name, {**data, "kind": "academy"}))
+    name, data = elected(POSTS[0], ANNA, "1001", DAYS[0])
+    deliver(metrics, (name, {**data, "role": "nominating_committee"}))
+    assert leader_split(metrics, "SE") == {}
 
 
 def test_merged_post_holders_count_as_one_member(metrics: Metrics) -> None:
-    tell(metrics, started(POSTS[0], ANNA, "1001", DAYS[0]), owed(ANNA, 2, DAYS[2], "met"))
-    tell(metrics, started(POSTS[1], BO, "1002", DAYS[1]))
-    assert split(metrics, "SE") == {"due": 2, "on_time": 1}
+    deliver(
+        metrics,
+        elected(POSTS[0], ANNA, "1001", DAYS[0]),
+        leader_obligation(ANNA, 2, DAYS[2], "met"),
+    )
+    deliver(metrics, elected(POSTS[1], BO, "1002", DAYS[1]))
+    assert leader_split(metrics, "SE") == {"due": 2, "on_time": 1}
 
-    tell(metrics, merged(ANNA, BO), owed(ANNA, 3, DAYS[2], "cancelled"))
-    assert [split(metrics, unit) for unit in ("SE", "1001", "1002")] == [{"due": 1}, {"due": 1}, {}]
-    tell(metrics, owed(BO, 2, DAYS[6], "met"))
-    assert split(metrics, "SE") == {"due": 1, "on_time": 1}
+    deliver(metrics, merged(ANNA, BO), leader_obligation(ANNA, 3, DAYS[2], "cancelled"))
+    assert [leader_split(metrics, unit) for unit in ("SE", "1001", "1002")] == [
+        {"due": 1},
+        {"due": 1},
+        {},
+    ]
+    deliver(metrics, leader_obligation(BO, 2, DAYS[6], "met"))
+    assert leader_split(metrics, "SE") == {"due": 1, "on_time": 1}
 
 
 def test_series_shows_share_at_end_of_each_month(metrics: Metrics) -> None:
-    tell(metrics, started(POSTS[0], ANNA, "1001", date(2025, 12, 1)))
-    tell(metrics, started(POSTS[1], BO, "1001", date(2026, 2, 10)))
-    tell(metrics, owed(ANNA, 2, date(2026, 1, 20), "met"))
+    deliver(metrics, elected(POSTS[0], ANNA, "1001", date(2025, 12, 1)))
+    deliver(metrics, elected(POSTS[1], BO, "1001", date(2026, 2, 10)))
+    deliver(metrics, leader_obligation(ANNA, 2, date(2026, 1, 20), "met"))
     with metrics.database.read_only() as session:
         tree = units.load_tree(session)
         span = date(2025, 11, 1), date(2026, 7, 31), "month"
@@ -148,37 +157,37 @@ def test_series_shows_share_at_end_of_each_month(metrics: Metrics) -> None:
 
 
 @st.composite
-def histories(draw: st.DrawFn) -> tuple[list[Told], list[Told], list[int]]:
+def histories(draw: st.DrawFn) -> tuple[list[SampleEvent], list[SampleEvent], list[int]]:
     """Generate events, a shuffled copy of them, and the indexes of events to redeliver."""
-    happened = draw(organisations(closing=False))
+    events = draw(organisations(closing=False))
     members = sorted(OBLIGATIONS)
     for key in POSTS:
         place = draw(st.sampled_from(members)), draw(st.sampled_from(sorted(UNITS)))
-        happened.append(started(key, *place, draw(st.sampled_from(DAYS))))
+        events.append(elected(key, *place, draw(st.sampled_from(DAYS))))
         if draw(st.booleans()):
-            happened.append(ended(key, *place, draw(st.sampled_from(DAYS))))
+            events.append(resigned(key, *place, draw(st.sampled_from(DAYS))))
     for member in members:
         for version in range(1, draw(st.integers(1, 4))):
             day = draw(st.none() | st.sampled_from(DAYS))
             name = "cancelled" if draw(st.integers(0, 4)) == 0 else "met" if day else "reopened"
-            happened.append(owed(member, version, day, name))
-    happened += [merged(ANNA, BO)] * draw(st.integers(0, 1))
-    happened += [merged(BO, CLAES)] * draw(st.integers(0, 1))
-    order = draw(st.permutations(happened))
-    again = draw(st.lists(st.integers(0, len(order) - 1), max_size=4))
-    return happened, order, again
+            events.append(leader_obligation(member, version, day, name))
+    events += [merged(ANNA, BO)] * draw(st.integers(0, 1))
+    events += [merged(BO, CLAES)] * draw(st.integers(0, 1))
+    order = draw(st.permutations(events))
+    duplicates = draw(st.lists(st.integers(0, len(order) - 1), max_size=4))
+    return events, order, duplicates
 
 
-def recount(happened: list[Told], day: date) -> dict[tuple[str, str], int]:
+def recount(events: list[SampleEvent], day: date) -> dict[tuple[str, str], int]:
     """Return the expected numbers of post holders and offers on `day`, by unit."""
-    into = {data["member_id"]: data["into_id"] for name, data in happened if "into_id" in data}
-    ends = {d["assignment_id"]: d["ended_on"] for name, d in happened if "ended_on" in d}
+    into = {data["member_id"]: data["into_id"] for name, data in events if "into_id" in data}
+    ends = {d["assignment_id"]: d["ended_on"] for name, d in events if "ended_on" in d}
     offers = {}
-    for name, data in sorted((e for e in happened if "version" in e[1]), key=version):
+    for name, data in sorted((e for e in events if "version" in e[1]), key=version):
         if "obligation_id" in data:
             offers[data["member_id"]] = None if "cancelled" in name else data["offered_on"]
     held: dict[str, list[tuple[str, str, str]]] = {}
-    for _, data in happened:
+    for _, data in events:
         end = ends.get(data.get("assignment_id"), "9999")
         if "started_on" in data and data["started_on"] <= str(day) < end:
             person = data["member_id"]
@@ -191,45 +200,47 @@ def recount(happened: list[Told], day: date) -> dict[tuple[str, str], int]:
         unit = min(posts)[2]
         own[unit, "leader_education.due"] += 1
         own[unit, "leader_education.on_time"] += (offers.get(person) or "9999") <= str(day)
-    return summed(happened, own, day)
+    return expected_totals(events, own, day)
 
 
-def version(told: Told) -> int:
-    number: int = told[1]["version"]
+def version(event: SampleEvent) -> int:
+    number: int = event[1]["version"]
     return number
 
 
 @tried(30)
 @given(histories(), st.integers(1, 7), st.sampled_from(DAYS))
 def test_shares_match_recount_despite_reordering_and_duplicates(
-    history: tuple[list[Told], list[Told], list[int]], batch: int, day: date
+    history: tuple[list[SampleEvent], list[SampleEvent], list[int]], batch: int, day: date
 ) -> None:
-    happened, order, again = history
+    events, order, duplicates = history
     with TemporaryDirectory() as folder:
-        metrics = made(folder)
-        hear(metrics, order, again, batch)
-        assert counted(metrics, ("leader_education.",), day) == recount(happened, day)
+        metrics = create_empty_metrics(folder)
+        deliver_in_batches(metrics, order, duplicates, batch)
+        assert counted(metrics, ("leader_education.",), day) == recount(events, day)
         metrics.database.close()
 
 
 def test_rebuild_reproduces_leader_education_shares(metrics: Metrics) -> None:
-    tell(metrics, ended(POSTS[0], BO, "1001", DAYS[9]), started(POSTS[0], ANNA, "1001", DAYS[0]))
-    tell(metrics, started(POSTS[1], ANNA, "north", DAYS[1]), merged(ANNA, BO))
-    tell(metrics, owed(BO, 1, None), owed(BO, 2, DAYS[5], "met"))
+    deliver(
+        metrics, resigned(POSTS[0], BO, "1001", DAYS[9]), elected(POSTS[0], ANNA, "1001", DAYS[0])
+    )
+    deliver(metrics, elected(POSTS[1], ANNA, "north", DAYS[1]), merged(ANNA, BO))
+    deliver(metrics, leader_obligation(BO, 1, None), leader_obligation(BO, 2, DAYS[5], "met"))
     before = counted(metrics, ("",), DAYS[8]), counted(metrics, ("",), DAYS[9])
     rebuilds = Rebuilds(metrics.database, metrics.plan, lambda work: work())
     rebuilds.begin(uuid4())
 
     assert (rebuilds.status().state, rebuilds.status().error) == ("done", None)
     assert (counted(metrics, ("",), DAYS[8]), counted(metrics, ("",), DAYS[9])) == before
-    assert split(metrics, "SE") == split(metrics, "north") == {"due": 1, "on_time": 1}
+    assert leader_split(metrics, "SE") == leader_split(metrics, "north") == {"due": 1, "on_time": 1}
 
 
 def test_merge_cycle_counts_as_one_member(metrics: Metrics) -> None:
-    tell(metrics, merged(ANNA, BO), merged(BO, ANNA), merged(CLAES, CLAES))
+    deliver(metrics, merged(ANNA, BO), merged(BO, ANNA), merged(CLAES, CLAES))
     for key, member in zip(POSTS, (ANNA, BO, CLAES), strict=False):
-        tell(metrics, started(key, member, "1001", DAYS[0]))
-    assert split(metrics, "SE") == {"due": 2}
+        deliver(metrics, elected(key, member, "1001", DAYS[0]))
+    assert leader_split(metrics, "SE") == {"due": 2}
 
 
 def test_concurrent_post_events_count_member_once(
@@ -237,14 +248,14 @@ def test_concurrent_post_events_count_member_once(
 ) -> None:
     with on_postgresql(databases) as metrics:
         first, second = (
-            handling(metrics, started(key, ANNA, "1001", DAYS[0])) for key in POSTS[:2]
+            handler_call(metrics, elected(key, ANNA, "1001", DAYS[0])) for key in POSTS[:2]
         )
         during(metrics.database, first, second).result()
-        assert split(metrics, "SE") == {"due": 1}
-        offer = handling(metrics, owed(ANNA, 2, DAYS[1], "met"))
-        end = handling(metrics, ended(POSTS[0], ANNA, "1001", DAYS[2]))
+        assert leader_split(metrics, "SE") == {"due": 1}
+        offer = handler_call(metrics, leader_obligation(ANNA, 2, DAYS[1], "met"))
+        end = handler_call(metrics, resigned(POSTS[0], ANNA, "1001", DAYS[2]))
         during(metrics.database, offer, end).result()
-        assert split(metrics, "SE") == {"due": 1, "on_time": 1}
+        assert leader_split(metrics, "SE") == {"due": 1, "on_time": 1}
 
 
 def test_elected_post_and_offer_update_board(system: System) -> None:
@@ -257,11 +268,11 @@ def test_elected_post_and_offer_update_board(system: System) -> None:
     response = system.call("POST", "membership", "/assignments", request)
     assert response.status_code == 201, response.text
     system.settle()
-    assert one(system, GOAL, unit, year)["value"] == 0
+    assert fetch_goal(system, GOAL, unit, year)["value"] == 0
 
     offer = {"member_id": member, "kind": "leader_education", "offered_on": day}
     response = system.call("POST", "training", "/offers", offer)
     assert response.status_code == 201, response.text
     system.settle()
-    result = one(system, GOAL, unit, year)
+    result = fetch_goal(system, GOAL, unit, year)
     assert (result["value"], result["target"], result["status"]) == (1, 1, "met")

@@ -18,8 +18,8 @@ from tests import people
 from tests.conftest import System
 from tests.databases import new_database
 from tests.example_counts import tried
+from tests.metrics.factories import SampleEvent, fetch_goal, unit_data
 from tests.metrics.feeds import Metrics, rows
-from tests.metrics.goals.test_board import one
 
 UNITS = ("SE", "north", "south", "1001", "1002", "2001")
 PARENTS = (None, "SE", "SE", "north", "north", "south")
@@ -28,28 +28,26 @@ SOURCES = ("digital", "union", "import")
 REASONS = ("own_request", "unpaid", "death", "exclusion")
 COUNTERS = (DayCounter, YearCounter)
 
-Fact = tuple[str, dict[str, Any]]
-
 
 @st.composite
-def lives(draw: st.DrawFn) -> tuple[list[Fact], list[Fact]]:
+def member_histories(draw: st.DrawFn) -> tuple[list[SampleEvent], list[SampleEvent]]:
     """Generate one member's joins, transfers and leaves, and the merges that reverse them."""
     day, previous = date(2024, 11, 1), None
-    happened: list[Fact] = []
-    undone: list[Fact] = []
+    events: list[SampleEvent] = []
+    undone: list[SampleEvent] = []
     for _ in range(draw(st.integers(1, 3))):
         day += timedelta(days=draw(st.integers(0, 120)))
         unit = at = draw(st.sampled_from(BRANCHES))
         joined = {"unit": unit, "joined_on": str(day), "source": draw(st.sampled_from(SOURCES))}
         joined |= {} if previous is None else {"previous_left_on": str(previous)}
-        happened.append(("member_joined", joined))
+        events.append(("member_joined", joined))
         moves = []
         for _ in range(draw(st.integers(0, 2))):
             day += timedelta(days=draw(st.integers(0, 120)))
             to = draw(st.sampled_from([code for code in BRANCHES if code != at]))
             moves.append({"from_unit": at, "to_unit": to, "on": str(day)})
             at = to
-        happened += [("member_transferred", move) for move in moves]
+        events += [("member_transferred", move) for move in moves]
         undo = {**joined, "transfers": moves}
         undone.append(("member_merged", undo))
         if not draw(st.booleans()):
@@ -57,45 +55,32 @@ def lives(draw: st.DrawFn) -> tuple[list[Fact], list[Fact]]:
         day += timedelta(days=draw(st.integers(0, 120)))
         reason = draw(st.sampled_from(REASONS))
         left = {"left_on": str(day), "reason": reason}
-        happened.append(("member_left", {"unit": at, **left}))
+        events.append(("member_left", {"unit": at, **left}))
         undo |= {"left_unit": at, **left}
         previous = day
-    return happened, undone
+    return events, undone
 
 
-def units() -> Iterator[Fact]:
+def unit_events() -> Iterator[SampleEvent]:
     for code, parent in zip(UNITS, PARENTS, strict=True):
-        yield "unit_registered", unit(code, parent, 1, "2020-01-01")
-    yield "unit_changed", unit("1001", "south", 2, "2025-02-01")
+        yield "unit_registered", unit_data(code, parent, 1, "2020-01-01")
+    yield "unit_changed", unit_data("1001", "south", 2, "2025-02-01")
 
 
-def unit(code: str, parent: str | None, version: int, on: str) -> dict[str, Any]:
-    return {
-        "code": code,
-        "name": code,
-        "kind": "branch",
-        "parent": parent,
-        "population": None,
-        "open": True,
-        "version": version,
-        "valid_from": on,
-    }
-
-
-class Counted:
+class CountedFeed:
     """Create a metrics service with its own database and the test units."""
 
     def __init__(self, folder: str, name: str) -> None:
         self.database = new_database(f"sqlite:///{folder}/{name}.db", "metrics")
         self.metrics = Metrics(self.database)
 
-    def hear(self, facts: list[Fact], again: list[int] = []) -> "Counted":  # noqa: B006
-        """Publish and handle the events, then redeliver those at the indexes in `again`."""
+    def handle(self, facts: list[SampleEvent], duplicates: list[int] = []) -> "CountedFeed":  # noqa: B006
+        """Publish and handle the events, then redeliver those at the indexes in `duplicates`."""
         feed = self.metrics.feeds["membership"]
         for name, data in facts:
             both = {"member_id": str(uuid4()), "into_id": str(uuid4())}
             feed.publish(name, both | data if name == "member_merged" else data)
-        self.metrics.handle([*feed.entries, *(feed.entries[at] for at in again)])
+        self.metrics.handle([*feed.entries, *(feed.entries[at] for at in duplicates)])
         return self
 
     def counters(self) -> dict[str, Any]:
@@ -104,19 +89,19 @@ class Counted:
 
 
 @tried(30)
-@given(st.lists(lives(), min_size=1, max_size=4), st.data())
+@given(st.lists(member_histories(), min_size=1, max_size=4), st.data())
 def test_merge_reverses_member_counts_in_any_event_order(
-    people: list[tuple[list[Fact], list[Fact]]], data: st.DataObject
+    people: list[tuple[list[SampleEvent], list[SampleEvent]]], data: st.DataObject
 ) -> None:
     merged = data.draw(st.integers(0, len(people)))
     everything = [fact for life in people for fact in life[0]]
     everything += [fact for life in people[:merged] for fact in life[1]]
     real = [fact for life in people[merged:] for fact in life[0]]
-    order = data.draw(st.permutations([*units(), *everything]))
-    again = data.draw(st.lists(st.integers(0, len(order) - 1), max_size=5))
+    order = data.draw(st.permutations([*unit_events(), *everything]))
+    duplicates = data.draw(st.lists(st.integers(0, len(order) - 1), max_size=5))
     with TemporaryDirectory() as folder:
-        actual = Counted(folder, "heard").hear(order, again)
-        model = Counted(folder, "model").hear([*units(), *real])
+        actual = CountedFeed(folder, "actual").handle(order, duplicates)
+        model = CountedFeed(folder, "model").handle([*unit_events(), *real])
         assert actual.counters() == model.counters()
         actual.database.close()
         model.database.close()
@@ -127,7 +112,7 @@ def test_rebuild_excludes_merged_members(tmp_path: Path) -> None:
     moved = {"from_unit": "1001", "to_unit": "2001", "on": "2025-03-01"}
     left = {"left_on": "2026-02-01", "reason": "unpaid"}
     merged = {**joined, "transfers": [moved], "left_unit": "2001", **left}
-    facts: list[Fact] = [
+    facts: list[SampleEvent] = [
         ("member_joined", joined),
         ("member_joined", joined),
         ("member_transferred", moved),
@@ -135,8 +120,8 @@ def test_rebuild_excludes_merged_members(tmp_path: Path) -> None:
         ("member_merged", merged),
     ]
     random.Random(7).shuffle(facts)
-    actual = Counted(str(tmp_path), "heard").hear([*units(), *facts])
-    model = Counted(str(tmp_path), "model").hear([*units(), ("member_joined", joined)])
+    actual = CountedFeed(str(tmp_path), "actual").handle([*unit_events(), *facts])
+    model = CountedFeed(str(tmp_path), "model").handle([*unit_events(), ("member_joined", joined)])
     assert actual.counters() == model.counters()
 
     rebuilds = Rebuilds(actual.database, actual.metrics.plan, lambda work: work())
@@ -150,31 +135,33 @@ def test_rebuild_excludes_merged_members(tmp_path: Path) -> None:
 def test_merging_rejoined_member_reverses_only_what_was_counted(
     tmp_path: Path, same_year: str, recruited: int
 ) -> None:
-    again = {"unit": "1001", "joined_on": "2025-05-01", "source": "digital"}
-    again["previous_left_on"] = same_year
-    actual = Counted(str(tmp_path), "heard").hear([*units(), ("member_joined", again)])
-    seen = actual.counters()["day_counter"]
-    assert len([row for row in seen if row[0] == "SE" and row[1] == "recruited.digital"]) == (
-        recruited
+    duplicates = {"unit": "1001", "joined_on": "2025-05-01", "source": "digital"}
+    duplicates["previous_left_on"] = same_year
+    actual = CountedFeed(str(tmp_path), "actual").handle(
+        [*unit_events(), ("member_joined", duplicates)]
     )
+    member_goals = actual.counters()["day_counter"]
+    assert len(
+        [row for row in member_goals if row[0] == "SE" and row[1] == "recruited.digital"]
+    ) == (recruited)
 
-    actual.hear([("member_merged", {**again, "transfers": []})])
+    actual.handle([("member_merged", {**duplicates, "transfers": []})])
 
     assert actual.counters() == {"day_counter": [], "year_counter": []}
 
 
-def seen(system: System, unit: str) -> list[Any]:
+def member_goals(system: System, unit: str) -> list[Any]:
     """Return the branch's member totals for 2025 and 2026, and its 2025 joins and leaves."""
     system.settle()
-    shown = [one(system, "members_total", unit, year)["value"] for year in (2025, 2026)]
+    shown = [fetch_goal(system, "members_total", unit, year)["value"] for year in (2025, 2026)]
     for key in ("members_recruited", "members_left"):
-        goal = one(system, key, unit, 2025)
+        goal = fetch_goal(system, key, unit, 2025)
         shown += [goal["value"], goal["split"]]
     return shown
 
 
 def test_merge_corrects_boards_and_cancels_obligations_of_duplicate(system: System) -> None:
-    before = [seen(system, unit) for unit in ("1762", "1763")]
+    before = [member_goals(system, unit) for unit in ("1762", "1763")]
     ids = []
     for source in ("union", "digital"):
         person = people.somebody() | {"unit": "1762", "joined_on": "2025-02-03"}
@@ -187,11 +174,11 @@ def test_merge_corrects_boards_and_cancels_obligations_of_duplicate(system: Syst
         (f"{into}/transfer", {"unit": "1763", "on": "2025-05-05"}),
     ):
         assert system.call("POST", "membership", path, body).ok
-    assert seen(system, "1763")[4] == before[1][4] + 1
+    assert member_goals(system, "1763")[4] == before[1][4] + 1
 
     assert system.call("POST", "membership", f"{mistake}/merge", {"into": ids[1]}).ok
 
-    here, there = (seen(system, unit) for unit in ("1762", "1763"))
+    here, there = (member_goals(system, unit) for unit in ("1762", "1763"))
     assert here[:3] == [before[0][0], before[0][1], before[0][2] + 1]
     assert here[3].get("union") == before[0][3].get("union")
     assert there == [before[1][0] + 1, before[1][1] + 1, *before[1][2:]]

@@ -14,23 +14,25 @@ from tests import people
 from tests.conftest import System
 from tests.example_counts import tried
 from tests.membership.concurrency import during
-from tests.metrics.feeds import Metrics, rows
-from tests.metrics.goals.test_board import one
-from tests.metrics.sample_events import (
+from tests.metrics.factories import (
     DAYS,
     TODAY,
     UNITS,
-    Told,
+    SampleEvent,
+    assignment_ended,
+    assignment_started,
     board,
     counted,
-    handling,
-    hear,
-    made,
+    create_empty_metrics,
+    deliver,
+    deliver_in_batches,
+    expected_totals,
+    fetch_goal,
+    handler_call,
     organisations,
     registered,
-    summed,
-    tell,
 )
+from tests.metrics.feeds import Metrics, rows
 
 ROLES = {
     "welcome_officer": ("welcome_officers", ("district", "branch")),
@@ -40,28 +42,20 @@ ROLES = {
 IDS = [UUID(int=number) for number in range(1, 5)]
 
 
-def started(key: UUID, unit: str, role: str, day: date) -> Told:
-    """Return an `assignment_started` event."""
-    base = {"assignment_id": str(key), "member_id": str(key), "unit": unit, "role": role}
-    return "assignment_started", {**base, "started_on": str(day)}
-
-
-def ended(key: UUID, unit: str, role: str, day: date) -> Told:
-    """Return an `assignment_ended` event."""
-    base = {"assignment_id": str(key), "member_id": str(key), "unit": unit, "role": role}
-    return "assignment_ended", {**base, "ended_on": str(day)}
-
-
 def test_unit_with_several_officers_counts_once(metrics: Metrics) -> None:
     role = "welcome_officer"
     one_, other = IDS[:2]
-    tell(metrics, started(one_, "1001", role, DAYS[0]), started(other, "1001", role, DAYS[2]))
+    deliver(
+        metrics,
+        assignment_started(one_, "1001", role, DAYS[0]),
+        assignment_started(other, "1001", role, DAYS[2]),
+    )
     assert board(metrics, "SE")["welcome_officers"].value == 1
 
-    tell(metrics, ended(one_, "1001", role, DAYS[3]))
+    deliver(metrics, assignment_ended(one_, "1001", role, DAYS[3]))
     assert board(metrics, "SE")["welcome_officers"].value == 1
 
-    tell(metrics, ended(other, "1001", role, DAYS[4]))
+    deliver(metrics, assignment_ended(other, "1001", role, DAYS[4]))
     result = {unit: board(metrics, unit)["welcome_officers"].value for unit in ("1001", "SE")}
     assert result == {"1001": 0, "SE": 0}
 
@@ -88,7 +82,7 @@ def test_target_is_number_of_units_requiring_an_officer(metrics: Metrics) -> Non
 
 def test_officer_counts_only_in_unit_kinds_requiring_one(metrics: Metrics) -> None:
     for number, (unit, role) in enumerate([(unit, role) for unit in UNITS for role in ROLES], 10):
-        tell(metrics, started(UUID(int=number), unit, role, DAYS[0]))
+        deliver(metrics, assignment_started(UUID(int=number), unit, role, DAYS[0]))
     shown = board(metrics, "SE")
     result = {key: (shown[key].value, shown[key].status) for key, _ in ROLES.values()}
     assert result == {
@@ -101,9 +95,9 @@ def test_officer_counts_only_in_unit_kinds_requiring_one(metrics: Metrics) -> No
 
 def test_end_event_arriving_before_start_still_ends_assignment(metrics: Metrics) -> None:
     key, place = IDS[0], ("1001", "union_leader")
-    tell(metrics, ended(key, *place, DAYS[10]))
+    deliver(metrics, assignment_ended(key, *place, DAYS[10]))
     assert board(metrics, "SE")["union_leaders"].value == 0
-    tell(metrics, started(key, *place, DAYS[1]))
+    deliver(metrics, assignment_started(key, *place, DAYS[1]))
 
     assert board(metrics, "SE")["union_leaders"].value == 0
     past = board(metrics, "SE", 2025, date(2026, 1, 1))["union_leaders"]
@@ -111,24 +105,26 @@ def test_end_event_arriving_before_start_still_ends_assignment(metrics: Metrics)
 
 
 def test_future_assignment_counts_from_its_start_date(metrics: Metrics) -> None:
-    tell(metrics, started(IDS[0], "1001", "union_leader", TODAY + timedelta(days=1)))
+    deliver(metrics, assignment_started(IDS[0], "1001", "union_leader", TODAY + timedelta(days=1)))
     assert board(metrics, "SE")["union_leaders"].value == 0
     tomorrow = TODAY + timedelta(days=1)
     assert board(metrics, "SE", today=tomorrow)["union_leaders"].value == 1
 
 
 def test_other_roles_do_not_count_as_officers(metrics: Metrics) -> None:
-    tell(metrics, started(IDS[0], "1001", "mentor", DAYS[0]))
-    tell(metrics, started(IDS[1], "1001", "a_role_of_tomorrow", DAYS[0]))
+    deliver(metrics, assignment_started(IDS[0], "1001", "mentor", DAYS[0]))
+    deliver(metrics, assignment_started(IDS[1], "1001", "a_role_of_tomorrow", DAYS[0]))
     assert {board(metrics, "SE")[key].value for key, _ in ROLES.values()} == {0}
 
 
 def test_officer_of_unknown_unit_counts_after_unit_registration(tmp_path: Path) -> None:
-    metrics = made(tmp_path)
-    tell(metrics, registered("SE"), started(IDS[0], "1001", "programme_officer", DAYS[0]))
+    metrics = create_empty_metrics(tmp_path)
+    deliver(
+        metrics, registered("SE"), assignment_started(IDS[0], "1001", "programme_officer", DAYS[0])
+    )
     assert board(metrics, "SE")["programme_officers"].value == 0
 
-    tell(metrics, registered("1001"), registered("north"))
+    deliver(metrics, registered("1001"), registered("north"))
 
     result = [board(metrics, unit)["programme_officers"].value for unit in ("SE", "north")]
     assert result == [1, 1]
@@ -136,22 +132,22 @@ def test_officer_of_unknown_unit_counts_after_unit_registration(tmp_path: Path) 
 
 
 @st.composite
-def histories(draw: st.DrawFn) -> tuple[list[Told], list[Told], list[int]]:
+def histories(draw: st.DrawFn) -> tuple[list[SampleEvent], list[SampleEvent], list[int]]:
     """Generate events, a shuffled copy of them, and the indexes of events to redeliver."""
-    happened = draw(organisations())
+    events = draw(organisations())
     for key in IDS:
         place = draw(st.sampled_from(sorted(UNITS))), draw(st.sampled_from(sorted(ROLES)))
-        happened.append(started(key, *place, draw(st.sampled_from(DAYS))))
+        events.append(assignment_started(key, *place, draw(st.sampled_from(DAYS))))
         if draw(st.booleans()):
-            happened.append(ended(key, *place, draw(st.sampled_from(DAYS))))
-    order = draw(st.permutations(happened))
-    again = draw(st.lists(st.integers(0, len(order) - 1), max_size=4))
-    return happened, order, again
+            events.append(assignment_ended(key, *place, draw(st.sampled_from(DAYS))))
+    order = draw(st.permutations(events))
+    duplicates = draw(st.lists(st.integers(0, len(order) - 1), max_size=4))
+    return events, order, duplicates
 
 
-def recount(happened: list[Told], day: date) -> dict[tuple[str, str], int]:
+def recount(events: list[SampleEvent], day: date) -> dict[tuple[str, str], int]:
     """Return the expected number of units with an officer on `day`, by subtree and goal."""
-    payloads = [data for _, data in happened]
+    payloads = [data for _, data in events]
     ends = {data["assignment_id"]: data["ended_on"] for data in payloads if "ended_on" in data}
     having = {
         (data["unit"], ROLES[data["role"]][0])
@@ -160,28 +156,28 @@ def recount(happened: list[Told], day: date) -> dict[tuple[str, str], int]:
         and UNITS[data["unit"]][0] in ROLES[data["role"]][1]
         and data["started_on"] <= str(day) < ends.get(data["assignment_id"], "9999")
     }
-    return summed(happened, dict.fromkeys(having, 1), day)
+    return expected_totals(events, dict.fromkeys(having, 1), day)
 
 
 @tried(30)
 @given(histories(), st.integers(1, 7), st.sampled_from(DAYS))
 def test_officer_counts_match_recount_despite_reordering_and_duplicates(
-    history: tuple[list[Told], list[Told], list[int]], batch: int, day: date
+    history: tuple[list[SampleEvent], list[SampleEvent], list[int]], batch: int, day: date
 ) -> None:
-    happened, order, again = history
+    events, order, duplicates = history
     with TemporaryDirectory() as folder:
-        metrics = made(folder)
-        hear(metrics, order, again, batch)
+        metrics = create_empty_metrics(folder)
+        deliver_in_batches(metrics, order, duplicates, batch)
         measures = tuple(key for key, _ in ROLES.values())
-        assert counted(metrics, measures, day) == recount(happened, day)
+        assert counted(metrics, measures, day) == recount(events, day)
         metrics.database.close()
 
 
 def test_rebuild_reproduces_officer_counts(metrics: Metrics) -> None:
     key, other = IDS[:2]
-    tell(metrics, ended(key, "1001", "union_leader", DAYS[5]))
-    tell(metrics, started(key, "1001", "union_leader", DAYS[1]))
-    tell(metrics, started(other, "north", "welcome_officer", DAYS[2]))
+    deliver(metrics, assignment_ended(key, "1001", "union_leader", DAYS[5]))
+    deliver(metrics, assignment_started(key, "1001", "union_leader", DAYS[1]))
+    deliver(metrics, assignment_started(other, "north", "welcome_officer", DAYS[2]))
     before = rows(metrics.database)
     rebuilds = Rebuilds(metrics.database, metrics.plan, lambda work: work())
     rebuilds.begin(uuid4())
@@ -192,11 +188,11 @@ def test_rebuild_reproduces_officer_counts(metrics: Metrics) -> None:
 
 
 def test_invalid_assignment_events_do_not_block_valid_ones(metrics: Metrics) -> None:
-    name, data = started(IDS[0], "1001", "union_leader", DAYS[0])
+    name, data = assignment_started(IDS[0], "1001", "union_leader", DAYS[0])
     bad = ({**data, "unit": None}, {**data, "started_on": "1.1.2026"}, {**data, "role": 5})
     for each in bad:
-        tell(metrics, (name, each))
-    tell(metrics, (name, data))
+        deliver(metrics, (name, each))
+    deliver(metrics, (name, data))
     assert board(metrics, "SE")["union_leaders"].value == 1
 
 
@@ -204,7 +200,8 @@ def test_concurrent_officer_events_count_unit_once(
     postgresql: Metrics,
 ) -> None:
     first, second = (
-        handling(postgresql, started(key, "1001", "union_leader", DAYS[0])) for key in IDS[:2]
+        handler_call(postgresql, assignment_started(key, "1001", "union_leader", DAYS[0]))
+        for key in IDS[:2]
     )
     during(postgresql.database, first, second).result()
     assert board(postgresql, "SE")["union_leaders"].value == 1
@@ -214,8 +211,8 @@ def test_officer_counts_once_when_unit_is_registered_concurrently(
     postgresql: Metrics,
 ) -> None:
     unit = {**registered("1002")[1], "code": "1009"}
-    first = handling(postgresql, started(IDS[0], "1009", "union_leader", DAYS[0]))
-    second = handling(postgresql, ("unit_registered", unit))
+    first = handler_call(postgresql, assignment_started(IDS[0], "1009", "union_leader", DAYS[0]))
+    second = handler_call(postgresql, ("unit_registered", unit))
     during(postgresql.database, first, second).result()
     assert board(postgresql, "1009")["union_leaders"].value == 1
     assert board(postgresql, "SE")["union_leaders"].value == 1
@@ -229,11 +226,11 @@ def test_officer_counts_on_board_until_assignment_ends(system: System) -> None:
     response = system.call("POST", "membership", "/assignments", request)
     assert response.status_code == 201, response.text
     system.settle()
-    result = one(system, "programme_officers", unit, TODAY.year)
+    result = fetch_goal(system, "programme_officers", unit, TODAY.year)
     assert (result["value"], result["target"], result["status"]) == (1, 1, "met")
 
     path = f"/assignments/{response.json()['id']}/end"
     assert system.call("POST", "membership", path, {"ended_on": "2025-05-01"}).ok
     system.settle()
-    result = one(system, "programme_officers", unit, TODAY.year)
+    result = fetch_goal(system, "programme_officers", unit, TODAY.year)
     assert (result["value"], result["status"]) == (0, "behind")

@@ -3,8 +3,6 @@
 A rejoin counts as a recruitment unless the member left in the same year.
 """
 
-from typing import Any
-
 import pytest
 from hypothesis import given
 from hypothesis import strategies as st
@@ -13,6 +11,7 @@ from infra.database import Database
 from services.metrics.counters.queries import values_in_year
 from tests.databases import new_database
 from tests.example_counts import tried
+from tests.metrics.factories import SampleEvent, unit_data
 from tests.metrics.feeds import Metrics
 
 UNITS = ("SE", "north", "1001", "1002")
@@ -26,27 +25,21 @@ LATE = {"unit": "1002", "joined_on": "2025-01-01", "source": "recruiter"}
 LATE_BACK = ("member_joined", {**LATE, "rejoined": True, "previous_left_on": "2024-03-01"})
 LEFT_AGAIN = ("member_left", {"unit": "1002", "left_on": "2025-01-01", "reason": "own_request"})
 
-Fact = tuple[str, dict[str, Any]]
 
-
-def registered(code: str, parent: str | None) -> Fact:
-    """Return a `unit_registered` event."""
-    about = {"code": code, "name": code, "kind": "branch", "parent": parent, "population": None}
-    return "unit_registered", {**about, "open": True, "version": 1, "valid_from": "2020-01-01"}
-
-
-def counted(database: Database, facts: list[Fact], *years: int) -> list[dict[str, dict[str, int]]]:
+def yearly_counters(
+    database: Database, facts: list[SampleEvent], *years: int
+) -> list[dict[str, dict[str, int]]]:
     """Handle the events and return each year's non-zero counters by unit."""
     metrics = Metrics(database)
     for code, parent in zip(UNITS, PARENTS, strict=True):
-        metrics.feeds["membership"].publish(*registered(code, parent))
+        metrics.feeds["membership"].publish("unit_registered", unit_data(code, parent))
     for fact in facts:
         metrics.feeds["membership"].publish(*fact)
     metrics.deliver()
     with database.read_only() as session:
         values = [values_in_year(session, UNITS, year) for year in years]
     return [
-        {unit: {name: n for name, n in of.items() if n} for unit, of in year.items()}
+        {unit: {name: n for name, n in measures.items() if n} for unit, measures in year.items()}
         for year in values
     ]
 
@@ -54,7 +47,7 @@ def counted(database: Database, facts: list[Fact], *years: int) -> list[dict[str
 def test_same_year_rejoin_counts_as_member_but_not_recruit(
     database: Database,
 ) -> None:
-    (year,) = counted(database, [JOINED, LEFT, SOON_BACK], 2024)
+    (year,) = yearly_counters(database, [JOINED, LEFT, SOON_BACK], 2024)
 
     assert year == {
         "SE": {"members": 1, "left.unpaid": 1},
@@ -65,7 +58,7 @@ def test_same_year_rejoin_counts_as_member_but_not_recruit(
 
 
 def test_rejoin_in_later_year_counts_as_recruit(database: Database) -> None:
-    before, after = counted(database, [JOINED, LEFT, LATE_BACK], 2024, 2025)
+    before, after = yearly_counters(database, [JOINED, LEFT, LATE_BACK], 2024, 2025)
 
     assert before["SE"] == before["1001"] == {"left.unpaid": 1}
     assert after["1002"] == after["SE"] == {"members": 1, "recruited.recruiter": 1}
@@ -73,7 +66,7 @@ def test_rejoin_in_later_year_counts_as_recruit(database: Database) -> None:
 
 
 def test_second_leave_is_also_counted(database: Database) -> None:
-    (year,) = counted(database, [JOINED, LEFT, SOON_BACK, LEFT_AGAIN], 2025)
+    (year,) = yearly_counters(database, [JOINED, LEFT, SOON_BACK, LEFT_AGAIN], 2025)
 
     assert year["SE"] == year["1002"] == {"left.own_request": 1}
 
@@ -81,11 +74,11 @@ def test_second_leave_is_also_counted(database: Database) -> None:
 @tried(24)
 @given(st.permutations([JOINED, LEFT, LATE_BACK, LEFT_AGAIN]))
 def test_rejoin_counts_do_not_depend_on_event_order(
-    tmp_path_factory: pytest.TempPathFactory, facts: list[Fact]
+    tmp_path_factory: pytest.TempPathFactory, facts: list[SampleEvent]
 ) -> None:
     database = new_database(f"sqlite:///{tmp_path_factory.mktemp('any')}/metrics.db", "metrics")
 
-    of_2023, of_2024, of_2025 = counted(database, facts, 2023, 2024, 2025)
+    of_2023, of_2024, of_2025 = yearly_counters(database, facts, 2023, 2024, 2025)
 
     database.close()
     assert of_2023["SE"] == {"members": 1, "recruited.digital": 1}

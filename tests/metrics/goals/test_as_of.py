@@ -23,15 +23,14 @@ from services.metrics.programme.goals import GOALS
 from services.metrics.programme.period import Period
 from services.metrics.targets.use_cases import set_target
 from services.metrics.trends.forecasts import forecast_goal
-from tests import fork_server
 from tests.databases import new_database
 from tests.example_counts import tried
-from tests.metrics.counters.test_use_cases import (
+from tests.metrics.counters.histories import (
     DAYS,
     UNITS,
+    apply_unit_events,
     histories,
     model_path,
-    place,
     unit_event,
 )
 from tests.process import Running
@@ -42,19 +41,19 @@ SPLIT = "conversations.door"
 
 def fill(session: Session, facts: list[Increment], places: list[Event]) -> None:
     """Store the unit events and increments in an empty database."""
-    place(session, places)
+    apply_unit_events(session, places)
     add_increments(session, load_history(session), facts)
 
 
 def recount(facts: list[Increment], history: list[Event], unit: str, day: date) -> tuple[int, int]:
     """Return the expected year-to-date conversations and the member count on `day`."""
-    held = members = 0
+    conversations = members = 0
     for at, measure, on, amount in facts:
         if measure == SPLIT and date(day.year, 1, 1) <= on <= day:
-            held += amount * (unit in model_path(history, at, on))
+            conversations += amount * (unit in model_path(history, at, on))
         if measure == "members" and on <= day:
             members += amount * (unit in model_path(history, at, day))
-    return held, members
+    return conversations, members
 
 
 @tried(40)
@@ -73,8 +72,11 @@ def test_board_as_of_any_day_matches_recount(
             reader = GoalReader(session, units.load_tree(session), period)
             for unit in UNITS:
                 result = {goal.key: goal.value for goal in reader.board(unit).goals}
-                held, members = recount(facts, places, unit, day)
-                assert (result["conversations"], result["members_total"]) == (held, members)
+                conversations, members = recount(facts, places, unit, day)
+                assert (result["conversations"], result["members_total"]) == (
+                    conversations,
+                    members,
+                )
                 below = reader.breakdown(CONVERSATIONS, unit)
                 for child in below.children:
                     assert child.value == recount(facts, places, child.unit, day)[0]
@@ -82,7 +84,7 @@ def test_board_as_of_any_day_matches_recount(
 
 
 @pytest.fixture
-def session(database: Database) -> Iterator[Session]:
+def filled_session(database: Database) -> Iterator[Session]:
     """A session with one branch that has conversations in February, May and October 2025."""
     with database.transaction() as session:
         days = ((date(2025, 2, 1), 100), (date(2025, 5, 1), 20), (date(2025, 10, 1), 300))
@@ -92,11 +94,11 @@ def session(database: Database) -> Iterator[Session]:
         yield session
 
 
-def test_status_and_pace_follow_as_of_date(session: Session) -> None:
-    tree = units.load_tree(session)
+def test_status_and_pace_follow_as_of_date(filled_session: Session) -> None:
+    tree = units.load_tree(filled_session)
 
     def seen(day: date) -> tuple[Any, ...]:
-        board = GoalReader(session, tree, Period(2025, day, past=True)).board("1001")
+        board = GoalReader(filled_session, tree, Period(2025, day, past=True)).board("1001")
         goal = next(result for result in board.goals if result.key == "conversations")
         assert goal.split.get("door", 0) == goal.value
         return board.as_of, goal.value, goal.expected, goal.status
@@ -107,41 +109,35 @@ def test_status_and_pace_follow_as_of_date(session: Session) -> None:
     assert seen(date(2025, 12, 31)) == (date(2025, 12, 31), 420, 365, "met")
 
 
-def test_forecast_ignores_days_after_as_of_date(session: Session) -> None:
+def test_forecast_ignores_days_after_as_of_date(filled_session: Session) -> None:
     day = date(2025, 4, 10)
-    result = forecast_goal(session, CONVERSATIONS, "1001", Period(2025, day, past=True))
+    result = forecast_goal(filled_session, CONVERSATIONS, "1001", Period(2025, day, past=True))
     assert (result.by, result.value) == ("line", 365)
 
 
-def test_day_counter_query_uses_index(session: Session) -> None:
+def test_day_counter_query_uses_index(filled_session: Session) -> None:
     condition = "unit IN ('a', 'b') AND measure IN ('c', 'd') AND day > '2025-01-01'"
-    plan = session.execute(text(f"EXPLAIN QUERY PLAN SELECT * FROM day_counter WHERE {condition}"))
+    plan = filled_session.execute(
+        text(f"EXPLAIN QUERY PLAN SELECT * FROM day_counter WHERE {condition}")
+    )
     assert "unit=? AND measure=? AND day>?" in str(plan.all())
 
 
-@pytest.fixture(scope="module")
-def metrics(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Running]:
-    """The metrics service in a separate process, with membership to supply the units."""
-    running = fork_server.start(["membership", "metrics"], tmp_path_factory.mktemp("metrics"))
-    yield running
-    running.close()
-
-
 @pytest.mark.parametrize("path", ["/goals", "/goals/members_total", "/goals/conversations"])
-def test_year_defaults_to_year_of_as_of_date(metrics: Running, path: str) -> None:
-    result = metrics.call("GET", "metrics", f"{path}?as_of=2021-03-04").json()
+def test_year_defaults_to_year_of_as_of_date(running: Running, path: str) -> None:
+    result = running.call("GET", "metrics", f"{path}?as_of=2021-03-04").json()
     assert (result["year"], result["as_of"]) == (2021, "2021-03-04")
 
 
-def test_breakdown_accepts_as_of_date(metrics: Running) -> None:
+def test_breakdown_accepts_as_of_date(running: Running) -> None:
     path = "/goals/members_total/breakdown?as_of=2021-03-04"
-    result = metrics.call("GET", "metrics", path).json()
+    result = running.call("GET", "metrics", path).json()
     assert (result["year"], len(result["children"])) == (2021, 26)
 
 
-def test_board_accepts_as_of_today(metrics: Running) -> None:
+def test_board_accepts_as_of_today(running: Running) -> None:
     path = f"/goals?as_of={clock.today().isoformat()}"
-    assert metrics.call("GET", "metrics", path).status_code == 200
+    assert running.call("GET", "metrics", path).status_code == 200
 
 
 @pytest.mark.parametrize(
@@ -160,7 +156,7 @@ def test_board_accepts_as_of_today(metrics: Running) -> None:
         "as_of=2025-12-31&year=2024",
     ],
 )
-def test_invalid_as_of_date_returns_422(metrics: Running, path: str, asked: str) -> None:
-    response = metrics.call("GET", "metrics", f"{path}?{asked}")
+def test_invalid_as_of_date_returns_422(running: Running, path: str, asked: str) -> None:
+    response = running.call("GET", "metrics", f"{path}?{asked}")
     assert response.status_code == 422
     assert list(response.json()["errors"]) == ["as_of"]

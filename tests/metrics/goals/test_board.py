@@ -8,14 +8,8 @@ import pytest
 
 from services.metrics.programme.goals import GOALS, Kind
 from tests.conftest import IN_BOTH_MODES, System
+from tests.metrics.factories import fetch_goal
 from tests.process import eventually
-
-
-def one(system: System, key: str, unit: str, year: int) -> dict[str, Any]:
-    result: dict[str, Any] = system.call(
-        "GET", "metrics", f"/goals/{key}?unit={unit}&year={year}"
-    ).json()
-    return result
 
 
 @IN_BOTH_MODES
@@ -25,8 +19,8 @@ def test_conversation_counts_at_all_four_unit_levels(system: System) -> None:
     system.settle()
     district = system.call("GET", "membership", "/units/2480").json()["parent"]
     units = ("2480-teg", "2480", district, "SE")
-    before = {unit: one(system, "conversations", unit, 2019)["value"] for unit in units}
-    split_before = Counter(one(system, "conversations", "2480-teg", 2019)["split"])
+    before = {unit: fetch_goal(system, "conversations", unit, 2019)["value"] for unit in units}
+    split_before = Counter(fetch_goal(system, "conversations", "2480-teg", 2019)["split"])
     for arena, count in (("door", 5), ("phone", 3), ("online", 2)):
         report = {
             "id": str(uuid4()),
@@ -39,15 +33,15 @@ def test_conversation_counts_at_all_four_unit_levels(system: System) -> None:
         assert response.status_code == 201, response.text
     system.settle()
     for unit in units:
-        result = one(system, "conversations", unit, 2019)
+        result = fetch_goal(system, "conversations", unit, 2019)
         assert result["value"] == before[unit] + 10
         assert result["unit"] == unit
-    split = one(system, "conversations", "2480-teg", 2019)["split"]
+    split = fetch_goal(system, "conversations", "2480-teg", 2019)["split"]
     assert Counter(split) - split_before == {"door": 5, "phone": 3, "online": 2, "in_person": 5}
 
 
 def test_voided_report_is_subtracted_from_its_original_year(system: System) -> None:
-    before = one(system, "conversations", "0180", 2017)["value"]
+    before = fetch_goal(system, "conversations", "0180", 2017)["value"]
     report = {"id": str(uuid4()), "unit": "0180", "arena": "door", "held_on": "2017-05-01"}
     system.call("POST", "campaign", "/conversations", {**report, "count": 9})
     path = f"/conversations/{report['id']}/void"
@@ -56,14 +50,14 @@ def test_voided_report_is_subtracted_from_its_original_year(system: System) -> N
         assert response.status_code == 200
     assert system.call("POST", "campaign", path, {"reason": "duplicate"}).status_code == 409
     system.settle()
-    assert one(system, "conversations", "0180", 2017)["value"] == before
+    assert fetch_goal(system, "conversations", "0180", 2017)["value"] == before
 
 
 def test_joins_leaves_and_transfers_update_member_counts(system: System) -> None:
     units = ("1480", "1481")
     system.settle()
-    before = [one(system, "members_total", unit, 2026)["value"] for unit in units]
-    left_before = one(system, "members_left", "1481", 2026)["value"]
+    before = [fetch_goal(system, "members_total", unit, 2026)["value"] for unit in units]
+    left_before = fetch_goal(system, "members_left", "1481", 2026)["value"]
     ids = [str(uuid4()) for _ in range(3)]
     for member in ids:
         body = {"id": member, "unit": "1480", "joined_on": "2026-02-03", "source": "union"}
@@ -75,9 +69,9 @@ def test_joins_leaves_and_transfers_update_member_counts(system: System) -> None
     body = {"left_on": "2026-04-04", "reason": "own_request"}
     assert system.call("POST", "membership", f"/members/{ids[0]}/leave", body).ok
     system.settle()
-    after = [one(system, "members_total", unit, 2026)["value"] for unit in units]
+    after = [fetch_goal(system, "members_total", unit, 2026)["value"] for unit in units]
     assert after == [before[0] + 1, before[1] + 1]
-    assert one(system, "members_left", "1481", 2026)["value"] == left_before + 1
+    assert fetch_goal(system, "members_left", "1481", 2026)["value"] == left_before + 1
 
 
 def test_on_time_offer_counts_in_its_due_year(system: System) -> None:
@@ -90,8 +84,8 @@ def test_on_time_offer_counts_in_its_due_year(system: System) -> None:
     response = system.call("POST", "training", "/offers", offer)
     assert response.status_code == 201, response.text
     system.settle()
-    assert one(system, "member_education_offered", unit, 2022)["value"] == 1.0
-    assert one(system, "digital_introduction_offered", unit, 2021)["value"] == 0.0
+    assert fetch_goal(system, "member_education_offered", unit, 2022)["value"] == 1.0
+    assert fetch_goal(system, "digital_introduction_offered", unit, 2021)["value"] == 0.0
 
 
 def test_breakdown_children_and_remainder_add_up_to_total(system: System) -> None:
@@ -101,7 +95,7 @@ def test_breakdown_children_and_remainder_add_up_to_total(system: System) -> Non
     path = "/goals/conversations/breakdown?unit=SE&year=2016"
     result = system.call("GET", "metrics", path).json()
     assert len(result["children"]) == 26
-    total = one(system, "conversations", "SE", 2016)["value"]
+    total = fetch_goal(system, "conversations", "SE", 2016)["value"]
     assert sum(c["value"] for c in result["children"]) + result["remainder"]["value"] == total
     assert result["remainder"]["value"] >= 4
     expected_fields = {"unit", "parent", "name", "value", "target", "local_target", "status"}
@@ -113,7 +107,7 @@ def test_unit_can_have_both_assigned_and_local_target(system: System) -> None:
     for body in ({"target": 120}, {"target": 150, "local": True}):
         response = system.call("PUT", "metrics", path, body)
         assert response.status_code == 200, response.text
-    result = one(system, "conversations", "1280", 2029)
+    result = fetch_goal(system, "conversations", "1280", 2029)
     assert (result["target"], result["local_target"]) == (120, 150)
     listed = system.call("GET", "metrics", "/targets?unit=1280&year=2029").json()["items"]
     (item,) = [item for item in listed if item["key"] == "conversations"]
@@ -121,10 +115,10 @@ def test_unit_can_have_both_assigned_and_local_target(system: System) -> None:
 
 
 def test_members_left_target_is_derived_from_baseline(system: System) -> None:
-    assert one(system, "members_left", "0114", 2024)["status"] == "no_baseline"
+    assert fetch_goal(system, "members_left", "0114", 2024)["status"] == "no_baseline"
     body = {"value": 50, "source": "the branch's own count", "unit": "0114"}
     assert system.call("PUT", "metrics", "/baselines/members_left", body).status_code == 200
-    result = one(system, "members_left", "0114", 2024)
+    result = fetch_goal(system, "members_left", "0114", 2024)
     assert (result["baseline"], result["target"], result["status"]) == (50, 40, "met")
 
 
@@ -149,7 +143,7 @@ def test_party_defaults_to_programme_targets_and_baselines(system: System) -> No
         "union_leaders": (290, None),
         "conference_attendance": (316, None),
     }
-    assert one(system, "conversations", "SE", 2026)["status"] == "no_target"
+    assert fetch_goal(system, "conversations", "SE", 2026)["status"] == "no_target"
 
 
 @pytest.mark.parametrize(

@@ -12,26 +12,26 @@ LONG = CachePolicy(60.0, 60.0)
 RENEWED = CachePolicy(0.0, 60.0)
 
 
-class Making:
+class CountingCache:
     """A board cache whose loader returns the number of times it has been called."""
 
     def __init__(self, database: Database) -> None:
-        self.made, self.error = 0, False
+        self.loads, self.error = 0, False
         self.boards = BoardCache(database)
 
-    def make(self) -> int:
-        self.made += 1
+    def load(self) -> int:
+        self.loads += 1
         if self.error:
             raise RuntimeError
-        return self.made
+        return self.loads
 
     def get(self, which: str = "SE", policy: CachePolicy = LONG) -> int:
-        return self.boards.get(which, self.make, policy)
+        return self.boards.get(which, self.load, policy)
 
 
 @pytest.fixture
-def making(database: Database) -> Making:
-    return Making(database)
+def cache(database: Database) -> CountingCache:
+    return CountingCache(database)
 
 
 def commit(database: Database, **noted: Any) -> None:
@@ -39,61 +39,61 @@ def commit(database: Database, **noted: Any) -> None:
         session.info.update(noted)
 
 
-def test_fresh_board_is_served_from_cache(making: Making) -> None:
-    assert [making.get(which) for which in ("SE", "SE", "skane")] == [1, 1, 2]
+def test_fresh_board_is_served_from_cache(cache: CountingCache) -> None:
+    assert [cache.get(which) for which in ("SE", "SE", "skane")] == [1, 1, 2]
 
 
-def test_expired_board_is_reloaded_synchronously(making: Making) -> None:
-    assert [making.get(policy=CachePolicy(0.0, 0.0)) for _ in range(2)] == [1, 2]
+def test_expired_board_is_reloaded_synchronously(cache: CountingCache) -> None:
+    assert [cache.get(policy=CachePolicy(0.0, 0.0)) for _ in range(2)] == [1, 2]
 
 
-def test_stale_board_is_served_during_background_refresh(making: Making) -> None:
-    making.get(policy=RENEWED)
-    assert making.get(policy=RENEWED) == 1
-    eventually(lambda: making.get(policy=RENEWED) > 1, "the new one is given")
+def test_stale_board_is_served_during_background_refresh(cache: CountingCache) -> None:
+    cache.get(policy=RENEWED)
+    assert cache.get(policy=RENEWED) == 1
+    eventually(lambda: cache.get(policy=RENEWED) > 1, "the new one is given")
 
 
 def test_handled_event_triggers_refresh_with_follows_events(
-    database: Database, making: Making
+    database: Database, cache: CountingCache
 ) -> None:
     following = LONG._replace(follows_events=True)
-    making.get(policy=following)
-    assert making.get(policy=following) == 1
+    cache.get(policy=following)
+    assert cache.get(policy=following) == 1
     commit(database, **{BACKGROUND: True})
-    assert making.get(policy=following) == 1
-    eventually(lambda: making.get(policy=following) == 2, "the new one is given")
+    assert cache.get(policy=following) == 1
+    eventually(lambda: cache.get(policy=following) == 2, "the new one is given")
 
 
-def test_commit_invalidates_cached_board(database: Database, making: Making) -> None:
+def test_commit_invalidates_cached_board(database: Database, cache: CountingCache) -> None:
     def make_beside_a_change() -> int:
         commit(database)
-        return making.make()
+        return cache.load()
 
-    making.get()
+    cache.get()
     commit(database)
     # A commit during the load may be missing from the result, so that result must not be reused.
-    assert making.boards.get("SE", make_beside_a_change, LONG) == 2
-    assert making.get() == 3
+    assert cache.boards.get("SE", make_beside_a_change, LONG) == 2
+    assert cache.get() == 3
 
 
 def test_handler_commit_keeps_cached_board_until_invalidated(
-    database: Database, making: Making
+    database: Database, cache: CountingCache
 ) -> None:
-    making.get()
+    cache.get()
     commit(database, **{BACKGROUND: True})
-    assert making.get() == 1
-    making.boards.invalidate()
-    assert making.get() == 2
+    assert cache.get() == 1
+    cache.boards.invalidate()
+    assert cache.get() == 2
 
 
-def test_failed_refresh_raises_error_on_later_request(making: Making) -> None:
-    making.get(policy=RENEWED)
-    making.error = True
-    making.get(policy=RENEWED)
+def test_failed_refresh_raises_error_on_later_request(cache: CountingCache) -> None:
+    cache.get(policy=RENEWED)
+    cache.error = True
+    cache.get(policy=RENEWED)
 
     def fails() -> bool:
         try:
-            making.get(policy=RENEWED)
+            cache.get(policy=RENEWED)
         except RuntimeError:
             return True
         return False
@@ -101,10 +101,10 @@ def test_failed_refresh_raises_error_on_later_request(making: Making) -> None:
     eventually(fails, "the error is told")
 
 
-def test_slow_read_does_not_overwrite_newer_board(making: Making) -> None:
+def test_slow_read_does_not_overwrite_newer_board(cache: CountingCache) -> None:
     def make_slowly() -> int:
-        assert making.get() == 1
+        assert cache.get() == 1
         return 0
 
-    making.boards.get("SE", make_slowly, LONG)
-    assert making.get() == 1
+    cache.boards.get("SE", make_slowly, LONG)
+    assert cache.get() == 1

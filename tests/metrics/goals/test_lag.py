@@ -8,8 +8,8 @@ from infra import clock
 from infra.events.feed_reader import FeedReader
 from infra.events.feed_table import Page
 from infra.events.lag import STALE_AFTER_SECONDS, LagSummary, LagWatch
+from tests.metrics.factories import registered
 from tests.metrics.feeds import Metrics
-from tests.metrics.sample_events import registered
 
 LONG_AGO = "2026-01-01T00:00:00Z"
 
@@ -23,7 +23,7 @@ def watch(metrics: Metrics) -> LagWatch:
     return LagWatch(metrics.subscription, metrics.feeds)
 
 
-def away(_: int) -> Page:
+def raise_connection_error(_: int) -> Page:
     """Simulate an unreachable event source."""
     raise ConnectionError
 
@@ -74,11 +74,11 @@ def test_counters_are_not_current_before_feeds_are_read(metrics: Metrics) -> Non
 
 
 def test_unreachable_source_keeps_its_last_known_lag(metrics: Metrics, watch: LagWatch) -> None:
-    metrics.feeds["campaign"].before_read = away
+    metrics.feeds["campaign"].before_read = raise_connection_error
     assert watch.look() == LagSummary(current=False, behind_seconds=None)
     metrics.feeds["campaign"].before_read = lambda _: None
     watch.look()
-    metrics.feeds["campaign"].before_read = away
+    metrics.feeds["campaign"].before_read = raise_connection_error
     assert watch.look().current
 
 

@@ -16,17 +16,17 @@ ONE_UNIT = (f"{LEFT}?unit={{}}", f"{LEFT}/series?unit={{}}")
 UNITS_BELOW = (f"{LEFT}/breakdown?unit={{}}", "/weak-units?goal=members_left&unit={}")
 
 
-def get(system: System, path: str, scopes: str, of: str) -> Any:
-    return system.call("GET", "metrics", path, token=system.token(scopes, of))
+def get(system: System, path: str, scopes: str, token_unit: str) -> Any:
+    return system.call("GET", "metrics", path, token=system.token(scopes, token_unit))
 
 
-def goals(system: System, unit: str, scopes: str, of: str) -> set[str]:
-    board = get(system, f"/goals?unit={unit}", scopes, of).json()
+def goals(system: System, unit: str, scopes: str, token_unit: str) -> set[str]:
+    board = get(system, f"/goals?unit={unit}", scopes, token_unit).json()
     return {goal["key"] for goal in board["goals"]}
 
 
 @pytest.mark.parametrize(
-    ("scopes", "of", "read"),
+    ("scopes", "token_unit", "read"),
     [
         ("metrics:read", "1280", set()),
         (OFFICER, "1280", {"1280"}),
@@ -35,17 +35,19 @@ def goals(system: System, unit: str, scopes: str, of: str) -> set[str]:
     ],
 )
 def test_members_left_needs_membership_scope_or_party_wide_token(
-    system: System, scopes: str, of: str, read: set[str]
+    system: System, scopes: str, token_unit: str, read: set[str]
 ) -> None:
     units = ("SE", "skane", "1280", "1281")
-    assert {u for u in units if "members_left" in goals(system, u, scopes, of)} == read
+    assert {u for u in units if "members_left" in goals(system, u, scopes, token_unit)} == read
     for unit in units:
         for path in (*ONE_UNIT, *UNITS_BELOW):
             expected = 200 if unit in read else 403
-            assert get(system, path.format(unit), scopes, of).status_code == expected
+            assert get(system, path.format(unit), scopes, token_unit).status_code == expected
         everything = goals(system, unit, "metrics:read", ROOT)
-        assert everything - goals(system, unit, scopes, of) <= {"members_left"}
-    lines = csv.DictReader(get(system, "/goals.csv?unit=skane", scopes, of).text.splitlines())
+        assert everything - goals(system, unit, scopes, token_unit) <= {"members_left"}
+    lines = csv.DictReader(
+        get(system, "/goals.csv?unit=skane", scopes, token_unit).text.splitlines()
+    )
     exported = {line["unit"] for line in lines if line["key"] == "members_left"}
     assert exported & set(units) == read - {"SE"}
 
@@ -58,8 +60,8 @@ def test_members_left_comparison_needs_party_wide_token(system: System) -> None:
         assert get(system, path.format("skane"), "metrics:read", "skane").status_code == 403
     comparison = f"{LEFT}/comparison?unit=skane"
     assert get(system, comparison, "metrics:read", "SE").status_code == 200
-    for scopes, of in ((OFFICER, "skane"), ("metrics:read", "skane")):
-        refused = get(system, comparison, scopes, of)
+    for scopes, token_unit in ((OFFICER, "skane"), ("metrics:read", "skane")):
+        refused = get(system, comparison, scopes, token_unit)
         assert refused.status_code == 403
         assert "whole party" in refused.json()["detail"]
         assert "membership:read" not in refused.json()["detail"]

@@ -1,12 +1,14 @@
 """Tests that reasons for leaving are shown only for large units."""
 
+from tests.metrics.factories import board, deliver
 from tests.metrics.feeds import Metrics
-from tests.metrics.sample_events import board, tell
 
 
 def test_leave_reasons_are_shown_only_for_party_and_districts(metrics: Metrics) -> None:
     left = {"unit": "1001", "left_on": "2026-02-01"}
-    tell(metrics, *(("member_left", {**left, "reason": each}) for each in ("unpaid", "exclusion")))
+    deliver(
+        metrics, *(("member_left", {**left, "reason": each}) for each in ("unpaid", "exclusion"))
+    )
 
     goals = {unit: board(metrics, unit)["members_left"] for unit in ("SE", "north", "1001")}
 

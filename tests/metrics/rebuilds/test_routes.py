@@ -19,6 +19,7 @@ from infra.events.rebuild import Rebuilds, model
 from infra.events.rebuild.job import END_OF_FEED
 from infra.events.rebuild.shadow_database import ShadowDatabase
 from tests.databases import copied, new_database
+from tests.metrics.factories import run_inline, unit_data
 from tests.metrics.feeds import Metrics, rows
 from tests.servers import PostgresServer
 
@@ -28,7 +29,7 @@ ARENAS = ("door", "phone", "online")
 
 
 @pytest.fixture(params=["sqlite", "postgresql"])
-def metrics(request: pytest.FixtureRequest, tmp_path: Path) -> Iterator[Metrics]:
+def empty_metrics(request: pytest.FixtureRequest, tmp_path: Path) -> Iterator[Metrics]:
     """A metrics service on an empty database, parametrised over SQLite and PostgreSQL."""
     if request.param == "sqlite":
         url = f"sqlite:///{tmp_path}/metrics.db"
@@ -42,7 +43,7 @@ def metrics(request: pytest.FixtureRequest, tmp_path: Path) -> Iterator[Metrics]
 
 
 FEEDS_ALONE = pytest.mark.parametrize(
-    "metrics", [pytest.param("sqlite", marks=pytest.mark.long), "postgresql"], indirect=True
+    "empty_metrics", [pytest.param("sqlite", marks=pytest.mark.long), "postgresql"], indirect=True
 )
 """Marks tests that do not depend on the database engine.
 
@@ -57,26 +58,13 @@ def small_pages(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr("infra.events.rebuild.job.BATCH_PAUSE_SECONDS", 0.0)
 
 
-def day(chance: random.Random) -> str:
-    return (date(2025, 6, 1) + timedelta(days=chance.randrange(500))).isoformat()
+def day(rng: random.Random) -> str:
+    return (date(2025, 6, 1) + timedelta(days=rng.randrange(500))).isoformat()
 
 
 def publish_units(metrics: Metrics) -> None:
     for code, parent in zip(UNITS, PARENTS, strict=True):
-        metrics.feeds["membership"].publish("unit_registered", unit(code, parent))
-
-
-def unit(code: str, parent: str | None, version: int = 1, on: str = "2020-01-01") -> dict[str, Any]:
-    return {
-        "code": code,
-        "name": code,
-        "kind": "branch",
-        "parent": parent,
-        "population": None,
-        "open": True,
-        "version": version,
-        "valid_from": on,
-    }
+        metrics.feeds["membership"].publish("unit_registered", unit_data(code, parent))
 
 
 def publish_facts(metrics: Metrics, count: int, seed: int) -> None:
@@ -97,33 +85,33 @@ def publish_facts(metrics: Metrics, count: int, seed: int) -> None:
             publish_tasks(metrics, rng)
         publish_obligation(metrics, rng)
     members.publish(
-        "unit_changed", unit("1001", rng.choice(("north", "south")), seed, "2026-01-05")
+        "unit_changed", unit_data("1001", rng.choice(("north", "south")), seed, "2026-01-05")
     )
 
 
-def publish_tasks(metrics: Metrics, chance: random.Random) -> None:
+def publish_tasks(metrics: Metrics, rng: random.Random) -> None:
     """Publish events for an officer, an elected post, an offer and a commitment."""
-    feed, member = metrics.feeds["membership"], str(UUID(int=chance.randrange(20)))
+    feed, member = metrics.feeds["membership"], str(UUID(int=rng.randrange(20)))
     for role in ("union_leader", "elected_post"):
         task = {"assignment_id": str(uuid4()), "member_id": member, "role": role}
-        task["unit"] = chance.choice(UNITS)
-        feed.publish("assignment_started", {**task, "started_on": day(chance)})
-        if chance.random() < 0.5:
-            feed.publish("assignment_ended", {**task, "ended_on": day(chance)})
-    done = {"unit": chance.choice(UNITS), "key": "campaign.run", "fulfilled_on": day(chance)}
+        task["unit"] = rng.choice(UNITS)
+        feed.publish("assignment_started", {**task, "started_on": day(rng)})
+        if rng.random() < 0.5:
+            feed.publish("assignment_ended", {**task, "ended_on": day(rng)})
+    done = {"unit": rng.choice(UNITS), "key": "campaign.run", "fulfilled_on": day(rng)}
     feed.publish("commitment_fulfilled", done)
     base = {"obligation_id": str(uuid4()), "member_id": member, "unit": "1001", "version": 2}
-    offered = {**base, "kind": "leader_education", "offered_on": day(chance)}
+    offered = {**base, "kind": "leader_education", "offered_on": day(rng)}
     metrics.feeds["training"].publish("obligation_met", offered)
 
 
-def publish_obligation(metrics: Metrics, chance: random.Random) -> None:
+def publish_obligation(metrics: Metrics, rng: random.Random) -> None:
     base = {"obligation_id": str(uuid4()), "member_id": str(uuid4()), "kind": "academy"}
-    base["unit"] = chance.choice(UNITS)
-    opened = {**base, "due_on": day(chance), "version": 1}
+    base["unit"] = rng.choice(UNITS)
+    opened = {**base, "due_on": day(rng), "version": 1}
     metrics.feeds["training"].publish("obligation_opened", opened)
-    if chance.random() < 0.5:
-        met = {**opened, "on_time": chance.random() < 0.5, "version": 2}
+    if rng.random() < 0.5:
+        met = {**opened, "on_time": rng.random() < 0.5, "version": 2}
         metrics.feeds["training"].publish("obligation_met", met)
 
 
@@ -135,24 +123,20 @@ def count_live(metrics: Metrics, facts: int) -> Metrics:
 
 
 @pytest.fixture
-def counted(metrics: Metrics) -> Metrics:
+def counted(empty_metrics: Metrics) -> Metrics:
     """A metrics service that has handled 200 rounds of random events."""
-    return count_live(metrics, 200)
+    return count_live(empty_metrics, 200)
 
 
 @pytest.fixture
-def briefly_counted(metrics: Metrics) -> Metrics:
+def briefly_counted(empty_metrics: Metrics) -> Metrics:
     """A metrics service with only a few events, for tests of rebuild start and failure."""
-    return count_live(metrics, 50)
-
-
-def at_once(work: Callable[[], None]) -> None:
-    work()
+    return count_live(empty_metrics, 50)
 
 
 def rebuilds(metrics: Metrics) -> Rebuilds:
     """Return a rebuild runner that completes synchronously inside `begin`."""
-    return Rebuilds(metrics.database, metrics.plan, at_once)
+    return Rebuilds(metrics.database, metrics.plan, run_inline)
 
 
 def rebuild(metrics: Metrics) -> dict[str, Any]:
@@ -166,7 +150,7 @@ def assert_done(status: dict[str, Any]) -> None:
     assert (status.state, status.error) == ("done", None)
 
 
-def truth(metrics: Metrics, tmp_path: Path) -> dict[str, Any]:
+def expected_rows(metrics: Metrics, tmp_path: Path) -> dict[str, Any]:
     """Return the rows of a fresh database that has handled all published events."""
     database = new_database(f"sqlite:///{tmp_path}/truth.db", "metrics")
     other = Metrics(database)
@@ -223,21 +207,21 @@ def test_events_after_rebuild_use_repaired_unit_history(counted: Metrics, tmp_pa
     assert_done(rebuild(started_again))
     publish_facts(started_again, 20, seed=4)
     started_again.deliver()
-    assert rows(counted.database) == truth(counted, tmp_path)
+    assert rows(counted.database) == expected_rows(counted, tmp_path)
 
 
 @FEEDS_ALONE
 def test_event_delivered_after_rebuild_is_not_counted_twice(
-    metrics: Metrics, tmp_path: Path
+    empty_metrics: Metrics, tmp_path: Path
 ) -> None:
-    publish_units(metrics)
-    publish_facts(metrics, 120, seed=2)
-    metrics.deliver(limit=70)
-    assert_done(rebuild(metrics))
-    expected = truth(metrics, tmp_path)
-    assert rows(metrics.database) == expected
-    metrics.deliver()
-    assert rows(metrics.database) == expected
+    publish_units(empty_metrics)
+    publish_facts(empty_metrics, 120, seed=2)
+    empty_metrics.deliver(limit=70)
+    assert_done(rebuild(empty_metrics))
+    expected = expected_rows(empty_metrics, tmp_path)
+    assert rows(empty_metrics.database) == expected
+    empty_metrics.deliver()
+    assert rows(empty_metrics.database) == expected
 
 
 @FEEDS_ALONE
@@ -260,7 +244,7 @@ def test_live_events_during_rebuild_are_counted_exactly_once(
     for feed in counted.feeds.values():
         feed.before_read = lambda _: None
     counted.deliver()
-    assert rows(counted.database) == truth(counted, tmp_path)
+    assert rows(counted.database) == expected_rows(counted, tmp_path)
 
 
 @FEEDS_ALONE
@@ -277,7 +261,7 @@ def test_rebuild_includes_events_handled_just_before_table_swap(
     # The training feed is checked last, so these events arrive after the other feeds were checked.
     counted.feeds["training"].before_read = go_on
     assert_done(rebuild(counted))
-    assert rows(counted.database) == truth(counted, tmp_path)
+    assert rows(counted.database) == expected_rows(counted, tmp_path)
 
 
 def test_live_batch_waits_for_table_swap(
@@ -296,7 +280,7 @@ def test_live_batch_waits_for_table_swap(
     monkeypatch.setattr(ShadowDatabase, "replace_live_tables", meanwhile)
     assert_done(rebuild(counted))
     counting.join()
-    assert rows(counted.database) == truth(counted, tmp_path)
+    assert rows(counted.database) == expected_rows(counted, tmp_path)
 
 
 @pytest.mark.long
@@ -318,21 +302,21 @@ def test_repeated_rebuilds_under_live_traffic_keep_counters_correct(
         status = rebuild(counted)
     live.join()
     assert_done(status)
-    assert rows(counted.database) == truth(counted, tmp_path)
+    assert rows(counted.database) == expected_rows(counted, tmp_path)
 
 
 @FEEDS_ALONE
 def test_rebuild_matches_counts_from_shuffled_and_duplicated_events(
-    metrics: Metrics, tmp_path: Path
+    empty_metrics: Metrics, tmp_path: Path
 ) -> None:
-    publish_units(metrics)
-    publish_facts(metrics, 100, seed=2)
-    mixed = [entry for feed in metrics.feeds.values() for entry in feed.entries] * 2
+    publish_units(empty_metrics)
+    publish_facts(empty_metrics, 100, seed=2)
+    mixed = [entry for feed in empty_metrics.feeds.values() for entry in feed.entries] * 2
     random.Random(4).shuffle(mixed)
-    metrics.handle(mixed)
-    before = rows(metrics.database)
-    assert_done(rebuild(metrics))
-    assert rows(metrics.database) == before == truth(metrics, tmp_path)
+    empty_metrics.handle(mixed)
+    before = rows(empty_metrics.database)
+    assert_done(rebuild(empty_metrics))
+    assert rows(empty_metrics.database) == before == expected_rows(empty_metrics, tmp_path)
 
 
 def test_concurrent_rebuild_is_refused_on_any_replica(
@@ -341,7 +325,7 @@ def test_concurrent_rebuild_is_refused_on_any_replica(
     replica = Database(
         briefly_counted.database.engine.url.render_as_string(hide_password=False), "metrics"
     )
-    other = Rebuilds(replica, briefly_counted.plan, at_once)
+    other = Rebuilds(replica, briefly_counted.plan, run_inline)
     seen: list[str] = []
 
     def ask(_: int) -> None:
@@ -366,8 +350,8 @@ def test_rebuild_request_with_same_id_is_idempotent(briefly_counted: Metrics) ->
     assert (again.id, again.state, new) == (key, "done", False)
 
 
-def test_state_is_idle_before_first_rebuild(metrics: Metrics) -> None:
-    assert rebuilds(metrics).status().state == "idle"
+def test_state_is_idle_before_first_rebuild(empty_metrics: Metrics) -> None:
+    assert rebuilds(empty_metrics).status().state == "idle"
 
 
 def test_crashed_rebuild_is_marked_failed_and_allows_next(
@@ -382,10 +366,10 @@ def test_crashed_rebuild_is_marked_failed_and_allows_next(
     assert (status.state, status.error) == ("failed", model.PROCESS_GONE)
     assert_done(rebuild(briefly_counted))
     assert rows(briefly_counted.database) == before
-    assert left_behind(briefly_counted.database) == []
+    assert leftover_tables(briefly_counted.database) == []
 
 
-def left_behind(database: Database) -> list[str]:
+def leftover_tables(database: Database) -> list[str]:
     """Return the names of leftover shadow databases or schemas."""
     if database.is_sqlite:
         path = Path(database.engine.url.database or "")
@@ -395,7 +379,7 @@ def left_behind(database: Database) -> list[str]:
     return [name for name in schemas if name.startswith("rebuild_")]
 
 
-def failed(counted: Metrics, why: str, *, spoil: Callable[[], object]) -> None:
+def assert_rebuild_fails(counted: Metrics, why: str, *, spoil: Callable[[], object]) -> None:
     """Call `spoil`, then assert that a rebuild fails with `why` and changes nothing."""
     spoil()
     before = rows(counted.database)
@@ -403,7 +387,7 @@ def failed(counted: Metrics, why: str, *, spoil: Callable[[], object]) -> None:
     assert status.state == "failed"
     assert why in status.error
     assert rows(counted.database) == before
-    assert left_behind(counted.database) == []
+    assert leftover_tables(counted.database) == []
 
 
 @FEEDS_ALONE
@@ -411,7 +395,7 @@ def test_rebuild_fails_if_previously_counted_event_now_raises(
     briefly_counted: Metrics,
 ) -> None:
     kind = "campaign.conversation_voided.v1"
-    failed(
+    assert_rebuild_fails(
         briefly_counted,
         "could not be counted again: RuntimeError: broken since",
         spoil=lambda: briefly_counted.failing_once(kind, RuntimeError("broken since")),
@@ -419,25 +403,25 @@ def test_rebuild_fails_if_previously_counted_event_now_raises(
 
 
 @FEEDS_ALONE
-def test_rebuild_skips_event_that_also_failed_live(metrics: Metrics) -> None:
+def test_rebuild_skips_event_that_also_failed_live(empty_metrics: Metrics) -> None:
     kind = "campaign.conversation_voided.v1"
-    good = metrics.failing_once(kind, RuntimeError("broken"))
-    publish_units(metrics)
-    publish_facts(metrics, 30, seed=2)
-    metrics.deliver()
-    before = rows(metrics.database)
-    assert_done(rebuild(metrics))
-    assert rows(metrics.database) == before
-    metrics.subscription.add(good)
-    assert_done(rebuild(metrics))
-    assert rows(metrics.database) != before
+    good = empty_metrics.failing_once(kind, RuntimeError("broken"))
+    publish_units(empty_metrics)
+    publish_facts(empty_metrics, 30, seed=2)
+    empty_metrics.deliver()
+    before = rows(empty_metrics.database)
+    assert_done(rebuild(empty_metrics))
+    assert rows(empty_metrics.database) == before
+    empty_metrics.subscription.add(good)
+    assert_done(rebuild(empty_metrics))
+    assert rows(empty_metrics.database) != before
 
 
 @FEEDS_ALONE
 def test_rebuild_fails_if_feed_lacks_counted_events(
     briefly_counted: Metrics,
 ) -> None:
-    failed(
+    assert_rebuild_fails(
         briefly_counted, "without a new epoch", spoil=briefly_counted.feeds["campaign"].entries.pop
     )
 
@@ -455,7 +439,7 @@ def test_rebuild_fails_if_feed_epoch_changes_midway(
     def spoil() -> None:
         feed.before_read = restore
 
-    failed(briefly_counted, "new epoch", spoil=spoil)
+    assert_rebuild_fails(briefly_counted, "new epoch", spoil=spoil)
 
 
 @FEEDS_ALONE
@@ -470,7 +454,7 @@ def test_rebuild_fails_if_source_is_unreachable(
     def spoil() -> None:
         briefly_counted.feeds["training"].before_read = refuse
 
-    failed(briefly_counted, "nobody answers", spoil=spoil)
+    assert_rebuild_fails(briefly_counted, "nobody answers", spoil=spoil)
 
 
 def test_stopped_rebuild_changes_nothing(briefly_counted: Metrics) -> None:

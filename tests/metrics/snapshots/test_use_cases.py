@@ -22,12 +22,12 @@ from services.metrics.snapshots.schemas import FrozenResponse, SnapshotRequest
 from services.metrics.snapshots.use_cases import freeze_goals, get_snapshot, store_snapshot
 from services.metrics.targets.use_cases import set_target
 from tests.conftest import System
+from tests.metrics.factories import fetch_goal
 from tests.metrics.feeds import Metrics
-from tests.metrics.goals.test_board import one
 from tests.switches import count_switches
 
 
-def taken(system: System, name: str, status: int = 201, **changes: Any) -> dict[str, Any]:
+def post_snapshot(system: System, name: str, status: int = 201, **changes: Any) -> dict[str, Any]:
     """Request a snapshot of 2023, check the status code and return the response body."""
     response = system.call("POST", "metrics", "/snapshots", {"name": name, "year": 2023, **changes})
     assert response.status_code == status, response.text
@@ -37,7 +37,7 @@ def taken(system: System, name: str, status: int = 201, **changes: Any) -> dict[
 
 def test_snapshot_is_unaffected_by_later_events(system: System) -> None:
     name = f"kongress-{uuid4().hex}"
-    first = taken(system, name)
+    first = post_snapshot(system, name)
     assert first["content"]["as_of"] == "2023-12-31"
     frozen = {each["unit"]: each["goals"] for each in first["content"]["units"]}
     assert len(frozen) == 317
@@ -45,18 +45,18 @@ def test_snapshot_is_unaffected_by_later_events(system: System) -> None:
     shown = system.call("GET", "metrics", "/goals?unit=1280&year=2023").json()["goals"]
     assert frozen["1280"] == shown
 
-    before = one(system, "conversations", "1280", 2023)["value"]
+    before = fetch_goal(system, "conversations", "1280", 2023)["value"]
     report = {"id": str(uuid4()), "unit": "1280", "arena": "door", "held_on": "2023-05-01"}
     assert system.call("POST", "campaign", "/conversations", {**report, "count": 7}).ok
     system.settle()
 
-    assert one(system, "conversations", "1280", 2023)["value"] == before + 7
-    assert taken(system, name, status=200) == first
+    assert fetch_goal(system, "conversations", "1280", 2023)["value"] == before + 7
+    assert post_snapshot(system, name, status=200) == first
     assert system.call("GET", "metrics", f"/snapshots/{name}").json() == first
 
 
 def test_checksum_is_sha256_of_canonical_content(system: System) -> None:
-    snapshot = taken(system, f"kongress-{uuid4().hex}", unit="skane")
+    snapshot = post_snapshot(system, f"kongress-{uuid4().hex}", unit="skane")
     plain = json.dumps(
         snapshot["content"], sort_keys=True, separators=(",", ":"), ensure_ascii=False
     ).encode()
@@ -71,7 +71,7 @@ def test_snapshot_omits_members_left_for_unauthorised_units(
     system: System, scopes: str, unit: str, readable: set[str]
 ) -> None:
     name = f"kongress-{uuid4().hex}"
-    content = taken(system, name, unit="skane")["content"]
+    content = post_snapshot(system, name, unit="skane")["content"]
     for each in content["units"]:
         (left,) = (goal for goal in each["goals"] if goal["key"] == "members_left")
         if each["unit"] not in readable:
@@ -100,12 +100,12 @@ def test_snapshot_stores_members_left_even_if_hidden_from_creator(system: System
 
 def test_snapshot_name_is_unique_within_its_unit(system: System) -> None:
     name = f"kongress-{uuid4().hex}"
-    taken(system, name, unit="1280")
-    taken(system, name, unit="1280", status=200)
+    post_snapshot(system, name, unit="1280")
+    post_snapshot(system, name, unit="1280", status=200)
     assert system.call("GET", "metrics", f"/snapshots/{name}").status_code == 404
-    of_district = taken(system, name, unit="skane")
+    of_district = post_snapshot(system, name, unit="skane")
     assert system.call("GET", "metrics", f"/snapshots/{name}?unit=skane").json() == of_district
-    taken(system, name, unit="1280", as_of="2023-05-01", status=409)
+    post_snapshot(system, name, unit="1280", as_of="2023-05-01", status=409)
 
 
 @pytest.mark.parametrize(
@@ -141,7 +141,7 @@ def test_taking_snapshot_needs_targets_scope_for_unit(system: System) -> None:
     assert system.call("POST", "metrics", "/snapshots", body, token).status_code == 201
 
 
-def _kept(database: Database) -> None:
+def assert_snapshot_is_immutable(database: Database) -> None:
     request = load(SnapshotRequest, {"name": "kongress", "unit": "SE", "year": 2023})
     content = FrozenResponse(unit="SE", year=2023, as_of=date(2023, 12, 31), units=[])
     with database.transaction() as session:
@@ -170,8 +170,8 @@ def test_snapshot_checksum_is_stable_across_releases(database: Database) -> None
 
 
 def test_database_rejects_changes_to_snapshots(metrics: Metrics, postgresql: Metrics) -> None:
-    _kept(metrics.database)
-    _kept(postgresql.database)
+    assert_snapshot_is_immutable(metrics.database)
+    assert_snapshot_is_immutable(postgresql.database)
     with (
         pytest.raises(DBAPIError, match="never changed"),
         postgresql.database.transaction() as session,

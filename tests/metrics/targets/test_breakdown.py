@@ -1,8 +1,7 @@
 """Tests dividing a target among child units, and assigning targets manually."""
 
-from collections.abc import Iterator
 from datetime import date
-from typing import Any, cast
+from typing import Any
 
 import pytest
 from sqlalchemy import delete, select
@@ -13,9 +12,7 @@ from infra.errors import Conflict, Invalid
 from infra.events.outbox import OutboxRow
 from infra.organisation.tree import Node, Tree
 from infra.validation.query_strings import Paging
-from services.metrics.counters.models import DayCounter, Increment, YearCounter
-from services.metrics.counters.use_cases import add_increments, load_history
-from services.metrics.goals.models import Baseline, Target, TargetChange
+from services.metrics.goals.models import Target
 from services.metrics.goals.reader import GoalReader
 from services.metrics.programme.goals import GOALS, Goal
 from services.metrics.programme.period import Period
@@ -27,9 +24,8 @@ from services.metrics.targets.breakdown import (
 )
 from services.metrics.targets.schemas import BaselineRequest, BreakDownRequest
 from services.metrics.targets.use_cases import list_changes, set_baseline, set_target
-from tests.databases import copied, new_database
 from tests.membership.concurrency import during
-from tests.servers import PostgresServer
+from tests.metrics.factories import increment
 
 RECRUITED = GOALS["members_recruited"]
 TODAY = date(2026, 6, 1)
@@ -54,93 +50,78 @@ TREE = Tree(
 )
 
 
-@pytest.fixture(scope="module")
-def postgresql(databases: PostgresServer) -> Iterator[Database]:
-    """A migrated PostgreSQL database."""
-    database = new_database(copied(databases, "metrics_allotments", "metrics"), "metrics")
-    yield database
-    database.close()
-
-
-@pytest.fixture(params=["sqlite", "postgresql"])
-def store(request: pytest.FixtureRequest) -> Database:
-    """A SQLite or PostgreSQL metrics database without any targets."""
-    if request.param == "sqlite":
-        return cast("Database", request.getfixturevalue("database"))
-    database: Database = request.getfixturevalue("postgresql")
-    with database.transaction() as session:
-        for model in (TargetChange, Target, Baseline, DayCounter, YearCounter):
-            session.execute(delete(model))
-    return database
-
-
 def reader(session: Session) -> GoalReader:
     return GoalReader(session, TREE, Period(YEAR, TODAY))
 
 
-def give(
-    store: Database, unit: str, value: float, *, force: bool = False, by: str = "anna"
+def assign_target(
+    database: Database, unit: str, value: float, *, force: bool = False, by: str = "anna"
 ) -> None:
-    with store.transaction() as session:
+    with database.transaction() as session:
         give_target(reader(session), RECRUITED, unit, value, force=force, by=by)
 
 
 def break_down(
-    store: Database, unit: str, key: str, *, goal: Goal = RECRUITED, preview: bool = False
+    database: Database, unit: str, key: str, *, goal: Goal = RECRUITED, preview: bool = False
 ) -> dict[str, float]:
     request = BreakDownRequest(by=key, preview=preview)
-    with store.transaction() as session:
+    with database.transaction() as session:
         result = break_target_down(reader(session), goal, unit, request, by="bo")
     return {child.unit: child.target for child in result.children}
 
 
-def remainder(store: Database, unit: str) -> float | None:
-    with store.read_only() as session:
+def remainder(database: Database, unit: str) -> float | None:
+    with database.read_only() as session:
         result = {target.key: target for target in list_targets(reader(session), unit)}
     return result["members_recruited"].remainder
 
 
-def join(store: Database, unit: str, members: int) -> None:
-    with store.transaction() as session:
-        joined = Increment(unit, "members", TODAY, members)
-        add_increments(session, load_history(session), [joined])
+def add_members(database: Database, unit: str, members: int) -> None:
+    with database.transaction() as session:
+        increment(session, unit, "members", TODAY, members)
 
 
-def history(store: Database, unit: str) -> list[tuple[str, str, float | None, float | None, str]]:
+def history(
+    database: Database, unit: str
+) -> list[tuple[str, str, float | None, float | None, str]]:
     query = Paging(limit=100, cursor=None)
-    with store.read_only() as session:
+    with database.read_only() as session:
         result = list_changes(session, "members_recruited", YEAR, unit, query).items
     return [(c.what, c.how, c.previous, c.value, c.changed_by) for c in result]
 
 
-def test_target_is_divided_by_population_members_or_evenly(store: Database) -> None:
-    assert break_down(store, "SE", "population") == {"north": 6000, "south": 3000, "west": 1000}
-    assert break_down(store, "SE", "even") == {"north": 3334, "south": 3333, "west": 3333}
-    join(store, "south", 3)
-    join(store, "west", 1)
-    assert break_down(store, "SE", "members") == {"north": 0, "south": 7500, "west": 2500}
-    assert remainder(store, "SE") == 0
+def test_target_is_divided_by_population_members_or_evenly(any_database: Database) -> None:
+    assert break_down(any_database, "SE", "population") == {
+        "north": 6000,
+        "south": 3000,
+        "west": 1000,
+    }
+    assert break_down(any_database, "SE", "even") == {"north": 3334, "south": 3333, "west": 3333}
+    add_members(any_database, "south", 3)
+    add_members(any_database, "west", 1)
+    assert break_down(any_database, "SE", "members") == {"north": 0, "south": 7500, "west": 2500}
+    assert remainder(any_database, "SE") == 0
 
 
 def test_breakdown_replaces_child_targets_but_preview_does_not(
-    store: Database,
+    any_database: Database,
 ) -> None:
-    give(store, "closed", 5)
-    assert remainder(store, "SE") == 9995
-    assert break_down(store, "SE", "even", preview=True)["north"] == 3334
-    assert remainder(store, "SE") == 9995
-    break_down(store, "SE", "even")
-    assert remainder(store, "SE") == 0
-    assert history(store, "closed")[0] == ("target", "broken_down", 5, None, "bo")
+    assign_target(any_database, "closed", 5)
+    assert remainder(any_database, "SE") == 9995
+    assert break_down(any_database, "SE", "even", preview=True)["north"] == 3334
+    assert remainder(any_database, "SE") == 9995
+    break_down(any_database, "SE", "even")
+    assert remainder(any_database, "SE") == 0
+    assert history(any_database, "closed")[0] == ("target", "broken_down", 5, None, "bo")
 
 
 def test_remainder_is_negative_after_parent_target_is_lowered(
-    store: Database,
+    any_database: Database,
 ) -> None:
-    assert remainder(store, "SE") == 10_000
-    break_down(store, "SE", "population")
-    give(store, "SE", 9_000)
-    assert remainder(store, "SE") == -1_000
+    assert remainder(any_database, "SE") == 10_000
+    break_down(any_database, "SE", "population")
+    assign_target(any_database, "SE", 9_000)
+    assert remainder(any_database, "SE") == -1_000
 
 
 def test_unchanged_breakdown_publishes_no_event(database: Database) -> None:
@@ -151,28 +132,28 @@ def test_unchanged_breakdown_publishes_no_event(database: Database) -> None:
     assert names.count("target_broken_down") == 1
 
 
-def test_target_above_parent_remainder_needs_force(store: Database) -> None:
-    break_down(store, "SE", "population")
-    give(store, "north", 5_000)
+def test_target_above_parent_remainder_needs_force(any_database: Database) -> None:
+    break_down(any_database, "SE", "population")
+    assign_target(any_database, "north", 5_000)
     with pytest.raises(Conflict) as refused:
-        give(store, "south", 4_001)
+        assign_target(any_database, "south", 4_001)
     assert refused.value.more == {"left": 4_000}
     assert list(refused.value.errors) == ["target"]
-    give(store, "south", 4_000)
-    give(store, "south", 4_500, force=True)
-    assert remainder(store, "SE") == -500
+    assign_target(any_database, "south", 4_000)
+    assign_target(any_database, "south", 4_500, force=True)
+    assert remainder(any_database, "SE") == -500
 
 
-def test_target_can_be_lowered_when_parent_is_overallocated(store: Database) -> None:
-    break_down(store, "SE", "population")
-    give(store, "SE", 100)
-    give(store, "north", 5_999)
+def test_target_can_be_lowered_when_parent_is_overallocated(any_database: Database) -> None:
+    break_down(any_database, "SE", "population")
+    assign_target(any_database, "SE", 100)
+    assign_target(any_database, "north", 5_999)
     with pytest.raises(Conflict):
-        give(store, "north", 6_000)
+        assign_target(any_database, "north", 6_000)
 
 
-def test_concurrent_targets_cannot_overallocate_parent(postgresql: Database) -> None:
-    with postgresql.transaction() as session:
+def test_concurrent_targets_cannot_overallocate_parent(empty_postgresql: Database) -> None:
+    with empty_postgresql.transaction() as session:
         session.execute(delete(Target))
 
     def giving(unit: str) -> Any:
@@ -180,9 +161,9 @@ def test_concurrent_targets_cannot_overallocate_parent(postgresql: Database) -> 
             reader(session), RECRUITED, unit, 6_000, force=False, by="a"
         )
 
-    later = during(postgresql, giving("north"), giving("south"))
+    later = during(empty_postgresql, giving("north"), giving("south"))
     assert isinstance(later.exception(), Conflict)
-    assert remainder(postgresql, "SE") == 4_000
+    assert remainder(empty_postgresql, "SE") == 4_000
 
 
 @pytest.mark.parametrize(
@@ -206,22 +187,22 @@ def test_impossible_breakdown_is_refused(
     They also cover conversations in an election year, and goals that cannot be divided.
     """
     for code in ("1001", "1001-a"):
-        give(database, code, 10)
+        assign_target(database, code, 10)
     with pytest.raises(error):
         break_down(database, unit, key, goal=GOALS[goal])
 
 
-def test_history_records_author_and_values_of_each_change(store: Database) -> None:
-    give(store, "north", 100)
-    give(store, "north", 100, by="nobody")
-    give(store, "north", 120, by="bo")
-    with store.transaction() as session:
+def test_history_records_author_and_values_of_each_change(any_database: Database) -> None:
+    assign_target(any_database, "north", 100)
+    assign_target(any_database, "north", 100, by="nobody")
+    assign_target(any_database, "north", 120, by="bo")
+    with any_database.transaction() as session:
         set_target(session, RECRUITED, YEAR, "north", 150, local=True, by="cia")
         baseline = BaselineRequest(unit="north", value=90, source="årsmötet")
         set_baseline(session, RECRUITED, baseline, by="dan")
         left = withdraw_target(reader(session), RECRUITED, "north", local=False, by="eva")
     assert left.target is None
-    assert history(store, "north") == [
+    assert history(any_database, "north") == [
         ("target", "withdrawn", 120, None, "eva"),
         ("baseline", "set", None, 90, "dan"),
         ("local_target", "set", None, 150, "cia"),
@@ -230,8 +211,8 @@ def test_history_records_author_and_values_of_each_change(store: Database) -> No
     ]
 
 
-def test_withdrawing_target_restores_programme_default(store: Database) -> None:
-    give(store, "SE", 12_000)
-    with store.transaction() as session:
+def test_withdrawing_target_restores_programme_default(any_database: Database) -> None:
+    assign_target(any_database, "SE", 12_000)
+    with any_database.transaction() as session:
         result = withdraw_target(reader(session), RECRUITED, "SE", local=False, by="a")
     assert result.target == 10_000

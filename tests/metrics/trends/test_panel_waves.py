@@ -23,9 +23,8 @@ from services.metrics.trends.schemas import WaveResponse
 from tests.conftest import System
 from tests.example_counts import tried
 from tests.membership.concurrency import during
+from tests.metrics.factories import TODAY, board, create_metrics, fetch_goal, handler_call
 from tests.metrics.feeds import Metrics, rows
-from tests.metrics.goals.test_board import one
-from tests.metrics.sample_events import TODAY, board, handling, knowing
 from tests.panel import answered_wave
 
 WAVES = {UUID(int=n): date(2025, 1, 31) + timedelta(days=200 * n) for n in range(1, 4)}
@@ -49,7 +48,7 @@ def answered(metrics: Metrics, wave: UUID, unit: str, grade: int) -> Entry:
 
 def answer(metrics: Metrics, wave: UUID, **grades: Iterable[int]) -> None:
     """Publish and handle a wave's answers. Each keyword maps a unit to its grades."""
-    answer_data = [(unit, grade) for unit, given_ in grades.items() for grade in given_]
+    answer_data = [(unit, grade) for unit, unit_grades in grades.items() for grade in unit_grades]
     metrics.handle([answered(metrics, wave, unit, grade) for unit, grade in answer_data])
 
 
@@ -173,7 +172,7 @@ def test_published_waves_match_recount_and_reveal_no_small_cells(
 ) -> None:
     answer_data, again = panel
     with TemporaryDirectory() as folder:
-        metrics = knowing(folder)
+        metrics = create_metrics(folder)
         entries = [answered(metrics, *each) for each in answer_data]
         entries += [entries[at] for at in again]
         for start in range(0, len(entries), batch):
@@ -219,7 +218,7 @@ def test_suppression_accounts_for_concurrent_batches(
     answer(postgresql, FIRST, north=[4] * 9, south=[4] * 30)
     answer_data = {"participated": False, **dict.fromkeys(OTHERS, 4), "wave_id": str(FIRST)}
     first, second = (
-        handling(postgresql, ("panel_answered", {**answer_data, "unit": unit}))
+        handler_call(postgresql, ("panel_answered", {**answer_data, "unit": unit}))
         for unit in ("north", "SE")
     )
     during(postgresql.database, first, second).result()
@@ -235,7 +234,7 @@ def test_panel_answers_appear_on_board_after_wave_closes(system: System) -> None
     assert system.call("POST", "membership", f"/panel/waves/{wave_id}/close", {}).ok
     system.settle()
 
-    goal = one(system, "voice_matters", "SE", TODAY.year)
+    goal = fetch_goal(system, "voice_matters", "SE", TODAY.year)
     assert (goal["value"], goal["split"]["answers"]) == (1.0, 12)
     result = system.call("GET", "metrics", "/goals/voice_matters/waves").json()["waves"]
     assert (result[-1]["answers"], result[-1]["share"], result[-1]["closed_on"]) == (

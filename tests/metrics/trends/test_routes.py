@@ -1,21 +1,10 @@
 """Tests the HTTP routes for time series, peer comparisons and units behind target."""
 
-from collections.abc import Iterator
-
 import pytest
 
-from tests import fork_server
 from tests.process import Running
 
 EVERY_DAY = "/goals/conversations/series"
-
-
-@pytest.fixture(scope="module")
-def metrics(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Running]:
-    """The metrics service in a separate process, with membership to supply the units."""
-    running = fork_server.start(["membership", "metrics"], tmp_path_factory.mktemp("metrics"))
-    yield running
-    running.close()
 
 
 @pytest.mark.parametrize(
@@ -38,21 +27,21 @@ def metrics(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Running]:
     ],
 )
 def test_invalid_query_parameter_returns_422_naming_field(
-    metrics: Running, path: str, field: str
+    running: Running, path: str, field: str
 ) -> None:
-    response = metrics.call("GET", "metrics", path)
+    response = running.call("GET", "metrics", path)
     assert response.status_code == 422
     assert list(response.json()["errors"]) == [field]
 
 
 @pytest.mark.parametrize("last", ["series", "comparison"])
-def test_unknown_goal_returns_404(metrics: Running, last: str) -> None:
-    assert metrics.call("GET", "metrics", f"/goals/happiness/{last}").status_code == 404
+def test_unknown_goal_returns_404(running: Running, last: str) -> None:
+    assert running.call("GET", "metrics", f"/goals/happiness/{last}").status_code == 404
 
 
-def test_series_is_available_as_csv(metrics: Running) -> None:
+def test_series_is_available_as_csv(running: Running) -> None:
     url = f"{EVERY_DAY}?unit=1280&from=2026-12-28&to=2027-01-04&step=week&format=csv"
-    response = metrics.call("GET", "metrics", url)
+    response = running.call("GET", "metrics", url)
     assert (response.status_code, response.headers["Content-Type"]) == (
         200,
         "text/csv; charset=utf-8",
@@ -62,28 +51,28 @@ def test_series_is_available_as_csv(metrics: Running) -> None:
     assert [line.split(",")[0] for line in lines[1:]] == ["2026-W53", "2027-W01"]
 
 
-def test_series_of_future_days_has_no_values(metrics: Running) -> None:
-    body = metrics.call("GET", "metrics", f"{EVERY_DAY}?from=2099-12-30").json()
+def test_series_of_future_days_has_no_values(running: Running) -> None:
+    body = running.call("GET", "metrics", f"{EVERY_DAY}?from=2099-12-30").json()
     assert [point["value"] for point in body["points"]] == [None]
 
 
-def test_goal_response_includes_forecast_method_and_range(metrics: Running) -> None:
-    body = metrics.call("GET", "metrics", "/goals/members_recruited?year=2025").json()
+def test_goal_response_includes_forecast_method_and_range(running: Running) -> None:
+    body = running.call("GET", "metrics", "/goals/members_recruited?year=2025").json()
     assert (body["forecast"], body["forecast_by"], body["forecast_line"]) == (0, "line", 0)
     assert (body["forecast_low"], body["forecast_high"]) == (0, 0)
 
 
-def test_branch_without_progress_is_listed_as_behind_target(metrics: Running) -> None:
+def test_branch_without_progress_is_listed_as_behind_target(running: Running) -> None:
     url = "/weak-units?goal=members_recruited&year=2024&level=municipality&limit=500"
     target = {"target": 100}
     path = "/targets/members_recruited/2024/1280"
-    assert metrics.call("PUT", "metrics", path, target).status_code == 200
-    body = metrics.call("GET", "metrics", url).json()
+    assert running.call("PUT", "metrics", path, target).status_code == 200
+    body = running.call("GET", "metrics", url).json()
     assert [(unit["unit"], unit["behind_by"]) for unit in body["units"]] == [("1280", 1)]
-    assert metrics.call("PUT", "metrics", path.replace("1280", "1281"), target).status_code == 200
-    cut = metrics.call("GET", "metrics", url.replace("limit=500", "limit=1")).json()
+    assert running.call("PUT", "metrics", path.replace("1280", "1281"), target).status_code == 200
+    cut = running.call("GET", "metrics", url.replace("limit=500", "limit=1")).json()
     assert (len(cut["units"]), cut["total"]) == (1, 2)
-    comparison = metrics.call(
+    comparison = running.call(
         "GET", "metrics", "/goals/members_recruited/comparison?unit=1280"
     ).json()
     assert comparison["size_class"]["kind"] == "branch"

@@ -1,20 +1,17 @@
 """Tests goal time series by day, week and month, including year boundaries."""
 
-from collections.abc import Iterator
 from datetime import date, timedelta
 
 import pytest
 from sqlalchemy.orm import Session
 
-from infra.database import Database
 from infra.errors import Invalid
 from infra.organisation.tree import Node, Tree
-from services.metrics.counters.models import Increment
-from services.metrics.counters.use_cases import add_increments, load_history
 from services.metrics.programme.goals import GOALS
 from services.metrics.targets.use_cases import set_target
 from services.metrics.trends.schemas import PointResponse
 from services.metrics.trends.series import MAX_POINTS, cut_into_steps, goal_series, series_as_csv
+from tests.metrics.factories import increment
 
 TODAY = date(2026, 2, 3)
 TREE = Tree(
@@ -25,19 +22,10 @@ TREE = Tree(
 )
 
 
-@pytest.fixture
-def session(database: Database) -> Iterator[Session]:
-    """A session in a transaction on an empty database."""
-    with database.transaction() as transaction:
-        yield transaction
-
-
 def count(session: Session, *facts: tuple[str, str, int], unit: str = "1280") -> None:
     """Add (measure, day, amount) increments to the unit's counters."""
-    increments = [
-        Increment(unit, measure, date.fromisoformat(day), amount) for measure, day, amount in facts
-    ]
-    add_increments(session, load_history(session), increments)
+    for measure, day, amount in facts:
+        increment(session, unit, measure, date.fromisoformat(day), amount)
 
 
 def points(

@@ -1,17 +1,13 @@
 """Tests the ranking of units behind target, and peer comparisons."""
 
-from collections.abc import Iterator
 from datetime import date
 
 import pytest
 from sqlalchemy.orm import Session
 
-from infra.database import Database
 from infra.errors import Invalid
 from infra.organisation.tree import Node, Tree
 from infra.validation.schema import load
-from services.metrics.counters.models import Increment
-from services.metrics.counters.use_cases import add_increments, load_history
 from services.metrics.goals.reader import GoalReader
 from services.metrics.programme.goals import GOALS
 from services.metrics.programme.period import Period
@@ -24,6 +20,7 @@ from services.metrics.trends.schemas import (
     WeakUnitsQuery,
 )
 from services.metrics.trends.units_behind import units_behind_target
+from tests.metrics.factories import increment
 
 DAY = date(2000, 1, 1)
 TODAY = date(2025, 7, 2)
@@ -39,41 +36,33 @@ TREE = Tree(
 )
 
 
-@pytest.fixture
-def session(database: Database) -> Iterator[Session]:
-    """A session on a database with eight branches of 100 to 800 members."""
-    with database.transaction() as transaction:
-        for n, code in enumerate(BRANCHES, 1):
-            count(transaction, code, "members", date(2020, 1, 1), 100 * n)
-        yield transaction
+@pytest.fixture(autouse=True)
+def _members(session: Session) -> None:
+    """Give the branches 100, 200, 300 … members."""
+    for n, code in enumerate(BRANCHES, 1):
+        increment(session, code, "members", date(2020, 1, 1), 100 * n)
 
 
-def count(session: Session, unit: str, measure: str, day: date, amount: int) -> None:
-    """Add one increment to the counters."""
-    increments = [Increment(unit, measure, day, amount)]
-    add_increments(session, load_history(session), increments)
-
-
-def reader(session: Session, year: int = 2025, today: date = TODAY) -> GoalReader:
+def goal_reader(session: Session, year: int = 2025, today: date = TODAY) -> GoalReader:
     return GoalReader(session, TREE, Period(year, today))
 
 
-def aim(session: Session, key: str, unit: str, value: float) -> None:
+def set_goal_target(session: Session, key: str, unit: str, value: float) -> None:
     """Set the unit's 2025 target for a goal."""
     set_target(session, GOALS[key], 2025, unit, value, local=False, by="a")
 
 
-def weak(session: Session, key: str, **asked: str) -> list[WeakUnitResponse]:
+def units_behind(session: Session, key: str, **parameters: str) -> list[WeakUnitResponse]:
     """Return the units behind target. The keyword arguments are query parameters."""
-    query = load(WeakUnitsQuery, {"goal": key, "unit": "north", **asked})
-    return units_behind_target(reader(session), GOALS[key], query).units
+    query = load(WeakUnitsQuery, {"goal": key, "unit": "north", **parameters})
+    return units_behind_target(goal_reader(session), GOALS[key], query).units
 
 
 def test_units_are_ranked_by_relative_shortfall(session: Session) -> None:
     for code, target, value in (("1001", 365, 90), ("1002", 3650, 1700), ("1003", 365, 200)):
-        aim(session, "members_recruited", code, target)
-        count(session, code, "recruited.union", TODAY, value)
-    result = [row for row in weak(session, "members_recruited") if row.target is not None]
+        set_goal_target(session, "members_recruited", code, target)
+        increment(session, code, "recruited.union", TODAY, value)
+    result = [row for row in units_behind(session, "members_recruited") if row.target is not None]
     assert [(r.unit, r.expected, r.share_of_expected, r.status) for r in result] == [
         ("1001", 183, 0.4918, "behind"),
         ("1002", 1830, 0.929, "behind"),
@@ -82,9 +71,9 @@ def test_units_are_ranked_by_relative_shortfall(session: Session) -> None:
 
 
 def test_unit_without_target_is_compared_with_peer_median(session: Session) -> None:
-    count(session, "1001", "conversations.door", TODAY, 10)
-    count(session, "1002", "conversations.door", TODAY, 40)
-    (result,) = weak(session, "conversations", limit="1")
+    increment(session, "1001", "conversations.door", TODAY, 10)
+    increment(session, "1002", "conversations.door", TODAY, 40)
+    (result,) = units_behind(session, "conversations", limit="1")
     # The two peers have 100 and 200 conversations per 1,000 members, so the median is 150.
     assert (result.unit, result.expected, result.behind_by) == ("1001", 15, 0.3333)
     assert (result.compared_with, result.status) == ("like", "no_target")
@@ -92,9 +81,9 @@ def test_unit_without_target_is_compared_with_peer_median(session: Session) -> N
 
 def test_unit_is_behind_when_too_many_members_leave(session: Session) -> None:
     for code, value in (("1001", 30), ("1002", 6), ("1003", 5)):
-        aim(session, "members_left", code, 10)
-        count(session, code, "left.unpaid", TODAY, value)
-    result = weak(session, "members_left")
+        set_goal_target(session, "members_left", code, 10)
+        increment(session, code, "left.unpaid", TODAY, value)
+    result = units_behind(session, "members_left")
     assert [(row.unit, row.status) for row in result] == [
         ("1001", "missed"),
         ("1002", "behind"),
@@ -103,25 +92,25 @@ def test_unit_is_behind_when_too_many_members_leave(session: Session) -> None:
 
 def test_level_searches_whole_subtree_and_respects_limit(session: Session) -> None:
     for code in BRANCHES:
-        aim(session, "members_recruited", code, 100)
-    assert [row.unit for row in weak(session, "members_recruited", unit="SE")] == []
-    result = weak(session, "members_recruited", unit="SE", level="municipality", limit="3")
+        set_goal_target(session, "members_recruited", code, 100)
+    assert [row.unit for row in units_behind(session, "members_recruited", unit="SE")] == []
+    result = units_behind(session, "members_recruited", unit="SE", level="municipality", limit="3")
     assert [row.unit for row in result] == BRANCHES[:3]
 
 
 def test_unknown_unit_is_refused(session: Session) -> None:
     with pytest.raises(Invalid):
-        weak(session, "conversations", unit="nowhere")
+        units_behind(session, "conversations", unit="nowhere")
     with pytest.raises(Invalid):
-        compare_with_peers(reader(session), GOALS["conversations"], "nowhere")
+        compare_with_peers(goal_reader(session), GOALS["conversations"], "nowhere")
 
 
 def test_unit_is_compared_with_size_class_and_previous_year(session: Session) -> None:
-    count(session, "1003", "conversations.door", TODAY, 30)
-    count(session, "1004", "conversations.door", TODAY, 80)
-    count(session, "1003", "conversations.door", date(2024, 7, 2), 7)
-    count(session, "1003", "conversations.door", date(2024, 7, 3), 70)
-    result = compare_with_peers(reader(session), GOALS["conversations"], "1003")
+    increment(session, "1003", "conversations.door", TODAY, 30)
+    increment(session, "1004", "conversations.door", TODAY, 80)
+    increment(session, "1003", "conversations.door", date(2024, 7, 2), 7)
+    increment(session, "1003", "conversations.door", date(2024, 7, 3), 70)
+    result = compare_with_peers(goal_reader(session), GOALS["conversations"], "1003")
     assert result.size_class == SizeClassResponse(
         kind="branch", number=2, units=2, fewest_members=300, most_members=400
     )
@@ -131,9 +120,9 @@ def test_unit_is_compared_with_size_class_and_previous_year(session: Session) ->
 
 
 def test_fewer_members_leaving_gives_better_rank(session: Session) -> None:
-    count(session, "1003", "left.unpaid", TODAY, 30)
+    increment(session, "1003", "left.unpaid", TODAY, 30)
     ranks = [
-        compare_with_peers(reader(session), GOALS["members_left"], code).rank
+        compare_with_peers(goal_reader(session), GOALS["members_left"], code).rank
         for code in ("1003", "1004")
     ]
     assert ranks == [2, 1]
@@ -141,13 +130,13 @@ def test_fewer_members_leaving_gives_better_rank(session: Session) -> None:
 
 def test_leap_day_is_compared_with_previous_february_28(session: Session) -> None:
     leap = date(2024, 2, 29)
-    result = compare_with_peers(reader(session, 2024, leap), GOALS["members_total"], "1003")
+    result = compare_with_peers(goal_reader(session, 2024, leap), GOALS["members_total"], "1003")
     assert result.last_year == LastYearResponse(as_of=date(2023, 2, 28), value=300)
     assert (result.per_1000_members, result.compared_by) == (None, "value")
 
 
 def test_unit_without_members_has_no_rate_or_rank(session: Session) -> None:
-    result = compare_with_peers(reader(session), GOALS["conversations"], "1099")
+    result = compare_with_peers(goal_reader(session), GOALS["conversations"], "1099")
     assert (result.per_1000_members, result.rank, result.members) == (None, None, 0)
 
 

@@ -6,21 +6,16 @@ from uuid import UUID, uuid4
 import pytest
 from sqlalchemy.orm import Session
 
-from infra import clock
 from infra.errors import Forbidden, NotFound, Unauthorized
 from infra.organisation.tree import Tree
 from services.training.calendars.models import ParticipantCalendar
 from services.training.calendars.use_cases import check_key, check_member_within, create_calendar
-from tests.training.sample_courses import NOW
-from tests.training.sample_events import MEMBER, OTHER, deliver, joined, left, merged, transferred
+from tests.training.factories import MEMBER, OTHER, deliver, joined, left, merged, transferred
+
+pytestmark = pytest.mark.usefixtures("fixed_now")
 
 JOINED = date(2026, 1, 31)
 LEFT = date(2026, 3, 1)
-
-
-@pytest.fixture(autouse=True)
-def _now(monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr(clock, "now", lambda: NOW)
 
 
 def create(

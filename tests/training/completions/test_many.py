@@ -12,8 +12,19 @@ from infra.organisation.tree import Tree
 from services.training.completions.schemas import SessionCompletionRequest
 from services.training.completions.use_cases import complete_courses
 from services.training.sessions.models import CourseSession
-from tests.training.sample_courses import NOW, course, enrol, plan_day
-from tests.training.sample_events import EDUCATION, MEMBER, OTHER, deliver, joined, left, states
+from tests.training.factories import (
+    EDUCATION,
+    MEMBER,
+    NOW,
+    OTHER,
+    course,
+    deliver,
+    enrol,
+    joined,
+    left,
+    obligation_statuses,
+    plan_day,
+)
 from tests.typed_requests import request_of
 
 STARTS, ENDS = date(2026, 2, 10), date(2026, 2, 20)
@@ -21,7 +32,9 @@ GONE, ELSEWHERE = uuid4(), uuid4()
 
 
 @pytest.fixture
-def held(session: Session, tree: Tree, monkeypatch: pytest.MonkeyPatch) -> CourseSession:
+def unbooked_session(
+    session: Session, tree: Tree, monkeypatch: pytest.MonkeyPatch
+) -> CourseSession:
     monkeypatch.setattr(clock, "now", lambda: NOW)
     joins = [joined(date(2026, 1, 31), each) for each in (MEMBER, OTHER, GONE)]
     deliver(session, [*joins, joined(date(2026, 1, 31), ELSEWHERE, unit="0180")])
@@ -29,9 +42,11 @@ def held(session: Session, tree: Tree, monkeypatch: pytest.MonkeyPatch) -> Cours
     return plan_day(session, tree, course(session, tree), STARTS)
 
 
-def test_batch_returns_one_result_per_completion(session: Session, held: CourseSession) -> None:
+def test_batch_returns_one_result_per_completion(
+    session: Session, unbooked_session: CourseSession
+) -> None:
     def request(**changes: Any) -> SessionCompletionRequest:
-        values = {"session_id": held.id, "member_id": MEMBER, "completed_on": ENDS}
+        values = {"session_id": unbooked_session.id, "member_id": MEMBER, "completed_on": ENDS}
         return request_of(SessionCompletionRequest, values | changes)
 
     requests = [
@@ -58,30 +73,30 @@ def test_batch_returns_one_result_per_completion(session: Session, held: CourseS
         "exists",
         [],
     ]
-    assert states(session)[EDUCATION] == "met"
+    assert obligation_statuses(session)[EDUCATION] == "met"
 
 
 def test_enrolled_member_of_another_unit_can_complete_course(
-    session: Session, held: CourseSession
+    session: Session, unbooked_session: CourseSession
 ) -> None:
-    enrol(session, held, ELSEWHERE)
-    values = {"session_id": held.id, "member_id": ELSEWHERE, "completed_on": ENDS}
+    enrol(session, unbooked_session, ELSEWHERE)
+    values = {"session_id": unbooked_session.id, "member_id": ELSEWHERE, "completed_on": ENDS}
     request = request_of(SessionCompletionRequest, values)
     (outcome,) = complete_courses(session, lambda unit: unit == "1280", [request])
     assert outcome.status == "created"
 
 
 def test_completion_without_enrolment_still_requires_prerequisites(
-    session: Session, tree: Tree, held: CourseSession
+    session: Session, tree: Tree, unbooked_session: CourseSession
 ) -> None:
-    advanced = plan_day(session, tree, course(session, tree, held.course_id), STARTS)
+    advanced = plan_day(session, tree, course(session, tree, unbooked_session.course_id), STARTS)
 
     def complete(session_id: UUID) -> str:
         values = {"session_id": session_id, "member_id": MEMBER, "completed_on": ENDS}
         request = request_of(SessionCompletionRequest, values)
         return complete_courses(session, lambda _: True, [request])[0].status
 
-    assert [complete(each.id) for each in (advanced, held, advanced)] == [
+    assert [complete(each.id) for each in (advanced, unbooked_session, advanced)] == [
         "rejected",
         "created",
         "created",

@@ -6,7 +6,6 @@ from uuid import UUID, uuid4
 import pytest
 from sqlalchemy.orm import Session
 
-from infra import clock
 from infra.errors import Conflict, Invalid
 from infra.organisation.tree import Tree
 from services.training.courses.models import Course
@@ -15,22 +14,28 @@ from services.training.obligations.queries import describe_obligations, obligati
 from services.training.sessions.models import CourseSession
 from services.training.sessions.schemas import SessionChange
 from services.training.sessions.use_cases import change_session
-from tests.training.sample_courses import NOW, course, done, enrol, plan, plan_day
-from tests.training.sample_events import (
+from tests.training.factories import (
     EDUCATION,
     INTRODUCTION,
     MEMBER,
+    NOW,
     OTHER,
     deliver,
+    enrol,
+    get_obligation,
     joined,
     left,
     merged,
-    offered,
-    one,
+    obligation_statuses,
+    offer_training,
+    plan,
+    plan_day,
     published,
-    states,
+    record_completion,
 )
 from tests.typed_requests import request_of
+
+pytestmark = pytest.mark.usefixtures("fixed_now")
 
 STARTS = date(2026, 2, 10)
 ENDS = date(2026, 2, 20)
@@ -38,23 +43,13 @@ JOINED = date(2026, 1, 31)
 KEY = UUID(int=7)
 
 
-@pytest.fixture(autouse=True)
-def _now(monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr(clock, "now", lambda: NOW)
-
-
 @pytest.fixture
-def grund(session: Session, tree: Tree) -> Course:
-    return course(session, tree)
-
-
-@pytest.fixture
-def held(session: Session, tree: Tree, grund: Course) -> CourseSession:
+def booked_session(session: Session, tree: Tree, basic_course: Course) -> CourseSession:
     """A session in which a member is enrolled."""
     deliver(session, [joined(JOINED), joined(JOINED, OTHER)])
-    found = plan_day(session, tree, grund, STARTS)
-    enrol(session, found, MEMBER)
-    return found
+    course_session = plan_day(session, tree, basic_course, STARTS)
+    enrol(session, course_session, MEMBER)
+    return course_session
 
 
 def completions_published(session: Session) -> list[str]:
@@ -62,14 +57,14 @@ def completions_published(session: Session) -> list[str]:
 
 
 def test_completion_event_has_the_sessions_unit(
-    session: Session, grund: Course, held: CourseSession
+    session: Session, basic_course: Course, booked_session: CourseSession
 ) -> None:
-    assert done(session, held, MEMBER, ENDS)[1]
+    assert record_completion(session, booked_session, MEMBER, ENDS)[1]
     assert published(session)[-2] == (
         "course_completed",
         {
-            "session_id": str(held.id),
-            "course_id": str(grund.id),
+            "session_id": str(booked_session.id),
+            "course_id": str(basic_course.id),
             "kind": EDUCATION,
             "member_id": str(MEMBER),
             "unit": "1280",
@@ -80,48 +75,50 @@ def test_completion_event_has_the_sessions_unit(
 
 @pytest.mark.parametrize("key", [None, KEY])
 def test_repeated_completion_is_idempotent(
-    session: Session, held: CourseSession, key: UUID | None
+    session: Session, booked_session: CourseSession, key: UUID | None
 ) -> None:
-    first, _ = done(session, held, MEMBER, ENDS, key)
-    second, new = done(session, held, MEMBER, ENDS, key)
+    first, _ = record_completion(session, booked_session, MEMBER, ENDS, key)
+    second, new = record_completion(session, booked_session, MEMBER, ENDS, key)
     assert (second.id, new) == (first.id, False)
     assert len(completions_published(session)) == 1
 
 
 def test_completing_same_course_in_another_session_conflicts(
-    session: Session, tree: Tree, grund: Course, held: CourseSession
+    session: Session, tree: Tree, basic_course: Course, booked_session: CourseSession
 ) -> None:
-    done(session, held, MEMBER, ENDS)
-    later = plan_day(session, tree, grund, date(2026, 3, 1))
+    record_completion(session, booked_session, MEMBER, ENDS)
+    later = plan_day(session, tree, basic_course, date(2026, 3, 1))
     enrol(session, later, MEMBER)
     with pytest.raises(Conflict):
-        done(session, later, MEMBER, date(2026, 3, 2))
+        record_completion(session, later, MEMBER, date(2026, 3, 2))
     assert len(completions_published(session)) == 1
 
 
 def test_reusing_id_for_different_completion_conflicts(
-    session: Session, held: CourseSession
+    session: Session, booked_session: CourseSession
 ) -> None:
-    enrol(session, held, OTHER)
-    done(session, held, MEMBER, ENDS, KEY)
+    enrol(session, booked_session, OTHER)
+    record_completion(session, booked_session, MEMBER, ENDS, KEY)
     with pytest.raises(Conflict):
-        done(session, held, OTHER, ENDS, KEY)
+        record_completion(session, booked_session, OTHER, ENDS, KEY)
 
 
-def test_completion_meets_obligation_without_offer(session: Session, held: CourseSession) -> None:
-    done(session, held, MEMBER, ENDS)
-    assert states(session) == {INTRODUCTION: "open", EDUCATION: "met"}
-    assert one(session, EDUCATION).offered_on == ENDS
+def test_completion_meets_obligation_without_offer(
+    session: Session, booked_session: CourseSession
+) -> None:
+    record_completion(session, booked_session, MEMBER, ENDS)
+    assert obligation_statuses(session) == {INTRODUCTION: "open", EDUCATION: "met"}
+    assert get_obligation(session, EDUCATION).offered_on == ENDS
     assert [name for name, _ in published(session)][-2:] == ["course_completed", "obligation_met"]
 
 
 def test_obligation_shows_unit_where_course_was_completed(
-    session: Session, tree: Tree, grund: Course
+    session: Session, tree: Tree, basic_course: Course
 ) -> None:
     deliver(session, [joined(JOINED, unit="0180")])
-    elsewhere = plan_day(session, tree, grund, STARTS)
+    elsewhere = plan_day(session, tree, basic_course, STARTS)
     enrol(session, elsewhere, MEMBER)
-    done(session, elsewhere, MEMBER, ENDS)
+    record_completion(session, elsewhere, MEMBER, ENDS)
 
     described = describe_obligations(session, obligations_of_member(session, MEMBER))
     assert {(each.kind, each.unit, each.completed_in) for each in described} == {
@@ -132,79 +129,79 @@ def test_obligation_shows_unit_where_course_was_completed(
 
 @pytest.mark.parametrize("offered_first", [True, False])
 def test_offer_date_takes_precedence_over_completion_date(
-    session: Session, held: CourseSession, offered_first: bool
+    session: Session, booked_session: CourseSession, offered_first: bool
 ) -> None:
     day = date(2026, 3, 1)
     if offered_first:
-        offered(session, day)
-    done(session, held, MEMBER, ENDS)
+        offer_training(session, day)
+    record_completion(session, booked_session, MEMBER, ENDS)
     if not offered_first:
-        offered(session, day)
-    assert one(session, EDUCATION).offered_on == day
+        offer_training(session, day)
+    assert get_obligation(session, EDUCATION).offered_on == day
     name, last = published(session)[-1 if not offered_first else -2]
     assert (name, last["offered_on"]) == ("obligation_met", "2026-03-01")
 
 
 def test_completion_after_leaving_is_recorded_but_obligation_stays_cancelled(
-    session: Session, held: CourseSession
+    session: Session, booked_session: CourseSession
 ) -> None:
     deliver(session, [left(date(2026, 2, 15))])
-    done(session, held, MEMBER, ENDS)
-    assert states(session)[EDUCATION] == "cancelled"
+    record_completion(session, booked_session, MEMBER, ENDS)
+    assert obligation_statuses(session)[EDUCATION] == "cancelled"
     assert published(session)[-1][0] == "course_completed"
 
 
 @pytest.mark.parametrize("day", [date(2026, 2, 9), date(2026, 6, 2)], ids=["too early", "future"])
 def test_completion_dated_before_session_or_in_future_is_rejected(
-    session: Session, held: CourseSession, day: date
+    session: Session, booked_session: CourseSession, day: date
 ) -> None:
     with pytest.raises(Invalid) as refused:
-        done(session, held, MEMBER, day)
+        record_completion(session, booked_session, MEMBER, day)
     assert list(refused.value.errors) == ["completed_on"]
     assert completions_published(session) == []
 
 
 def test_withdrawn_waiting_or_unknown_member_cannot_complete_course(
-    session: Session, tree: Tree, grund: Course, held: CourseSession
+    session: Session, tree: Tree, basic_course: Course, booked_session: CourseSession
 ) -> None:
-    full = plan_day(session, tree, grund, STARTS, capacity=1)
+    full = plan_day(session, tree, basic_course, STARTS, capacity=1)
     enrol(session, full, MEMBER, OTHER)
-    withdraw_enrolment(session, held, MEMBER)
-    for where, who in ((held, MEMBER), (held, uuid4()), (full, OTHER)):
+    withdraw_enrolment(session, booked_session, MEMBER)
+    for where, who in ((booked_session, MEMBER), (booked_session, uuid4()), (full, OTHER)):
         with pytest.raises(Invalid) as refused:
-            done(session, where, who, ENDS)
+            record_completion(session, where, who, ENDS)
         assert list(refused.value.errors) == ["member_id"]
     assert completions_published(session) == []
 
 
 def test_cancelled_or_unstarted_session_rejects_completions(
-    session: Session, tree: Tree, grund: Course, held: CourseSession
+    session: Session, tree: Tree, basic_course: Course, booked_session: CourseSession
 ) -> None:
     in_an_hour = NOW + timedelta(hours=1)
     times = {"starts_at": in_an_hour, "ends_at": in_an_hour + timedelta(hours=1)}
-    today = plan(session, tree, grund, **times)
+    today = plan(session, tree, basic_course, **times)
     enrol(session, today, MEMBER)
-    cancel_session(session, held, "illness")
-    for where in (held, today):
+    cancel_session(session, booked_session, "illness")
+    for where in (booked_session, today):
         with pytest.raises(Conflict):
-            done(session, where, MEMBER, NOW.date())
+            record_completion(session, where, MEMBER, NOW.date())
     assert completions_published(session) == []
 
 
 def test_session_with_completions_cannot_be_postponed(
-    session: Session, tree: Tree, held: CourseSession
+    session: Session, tree: Tree, booked_session: CourseSession
 ) -> None:
-    done(session, held, MEMBER, ENDS)
+    record_completion(session, booked_session, MEMBER, ENDS)
     later = {"starts_at": NOW + timedelta(days=1), "ends_at": NOW + timedelta(days=2)}
-    change_session(tree, held, request_of(SessionChange, later))
+    change_session(tree, booked_session, request_of(SessionChange, later))
     with pytest.raises(Conflict):
-        fit_capacity(session, held)
+        fit_capacity(session, booked_session)
 
 
 def test_completion_for_merged_member_goes_to_target_member(
-    session: Session, held: CourseSession
+    session: Session, booked_session: CourseSession
 ) -> None:
     deliver(session, [merged()])
-    completion, new = done(session, held, MEMBER, ENDS)
+    completion, new = record_completion(session, booked_session, MEMBER, ENDS)
     assert (completion.member_id, new) == (OTHER, True)
-    assert done(session, held, OTHER, ENDS)[1] is False
+    assert record_completion(session, booked_session, OTHER, ENDS)[1] is False

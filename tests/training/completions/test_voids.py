@@ -6,37 +6,36 @@ from uuid import UUID, uuid4
 import pytest
 from sqlalchemy.orm import Session
 
-from infra import clock
 from infra.errors import Forbidden, NotFound
 from infra.organisation.tree import Tree
 from services.training.completions.use_cases import void_completion
 from services.training.sessions.models import CourseSession
-from tests.training.sample_courses import NOW, course, done, enrol, plan_day
-from tests.training.sample_events import (
+from tests.training.factories import (
     EDUCATION,
     MEMBER,
     OTHER,
+    course,
     deliver,
+    enrol,
     joined,
     merged,
+    obligation_statuses,
+    plan_day,
     published,
-    states,
+    record_completion,
 )
+
+pytestmark = pytest.mark.usefixtures("fixed_now")
 
 STARTS, ENDS = date(2026, 2, 10), date(2026, 2, 20)
 
 
-@pytest.fixture(autouse=True)
-def _now(monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr(clock, "now", lambda: NOW)
-
-
 @pytest.fixture
-def held(session: Session, tree: Tree) -> CourseSession:
+def attended_session(session: Session, tree: Tree) -> CourseSession:
     deliver(session, [joined(date(2026, 1, 31), each) for each in (MEMBER, OTHER)])
-    held = plan_day(session, tree, course(session, tree), STARTS)
-    enrol(session, held, MEMBER, OTHER)
-    return held
+    course_session = plan_day(session, tree, course(session, tree), STARTS)
+    enrol(session, course_session, MEMBER, OTHER)
+    return course_session
 
 
 def void(session: Session, completion_id: UUID, unit: str = "1280") -> None:
@@ -44,42 +43,46 @@ def void(session: Session, completion_id: UUID, unit: str = "1280") -> None:
 
 
 def test_voiding_completion_publishes_once_and_reopens_obligation(
-    session: Session, held: CourseSession
+    session: Session, attended_session: CourseSession
 ) -> None:
-    completion, _ = done(session, held, MEMBER, ENDS)
-    assert states(session)[EDUCATION] == "met"
+    completion, _ = record_completion(session, attended_session, MEMBER, ENDS)
+    assert obligation_statuses(session)[EDUCATION] == "met"
     completed = published(session)[-2][1]
 
     for _ in range(2):
         void(session, completion.id)
 
-    assert states(session)[EDUCATION] == "open"
+    assert obligation_statuses(session)[EDUCATION] == "open"
     assert published(session)[-2:][0] == ("course_completion_voided", completed)
     assert published(session)[-1][0] == "obligation_reopened"
 
 
-def test_course_can_be_completed_again_after_void(session: Session, held: CourseSession) -> None:
-    wrong, _ = done(session, held, MEMBER, ENDS)
+def test_course_can_be_completed_again_after_void(
+    session: Session, attended_session: CourseSession
+) -> None:
+    wrong, _ = record_completion(session, attended_session, MEMBER, ENDS)
     void(session, wrong.id)
-    right, new = done(session, held, MEMBER, date(2026, 2, 21))
+    right, new = record_completion(session, attended_session, MEMBER, date(2026, 2, 21))
     assert new
     assert right.id != wrong.id
 
 
-def test_voiding_rejects_other_units_and_unknown_ids(session: Session, held: CourseSession) -> None:
-    completion, _ = done(session, held, MEMBER, ENDS)
+def test_voiding_rejects_other_units_and_unknown_ids(
+    session: Session, attended_session: CourseSession
+) -> None:
+    completion, _ = record_completion(session, attended_session, MEMBER, ENDS)
     with pytest.raises(Forbidden):
         void(session, completion.id, "0180")
     with pytest.raises(NotFound):
         void(session, uuid4())
-    assert states(session)[EDUCATION] == "met"
+    assert obligation_statuses(session)[EDUCATION] == "met"
 
 
 def test_voiding_merged_members_completion_reopens_target_members_obligation(
-    session: Session, held: CourseSession
+    session: Session, attended_session: CourseSession
 ) -> None:
-    completion, _ = done(session, held, MEMBER, ENDS)
+    completion, _ = record_completion(session, attended_session, MEMBER, ENDS)
     deliver(session, [merged()])
-    assert states(session, OTHER)[EDUCATION] == "met"
+    assert obligation_statuses(session, OTHER)[EDUCATION] == "met"
     void(session, completion.id)
-    assert states(session, OTHER)[EDUCATION] == "open"
+    assert obligation_statuses(session, OTHER)[EDUCATION] == "open"

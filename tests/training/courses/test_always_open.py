@@ -22,17 +22,21 @@ from services.training.coverage.schemas import CoverageQuery
 from services.training.sessions.models import CourseSession
 from services.training.sessions.schemas import SessionChange
 from services.training.sessions.use_cases import change_session
-from tests.training.sample_courses import NOW, course, done, enrol, plan
-from tests.training.sample_events import (
+from tests.training.factories import (
     INTRODUCTION,
     MEMBER,
+    NOW,
     OTHER,
+    course,
     deliver,
+    enrol,
+    get_obligation,
     joined,
     left,
-    one,
+    obligation_statuses,
+    plan,
     published,
-    states,
+    record_completion,
 )
 from tests.typed_requests import request_of
 
@@ -48,14 +52,14 @@ def travel(monkeypatch: pytest.MonkeyPatch, days: timedelta) -> None:
 def introduction(session: Session, tree: Tree, monkeypatch: pytest.MonkeyPatch) -> CourseSession:
     """The session of an always-open introduction, created a year before two members join."""
     travel(monkeypatch, -A_YEAR)
-    of = course(session, tree, kind=INTRODUCTION, always_open=True)
+    open_course = course(session, tree, kind=INTRODUCTION, always_open=True)
     travel(monkeypatch, timedelta())
     deliver(session, [joined(TODAY), joined(TODAY, OTHER, unit="0180")])
-    return get_row(session, CourseSession, of.id)
+    return get_row(session, CourseSession, open_course.id)
 
 
-def change(session: Session, of: CourseSession, **changes: Any) -> Course:
-    changed = get_row(session, Course, of.id)
+def change(session: Session, open_course: CourseSession, **changes: Any) -> Course:
+    changed = get_row(session, Course, open_course.id)
     change_course(session, changed, request_of(CourseChange, changes))
     return changed
 
@@ -64,12 +68,12 @@ def test_enrolment_meets_obligation_and_course_can_be_completed_yearly(
     session: Session, introduction: CourseSession, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     assert enrol(session, introduction, MEMBER) == ["enrolled"]
-    assert states(session)[INTRODUCTION] == "met"
-    assert one(session, INTRODUCTION).offered_on == TODAY
+    assert obligation_statuses(session)[INTRODUCTION] == "met"
+    assert get_obligation(session, INTRODUCTION).offered_on == TODAY
 
-    assert done(session, introduction, MEMBER, TODAY)[1]
+    assert record_completion(session, introduction, MEMBER, TODAY)[1]
     travel(monkeypatch, A_YEAR)
-    assert done(session, introduction, MEMBER, TODAY + A_YEAR)[1]
+    assert record_completion(session, introduction, MEMBER, TODAY + A_YEAR)[1]
     events = [data for name, data in published(session) if name == "course_completed"]
     assert [each["session_id"] for each in events] == [str(introduction.course_id)] * 2
 
@@ -83,7 +87,7 @@ def test_completion_requires_token_for_members_unit(
         complete_course(session, lambda unit: unit == "1280", introduction, request)
 
     complete(MEMBER)
-    assert states(session)[INTRODUCTION] == "met"
+    assert obligation_statuses(session)[INTRODUCTION] == "met"
     with pytest.raises(Forbidden):
         complete(OTHER)
 
@@ -125,9 +129,9 @@ def test_course_can_be_closed_and_reopened(session: Session, introduction: Cours
 
 def test_existing_course_can_be_made_always_open(session: Session, tree: Tree) -> None:
     deliver(session, [joined(date(2026, 1, 1))])
-    of = course(session, tree)
+    open_course = course(session, tree)
     with pytest.raises(Invalid) as refused:
-        plan(session, tree, of, id=of.id)
+        plan(session, tree, open_course, id=open_course.id)
     assert set(refused.value.errors) == {"id"}
-    change_course(session, of, request_of(CourseChange, {"always_open": True}))
-    assert enrol(session, get_row(session, CourseSession, of.id), MEMBER) == ["enrolled"]
+    change_course(session, open_course, request_of(CourseChange, {"always_open": True}))
+    assert enrol(session, get_row(session, CourseSession, open_course.id), MEMBER) == ["enrolled"]

@@ -1,12 +1,10 @@
 """Tests for courses and their prerequisites."""
 
-from datetime import date
 from uuid import UUID, uuid4
 
 import pytest
 from sqlalchemy.orm import Session
 
-from infra import clock
 from infra.database.queries import get_row
 from infra.errors import Conflict, Invalid, NotFound
 from infra.organisation.tree import Tree
@@ -14,17 +12,14 @@ from services.training.courses.models import Course
 from services.training.courses.queries import list_courses, required_courses
 from services.training.courses.schemas import CourseRequest, CoursesQuery
 from services.training.courses.use_cases import create_course, require_courses
-from tests.training.sample_courses import course
+from tests.training.factories import course
 from tests.typed_requests import request_of
 
-
-@pytest.fixture(autouse=True)
-def _today(monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr(clock, "today", lambda: date(2026, 6, 1))
+pytestmark = pytest.mark.usefixtures("fixed_now")
 
 
-def required(session: Session, of: Course) -> set[UUID]:
-    return set(required_courses(session, [of.id])[of.id])
+def required(session: Session, dependent: Course) -> set[UUID]:
+    return set(required_courses(session, [dependent.id])[dependent.id])
 
 
 def listed(session: Session, tree: Tree, unit: str, kind: str | None = None) -> set[str]:

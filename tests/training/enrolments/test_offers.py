@@ -13,14 +13,29 @@ from services.training.enrolments.use_cases import enrol_members, withdraw_enrol
 from services.training.offers.use_cases import withdraw_offer
 from services.training.sessions.models import CourseSession
 from tests.switches import count_switches
-from tests.training.sample_courses import NOW, course, enrol, people, plan, plan_day
-from tests.training.sample_events import EDUCATION, MEMBER, OTHER, deliver, joined, one, states
+from tests.training.factories import (
+    EDUCATION,
+    MEMBER,
+    NOW,
+    OTHER,
+    course,
+    deliver,
+    enrol,
+    get_obligation,
+    joined,
+    obligation_statuses,
+    people,
+    plan,
+    plan_day,
+)
 
 TODAY = NOW.date()
 
 
 @pytest.fixture
-def held(session: Session, tree: Tree, monkeypatch: pytest.MonkeyPatch) -> CourseSession:
+def one_seat_session(
+    session: Session, tree: Tree, monkeypatch: pytest.MonkeyPatch
+) -> CourseSession:
     """A member education session with capacity for one member."""
     monkeypatch.setattr(clock, "now", lambda: NOW)
     deliver(session, [joined(TODAY - timedelta(days=10), each) for each in (MEMBER, OTHER)])
@@ -28,36 +43,36 @@ def held(session: Session, tree: Tree, monkeypatch: pytest.MonkeyPatch) -> Cours
 
 
 def test_waiting_member_gets_offer_only_once_enrolled(
-    session: Session, held: CourseSession
+    session: Session, one_seat_session: CourseSession
 ) -> None:
-    enrol(session, held, MEMBER, OTHER)
-    assert one(session, EDUCATION).offered_on == TODAY
-    assert states(session, OTHER)[EDUCATION] == "open"
+    enrol(session, one_seat_session, MEMBER, OTHER)
+    assert get_obligation(session, EDUCATION).offered_on == TODAY
+    assert obligation_statuses(session, OTHER)[EDUCATION] == "open"
 
-    withdraw_enrolment(session, held, MEMBER)
-    assert states(session)[EDUCATION] == "met"
-    assert states(session, OTHER)[EDUCATION] == "met"
+    withdraw_enrolment(session, one_seat_session, MEMBER)
+    assert obligation_statuses(session)[EDUCATION] == "met"
+    assert obligation_statuses(session, OTHER)[EDUCATION] == "met"
 
 
 def test_withdrawing_enrolments_offer_reopens_obligation(
-    session: Session, held: CourseSession
+    session: Session, one_seat_session: CourseSession
 ) -> None:
-    (enrolment,) = enrol_members(session, held, [MEMBER])
+    (enrolment,) = enrol_members(session, one_seat_session, [MEMBER])
     assert enrolment.offer_id is not None
     withdraw_offer(session, lambda _: True, enrolment.offer_id)
-    assert states(session)[EDUCATION] == "open"
+    assert obligation_statuses(session)[EDUCATION] == "open"
 
 
 def test_enrolment_in_past_session_records_no_offer(
-    session: Session, tree: Tree, held: CourseSession
+    session: Session, tree: Tree, one_seat_session: CourseSession
 ) -> None:
     past = plan_day(session, tree, course(session, tree), TODAY - timedelta(days=5))
     (enrolment,) = enrol_members(session, past, [MEMBER])
     assert enrolment.offer_id is None
-    assert states(session)[EDUCATION] == "open"
+    assert obligation_statuses(session)[EDUCATION] == "open"
 
 
-@pytest.mark.usefixtures("held")
+@pytest.mark.usefixtures("one_seat_session")
 def test_bulk_enrolment_yields_to_other_requests(session: Session, tree: Tree) -> None:
     members = people(202)
     deliver(session, [joined(TODAY - timedelta(days=10), each) for each in members])

@@ -6,7 +6,6 @@ from uuid import uuid4
 import pytest
 from sqlalchemy.orm import Session
 
-from infra import clock
 from infra.database.queries import get_row
 from infra.errors import Conflict, Invalid, NotFound
 from infra.organisation.tree import Tree
@@ -23,165 +22,175 @@ from services.training.service import TrainingService
 from services.training.sessions.models import CourseSession
 from services.training.sessions.schemas import SessionChange
 from services.training.sessions.use_cases import change_session
-from tests.training.sample_courses import (
-    NOW,
+from tests.training.factories import (
     completions,
     course,
-    done,
+    deliver,
     enrol,
+    enrolment_states,
     join,
+    joined,
+    left,
+    membership_event,
+    merged,
     people,
     plan,
-    states,
+    record_completion,
 )
-from tests.training.sample_events import deliver, joined, left, membership_event, merged
 from tests.typed_requests import request_of
+
+pytestmark = pytest.mark.usefixtures("fixed_now")
 
 ANNA, BO, CIA, DAG = people(4)
 TODAY = date(2026, 6, 1)
 PAST = {"starts_on": date(2026, 5, 20), "starts_at": None, "ends_at": None}
 
 
-@pytest.fixture(autouse=True)
-def _now(monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr(clock, "now", lambda: NOW)
-
-
 @pytest.fixture
-def held(session: Session, tree: Tree) -> CourseSession:
+def two_seat_session(session: Session, tree: Tree) -> CourseSession:
     """Create four members, and return a session with two places."""
     join(session, ANNA, BO, CIA, DAG)
     return plan(session, tree, course(session, tree), capacity=2)
 
 
-def test_members_beyond_capacity_join_waiting_list(session: Session, held: CourseSession) -> None:
-    assert enrol(session, held, ANNA, BO, CIA) == ["enrolled", "enrolled", "waiting"]
-    assert enrol(session, held, DAG, ANNA) == ["waiting", "enrolled"]
-    assert list(states(session, held)) == [ANNA, BO, CIA, DAG]
+def test_members_beyond_capacity_join_waiting_list(
+    session: Session, two_seat_session: CourseSession
+) -> None:
+    assert enrol(session, two_seat_session, ANNA, BO, CIA) == ["enrolled", "enrolled", "waiting"]
+    assert enrol(session, two_seat_session, DAG, ANNA) == ["waiting", "enrolled"]
+    assert list(enrolment_states(session, two_seat_session)) == [ANNA, BO, CIA, DAG]
 
 
-def test_repeated_enrolment_is_idempotent(session: Session, held: CourseSession) -> None:
-    first = enrol_members(session, held, [ANNA])
-    assert enrol_members(session, held, [ANNA]) == first
-    assert states(session, held) == {ANNA: "enrolled"}
+def test_repeated_enrolment_is_idempotent(
+    session: Session, two_seat_session: CourseSession
+) -> None:
+    first = enrol_members(session, two_seat_session, [ANNA])
+    assert enrol_members(session, two_seat_session, [ANNA]) == first
+    assert enrolment_states(session, two_seat_session) == {ANNA: "enrolled"}
 
 
 def test_withdrawal_gives_place_to_first_waiting_member(
-    session: Session, held: CourseSession
+    session: Session, two_seat_session: CourseSession
 ) -> None:
-    enrol(session, held, ANNA, BO, CIA, DAG)
+    enrol(session, two_seat_session, ANNA, BO, CIA, DAG)
     for _ in range(2):
-        withdraw_enrolment(session, held, ANNA)
-    assert states(session, held) == {
+        withdraw_enrolment(session, two_seat_session, ANNA)
+    assert enrolment_states(session, two_seat_session) == {
         ANNA: "withdrawn",
         BO: "enrolled",
         CIA: "enrolled",
         DAG: "waiting",
     }
-    assert enrol(session, held, ANNA) == ["waiting"]
-    assert list(states(session, held)) == [BO, CIA, DAG, ANNA]
+    assert enrol(session, two_seat_session, ANNA) == ["waiting"]
+    assert list(enrolment_states(session, two_seat_session)) == [BO, CIA, DAG, ANNA]
 
 
 def test_withdrawing_unenrolled_member_raises_not_found(
-    session: Session, held: CourseSession
+    session: Session, two_seat_session: CourseSession
 ) -> None:
     with pytest.raises(NotFound):
-        withdraw_enrolment(session, held, ANNA)
+        withdraw_enrolment(session, two_seat_session, ANNA)
 
 
 def test_capacity_can_grow_but_not_drop_below_enrolled_count(
-    session: Session, tree: Tree, held: CourseSession
+    session: Session, tree: Tree, two_seat_session: CourseSession
 ) -> None:
-    enrol(session, held, ANNA, BO, CIA, DAG)
-    assert change_session(tree, held, request_of(SessionChange, {"capacity": 3}))
-    fit_capacity(session, held)
-    assert list(states(session, held).values()) == ["enrolled"] * 3 + ["waiting"]
-    change_session(tree, held, request_of(SessionChange, {"capacity": 2}))
+    enrol(session, two_seat_session, ANNA, BO, CIA, DAG)
+    assert change_session(tree, two_seat_session, request_of(SessionChange, {"capacity": 3}))
+    fit_capacity(session, two_seat_session)
+    assert list(enrolment_states(session, two_seat_session).values()) == ["enrolled"] * 3 + [
+        "waiting"
+    ]
+    change_session(tree, two_seat_session, request_of(SessionChange, {"capacity": 2}))
     with pytest.raises(Conflict):
-        fit_capacity(session, held)
+        fit_capacity(session, two_seat_session)
 
 
 @pytest.mark.parametrize("gone", [True, False], ids=["left", "unknown"])
 def test_former_or_unknown_member_fails_whole_enrolment_request(
-    session: Session, held: CourseSession, gone: bool
+    session: Session, two_seat_session: CourseSession, gone: bool
 ) -> None:
     if gone:
         deliver(session, [left(TODAY, BO)])
     with pytest.raises(Invalid) as refused, session.begin_nested():
-        enrol(session, held, ANNA, BO if gone else uuid4())
+        enrol(session, two_seat_session, ANNA, BO if gone else uuid4())
     # Both cases get the same error, so the response does not reveal that someone was a member.
     problem = "The id belongs to no member on the day of the session."
     assert refused.value.errors == {"member_ids.1": [problem]}
-    assert states(session, held) == {}
+    assert enrolment_states(session, two_seat_session) == {}
 
 
 def test_enrolment_error_names_missing_prerequisite(session: Session, tree: Tree) -> None:
     join(session, ANNA)
     first = course(session, tree)
     before = plan(session, tree, first, **PAST, mode="physical")
-    held = plan(session, tree, course(session, tree, first.id))
+    course_session = plan(session, tree, course(session, tree, first.id))
     with pytest.raises(Invalid) as refused:
-        enrol(session, held, ANNA)
+        enrol(session, course_session, ANNA)
     (message,) = refused.value.errors["member_ids.0"]
     assert str(first.id) in message
 
     enrol(session, before, ANNA)
-    done(session, before, ANNA, TODAY)
-    assert enrol(session, held, ANNA) == ["enrolled"]
+    record_completion(session, before, ANNA, TODAY)
+    assert enrol(session, course_session, ANNA) == ["enrolled"]
 
 
 def test_cancelling_session_withdraws_everyone_and_blocks_enrolment(
-    session: Session, held: CourseSession
+    session: Session, two_seat_session: CourseSession
 ) -> None:
-    enrol(session, held, ANNA, BO, CIA)
-    cancel_session(session, held, "too_few")
-    assert set(states(session, held).values()) == {"withdrawn"}
+    enrol(session, two_seat_session, ANNA, BO, CIA)
+    cancel_session(session, two_seat_session, "too_few")
+    assert set(enrolment_states(session, two_seat_session).values()) == {"withdrawn"}
     with pytest.raises(Conflict):
-        enrol(session, held, DAG)
-    cancel_session(session, held, "too_few")
+        enrol(session, two_seat_session, DAG)
+    cancel_session(session, two_seat_session, "too_few")
     with pytest.raises(Conflict):
-        cancel_session(session, held, "illness")
+        cancel_session(session, two_seat_session, "illness")
 
 
 def test_completion_blocks_withdrawal_and_session_cancellation(
     session: Session, tree: Tree
 ) -> None:
     join(session, ANNA)
-    held = plan(session, tree, course(session, tree), **PAST)
-    enrol(session, held, ANNA)
-    done(session, held, ANNA, TODAY)
+    course_session = plan(session, tree, course(session, tree), **PAST)
+    enrol(session, course_session, ANNA)
+    record_completion(session, course_session, ANNA, TODAY)
     with pytest.raises(Conflict):
-        withdraw_enrolment(session, held, ANNA)
+        withdraw_enrolment(session, course_session, ANNA)
     with pytest.raises(Conflict):
-        cancel_session(session, held, "other")
+        cancel_session(session, course_session, "other")
 
 
 def test_leave_frees_upcoming_places_for_waiting_list(
-    session: Session, tree: Tree, held: CourseSession
+    session: Session, tree: Tree, two_seat_session: CourseSession
 ) -> None:
     past = plan(session, tree, course(session, tree), **PAST)
     enrol(session, past, ANNA)
-    enrol(session, held, ANNA, BO, CIA)
+    enrol(session, two_seat_session, ANNA, BO, CIA)
     for _ in range(2):
         deliver(session, [left(TODAY, ANNA)])
-    assert states(session, held) == {ANNA: "withdrawn", BO: "enrolled", CIA: "enrolled"}
-    assert states(session, past) == {ANNA: "enrolled"}
+    assert enrolment_states(session, two_seat_session) == {
+        ANNA: "withdrawn",
+        BO: "enrolled",
+        CIA: "enrolled",
+    }
+    assert enrolment_states(session, past) == {ANNA: "enrolled"}
 
 
 def test_late_leave_event_keeps_rejoined_member_enrolled(
-    session: Session, held: CourseSession
+    session: Session, two_seat_session: CourseSession
 ) -> None:
     before = date(2026, 3, 1)
     deliver(session, [joined(date(2026, 4, 1), ANNA, previous_left_on=before)])
-    enrol(session, held, ANNA)
+    enrol(session, two_seat_session, ANNA)
     deliver(session, [left(before, ANNA)])
-    assert states(session, held) == {ANNA: "enrolled"}
+    assert enrolment_states(session, two_seat_session) == {ANNA: "enrolled"}
 
 
 def test_former_member_can_enrol_in_session_held_before_leaving(
-    session: Session, tree: Tree, held: CourseSession
+    session: Session, tree: Tree, two_seat_session: CourseSession
 ) -> None:
-    past = plan(session, tree, get_row(session, Course, held.course_id), **PAST)
+    past = plan(session, tree, get_row(session, Course, two_seat_session.course_id), **PAST)
     deliver(session, [left(date(2026, 5, 25), ANNA), left(date(2026, 5, 20), BO)])
     assert enrol(session, past, ANNA) == ["enrolled"]
     with pytest.raises(Invalid):
@@ -189,67 +198,87 @@ def test_former_member_can_enrol_in_session_held_before_leaving(
 
 
 def test_merge_frees_duplicate_place_for_waiting_list(
-    session: Session, held: CourseSession
+    session: Session, two_seat_session: CourseSession
 ) -> None:
-    enrol(session, held, ANNA, BO, CIA, DAG)
+    enrol(session, two_seat_session, ANNA, BO, CIA, DAG)
     deliver(session, [merged(DAG, BO), merged(ANNA, BO)])
-    assert states(session, held) == {BO: "enrolled", None: "withdrawn", CIA: "enrolled"}
+    assert enrolment_states(session, two_seat_session) == {
+        BO: "enrolled",
+        None: "withdrawn",
+        CIA: "enrolled",
+    }
 
 
 def test_merge_moves_enrolments_and_completions_to_target_member(
-    session: Session, tree: Tree, held: CourseSession
+    session: Session, tree: Tree, two_seat_session: CourseSession
 ) -> None:
-    past = plan(session, tree, get_row(session, Course, held.course_id), **PAST)
+    past = plan(session, tree, get_row(session, Course, two_seat_session.course_id), **PAST)
     enrol(session, past, ANNA)
-    done(session, past, ANNA, TODAY)
-    enrol(session, held, ANNA)
+    record_completion(session, past, ANNA, TODAY)
+    enrol(session, two_seat_session, ANNA)
     for _ in range(2):
         deliver(session, [merged(ANNA, BO)])
-    assert states(session, held) == states(session, past) == {BO: "enrolled"}
-    assert list(completions(session)) == [(BO, held.course_id)]
+    assert (
+        enrolment_states(session, two_seat_session)
+        == enrolment_states(session, past)
+        == {BO: "enrolled"}
+    )
+    assert list(completions(session)) == [(BO, two_seat_session.course_id)]
     # The merged member's old id still works and resolves to the target member.
-    assert enrol(session, held, ANNA, BO) == ["enrolled"] * 2
-    withdraw_enrolment(session, held, ANNA)
-    assert states(session, held) == {BO: "withdrawn"}
+    assert enrol(session, two_seat_session, ANNA, BO) == ["enrolled"] * 2
+    withdraw_enrolment(session, two_seat_session, ANNA)
+    assert enrolment_states(session, two_seat_session) == {BO: "withdrawn"}
 
 
-def test_merge_into_former_member_frees_the_place(session: Session, held: CourseSession) -> None:
-    enrol(session, held, ANNA, CIA, DAG)
+def test_merge_into_former_member_frees_the_place(
+    session: Session, two_seat_session: CourseSession
+) -> None:
+    enrol(session, two_seat_session, ANNA, CIA, DAG)
     deliver(session, [left(TODAY, BO)])
     deliver(session, [merged(ANNA, BO)])
-    assert states(session, held) == {BO: "withdrawn", CIA: "enrolled", DAG: "enrolled"}
+    assert enrolment_states(session, two_seat_session) == {
+        BO: "withdrawn",
+        CIA: "enrolled",
+        DAG: "enrolled",
+    }
 
 
 def test_erasure_removes_member_id_from_enrolments(
-    session: Session, tree: Tree, held: CourseSession
+    session: Session, tree: Tree, two_seat_session: CourseSession
 ) -> None:
     past = plan(session, tree, course(session, tree), **PAST)
     enrol(session, past, ANNA)
-    enrol(session, held, ANNA, BO, CIA)
+    enrol(session, two_seat_session, ANNA, BO, CIA)
     for _ in range(2):
         event = membership_event("member_erased", {"member_id": ANNA})
         TrainingService().erase_members(session, [event])
-    assert states(session, past) == {None: "enrolled"}
-    assert states(session, held) == {None: "withdrawn", BO: "enrolled", CIA: "enrolled"}
+    assert enrolment_states(session, past) == {None: "enrolled"}
+    assert enrolment_states(session, two_seat_session) == {
+        None: "withdrawn",
+        BO: "enrolled",
+        CIA: "enrolled",
+    }
 
 
-def test_enrolments_are_listed_in_enrolment_order(session: Session, held: CourseSession) -> None:
-    enrol(session, held, CIA, ANNA, BO)
+def test_enrolments_are_listed_in_enrolment_order(
+    session: Session, two_seat_session: CourseSession
+) -> None:
+    enrol(session, two_seat_session, CIA, ANNA, BO)
     query = {"state": None, "limit": 2, "cursor": None}
-    first = list_enrolments(session, held, request_of(EnrolmentsQuery, query))
+    first = list_enrolments(session, two_seat_session, request_of(EnrolmentsQuery, query))
     rest = list_enrolments(
-        session, held, request_of(EnrolmentsQuery, {**query, "cursor": first.next})
+        session, two_seat_session, request_of(EnrolmentsQuery, {**query, "cursor": first.next})
     )
     waiting = list_enrolments(
-        session, held, request_of(EnrolmentsQuery, {**query, "state": "waiting"})
+        session, two_seat_session, request_of(EnrolmentsQuery, {**query, "state": "waiting"})
     )
     assert [each.member_id for each in (*first.items, *rest.items)] == [CIA, ANNA, BO]
     assert [each.member_id for each in waiting.items] == [BO]
 
 
 def test_enrolling_both_ids_of_merged_member_uses_one_place(
-    session: Session, held: CourseSession
+    session: Session, two_seat_session: CourseSession
 ) -> None:
     deliver(session, [merged(ANNA, BO)])
-    assert enrol(session, held, ANNA, BO, CIA) == ["enrolled"] * 3
-    assert list(states(session, held)) == [BO, CIA]
+    assert enrol(session, two_seat_session, ANNA, BO, CIA) == ["enrolled"] * 3
+    assert list(enrolment_states(session, two_seat_session)) == [BO, CIA]

@@ -9,37 +9,24 @@ import pytest
 from sqlalchemy import select
 from sqlalchemy.orm import Session
 
-from infra.events.event import Event
 from services.training.offers.schemas import OfferRequest
 from services.training.offers.use_cases import record_offer
 from services.training.records.models import Offer
-from services.training.service import TrainingService
-from tests.training.sample_events import (
+from tests.training.factories import (
     EDUCATION,
     INTRODUCTION,
     MEMBER,
     OTHER,
     deliver,
+    erased,
     joined,
     left,
-    membership_event,
+    obligation_statuses,
     published,
-    states,
 )
 from tests.typed_requests import request_of
 
 JOINED, LEFT = date(2026, 1, 31), date(2026, 3, 1)
-
-
-def erased(member_id: UUID = MEMBER) -> Event:
-    return membership_event("member_erased", {"member_id": member_id})
-
-
-def handle(session: Session, event: Event) -> None:
-    if event.type == "membership.member_erased.v1":
-        TrainingService().erase_members(session, [event])
-    else:
-        deliver(session, [event])
 
 
 def offer(session: Session, member_id: UUID = MEMBER) -> Offer:
@@ -65,14 +52,14 @@ def test_erasure_clears_via_text_but_keeps_offer(session: Session) -> None:
     offer(session)
     offer(session, OTHER)
     deliver(session, [left(LEFT)])
-    before = published(session), states(session)
+    before = published(session), obligation_statuses(session)
 
     for _ in range(2):
-        handle(session, erased())
+        deliver(session, [erased()])
 
     assert vias(session) == {MEMBER: None, OTHER: "samtal med Åsa"}
-    assert (published(session), states(session)) == before
-    assert states(session) == {INTRODUCTION: "met", EDUCATION: "cancelled"}
+    assert (published(session), obligation_statuses(session)) == before
+    assert obligation_statuses(session) == {INTRODUCTION: "met", EDUCATION: "cancelled"}
 
 
 @pytest.mark.parametrize("order", list(permutations(range(3))))
@@ -81,14 +68,14 @@ def test_erasure_order_does_not_affect_obligations(
 ) -> None:
     events = [joined(JOINED), left(LEFT), erased()]
     for index in (*order, *order):
-        handle(session, events[index])
+        deliver(session, [events[index]])
 
-    assert states(session) == {INTRODUCTION: "cancelled", EDUCATION: "cancelled"}
+    assert obligation_statuses(session) == {INTRODUCTION: "cancelled", EDUCATION: "cancelled"}
     names = [name for name, _ in published(session, EDUCATION)]
     assert names == ["obligation_opened", "obligation_cancelled"]
 
 
 def test_erasing_unknown_member_publishes_nothing(session: Session) -> None:
-    handle(session, erased(uuid4()))
+    deliver(session, [erased(uuid4())])
 
     assert published(session) == []

@@ -12,19 +12,21 @@ from infra.organisation.tree import Tree
 from services.training.calendars.models import ParticipantCalendar
 from services.training.calendars.use_cases import check_key, create_calendar
 from services.training.sessions.models import CourseSession
-from tests.training.member_changes.test_corrections import revised
-from tests.training.sample_courses import (
+from tests.training.factories import (
     LONG_AGO,
     NOW,
     course,
-    done,
+    deliver,
     enrol,
+    enrolment_states,
     join,
+    joined,
+    left,
     people,
     plan,
-    states,
+    record_completion,
+    revised,
 )
-from tests.training.sample_events import deliver, joined, left
 
 ANNA, BO = people(2)
 TODAY = date(2026, 6, 1)
@@ -48,16 +50,16 @@ def test_leave_during_session_frees_place_and_blocks_reenrolment(
     enrol(session, begun, ANNA, BO)
     deliver(session, [left(TODAY, ANNA)])
 
-    assert states(session, begun) == {ANNA: "withdrawn", BO: "enrolled"}
+    assert enrolment_states(session, begun) == {ANNA: "withdrawn", BO: "enrolled"}
     with pytest.raises(Invalid):
         enrol(session, begun, ANNA)
 
 
 def test_backdated_leave_keeps_completed_enrolment(session: Session, begun: CourseSession) -> None:
     enrol(session, begun, ANNA)
-    done(session, begun, ANNA, TODAY)
+    record_completion(session, begun, ANNA, TODAY)
     deliver(session, [left(date(2026, 1, 1), ANNA)])
-    assert states(session, begun) == {ANNA: "enrolled"}
+    assert enrolment_states(session, begun) == {ANNA: "enrolled"}
 
 
 def test_rejoined_member_keeps_place_when_history_is_corrected(
@@ -72,7 +74,7 @@ def test_rejoined_member_keeps_place_when_history_is_corrected(
     for event in (joined(LONG_AGO, ANNA), left(left_on, ANNA, rejoined=True), rejoin):
         deliver(session, [revised(event)])
 
-    assert states(session, planned) == {ANNA: "enrolled", BO: "waiting"}
+    assert enrolment_states(session, planned) == {ANNA: "enrolled", BO: "waiting"}
 
 
 def test_rejoin_does_not_restore_enrolment_even_after_correction(
@@ -83,7 +85,7 @@ def test_rejoin_does_not_restore_enrolment_even_after_correction(
     rejoin = joined(TODAY, ANNA, previous_left_on=TODAY)
     for event in (left(TODAY, ANNA), rejoin, revised(rejoin)):
         deliver(session, [event])
-    assert states(session, planned) == {ANNA: "withdrawn"}
+    assert enrolment_states(session, planned) == {ANNA: "withdrawn"}
 
 
 def test_calendar_is_closed_until_leave_is_voided(session: Session, tree: Tree) -> None:

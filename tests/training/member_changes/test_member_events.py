@@ -7,21 +7,21 @@ from sqlalchemy.orm import Session
 
 from services.training.obligations.deadline_run import announce_deadlines, mark_overdue
 from services.training.obligations.recompute import lock_obligations
-from tests.training.sample_events import (
+from tests.training.factories import (
     EDUCATION,
     MEMBER,
     OTHER,
     deliver,
     elected,
     envelopes,
+    get_obligation,
     joined,
     left,
     merged,
-    offered,
-    one,
+    obligation_statuses,
+    offer_training,
     published,
     resigned,
-    states,
     transferred,
 )
 
@@ -36,7 +36,7 @@ def test_transfer_moves_obligation_and_publishes_event(session: Session) -> None
     move = transferred(date(2026, 2, 3), "0180")
     deliver(session, [move])
 
-    assert one(session, EDUCATION).unit == "0180"
+    assert get_obligation(session, EDUCATION).unit == "0180"
     name, data = published(session, EDUCATION)[-1]
     assert (name, data["unit"], data["version"]) == ("obligation_moved", "0180", 2)
     assert data["status"] == "open"
@@ -45,13 +45,13 @@ def test_transfer_moves_obligation_and_publishes_event(session: Session) -> None
 
 def test_transfer_publishes_moves_for_met_but_not_cancelled_obligations(session: Session) -> None:
     deliver(session, [joined(JOINED), joined(JOINED, OTHER), left(date(2026, 2, 1), OTHER)])
-    offered(session, date(2026, 2, 1))
+    offer_training(session, date(2026, 2, 1))
     before = len(published(session))
     deliver(session, [transferred(date(2026, 2, 3), "0180")])
     deliver(session, [transferred(date(2026, 1, 31), "0180", OTHER)])
 
-    assert one(session, EDUCATION).unit == "0180"
-    assert one(session, EDUCATION).status == "met"
+    assert get_obligation(session, EDUCATION).unit == "0180"
+    assert get_obligation(session, EDUCATION).status == "met"
     assert [name for name, _ in published(session)[before:]] == ["obligation_moved"] * 2
 
 
@@ -76,7 +76,7 @@ def test_same_day_transfers_are_ordered_by_event_id(session: Session) -> None:
     deliver(session, [joined(JOINED), transferred(day, "0180", number=8)])
     deliver(session, [transferred(day, "1281", number=7)])
 
-    assert one(session, EDUCATION).unit == "0180"
+    assert get_obligation(session, EDUCATION).unit == "0180"
 
 
 def test_several_posts_open_one_leader_education_without_deadline(
@@ -84,7 +84,7 @@ def test_several_posts_open_one_leader_education_without_deadline(
 ) -> None:
     deliver(session, [elected(date(2026, 2, 1), POST), elected(date(2026, 3, 1), ANOTHER_POST)])
 
-    owed = one(session, LEADERS)
+    owed = get_obligation(session, LEADERS)
     assert (owed.opened_on, owed.due_on, owed.status) == (date(2026, 2, 1), None, "open")
     assert [name for name, _ in published(session)] == ["obligation_opened"]
     assert mark_overdue(session, date(2036, 1, 1), 500) == 0
@@ -94,7 +94,7 @@ def test_several_posts_open_one_leader_education_without_deadline(
 def test_non_elected_role_opens_no_leader_education(session: Session) -> None:
     deliver(session, [elected(date(2026, 2, 1), POST, role="welcome_officer")])
 
-    assert states(session) == {}
+    assert obligation_statuses(session) == {}
 
 
 def test_leader_education_ends_with_last_post_reopens_with_next(
@@ -102,44 +102,44 @@ def test_leader_education_ends_with_last_post_reopens_with_next(
 ) -> None:
     deliver(session, [elected(date(2026, 2, 1), POST), elected(date(2026, 2, 1), ANOTHER_POST)])
     deliver(session, [resigned(date(2026, 4, 1), POST)])
-    assert states(session) == {LEADERS: "open"}
+    assert obligation_statuses(session) == {LEADERS: "open"}
     deliver(session, [resigned(date(2026, 5, 1), ANOTHER_POST)])
-    assert states(session) == {LEADERS: "cancelled"}
+    assert obligation_statuses(session) == {LEADERS: "cancelled"}
     third = UUID("55555555-5555-4555-8555-555555555555")
     deliver(session, [elected(date(2026, 9, 1), third, unit="skane")])
 
-    assert states(session) == {LEADERS: "open"}
+    assert obligation_statuses(session) == {LEADERS: "open"}
     name, data = published(session)[-1]
     assert (name, data["unit"], data["version"]) == ("obligation_reopened", "skane", 3)
 
 
 def test_post_end_arriving_before_start_cancels_leader_education(session: Session) -> None:
     deliver(session, [resigned(date(2026, 4, 1), POST)])
-    assert states(session) == {}
+    assert obligation_statuses(session) == {}
     deliver(session, [elected(date(2026, 2, 1), POST)])
 
-    assert states(session) == {LEADERS: "cancelled"}
+    assert obligation_statuses(session) == {LEADERS: "cancelled"}
 
 
 def test_met_leader_education_stays_met_after_new_post(session: Session) -> None:
     deliver(session, [elected(date(2026, 2, 1), POST)])
-    offered(session, date(2026, 3, 1), LEADERS)
+    offer_training(session, date(2026, 3, 1), LEADERS)
     deliver(session, [resigned(date(2026, 4, 1), POST), elected(date(2026, 5, 1), ANOTHER_POST)])
 
-    assert states(session) == {LEADERS: "met"}
+    assert obligation_statuses(session) == {LEADERS: "met"}
 
 
 def test_leave_event_does_not_cancel_leader_education(session: Session) -> None:
     deliver(session, [left(date(2026, 6, 1)), elected(date(2026, 2, 1), POST)])
 
-    assert states(session) == {LEADERS: "open"}
+    assert obligation_statuses(session) == {LEADERS: "open"}
 
 
 def test_merge_moves_elected_posts_to_target_member(session: Session) -> None:
     deliver(session, [elected(date(2026, 2, 1), POST)])
     deliver(session, [merged()])
 
-    assert states(session) == {LEADERS: "cancelled"}
-    assert states(session, OTHER) == {LEADERS: "open"}
+    assert obligation_statuses(session) == {LEADERS: "cancelled"}
+    assert obligation_statuses(session, OTHER) == {LEADERS: "open"}
     deliver(session, [resigned(date(2026, 7, 1), POST)])
-    assert states(session, OTHER) == {LEADERS: "cancelled"}
+    assert obligation_statuses(session, OTHER) == {LEADERS: "cancelled"}

@@ -1,6 +1,5 @@
 """Tests that a merge cancels the merged member's obligations in any event order."""
 
-from collections.abc import Iterator
 from datetime import date
 from uuid import uuid4
 
@@ -22,22 +21,21 @@ from services.training.obligations.recompute import lock_obligations
 from services.training.offers.schemas import OfferRequest
 from services.training.offers.use_cases import record_offer, withdraw_offer
 from tests.example_counts import tried
-from tests.training import sample_courses
-from tests.training.sample_events import (
+from tests.training import factories
+from tests.training.factories import (
     EDUCATION,
     INTRODUCTION,
     MEMBER,
     OTHER,
     deliver,
     envelopes,
+    get_obligation,
     joined,
     left,
-    made,
     merged,
-    offered,
-    one,
+    obligation_statuses,
+    offer_training,
     published,
-    states,
 )
 from tests.typed_requests import request_of
 
@@ -50,8 +48,8 @@ def test_merge_cancels_obligations_and_publishes_event(session: Session) -> None
     deliver(session, [joined(JOINED), joined(JOINED, OTHER)])
     deliver(session, [merge])
 
-    assert states(session) == CANCELLED
-    assert states(session, OTHER) == {INTRODUCTION: "open", EDUCATION: "open"}
+    assert obligation_statuses(session) == CANCELLED
+    assert obligation_statuses(session, OTHER) == {INTRODUCTION: "open", EDUCATION: "open"}
     name, data = published(session, EDUCATION)[-1]
     assert (name, data["member_id"], data["version"]) == ("obligation_cancelled", str(MEMBER), 2)
     assert list(envelopes(session))[-1]["causationid"] == str(merge.id)
@@ -59,12 +57,12 @@ def test_merge_cancels_obligations_and_publishes_event(session: Session) -> None
 
 def test_merge_cancels_met_and_overdue_obligations(session: Session) -> None:
     deliver(session, [joined(JOINED)])
-    offered(session, date(2026, 2, 1))
+    offer_training(session, date(2026, 2, 1))
     mark_overdue(session, date(2026, 3, 1), 500)
 
     deliver(session, [merged()])
 
-    assert states(session) == CANCELLED
+    assert obligation_statuses(session) == CANCELLED
     published_events = published(session)[-2:]
     assert {(name, data["version"]) for name, data in published_events} == {
         ("obligation_cancelled", 3)
@@ -106,25 +104,25 @@ def test_offer_to_merged_member_meets_target_members_obligation(
     stored, _ = record_offer(session, lambda unit: True, request_of(OfferRequest, offer))
     deliver(session, [merged()])
 
-    assert states(session) == CANCELLED
-    assert states(session, OTHER) == {INTRODUCTION: "open", EDUCATION: "met"}
+    assert obligation_statuses(session) == CANCELLED
+    assert obligation_statuses(session, OTHER) == {INTRODUCTION: "open", EDUCATION: "met"}
     again, new = record_offer(session, lambda unit: True, request_of(OfferRequest, offer))
     assert (again.id, new) == (stored.id, False)
     withdraw_offer(session, lambda unit: True, stored.id)
-    assert states(session, OTHER) == {INTRODUCTION: "open", EDUCATION: "open"}
+    assert obligation_statuses(session, OTHER) == {INTRODUCTION: "open", EDUCATION: "open"}
 
 
 def test_completion_after_merge_leaves_merged_members_obligations_cancelled(
     session: Session, tree: Tree
 ) -> None:
     deliver(session, [joined(JOINED), merged(), joined(JOINED, OTHER)])
-    held = sample_courses.plan_day(session, tree, sample_courses.course(session, tree), JOINED)
-    sample_courses.enrol(session, held, MEMBER)
+    course_session = factories.plan_day(session, tree, factories.course(session, tree), JOINED)
+    factories.enrol(session, course_session, MEMBER)
 
-    completion, new = sample_courses.done(session, held, MEMBER, clock.today())
+    completion, new = factories.record_completion(session, course_session, MEMBER, clock.today())
 
     assert (completion.member_id, new) == (OTHER, True)
-    assert states(session) == CANCELLED
+    assert obligation_statuses(session) == CANCELLED
 
 
 @pytest.mark.parametrize("heard_first", ["merge", "join", "leave"])
@@ -132,11 +130,11 @@ def test_merged_members_completion_meets_target_members_obligation(
     session: Session, tree: Tree, heard_first: str
 ) -> None:
     deliver(session, [joined(JOINED)])
-    held = sample_courses.plan_day(
-        session, tree, sample_courses.course(session, tree), date(2026, 2, 10)
+    course_session = factories.plan_day(
+        session, tree, factories.course(session, tree), date(2026, 2, 10)
     )
-    sample_courses.enrol(session, held, MEMBER)
-    sample_courses.done(session, held, MEMBER, date(2026, 2, 11))
+    factories.enrol(session, course_session, MEMBER)
+    factories.record_completion(session, course_session, MEMBER, date(2026, 2, 11))
     others = [joined(JOINED, OTHER), left(date(2026, 3, 1), OTHER)]
 
     events = {
@@ -147,9 +145,9 @@ def test_merged_members_completion_meets_target_members_obligation(
     for event in events[heard_first]:
         deliver(session, [event])
 
-    assert states(session) == CANCELLED
-    assert states(session, OTHER) == {INTRODUCTION: "cancelled", EDUCATION: "met"}
-    assert one(session, EDUCATION, OTHER).offered_on == date(2026, 2, 11)
+    assert obligation_statuses(session) == CANCELLED
+    assert obligation_statuses(session, OTHER) == {INTRODUCTION: "cancelled", EDUCATION: "met"}
+    assert get_obligation(session, EDUCATION, OTHER).offered_on == date(2026, 2, 11)
 
 
 def test_resolving_merged_ids_terminates_on_cycle(session: Session) -> None:
@@ -162,18 +160,10 @@ def test_resolving_merged_ids_terminates_on_cycle(session: Session) -> None:
     assert resolve_merged_ids(session, [third]) == {third: OTHER}
 
 
-@pytest.fixture(scope="module")
-def shared(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Database]:
-    """A database shared by all Hypothesis examples. Each example clears it first."""
-    database = made(tmp_path_factory.mktemp("merges"))
-    yield database
-    database.close()
-
-
 @tried(100)
 @given(data=st.data())
 def test_event_order_and_duplicates_do_not_affect_obligations(
-    shared: Database, data: st.DataObject
+    module_database: Database, data: st.DataObject
 ) -> None:
     back = date(2026, 4, 1)
     mistake = [joined(JOINED), left(date(2026, 3, 1)), joined(back, previous_left_on=JOINED)]
@@ -181,12 +171,12 @@ def test_event_order_and_duplicates_do_not_affect_obligations(
     repeated = data.draw(st.lists(st.sampled_from(events), max_size=4))
     order = data.draw(st.permutations(events + repeated))
     size = data.draw(st.integers(1, 4))
-    with shared.transaction() as session:
+    with module_database.transaction() as session:
         for table in (Obligation, Leave, MergedMember, KnownMember, OutboxRow):
             session.execute(delete(table))
         for start in range(0, len(order), size):
             deliver(session, order[start : start + size])
-        assert states(session) == states(session, OTHER) == CANCELLED
+        assert obligation_statuses(session) == obligation_statuses(session, OTHER) == CANCELLED
         published_events = [
             (fact["obligation_id"], fact["version"], name) for name, fact in published(session)
         ]

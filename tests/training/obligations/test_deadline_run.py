@@ -6,15 +6,15 @@ import pytest
 from sqlalchemy.orm import Session
 
 from services.training.obligations.deadline_run import announce_deadlines, mark_overdue
-from tests.training.sample_events import (
+from tests.training.factories import (
     EDUCATION,
     INTRODUCTION,
     OTHER,
     deliver,
+    get_obligation,
     joined,
     left,
-    offered,
-    one,
+    offer_training,
     published,
 )
 
@@ -34,17 +34,17 @@ def announced(session: Session) -> list[tuple[str, int]]:
 
 def test_reminders_are_published_once_at_30_and_7_days(session: Session) -> None:
     deliver(session, [joined(JOINED)])
-    offered(session, JOINED, INTRODUCTION)
+    offer_training(session, JOINED, INTRODUCTION)
     for ahead in (31, 30, 30, 29, 8, 7, 7, 1, 0):
         announce_deadlines(session, DUE - timedelta(days=ahead), 500)
 
     assert announced(session) == [(EDUCATION, 30), (EDUCATION, 7)]
-    assert one(session, EDUCATION).version == 1
+    assert get_obligation(session, EDUCATION).version == 1
 
 
 def test_only_7_day_reminder_is_published_after_downtime(session: Session) -> None:
     deliver(session, [joined(JOINED)])
-    offered(session, JOINED, INTRODUCTION)
+    offer_training(session, JOINED, INTRODUCTION)
     announce_deadlines(session, DUE - timedelta(days=3), 500)
     announce_deadlines(session, DUE - timedelta(days=2), 500)
 
@@ -56,7 +56,7 @@ def test_met_cancelled_or_overdue_obligation_gets_no_reminder(session: Session, 
     deliver(session, [joined(JOINED)])
     if gone == "met":
         for kind in (EDUCATION, INTRODUCTION):
-            offered(session, JOINED, kind)
+            offer_training(session, JOINED, kind)
     elif gone == "cancelled":
         deliver(session, [left(date(2026, 2, 1))])
     else:

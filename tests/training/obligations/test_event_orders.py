@@ -1,10 +1,8 @@
 """Tests that obligations do not depend on the order in which events arrive."""
 
-from collections.abc import Iterator
 from datetime import UTC, date, datetime, timedelta
 from uuid import UUID, uuid5
 
-import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 from sqlalchemy import delete, select
@@ -18,7 +16,7 @@ from services.training.members.models import KnownMember, Leave, MergedMember, T
 from services.training.obligations.models import Obligation
 from services.training.records.models import Offer
 from tests.example_counts import tried
-from tests.training.sample_events import (
+from tests.training.factories import (
     EDUCATION,
     MEMBER,
     OTHER,
@@ -26,7 +24,6 @@ from tests.training.sample_events import (
     elected,
     joined,
     left,
-    made,
     merged,
     published,
     resigned,
@@ -35,14 +32,6 @@ from tests.training.sample_events import (
 
 FIRST = date(2024, 1, 1)
 LEADERS = "leader_education"
-
-
-@pytest.fixture(scope="module")
-def shared(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Database]:
-    """A database shared by all Hypothesis examples. Each example clears it first."""
-    database = made(tmp_path_factory.mktemp("orders"))
-    yield database
-    database.close()
 
 
 @st.composite
@@ -70,7 +59,7 @@ def histories(draw: st.DrawFn) -> tuple[list[Event], dict[tuple[UUID, date, date
     return events, expected
 
 
-def found(session: Session) -> dict[tuple[UUID, date, date | None], set[str]]:
+def statuses_by_join(session: Session) -> dict[tuple[UUID, date, date | None], set[str]]:
     """Return the statuses of the stored obligations, grouped by join."""
     by_join: dict[tuple[UUID, date, date | None], set[str]] = {}
     for each in session.scalars(select(Obligation)):
@@ -82,7 +71,7 @@ def found(session: Session) -> dict[tuple[UUID, date, date | None], set[str]]:
 @tried(150)
 @given(histories(), st.data())
 def test_event_order_and_duplicates_do_not_affect_obligations(
-    shared: Database,
+    module_database: Database,
     history: tuple[list[Event], dict[tuple[UUID, date, date | None], str]],
     data: st.DataObject,
 ) -> None:
@@ -90,12 +79,12 @@ def test_event_order_and_duplicates_do_not_affect_obligations(
     repeated = data.draw(st.lists(st.sampled_from(events))) if events else []
     order = data.draw(st.permutations(events + repeated))
     size = data.draw(st.integers(1, 4))
-    with shared.transaction() as session:
+    with module_database.transaction() as session:
         for table in (Obligation, Leave, KnownMember, OutboxRow):
             session.execute(delete(table))
         for start in range(0, len(order), size):
             deliver(session, order[start : start + size])
-        assert found(session) == {key: {status} for key, status in expected.items()}
+        assert statuses_by_join(session) == {key: {status} for key, status in expected.items()}
         check_events(session)
 
 
@@ -111,7 +100,7 @@ def check_events(session: Session) -> None:
 
 
 @st.composite
-def lives(draw: st.DrawFn) -> list[Event]:
+def member_histories(draw: st.DrawFn) -> list[Event]:
     """Generate membership events for two members, possibly ending in a merge."""
     events: list[Event] = []
     for member in (MEMBER, OTHER):
@@ -140,7 +129,7 @@ def lives(draw: st.DrawFn) -> list[Event]:
 
 
 @st.composite
-def offered(draw: st.DrawFn) -> list[dict[str, object]]:
+def offer_rows(draw: st.DrawFn) -> list[dict[str, object]]:
     """Generate offers to the two members on random days."""
     day = st.dates(FIRST, FIRST + timedelta(days=700))
     offer_values = st.tuples(
@@ -160,7 +149,7 @@ def offered(draw: st.DrawFn) -> list[dict[str, object]]:
     ]
 
 
-def settled(
+def final_state(
     database: Database, offers: list[dict[str, object]], batches: list[list[Event]]
 ) -> dict[UUID, tuple[object, ...]]:
     """Deliver the event batches, and return the resulting obligations.
@@ -206,13 +195,18 @@ def settled(
 
 
 @tried(150)
-@given(lives(), offered(), st.data())
+@given(member_histories(), offer_rows(), st.data())
 def test_order_of_transfers_posts_and_merges_does_not_matter(
-    shared: Database, life: list[Event], offers: list[dict[str, object]], data: st.DataObject
+    module_database: Database,
+    life: list[Event],
+    offers: list[dict[str, object]],
+    data: st.DataObject,
 ) -> None:
     repeated = data.draw(st.lists(st.sampled_from(life), max_size=5)) if life else []
     order = data.draw(st.permutations(life + repeated))
     size = data.draw(st.integers(1, 4))
     batches = [order[start : start + size] for start in range(0, len(order), size)]
 
-    assert settled(shared, offers, batches) == settled(shared, offers, [[event] for event in life])
+    assert final_state(module_database, offers, batches) == final_state(
+        module_database, offers, [[event] for event in life]
+    )

@@ -11,17 +11,17 @@ from infra.errors import Invalid
 from infra.organisation.tree import Tree
 from services.training.obligations.schemas import OpeningRequest
 from services.training.obligations.use_cases import open_introductions
-from tests.training.sample_events import (
+from tests.training.factories import (
     INTRODUCTION,
     MEMBER,
     OTHER,
     deliver,
+    get_obligation,
     joined,
     left,
-    offered,
-    one,
+    obligation_statuses,
+    offer_training,
     published,
-    states,
     transferred,
 )
 from tests.typed_requests import request_of
@@ -46,7 +46,7 @@ def test_introduction_is_opened_once_and_due_in_one_month(session: Session, tree
     deliver(session, [joined(LONG_AGO, source="import")])
 
     assert opened(session, tree) == 1
-    owed = one(session, INTRODUCTION)
+    owed = get_obligation(session, INTRODUCTION)
     assert (owed.opened_on, owed.due_on, owed.status) == (LONG_AGO, date(2026, 9, 30), "open")
     assert [name for name, _ in published(session, INTRODUCTION)] == ["obligation_opened"]
     assert opened(session, tree) == 0
@@ -66,12 +66,12 @@ def test_opening_skips_new_members_former_members_and_other_units(
     deliver(session, [left(date(2025, 1, 1), OTHER)])
 
     assert opened(session, tree) == 0
-    assert states(session)[INTRODUCTION] == "open"
+    assert obligation_statuses(session)[INTRODUCTION] == "open"
 
 
 def test_former_member_with_met_education_is_not_counted(session: Session, tree: Tree) -> None:
     deliver(session, [joined(LONG_AGO, source="import")])
-    offered(session, date(2026, 8, 1))
+    offer_training(session, date(2026, 8, 1))
     deliver(session, [left(date(2026, 8, 2))])
 
     fields = {"unit": "SE", "joined_before": date(2020, 1, 1)}
@@ -86,9 +86,9 @@ def test_introduction_follows_transfer_and_is_cancelled_on_leave(
     deliver(session, [joined(LONG_AGO, source="import"), transferred(moved, "0180")])
     opened(session, tree)
 
-    assert one(session, INTRODUCTION).unit == "0180"
+    assert get_obligation(session, INTRODUCTION).unit == "0180"
     deliver(session, [left(date(2021, 1, 1))])
-    assert states(session)[INTRODUCTION] == "cancelled"
+    assert obligation_statuses(session)[INTRODUCTION] == "cancelled"
 
 
 @pytest.mark.parametrize(

@@ -13,7 +13,7 @@ from services.training.obligations.deadline_run import mark_overdue
 from services.training.obligations.models import Obligation
 from services.training.obligations.queries import list_obligations, summarise, summarise_parts
 from services.training.obligations.schemas import ObligationsQuery, SummaryQuery, SummaryResponse
-from tests.training.sample_events import (
+from tests.training.factories import (
     EDUCATION,
     INTRODUCTION,
     MEMBER,
@@ -22,7 +22,7 @@ from tests.training.sample_events import (
     elected,
     joined,
     left,
-    offered,
+    offer_training,
 )
 from tests.typed_requests import request_of
 
@@ -42,15 +42,15 @@ def test_list_is_sorted_by_deadline_across_pages(session: Session, tree: Tree) -
     )
     session.add(no_deadline)
     session.flush()
-    seen, cursor = [], None
+    due_days, cursor = [], None
     for _ in range(5):
         page = list_obligations(
             session, tree, request_of(ObligationsQuery, {**QUERY, "limit": 1, "cursor": cursor})
         )
-        seen += [each.due_on for each in page.items]
+        due_days += [each.due_on for each in page.items]
         cursor = page.next
     assert cursor is None
-    assert seen == [
+    assert due_days == [
         date(2026, 1, 1),
         date(2026, 2, 1),
         date(2026, 6, 1),
@@ -109,7 +109,7 @@ def test_summary_counts_statuses_and_upcoming_deadlines(session: Session, tree: 
         ],
     )
     for member_id in (MEMBER, late):
-        offered(session, date(2026, 2, 1), INTRODUCTION, member_id)
+        offer_training(session, date(2026, 2, 1), INTRODUCTION, member_id)
     mark_overdue(session, today, 500)
     introductions = summarise(session, tree, SummaryQuery(unit="skane", kind=INTRODUCTION), today)
     assert (introductions.open, introductions.met) == (1, 1)
@@ -136,7 +136,7 @@ def test_summaries_are_grouped_by_child_unit(session: Session, tree: Tree) -> No
     today = date(2026, 3, 1)
     deliver(session, [joined(date(2026, 1, 1)), joined(date(2026, 1, 1), OTHER, unit="0180")])
     mark_overdue(session, today, 500)
-    offered(session, today, EDUCATION, OTHER)
+    offer_training(session, today, EDUCATION, OTHER)
 
     parts = summarise_parts(session, tree, SummaryQuery(unit="SE", kind=None), today)
     by_unit = {part.unit: part for part in parts}

@@ -9,7 +9,7 @@ from sqlalchemy.orm import Session
 
 from services.training.obligations.deadline_run import mark_overdue
 from services.training.obligations.recompute import lock_obligations
-from tests.training.sample_events import (
+from tests.training.factories import (
     EDUCATION,
     INTRODUCTION,
     MEMBER,
@@ -17,12 +17,12 @@ from tests.training.sample_events import (
     deliver,
     elected,
     envelopes,
+    get_obligation,
     joined,
     left,
-    offered,
-    one,
+    obligation_statuses,
+    offer_training,
     published,
-    states,
 )
 
 JOINED = date(2026, 1, 31)
@@ -30,11 +30,11 @@ JOINED = date(2026, 1, 31)
 
 def test_join_opens_both_obligations_and_publishes_event(session: Session) -> None:
     deliver(session, [joined(JOINED)])
-    assert states(session) == {INTRODUCTION: "open", EDUCATION: "open"}
+    assert obligation_statuses(session) == {INTRODUCTION: "open", EDUCATION: "open"}
     ((name, data),) = published(session, INTRODUCTION)
     assert name == "obligation_opened"
     assert data == {
-        "obligation_id": str(one(session, INTRODUCTION).id),
+        "obligation_id": str(get_obligation(session, INTRODUCTION).id),
         "member_id": str(MEMBER),
         "unit": "1280",
         "kind": INTRODUCTION,
@@ -61,15 +61,15 @@ def test_duplicate_join_is_idempotent(session: Session) -> None:
 def test_imported_longtime_member_is_owed_only_education(session: Session) -> None:
     late_evening = "2026-05-31T22:30:00.000000Z"
     deliver(session, [joined(date(2001, 1, 1), source="import", time=late_evening)])
-    assert states(session) == {EDUCATION: "open"}
-    assert one(session, EDUCATION).due_on == date(2026, 12, 1)
+    assert obligation_statuses(session) == {EDUCATION: "open"}
+    assert get_obligation(session, EDUCATION).due_on == date(2026, 12, 1)
 
 
 def test_leave_cancels_obligations_and_publishes_event(session: Session) -> None:
     deliver(session, [joined(JOINED), joined(JOINED, OTHER)])
     deliver(session, [left(date(2026, 2, 2))])
-    assert states(session) == {INTRODUCTION: "cancelled", EDUCATION: "cancelled"}
-    assert states(session, OTHER) == {INTRODUCTION: "open", EDUCATION: "open"}
+    assert obligation_statuses(session) == {INTRODUCTION: "cancelled", EDUCATION: "cancelled"}
+    assert obligation_statuses(session, OTHER) == {INTRODUCTION: "open", EDUCATION: "open"}
     name, data = published(session, EDUCATION)[-1]
     assert (name, data["member_id"], data["version"]) == ("obligation_cancelled", str(MEMBER), 2)
 
@@ -77,10 +77,10 @@ def test_leave_cancels_obligations_and_publishes_event(session: Session) -> None
 def test_join_arriving_after_leave_opens_then_cancels_obligations(session: Session) -> None:
     deliver(session, [left(date(2026, 2, 2))])
     deliver(session, [joined(JOINED)])
-    assert states(session) == {INTRODUCTION: "cancelled", EDUCATION: "cancelled"}
+    assert obligation_statuses(session) == {INTRODUCTION: "cancelled", EDUCATION: "cancelled"}
     events = [(name, data["version"]) for name, data in published(session, EDUCATION)]
     assert events == [("obligation_opened", 1), ("obligation_cancelled", 2)]
-    assert one(session, EDUCATION).version == 2
+    assert get_obligation(session, EDUCATION).version == 2
 
 
 def test_late_leave_event_does_not_cancel_rejoin_obligations(session: Session) -> None:
@@ -109,22 +109,22 @@ def test_same_day_rejoin_opens_new_obligations(session: Session) -> None:
 
 def test_leave_keeps_met_obligations(session: Session) -> None:
     deliver(session, [joined(JOINED)])
-    offered(session, date(2026, 2, 1))
+    offer_training(session, date(2026, 2, 1))
     deliver(session, [left(date(2026, 2, 2))])
-    assert states(session) == {INTRODUCTION: "cancelled", EDUCATION: "met"}
+    assert obligation_statuses(session) == {INTRODUCTION: "cancelled", EDUCATION: "met"}
 
 
 def test_obligation_is_not_overdue_on_due_date(session: Session) -> None:
     deliver(session, [joined(JOINED)])
     assert mark_overdue(session, date(2026, 2, 28), 500) == 0
-    assert states(session)[INTRODUCTION] == "open"
+    assert obligation_statuses(session)[INTRODUCTION] == "open"
 
 
 def test_obligation_is_marked_overdue_only_once(session: Session) -> None:
     deliver(session, [joined(JOINED)])
     assert mark_overdue(session, date(2026, 3, 1), 500) == 1
     assert mark_overdue(session, date(2026, 3, 2), 500) == 0
-    assert states(session) == {INTRODUCTION: "overdue", EDUCATION: "open"}
+    assert obligation_statuses(session) == {INTRODUCTION: "overdue", EDUCATION: "open"}
     events = [(name, data["version"]) for name, data in published(session, INTRODUCTION)]
     assert events == [("obligation_opened", 1), ("obligation_overdue", 2)]
 
@@ -134,7 +134,10 @@ def test_mark_overdue_processes_oldest_deadline_first_in_batches(session: Sessio
     days = [date(2026, 1, 10), date(2025, 12, 10)]
     deliver(session, [joined(day, member) for day, member in zip(days, members, strict=True)])
     assert mark_overdue(session, date(2026, 3, 1), limit=1) == 1
-    assert [states(session, each)[INTRODUCTION] for each in members] == ["open", "overdue"]
+    assert [obligation_statuses(session, each)[INTRODUCTION] for each in members] == [
+        "open",
+        "overdue",
+    ]
     assert mark_overdue(session, date(2026, 3, 1), limit=1) == 1
     assert mark_overdue(session, date(2026, 3, 1), limit=1) == 0
 
@@ -142,8 +145,8 @@ def test_mark_overdue_processes_oldest_deadline_first_in_batches(session: Sessio
 def test_obligation_without_deadline_is_never_overdue(session: Session) -> None:
     deliver(session, [elected(date(2020, 1, 1), uuid4())])
     assert mark_overdue(session, date(2026, 3, 1), 500) == 0
-    offered(session, date(2026, 3, 1), "leader_education")
-    assert states(session) == {"leader_education": "met"}
+    offer_training(session, date(2026, 3, 1), "leader_education")
+    assert obligation_statuses(session) == {"leader_education": "met"}
 
 
 @pytest.mark.parametrize("marked_first", [True, False])
@@ -155,7 +158,7 @@ def test_leave_cancels_obligation_whether_or_not_marked_overdue(
         mark_overdue(session, date(2026, 3, 1), 500)
     deliver(session, [left(date(2026, 3, 5))])
     mark_overdue(session, date(2026, 3, 6), 500)
-    assert states(session)[INTRODUCTION] == "cancelled"
+    assert obligation_statuses(session)[INTRODUCTION] == "cancelled"
 
 
 def test_thousand_joins_run_fewer_than_20_statements(session: Session) -> None:

@@ -1,6 +1,5 @@
 """Tests for race conditions between replicas on PostgreSQL."""
 
-from collections.abc import Iterator
 from concurrent.futures import ThreadPoolExecutor
 from datetime import date
 from uuid import uuid4
@@ -14,22 +13,20 @@ from services.training.obligations.deadline_run import mark_overdue
 from services.training.obligations.events import ObligationOverdue
 from services.training.offers.schemas import OfferRequest
 from services.training.offers.use_cases import record_offer
-from tests.databases import copied, new_database
 from tests.process import eventually
 from tests.servers import PostgresServer
-from tests.training.sample_events import (
+from tests.training.factories import (
     EDUCATION,
     INTRODUCTION,
     deliver,
+    get_obligation,
     joined,
     left,
+    obligation_statuses,
     published,
-    states,
 )
-from tests.training.sample_events import one as as_it_is
 from tests.typed_requests import request_of
 
-NAME = "training_races"
 JOINED = date(2026, 1, 31)
 WAITING = """
 SELECT count(*) FROM pg_stat_activity
@@ -37,11 +34,9 @@ WHERE wait_event_type = 'Lock' AND datname = current_database()
 """
 
 
-@pytest.fixture(scope="module")
-def shared(databases: PostgresServer) -> Iterator[Database]:
-    database = new_database(copied(databases, NAME, "training"), "training")
-    yield database
-    database.close()
+def is_waiting(server: PostgresServer, database: Database) -> bool:
+    """Whether one transaction is waiting for a lock."""
+    return server.execute(WAITING, database=str(database.engine.url.database)) == "1"
 
 
 def handle(database: Database, events: list[Event]) -> None:
@@ -52,45 +47,54 @@ def handle(database: Database, events: list[Event]) -> None:
 
 @pytest.mark.parametrize("join_first", [True, False])
 def test_concurrent_join_and_leave_cancel_obligations(
-    shared: Database, databases: PostgresServer, join_first: bool
+    postgresql: Database, databases: PostgresServer, join_first: bool
 ) -> None:
     member = uuid4()
     first, second = [joined(JOINED, member)], [left(date(2026, 3, 1), member)]
     if not join_first:
         first, second = second, first
-    with ThreadPoolExecutor(1) as other:
-        with shared.transaction() as session:
+    with ThreadPoolExecutor(1) as second_session:
+        with postgresql.transaction() as session:
             deliver(session, first)
-            future = other.submit(handle, shared, second)
-            eventually(lambda: databases.execute(WAITING, database=NAME) == "1", "the other waits")
+            future = second_session.submit(handle, postgresql, second)
+            eventually(lambda: is_waiting(databases, postgresql), "the other waits")
         future.result(timeout=90)
-    with shared.read_only() as session:
-        assert states(session, member) == {INTRODUCTION: "cancelled", EDUCATION: "cancelled"}
+    with postgresql.read_only() as session:
+        assert obligation_statuses(session, member) == {
+            INTRODUCTION: "cancelled",
+            EDUCATION: "cancelled",
+        }
 
 
-def test_concurrent_overdue_runs_share_work_without_blocking(shared: Database) -> None:
+def test_concurrent_overdue_runs_share_work_without_blocking(postgresql: Database) -> None:
     members = [uuid4(), uuid4()]
-    handle(shared, [joined(date(1950, 1, 1), each) for each in members])
+    handle(postgresql, [joined(date(1950, 1, 1), each) for each in members])
     today = date(1950, 3, 1)
-    with shared.transaction() as one, shared.transaction() as another:
-        assert mark_overdue(one, today, limit=1) == 1
+    with postgresql.transaction() as first_session, postgresql.transaction() as another:
+        assert mark_overdue(first_session, today, limit=1) == 1
         assert mark_overdue(another, today, limit=1) == 1
-    with shared.transaction() as session:
+    with postgresql.transaction() as session:
         assert mark_overdue(session, today, 500) == 0
-        assert [states(session, each)[INTRODUCTION] for each in members] == ["overdue"] * 2
+        assert [obligation_statuses(session, each)[INTRODUCTION] for each in members] == [
+            "overdue"
+        ] * 2
         for each in members:
             events = published(session, INTRODUCTION)
-            ((name, fact),) = [one for one in events[-2:] if one[1]["member_id"] == str(each)]
-            overdue = as_it_is(session, INTRODUCTION, each).event(ObligationOverdue)
+            ((name, fact),) = [
+                first_session
+                for first_session in events[-2:]
+                if first_session[1]["member_id"] == str(each)
+            ]
+            overdue = get_obligation(session, INTRODUCTION, each).event(ObligationOverdue)
             assert name == "obligation_overdue"
             assert fact == json.plain(overdue.data())
 
 
 def test_concurrent_duplicate_offer_is_stored_once(
-    shared: Database, databases: PostgresServer
+    postgresql: Database, databases: PostgresServer
 ) -> None:
     member = uuid4()
-    handle(shared, [joined(JOINED, member)])
+    handle(postgresql, [joined(JOINED, member)])
     sent = {
         "id": uuid4(),
         "member_id": member,
@@ -100,12 +104,12 @@ def test_concurrent_duplicate_offer_is_stored_once(
     }
 
     def send() -> bool:
-        with shared.transaction() as session:
+        with postgresql.transaction() as session:
             return record_offer(session, lambda unit: True, request_of(OfferRequest, sent))[1]
 
-    with ThreadPoolExecutor(1) as other:
-        with shared.transaction() as session:
+    with ThreadPoolExecutor(1) as second_session:
+        with postgresql.transaction() as session:
             assert record_offer(session, lambda unit: True, request_of(OfferRequest, sent))[1]
-            future = other.submit(send)
-            eventually(lambda: databases.execute(WAITING, database=NAME) == "1", "the other waits")
+            future = second_session.submit(send)
+            eventually(lambda: is_waiting(databases, postgresql), "the other waits")
         assert future.result(timeout=90) is False

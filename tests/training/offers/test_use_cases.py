@@ -8,7 +8,6 @@ import pytest
 from sqlalchemy import select
 from sqlalchemy.orm import Session
 
-from infra import clock
 from infra.errors import Conflict, Forbidden, Invalid
 from infra.organisation.tree import Tree
 from services.training.obligations.deadline_run import mark_overdue
@@ -16,37 +15,34 @@ from services.training.obligations.models import Obligation
 from services.training.offers.schemas import OfferRequest, UnitOfferRequest
 from services.training.offers.use_cases import offer_to_unit, record_offer, record_offers
 from services.training.records.models import Offer
-from tests.training.sample_events import (
+from tests.training.factories import (
     EDUCATION,
     INTRODUCTION,
     MEMBER,
     OTHER,
     deliver,
     elected,
+    get_obligation,
     joined,
     left,
-    one,
+    obligation_statuses,
     published,
     resigned,
-    states,
 )
 from tests.typed_requests import request_of
+
+pytestmark = pytest.mark.usefixtures("fixed_now")
 
 JOINED = date(2026, 1, 31)
 DUE = date(2026, 2, 28)
 LATE = date(2026, 3, 1)
 
 
-@pytest.fixture(autouse=True)
-def _today(monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr(clock, "today", lambda: date(2026, 6, 1))
-
-
 def everywhere(unit: str) -> bool:
     return True
 
 
-def an_offer(
+def offer_request(
     offered_on: date,
     kind: str = INTRODUCTION,
     member_id: UUID = MEMBER,
@@ -61,7 +57,7 @@ def an_offer(
     )
 
 
-def last_told(session: Session, kind: str = INTRODUCTION) -> tuple[str, bool, int]:
+def last_event(session: Session, kind: str = INTRODUCTION) -> tuple[str, bool, int]:
     """Return the name, `on_time` and version of the last event for a kind of training."""
     name, data = published(session, kind)[-1]
     return name, data["on_time"], data["version"]
@@ -69,18 +65,18 @@ def last_told(session: Session, kind: str = INTRODUCTION) -> tuple[str, bool, in
 
 def test_offer_on_due_date_is_on_time(session: Session) -> None:
     deliver(session, [joined(JOINED)])
-    _, new = record_offer(session, everywhere, an_offer(DUE))
+    _, new = record_offer(session, everywhere, offer_request(DUE))
     assert new
-    assert states(session) == {INTRODUCTION: "met", EDUCATION: "open"}
-    assert last_told(session) == ("obligation_met", True, 2)
+    assert obligation_statuses(session) == {INTRODUCTION: "met", EDUCATION: "open"}
+    assert last_event(session) == ("obligation_met", True, 2)
     assert published(session, INTRODUCTION)[-1][1]["offered_on"] == "2026-02-28"
 
 
 def test_offer_after_due_date_is_late(session: Session) -> None:
     deliver(session, [joined(JOINED)])
-    record_offer(session, everywhere, an_offer(LATE))
-    assert states(session)[INTRODUCTION] == "met_late"
-    assert last_told(session) == ("obligation_met", False, 2)
+    record_offer(session, everywhere, offer_request(LATE))
+    assert obligation_statuses(session)[INTRODUCTION] == "met_late"
+    assert last_event(session) == ("obligation_met", False, 2)
 
 
 @pytest.mark.parametrize(("offered_on", "status"), [(DUE, "met"), (LATE, "met_late")])
@@ -91,19 +87,19 @@ def test_offer_date_decides_status_even_if_marked_overdue(
     deliver(session, [joined(JOINED)])
     if marked_first:
         assert mark_overdue(session, date(2026, 3, 2), 500) == 1
-    record_offer(session, everywhere, an_offer(offered_on))
+    record_offer(session, everywhere, offer_request(offered_on))
     assert mark_overdue(session, date(2026, 3, 2), 500) == 0
-    assert states(session)[INTRODUCTION] == status
-    assert last_told(session) == ("obligation_met", status == "met", 3 if marked_first else 2)
+    assert obligation_statuses(session)[INTRODUCTION] == status
+    assert last_event(session) == ("obligation_met", status == "met", 3 if marked_first else 2)
 
 
 def test_first_recorded_offer_decides_status(session: Session) -> None:
     deliver(session, [joined(JOINED)])
-    record_offer(session, everywhere, an_offer(LATE))
-    second, new = record_offer(session, everywhere, an_offer(DUE))
+    record_offer(session, everywhere, offer_request(LATE))
+    second, new = record_offer(session, everywhere, offer_request(DUE))
     assert new
-    assert second.obligation_id == one(session, INTRODUCTION).id
-    assert states(session)[INTRODUCTION] == "met_late"
+    assert second.obligation_id == get_obligation(session, INTRODUCTION).id
+    assert obligation_statuses(session)[INTRODUCTION] == "met_late"
     assert [name for name, _ in published(session, INTRODUCTION)][-1:] == ["obligation_met"]
     assert len(published(session, INTRODUCTION)) == 2
 
@@ -112,7 +108,7 @@ def test_offer_replay_succeeds_after_member_left(
     session: Session,
 ) -> None:
     deliver(session, [joined(JOINED)])
-    sent = an_offer(DUE, offer_id=uuid4())
+    sent = offer_request(DUE, offer_id=uuid4())
     record_offer(session, everywhere, sent)
     deliver(session, [left(LATE)])
     stored, new = record_offer(session, everywhere, sent)
@@ -122,18 +118,18 @@ def test_offer_replay_succeeds_after_member_left(
 def test_reusing_id_for_different_offer_conflicts(session: Session) -> None:
     deliver(session, [joined(JOINED)])
     key = uuid4()
-    record_offer(session, everywhere, an_offer(DUE, offer_id=key))
+    record_offer(session, everywhere, offer_request(DUE, offer_id=key))
     with pytest.raises(Conflict):
-        record_offer(session, everywhere, an_offer(LATE, offer_id=key))
+        record_offer(session, everywhere, offer_request(LATE, offer_id=key))
 
 
 @pytest.mark.parametrize(
     ("bad", "field"),
     [
-        (an_offer(date(2026, 6, 2)), "offered_on"),
-        (an_offer(date(2026, 1, 30)), "offered_on"),
-        (an_offer(DUE, member_id=OTHER), "member_id"),
-        (an_offer(DUE, kind="leader_education"), "kind"),
+        (offer_request(date(2026, 6, 2)), "offered_on"),
+        (offer_request(date(2026, 1, 30)), "offered_on"),
+        (offer_request(DUE, member_id=OTHER), "member_id"),
+        (offer_request(DUE, kind="leader_education"), "kind"),
     ],
     ids=["in the future", "before the join", "unknown member", "kind not owed"],
 )
@@ -152,27 +148,27 @@ def test_invalid_offer_returns_field_error_and_stores_nothing(
 def test_offer_to_former_member_conflicts(session: Session, met_before: bool) -> None:
     deliver(session, [joined(JOINED)])
     if met_before:
-        record_offer(session, everywhere, an_offer(DUE))
+        record_offer(session, everywhere, offer_request(DUE))
     deliver(session, [left(LATE)])
     with pytest.raises(Conflict):
-        record_offer(session, everywhere, an_offer(LATE))
+        record_offer(session, everywhere, offer_request(LATE))
 
 
 def test_leader_education_offer_conflicts_after_post_ends(session: Session) -> None:
     post = uuid4()
     deliver(session, [joined(JOINED), elected(JOINED, post)])
-    record_offer(session, everywhere, an_offer(DUE, "leader_education"))
+    record_offer(session, everywhere, offer_request(DUE, "leader_education"))
     deliver(session, [resigned(LATE, post), left(LATE)])
     with pytest.raises(Conflict):
-        record_offer(session, everywhere, an_offer(LATE, "leader_education"))
-    assert states(session)["leader_education"] == "met"
+        record_offer(session, everywhere, offer_request(LATE, "leader_education"))
+    assert obligation_statuses(session)["leader_education"] == "met"
 
 
 def test_backdated_leave_cancels_obligation_met_by_later_offer(session: Session) -> None:
     deliver(session, [joined(JOINED)])
-    record_offer(session, everywhere, an_offer(DUE))
+    record_offer(session, everywhere, offer_request(DUE))
     deliver(session, [left(date(2026, 2, 10))])
-    assert states(session)[INTRODUCTION] == "cancelled"
+    assert obligation_statuses(session)[INTRODUCTION] == "cancelled"
     assert published(session, INTRODUCTION)[-1][0] == "obligation_cancelled"
 
 
@@ -180,8 +176,8 @@ def test_offer_applies_to_membership_active_on_offer_date(session: Session) -> N
     back = date(2026, 4, 1)
     deliver(session, [joined(JOINED), left(LATE), joined(back, previous_left_on=LATE)])
     with pytest.raises(Conflict):
-        record_offer(session, everywhere, an_offer(DUE))
-    stored, _ = record_offer(session, everywhere, an_offer(back))
+        record_offer(session, everywhere, offer_request(DUE))
+    stored, _ = record_offer(session, everywhere, offer_request(back))
     chosen = session.get_one(Obligation, stored.obligation_id)
     assert (chosen.opened_on, chosen.status) == (back, "met")
 
@@ -194,7 +190,9 @@ def test_offer_error_hides_rejoin_from_members_former_unit(
     if rejoined:
         deliver(session, [joined(LATE, unit="0180", previous_left_on=LATE)])
     with pytest.raises(Conflict, match="The member has left"):
-        record_offer(session, lambda unit: tree.within(unit, "1280"), an_offer(date(2026, 4, 1)))
+        record_offer(
+            session, lambda unit: tree.within(unit, "1280"), offer_request(date(2026, 4, 1))
+        )
 
 
 def test_offer_requires_token_for_obligations_unit(session: Session, tree: Tree) -> None:
@@ -203,10 +201,10 @@ def test_offer_requires_token_for_obligations_unit(session: Session, tree: Tree)
         record_offer(
             session,
             lambda unit: tree.within(unit, "stockholms-lan"),
-            an_offer(DUE),
+            offer_request(DUE),
         )
-    record_offer(session, lambda unit: tree.within(unit, "skane"), an_offer(DUE))
-    assert states(session)[INTRODUCTION] == "met"
+    record_offer(session, lambda unit: tree.within(unit, "skane"), offer_request(DUE))
+    assert obligation_statuses(session)[INTRODUCTION] == "met"
 
 
 def test_invalid_offer_does_not_affect_rest_of_batch(
@@ -218,17 +216,17 @@ def test_invalid_offer_does_not_affect_rest_of_batch(
         session,
         everywhere,
         [
-            an_offer(DUE, member_id=OTHER),
-            an_offer(DUE, offer_id=key),
-            an_offer(DUE, offer_id=key),
-            an_offer(LATE, offer_id=key),
-            an_offer(LATE, EDUCATION),
+            offer_request(DUE, member_id=OTHER),
+            offer_request(DUE, offer_id=key),
+            offer_request(DUE, offer_id=key),
+            offer_request(LATE, offer_id=key),
+            offer_request(LATE, EDUCATION),
         ],
     )
     problems = [type(answer.problem) for answer in outcomes]
     assert problems == [Invalid, type(None), type(None), Conflict, type(None)]
     assert [answer.created for answer in outcomes] == [False, True, False, False, True]
-    assert states(session) == {INTRODUCTION: "met", EDUCATION: "met"}
+    assert obligation_statuses(session) == {INTRODUCTION: "met", EDUCATION: "met"}
 
 
 def test_unit_offer_covers_eligible_members_of_unit_and_descendants(
@@ -248,13 +246,14 @@ def test_unit_offer_covers_eligible_members_of_unit_and_descendants(
         ],
     )
     mark_overdue(session, date(2026, 2, 10), 500)
-    record_offer(session, everywhere, an_offer(DUE, member_id=done))
+    record_offer(session, everywhere, offer_request(DUE, member_id=done))
     fields = {"unit": "skane", "kind": INTRODUCTION, "offered_on": DUE, "via": None}
     assert offer_to_unit(session, tree, request_of(UnitOfferRequest, fields), limit=1) == (1, 1)
     assert offer_to_unit(session, tree, request_of(UnitOfferRequest, fields)) == (1, 1)
     assert offer_to_unit(session, tree, request_of(UnitOfferRequest, fields)) == (0, 0)
     statuses = [
-        states(session, each)[INTRODUCTION] for each in (MEMBER, elsewhere, done, late, gone, new)
+        obligation_statuses(session, each)[INTRODUCTION]
+        for each in (MEMBER, elsewhere, done, late, gone, new)
     ]
     assert statuses == ["met", "open", "met", "met_late", "cancelled", "open"]
 

@@ -10,18 +10,18 @@ from infra.errors import Forbidden, NotFound
 from infra.organisation.tree import Tree
 from services.training.obligations.deadline_run import mark_overdue
 from services.training.offers.use_cases import withdraw_offer
-from tests.training import sample_courses
-from tests.training.sample_events import (
+from tests.training import factories
+from tests.training.factories import (
     EDUCATION,
     INTRODUCTION,
     MEMBER,
     deliver,
+    get_obligation,
     joined,
     left,
-    offered,
-    one,
+    obligation_statuses,
+    offer_training,
     published,
-    states,
 )
 
 JOINED = date(2026, 1, 31)
@@ -33,10 +33,10 @@ def withdraw(session: Session, offer_id: UUID) -> bool:
 
 def test_withdrawing_offer_reopens_obligation_and_publishes_event(session: Session) -> None:
     deliver(session, [joined(JOINED)])
-    offer = offered(session, date(2026, 2, 2))
+    offer = offer_training(session, date(2026, 2, 2))
 
     assert withdraw(session, offer)
-    assert states(session)[EDUCATION] == "open"
+    assert obligation_statuses(session)[EDUCATION] == "open"
     name, data = published(session, EDUCATION)[-1]
     assert (name, data["version"], data["status"]) == ("obligation_reopened", 3, "open")
     assert "offered_on" not in data
@@ -45,7 +45,7 @@ def test_withdrawing_offer_reopens_obligation_and_publishes_event(session: Sessi
 
 def test_withdrawal_is_idempotent(session: Session) -> None:
     deliver(session, [joined(JOINED)])
-    offer = offered(session, date(2026, 2, 2))
+    offer = offer_training(session, date(2026, 2, 2))
     withdraw(session, offer)
     before = published(session)
 
@@ -55,63 +55,63 @@ def test_withdrawal_is_idempotent(session: Session) -> None:
 
 def test_second_offer_applies_when_first_is_withdrawn(session: Session) -> None:
     deliver(session, [joined(JOINED)])
-    first = offered(session, date(2026, 2, 2))
-    offered(session, date(2026, 9, 1))
+    first = offer_training(session, date(2026, 2, 2))
+    offer_training(session, date(2026, 9, 1))
     withdraw(session, first)
 
-    obligation = one(session, EDUCATION)
+    obligation = get_obligation(session, EDUCATION)
     assert (obligation.status, obligation.offered_on) == ("met_late", date(2026, 9, 1))
 
 
 def test_withdrawing_redundant_offer_publishes_no_event(session: Session) -> None:
     deliver(session, [joined(JOINED)])
-    offered(session, date(2026, 2, 2))
-    second = offered(session, date(2026, 3, 2))
+    offer_training(session, date(2026, 2, 2))
+    second = offer_training(session, date(2026, 3, 2))
     before = published(session)
 
     assert withdraw(session, second)
     assert published(session) == before
-    assert one(session, EDUCATION).offered_on == date(2026, 2, 2)
+    assert get_obligation(session, EDUCATION).offered_on == date(2026, 2, 2)
 
 
 def test_completion_keeps_obligation_met_after_offer_is_withdrawn(
     session: Session, tree: Tree
 ) -> None:
     deliver(session, [joined(JOINED)])
-    offer = offered(session, date(2026, 2, 2))
-    held = sample_courses.plan_day(
-        session, tree, sample_courses.course(session, tree), date(2026, 3, 1)
+    offer = offer_training(session, date(2026, 2, 2))
+    course_session = factories.plan_day(
+        session, tree, factories.course(session, tree), date(2026, 3, 1)
     )
-    sample_courses.enrol(session, held, MEMBER)
-    sample_courses.done(session, held, MEMBER, date(2026, 3, 1))
+    factories.enrol(session, course_session, MEMBER)
+    factories.record_completion(session, course_session, MEMBER, date(2026, 3, 1))
     withdraw(session, offer)
 
-    obligation = one(session, EDUCATION)
+    obligation = get_obligation(session, EDUCATION)
     assert (obligation.status, obligation.offered_on) == ("met", date(2026, 3, 1))
 
 
 def test_obligation_reopened_after_deadline_becomes_overdue_on_next_run(session: Session) -> None:
     deliver(session, [joined(JOINED)])
-    offer = offered(session, date(2026, 2, 2), INTRODUCTION)
+    offer = offer_training(session, date(2026, 2, 2), INTRODUCTION)
     mark_overdue(session, date(2026, 3, 1), 500)
     withdraw(session, offer)
     mark_overdue(session, date(2026, 3, 1), 500)
 
-    assert states(session)[INTRODUCTION] == "overdue"
+    assert obligation_statuses(session)[INTRODUCTION] == "overdue"
 
 
 def test_withdrawing_offer_after_member_left_cancels_obligation(session: Session) -> None:
     deliver(session, [joined(JOINED)])
-    offer = offered(session, date(2026, 2, 2))
+    offer = offer_training(session, date(2026, 2, 2))
     deliver(session, [left(date(2026, 2, 10))])
     withdraw(session, offer)
 
-    assert states(session)[EDUCATION] == "cancelled"
+    assert obligation_statuses(session)[EDUCATION] == "cancelled"
 
 
 def test_withdrawal_rejects_other_units_and_unknown_ids(session: Session) -> None:
     deliver(session, [joined(JOINED)])
-    offer = offered(session, date(2026, 2, 2))
+    offer = offer_training(session, date(2026, 2, 2))
 
     with pytest.raises(Forbidden):
         withdraw_offer(session, lambda unit: False, offer)

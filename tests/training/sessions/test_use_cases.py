@@ -19,18 +19,10 @@ from services.training.sessions.models import CourseSession
 from services.training.sessions.queries import list_sessions
 from services.training.sessions.schemas import SessionChange, SessionRequest, SessionsQuery
 from services.training.sessions.use_cases import change_session, plan_session
-from tests.training.sample_courses import NOW, STARTS, course, plan, planning
+from tests.training.factories import NOW, STARTS, course, plan, session_fields
 from tests.typed_requests import request_of
 
-
-@pytest.fixture(autouse=True)
-def _now(monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr(clock, "now", lambda: NOW)
-
-
-@pytest.fixture
-def grund(session: Session, tree: Tree) -> Course:
-    return course(session, tree)
+pytestmark = pytest.mark.usefixtures("fixed_now")
 
 
 @pytest.mark.parametrize(
@@ -54,16 +46,16 @@ def grund(session: Session, tree: Tree) -> Course:
     ],
 )
 def test_invalid_session_raises_field_error(
-    session: Session, tree: Tree, grund: Course, changes: dict[str, Any], field: str
+    session: Session, tree: Tree, basic_course: Course, changes: dict[str, Any], field: str
 ) -> None:
     with pytest.raises(Invalid) as refused:
-        plan(session, tree, grund, **changes)
+        plan(session, tree, basic_course, **changes)
     assert list(refused.value.errors) == [field]
 
 
 def test_session_requires_existing_course(session: Session, tree: Tree) -> None:
     with pytest.raises(Invalid) as refused:
-        plan_session(session, tree, request_of(SessionRequest, planning(uuid4())))
+        plan_session(session, tree, request_of(SessionRequest, session_fields(uuid4())))
     assert list(refused.value.errors) == ["course_id"]
 
 
@@ -76,81 +68,95 @@ def test_session_requires_existing_course(session: Session, tree: Tree) -> None:
     ids=["to summer time", "from summer time"],
 )
 def test_session_times_are_validated_across_daylight_saving_change(
-    session: Session, tree: Tree, grund: Course, starts: str, ends: str
+    session: Session, tree: Tree, basic_course: Course, starts: str, ends: str
 ) -> None:
     starts_at, ends_at = datetime.fromisoformat(starts), datetime.fromisoformat(ends)
-    held = plan(session, tree, grund, starts_at=starts_at, ends_at=ends_at)
-    assert held.starts_on == starts_at.date()
-    assert (held.starts_at, held.ends_at) == (starts_at, ends_at)
+    course_session = plan(session, tree, basic_course, starts_at=starts_at, ends_at=ends_at)
+    assert course_session.starts_on == starts_at.date()
+    assert (course_session.starts_at, course_session.ends_at) == (starts_at, ends_at)
     # With the times swapped, the session ends before it starts, even if the wall clock shows a
     # later end.
     with pytest.raises(Invalid):
-        plan(session, tree, grund, starts_at=ends_at, ends_at=starts_at)
+        plan(session, tree, basic_course, starts_at=ends_at, ends_at=starts_at)
 
 
 def test_400_day_session_starting_at_stockholm_midnight_is_accepted(
-    session: Session, tree: Tree, grund: Course
+    session: Session, tree: Tree, basic_course: Course
 ) -> None:
     starts = datetime(2026, 6, 10, 22, tzinfo=UTC)
-    held = plan(session, tree, grund, starts_at=starts, ends_at=starts + timedelta(days=400))
-    assert held.starts_on == date(2026, 6, 11)
+    course_session = plan(
+        session, tree, basic_course, starts_at=starts, ends_at=starts + timedelta(days=400)
+    )
+    assert course_session.starts_on == date(2026, 6, 11)
 
 
 def test_session_without_times_lasts_whole_calendar_day(
-    session: Session, tree: Tree, grund: Course, monkeypatch: pytest.MonkeyPatch
+    session: Session, tree: Tree, basic_course: Course, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     day = {"starts_on": date(2026, 6, 1), "starts_at": None, "ends_at": None}
-    held = plan(session, tree, grund, mode="remote", **day)
-    assert (held.has_begun, held.is_over) == (True, False)
+    course_session = plan(session, tree, basic_course, mode="remote", **day)
+    assert (course_session.has_begun, course_session.is_over) == (True, False)
     for hours, begun, over in ((-15, False, False), (10, True, True)):
         monkeypatch.setattr(clock, "now", lambda hours=hours: NOW + timedelta(hours=hours))
-        assert (held.has_begun, held.is_over) == (begun, over)
+        assert (course_session.has_begun, course_session.is_over) == (begun, over)
 
 
 def test_session_creation_is_idempotent_even_after_edit(
-    session: Session, tree: Tree, grund: Course
+    session: Session, tree: Tree, basic_course: Course
 ) -> None:
-    fields = planning(grund.id, id=uuid4(), capacity=5)
+    fields = session_fields(basic_course.id, id=uuid4(), capacity=5)
     planned, new = plan_session(session, tree, request_of(SessionRequest, fields))
     assert new
-    held = get_row(session, CourseSession, planned.id)
-    assert plan_session(session, tree, request_of(SessionRequest, fields)) == (held, False)
+    course_session = get_row(session, CourseSession, planned.id)
+    assert plan_session(session, tree, request_of(SessionRequest, fields)) == (
+        course_session,
+        False,
+    )
     with pytest.raises(Conflict):
         plan_session(session, tree, request_of(SessionRequest, {**fields, "capacity": 6}))
-    assert change_session(tree, held, request_of(SessionChange, {"capacity": 7}))
-    assert plan_session(session, tree, request_of(SessionRequest, fields)) == (held, False)
+    assert change_session(tree, course_session, request_of(SessionChange, {"capacity": 7}))
+    assert plan_session(session, tree, request_of(SessionRequest, fields)) == (
+        course_session,
+        False,
+    )
     with pytest.raises(Conflict):
         plan_session(session, tree, request_of(SessionRequest, {**fields, "unit": "1281"}))
 
 
 def test_changing_times_updates_date_and_is_idempotent(
-    session: Session, tree: Tree, grund: Course
+    session: Session, tree: Tree, basic_course: Course
 ) -> None:
-    held = plan(session, tree, grund)
+    course_session = plan(session, tree, basic_course)
     later = {"starts_at": STARTS + timedelta(days=1), "ends_at": STARTS + timedelta(days=2)}
-    assert [change_session(tree, held, request_of(SessionChange, later)) for _ in range(2)] == [
+    assert [
+        change_session(tree, course_session, request_of(SessionChange, later)) for _ in range(2)
+    ] == [
         True,
         False,
     ]
-    assert (held.starts_on, held.version) == (date(2026, 6, 12), 2)
+    assert (course_session.starts_on, course_session.version) == (date(2026, 6, 12), 2)
     with pytest.raises(Invalid):
-        change_session(tree, held, request_of(SessionChange, {"ends_at": STARTS}))
-    assert held.version == 2
+        change_session(tree, course_session, request_of(SessionChange, {"ends_at": STARTS}))
+    assert course_session.version == 2
 
 
-def test_cancelled_session_cannot_be_changed(session: Session, tree: Tree, grund: Course) -> None:
-    held = plan(session, tree, grund)
-    assert [held.cancel("illness") for _ in range(2)] == [True, False]
-    assert not change_session(tree, held, request_of(SessionChange, {"capacity": None}))
+def test_cancelled_session_cannot_be_changed(
+    session: Session, tree: Tree, basic_course: Course
+) -> None:
+    course_session = plan(session, tree, basic_course)
+    assert [course_session.cancel("illness") for _ in range(2)] == [True, False]
+    assert not change_session(tree, course_session, request_of(SessionChange, {"capacity": None}))
     with pytest.raises(Conflict):
-        held.cancel("weather")
+        course_session.cancel("weather")
     with pytest.raises(Conflict):
-        change_session(tree, held, request_of(SessionChange, {"capacity": 3}))
+        change_session(tree, course_session, request_of(SessionChange, {"capacity": 3}))
 
 
-def test_list_filters_by_unit_course_and_date(session: Session, tree: Tree, grund: Course) -> None:
+def test_list_filters_by_unit_course_and_date(
+    session: Session, tree: Tree, basic_course: Course
+) -> None:
     soon, later = (
-        plan(session, tree, grund, starts_at=at, ends_at=at + timedelta(hours=1))
+        plan(session, tree, basic_course, starts_at=at, ends_at=at + timedelta(hours=1))
         for at in (STARTS, STARTS + timedelta(days=5))
     )
     there = plan(session, tree, course(session, tree), unit="0180")
@@ -172,11 +178,11 @@ def test_unknown_session_raises_not_found(session: Session) -> None:
 
 
 def test_calendar_entry_has_time_location_sequence_and_status(
-    session: Session, tree: Tree, grund: Course
+    session: Session, tree: Tree, basic_course: Course
 ) -> None:
-    held = plan(session, tree, grund, place="1281", address="Folkets hus")
-    held.cancel("weather")
-    text = render("x", "y", clock.today(), (calendar_entry(tree, held, grund),))
+    course_session = plan(session, tree, basic_course, place="1281", address="Folkets hus")
+    course_session.cancel("weather")
+    text = render("x", "y", clock.today(), (calendar_entry(tree, course_session, basic_course),))
     calendar = Calendar.from_ical(text)
     (event,) = calendar.events
     assert event.start == STARTS
@@ -187,12 +193,12 @@ def test_calendar_entry_has_time_location_sequence_and_status(
 
 
 def test_session_without_times_is_all_day_calendar_entry(
-    session: Session, tree: Tree, grund: Course
+    session: Session, tree: Tree, basic_course: Course
 ) -> None:
     day = {"starts_on": date(2026, 6, 1), "starts_at": None, "ends_at": None}
-    held = plan(session, tree, grund, mode="remote", **day)
-    found = calendar_entry(tree, held, grund)
-    assert (found.starts, found.ends, found.cancelled) == (
+    course_session = plan(session, tree, basic_course, mode="remote", **day)
+    result = calendar_entry(tree, course_session, basic_course)
+    assert (result.starts, result.ends, result.cancelled) == (
         date(2026, 6, 1),
         date(2026, 6, 2),
         False,

@@ -1,35 +1,31 @@
 """Tests for study plans, and for units that override the party's plan."""
 
-from datetime import UTC, date, datetime
+from datetime import date
 from typing import Any
 from uuid import uuid4
 
 import pytest
 from sqlalchemy.orm import Session
 
-from infra import clock
 from infra.errors import Conflict, Invalid, NotFound
 from infra.organisation.tree import Tree
 from services.training.courses.models import Course
 from services.training.enrolments.use_cases import cancel_session
 from services.training.study_plans.schemas import PlannedCourseRequest
 from services.training.study_plans.use_cases import plan_of_unit, set_planned_sessions, term_of
-from tests.training import sample_courses
+from tests.training import factories
 from tests.typed_requests import request_of
 
-
-@pytest.fixture(autouse=True)
-def _now(monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr(clock, "now", lambda: datetime(2026, 6, 1, 12, tzinfo=UTC))
+pytestmark = pytest.mark.usefixtures("fixed_now")
 
 
-@pytest.fixture
-def grund(session: Session, tree: Tree) -> Course:
-    return sample_courses.course(session, tree)
-
-
-def say(
-    session: Session, tree: Tree, unit: str, of: Course, sessions: int | None, **more: Any
+def set_plan(
+    session: Session,
+    tree: Tree,
+    unit: str,
+    planned_course: Course,
+    sessions: int | None,
+    **more: Any,
 ) -> None:
     """Set how often a unit plans to hold a course from 2023 to 2026."""
     set_planned_sessions(
@@ -37,7 +33,7 @@ def say(
         tree,
         2026,
         unit,
-        of.id,
+        planned_course.id,
         request_of(PlannedCourseRequest, {"sessions": sessions, "level": None, **more}),
     )
 
@@ -51,9 +47,9 @@ def planned(
 
 
 def test_party_plan_applies_only_to_units_of_given_level(
-    session: Session, tree: Tree, grund: Course
+    session: Session, tree: Tree, basic_course: Course
 ) -> None:
-    say(session, tree, "SE", grund, 4, level="branch")
+    set_plan(session, tree, "SE", basic_course, 4, level="branch")
 
     assert planned(session, tree, "1280") == {"Grundkurs": (4, "SE")}
     assert planned(session, tree, "skane") == planned(session, tree, "SE") == {}
@@ -66,11 +62,11 @@ def test_party_plan_applies_only_to_units_of_given_level(
 
 
 def test_nearest_units_plan_wins_and_zero_removes_course(
-    session: Session, tree: Tree, grund: Course
+    session: Session, tree: Tree, basic_course: Course
 ) -> None:
-    say(session, tree, "SE", grund, 4, level="branch")
-    say(session, tree, "skane", grund, 6, level="branch")
-    say(session, tree, "1280", grund, 0)
+    set_plan(session, tree, "SE", basic_course, 4, level="branch")
+    set_plan(session, tree, "skane", basic_course, 6, level="branch")
+    set_plan(session, tree, "1280", basic_course, 0)
 
     assert planned(session, tree, "1280") == {}
     assert planned(session, tree, "1281") == {"Grundkurs": (6, "skane")}
@@ -78,29 +74,29 @@ def test_nearest_units_plan_wins_and_zero_removes_course(
 
 
 def test_clearing_override_restores_inherited_plan(
-    session: Session, tree: Tree, grund: Course
+    session: Session, tree: Tree, basic_course: Course
 ) -> None:
-    say(session, tree, "SE", grund, 4, level="branch")
-    say(session, tree, "1280", grund, 9)
-    say(session, tree, "1280", grund, None)
-    say(session, tree, "1280", grund, None)
+    set_plan(session, tree, "SE", basic_course, 4, level="branch")
+    set_plan(session, tree, "1280", basic_course, 9)
+    set_plan(session, tree, "1280", basic_course, None)
+    set_plan(session, tree, "1280", basic_course, None)
 
     assert planned(session, tree, "1280") == {"Grundkurs": (4, "SE")}
 
 
 def test_unit_can_plan_own_course_separately_per_level(session: Session, tree: Tree) -> None:
-    own = sample_courses.course(session, tree, title="Skåne möts", unit="skane")
-    say(session, tree, "skane", own, 1)
-    say(session, tree, "skane", own, 2, level="branch")
+    own = factories.course(session, tree, title="Skåne möts", unit="skane")
+    set_plan(session, tree, "skane", own, 1)
+    set_plan(session, tree, "skane", own, 2, level="branch")
 
     assert planned(session, tree, "skane") == {"Skåne möts": (1, "skane")}
     assert planned(session, tree, "1280") == {"Skåne möts": (2, "skane")}
 
 
 def test_plan_covers_four_year_term_after_election(
-    session: Session, tree: Tree, grund: Course
+    session: Session, tree: Tree, basic_course: Course
 ) -> None:
-    say(session, tree, "SE", grund, 1)
+    set_plan(session, tree, "SE", basic_course, 1)
 
     assert [year for year in range(2019, 2031) if planned(session, tree, "SE", year)] == [
         2023,
@@ -111,9 +107,9 @@ def test_plan_covers_four_year_term_after_election(
 
 
 def test_plan_counts_held_and_upcoming_sessions_including_descendants(
-    session: Session, tree: Tree, grund: Course
+    session: Session, tree: Tree, basic_course: Course
 ) -> None:
-    say(session, tree, "skane", grund, 3)
+    set_plan(session, tree, "skane", basic_course, 3)
     for day, unit in (
         (date(2022, 12, 31), "1280"),
         (date(2023, 1, 1), "1280"),
@@ -122,25 +118,27 @@ def test_plan_counts_held_and_upcoming_sessions_including_descendants(
         (date(2027, 1, 1), "skane"),
         (date(2026, 5, 1), "0180"),
     ):
-        sample_courses.plan_day(session, tree, grund, day, unit=unit)
-    off = sample_courses.plan_day(session, tree, grund, date(2026, 9, 1))
+        factories.plan_day(session, tree, basic_course, day, unit=unit)
+    off = factories.plan_day(session, tree, basic_course, date(2026, 9, 1))
     cancel_session(session, off, "too_few")
 
     (result,) = plan_of_unit(session, tree, 2026, "skane")
     assert (result.held, result.to_come) == (2, 1)
 
 
-def test_invalid_plan_raises_field_error(session: Session, tree: Tree, grund: Course) -> None:
-    elsewhere = sample_courses.course(session, tree, unit="0180")
+def test_invalid_plan_raises_field_error(
+    session: Session, tree: Tree, basic_course: Course
+) -> None:
+    elsewhere = factories.course(session, tree, unit="0180")
     for unit, course, more, field in (
-        ("1280", grund, {"level": "district"}, "level"),
+        ("1280", basic_course, {"level": "district"}, "level"),
         ("1280", elsewhere, {}, "course_id"),
-        ("0181", grund, {}, "unit"),
-        ("nowhere", grund, {}, "unit"),
-        ("ssu", grund, {}, "unit"),
+        ("0181", basic_course, {}, "unit"),
+        ("nowhere", basic_course, {}, "unit"),
+        ("ssu", basic_course, {}, "unit"),
     ):
         with pytest.raises(Invalid) as refused:
-            say(session, tree, unit, course, 1, **more)
+            set_plan(session, tree, unit, course, 1, **more)
         assert list(refused.value.errors) == [field]
     for year in (2018, 2099):
         with pytest.raises(Invalid) as refused:
@@ -158,12 +156,12 @@ def test_invalid_plan_raises_field_error(session: Session, tree: Tree, grund: Co
 
 
 def test_course_limit_per_plan_is_enforced(
-    session: Session, tree: Tree, grund: Course, monkeypatch: pytest.MonkeyPatch
+    session: Session, tree: Tree, basic_course: Course, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setattr("services.training.study_plans.use_cases.MAX_COURSES", 1)
-    other = sample_courses.course(session, tree, title="En till")
-    say(session, tree, "1280", grund, 1)
-    say(session, tree, "1280", grund, 2)
+    other = factories.course(session, tree, title="En till")
+    set_plan(session, tree, "1280", basic_course, 1)
+    set_plan(session, tree, "1280", basic_course, 2)
 
     with pytest.raises(Conflict):
-        say(session, tree, "1280", other, 1)
+        set_plan(session, tree, "1280", other, 1)

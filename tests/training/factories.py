@@ -1,7 +1,7 @@
-"""Test helpers that build membership events and read the training service's events."""
+"""Factories for membership events, courses and sessions, and readers of the results."""
 
 from collections.abc import Callable, Iterator, Sequence
-from datetime import date
+from datetime import UTC, date, datetime, timedelta
 from pathlib import Path
 from typing import Any
 from uuid import UUID, uuid4
@@ -11,13 +11,27 @@ from sqlalchemy import select
 from sqlalchemy.orm import Session
 
 from infra.database import Database
+from infra.database.queries import get_row
 from infra.events.event import Event
 from infra.events.outbox import OutboxRow
 from infra.organisation import units
+from infra.organisation.tree import Tree
+from services.training.completions.schemas import CompletionRequest
+from services.training.completions.use_cases import complete_course
+from services.training.courses.models import Course
+from services.training.courses.schemas import CourseRequest
+from services.training.courses.use_cases import create_course
+from services.training.enrolments.models import Enrolment
+from services.training.enrolments.use_cases import enrol_members
+from services.training.members.locks import lock_known_members
 from services.training.obligations.models import Obligation
 from services.training.offers.schemas import OfferRequest
 from services.training.offers.use_cases import record_offer
+from services.training.records.models import Completion
 from services.training.service import TrainingService
+from services.training.sessions.models import CourseSession
+from services.training.sessions.schemas import SessionRequest
+from services.training.sessions.use_cases import plan_session
 from tests.databases import new_database
 from tests.typed_requests import request_of
 
@@ -147,20 +161,22 @@ HANDLERS: list[tuple[Callable[[Session, list[Event]], None], tuple[str, ...]]] =
 ]
 
 
-def offered(session: Session, on: date, kind: str = EDUCATION, member_id: UUID = MEMBER) -> UUID:
+def offer_training(
+    session: Session, on: date, kind: str = EDUCATION, member_id: UUID = MEMBER
+) -> UUID:
     """Record an offer, and return its id."""
     fields = {"id": uuid4(), "member_id": member_id, "kind": kind, "offered_on": on, "via": None}
     offer, _ = record_offer(session, lambda unit: True, request_of(OfferRequest, fields))
     return offer.id
 
 
-def states(session: Session, member_id: UUID = MEMBER) -> dict[str, str]:
+def obligation_statuses(session: Session, member_id: UUID = MEMBER) -> dict[str, str]:
     """Return the status of the member's obligations, keyed by kind."""
     query = select(Obligation).where(Obligation.member_id == member_id)
     return {each.kind: each.status for each in session.scalars(query.order_by("opened_on"))}
 
 
-def one(session: Session, kind: str, member_id: UUID = MEMBER) -> Obligation:
+def get_obligation(session: Session, kind: str, member_id: UUID = MEMBER) -> Obligation:
     """Return the member's only obligation of this kind."""
     query = select(Obligation).where(Obligation.member_id == member_id, Obligation.kind == kind)
     return session.scalars(query).one()
@@ -193,9 +209,101 @@ UNITS = [
 ]
 
 
-def made(folder: Path) -> Database:
+def create_database(folder: Path) -> Database:
     """A migrated database in `folder`, with a few units."""
     database = new_database(f"sqlite:///{folder}/training.db", "training")
     with database.transaction() as session:
         units.copy(session, UNITS)
     return database
+
+
+NOW = datetime(2026, 6, 1, 12, tzinfo=UTC)
+STARTS = NOW + timedelta(days=10)
+LONG_AGO = date(2019, 1, 1)
+
+
+def people(number: int) -> list[UUID]:
+    return [UUID(int=0xA000 + each) for each in range(number)]
+
+
+def join(session: Session, *members: UUID) -> None:
+    """Deliver a join event dated `LONG_AGO` for each member."""
+    deliver(session, [joined(LONG_AGO, each) for each in members])
+
+
+def course(session: Session, tree: Tree, *required: UUID, **changes: Any) -> Course:
+    """Create a course. The default is a party-wide member education course."""
+    fields = {"id": None, "kind": EDUCATION, "title": "Grundkurs", "unit": "SE"}
+    request = request_of(CourseRequest, {**fields, "required": list(required), **changes})
+    return get_row(session, Course, create_course(session, tree, request)[0].id)
+
+
+def session_fields(course_id: UUID, **changes: Any) -> dict[str, Any]:
+    return {
+        "id": None,
+        "course_id": course_id,
+        "unit": "1280",
+        "starts_on": None,
+        "starts_at": STARTS,
+        "ends_at": STARTS + timedelta(hours=3),
+        "mode": "physical",
+        "place": None,
+        "link": None,
+        "capacity": None,
+        **changes,
+    }
+
+
+def plan(session: Session, tree: Tree, course: Course, **changes: Any) -> CourseSession:
+    request = request_of(SessionRequest, session_fields(course.id, **changes))
+    return get_row(session, CourseSession, plan_session(session, tree, request)[0].id)
+
+
+def plan_day(
+    session: Session, tree: Tree, course: Course, day: date, **changes: Any
+) -> CourseSession:
+    """Plan a session that has a date but no start or end time."""
+    return plan(session, tree, course, starts_on=day, starts_at=None, ends_at=None, **changes)
+
+
+def enrol(session: Session, course_session: CourseSession, *members: UUID) -> list[str]:
+    """Enrol members as the route does, and return their enrolment states."""
+    current_ids = lock_known_members(session, members)
+    enrolments = enrol_members(session, course_session, [current_ids[each] for each in members])
+    return [each.state for each in enrolments]
+
+
+def enrolment_states(session: Session, course_session: CourseSession) -> dict[UUID | None, str]:
+    """Return each member's enrolment state in a session, in enrolment order."""
+    query = (
+        select(Enrolment)
+        .where(Enrolment.session_id == course_session.id)
+        .order_by(Enrolment.number)
+    )
+    return {each.member_id: each.state for each in session.scalars(query)}
+
+
+def record_completion(
+    session: Session,
+    course_session: CourseSession,
+    member_id: UUID,
+    on: date,
+    key: UUID | None = None,
+) -> tuple[Completion, bool]:
+    return complete_course(
+        session,
+        lambda _: True,
+        course_session,
+        request_of(CompletionRequest, {"id": key, "member_id": member_id, "completed_on": on}),
+    )
+
+
+def completions(session: Session) -> Iterator[tuple[UUID, UUID]]:
+    """Yield (member id, course id) for every stored completion."""
+    for each in session.scalars(select(Completion)):
+        yield each.member_id, each.course_id
+
+
+def revised(event: Event, revision: int = 1, **changes: Any) -> Event:
+    """Return the event as republished after a correction, with a new id and revision."""
+    return event._replace(id=uuid4(), data={**event.data, **changes, "revision": revision})

@@ -1,0 +1,242 @@
+"""A small test organisation, and helpers that publish events to the metrics service."""
+
+from collections import defaultdict
+from collections.abc import Callable, Iterator, Mapping, Sequence
+from contextlib import contextmanager
+from datetime import date, timedelta
+from pathlib import Path
+from typing import Any
+from uuid import UUID, uuid4
+
+from hypothesis import strategies as st
+from sqlalchemy.orm import Session
+
+from infra.events.event import Event
+from infra.events.feed_table import Entry
+from infra.organisation import units
+from services.metrics.counters.models import Increment
+from services.metrics.counters.use_cases import add_increments, load_history
+from services.metrics.goals.reader import GoalReader
+from services.metrics.goals.schemas import GoalResponse
+from services.metrics.programme.period import Period
+from tests.conftest import System
+from tests.databases import copied, new_database
+from tests.metrics.feeds import Metrics
+from tests.servers import PostgresServer
+
+UNITS = {
+    "SE": ("party", None),
+    "north": ("district", "SE"),
+    "south": ("district", "SE"),
+    "1001": ("branch", "north"),
+    "1002": ("branch", "north"),
+    "1001-a": ("association", "1001"),
+    "1001-c": ("club", "1001"),
+}
+DAYS = [date(2025, 11, 1) + timedelta(days=n) for n in range(0, 150, 10)]
+TODAY = date(2026, 6, 30)
+POSTS = [UUID(int=number) for number in range(1, 6)]
+ANNA, BO, CLAES = (UUID(int=number) for number in range(101, 104))
+YEARLY, ONCE, OF_TWO = "planning.open_activity", "organise.delegate_roles", "organise.values"
+SOURCE_BY_PREFIX = {
+    "obligation": "training",
+    "course": "training",
+    "policy": "campaign",
+    "year": "campaign",
+}
+"""Maps an event name's first word to its source service. The default is membership."""
+
+SampleEvent = tuple[str, dict[str, Any]]
+
+
+def create_empty_metrics(folder: str | Path) -> Metrics:
+    """Create a metrics service with its own database and no units."""
+    database = new_database(f"sqlite:///{folder}/metrics.db", "metrics")
+    return Metrics(database)
+
+
+def create_metrics(folder: str | Path) -> Metrics:
+    """Create a metrics service with its own database and the test units registered."""
+    result = create_empty_metrics(folder)
+    deliver(result, *(registered(code) for code in UNITS))
+    return result
+
+
+def registered(code: str, version: int = 1, **changes: Any) -> SampleEvent:
+    """Return the event that registers or changes one of `UNITS`."""
+    kind, parent = UNITS[code]
+    data = unit_data(code, parent, version, "1900-01-01") | {"kind": kind} | changes
+    return "unit_registered" if version == 1 else "unit_changed", data
+
+
+def publish(metrics: Metrics, event: SampleEvent) -> Entry:
+    """Publish the event to its source service's feed and return the feed entry."""
+    feed = metrics.feeds[SOURCE_BY_PREFIX.get(event[0].split("_")[0], "membership")]
+    feed.publish(*event)
+    return feed.entries[-1]
+
+
+def deliver(metrics: Metrics, *events: SampleEvent) -> None:
+    """Publish and handle the events, each in its own batch."""
+    for each in events:
+        metrics.handle([publish(metrics, each)])
+
+
+def board(
+    metrics: Metrics, unit: str, year: int = 2026, today: date = TODAY
+) -> dict[str, GoalResponse]:
+    """Return the unit's goals by key."""
+    with metrics.database.read_only() as session:
+        reader = GoalReader(session, units.load_tree(session), Period(year, today))
+        return {goal.key: goal for goal in reader.board(unit).goals}
+
+
+@st.composite
+def organisations(draw: st.DrawFn, *, closing: bool = True) -> list[SampleEvent]:
+    """Generate the unit events, possibly with a move.
+
+    If `closing` is set, one unit may also be closed.
+    """
+    events = [registered(code) for code in UNITS]
+    if draw(st.booleans()):
+        on = str(draw(st.sampled_from(DAYS)))
+        events.append(registered("1001", 2, parent="south", valid_from=on))
+    if closing and draw(st.booleans()):
+        on = str(draw(st.sampled_from(DAYS)))
+        events.append(registered("1002", 2, open=False, valid_from=on))
+    return events
+
+
+def deliver_in_batches(
+    metrics: Metrics, events: Sequence[SampleEvent], duplicates: Sequence[int], batch: int
+) -> None:
+    """Handle the events in batches, then redeliver those at the indexes in `duplicates`."""
+    entries = [publish(metrics, each) for each in events]
+    entries += [entries[at] for at in duplicates]
+    for start in range(0, len(entries), batch):
+        metrics.handle(entries[start : start + batch])
+
+
+def expected_totals(
+    events: Sequence[SampleEvent], own: Mapping[tuple[str, str], int], day: date
+) -> dict[tuple[str, str], int]:
+    """Return the expected subtree totals on `day`, by unit and measure.
+
+    `own` holds each unit's own amounts. The amounts of units closed by `day` are dropped.
+    """
+    changes = [
+        data
+        for _, data in events
+        if data.get("valid_from", "9999") <= str(day) and data["version"] == 2
+    ]
+    parents = {code: parent for code, (_, parent) in UNITS.items()}
+    parents |= {data["code"]: data["parent"] for data in changes}
+    closed = {data["code"] for data in changes if not data["open"]}
+    result: dict[tuple[str, str], int] = defaultdict(int)
+    for (unit, measure), amount in own.items():
+        at: str | None = None if unit in closed else unit
+        while at is not None:
+            result[at, measure] += amount
+            at = parents[at]
+    return {key: amount for key, amount in result.items() if amount}
+
+
+def counted(metrics: Metrics, prefixes: tuple[str, ...], day: date) -> dict[tuple[str, str], int]:
+    """Return the non-zero counters on `day` whose measure starts with one of `prefixes`."""
+    with metrics.database.read_only() as session:
+        reader = GoalReader(session, units.load_tree(session), Period(day.year, day))
+        result = reader.measures(list(UNITS))
+    return {
+        (unit, measure): amount
+        for unit, measures in result.items()
+        for measure, amount in measures.items()
+        if measure.startswith(prefixes) and amount
+    }
+
+
+@contextmanager
+def on_postgresql(server: PostgresServer) -> Iterator[Metrics]:
+    """Yield a metrics service on PostgreSQL with the test units registered."""
+    name = f"metrics_{uuid4().hex[:12]}"
+    database = new_database(copied(server, name, "metrics"), "metrics")
+    result = Metrics(database)
+    deliver(result, *(registered(code) for code in UNITS))
+    yield result
+    database.close()
+
+
+def handler_call(metrics: Metrics, event: SampleEvent) -> Callable[[Session], Any]:
+    """Publish the event and return a function that handles it in a given session."""
+    message = metrics.subscription.read(publish(metrics, event).body)
+    assert isinstance(message, Event)
+    handler = metrics.subscription.handlers[message.type]
+    return lambda session: handler.handle(session, [message])
+
+
+def run_inline(work: Callable[[], None]) -> None:
+    work()
+
+
+def unit_data(
+    code: str, parent: str | None, version: int = 1, valid_from: str = "2020-01-01"
+) -> dict[str, Any]:
+    """Return the data of a unit event for an open branch."""
+    unit = {"code": code, "name": code, "kind": "branch", "parent": parent, "population": None}
+    return {**unit, "open": True, "version": version, "valid_from": valid_from}
+
+
+def assignment_started(key: UUID, unit: str, role: str, day: date) -> SampleEvent:
+    """Return an `assignment_started` event."""
+    base = {"assignment_id": str(key), "member_id": str(key), "unit": unit, "role": role}
+    return "assignment_started", {**base, "started_on": str(day)}
+
+
+def assignment_ended(key: UUID, unit: str, role: str, day: date) -> SampleEvent:
+    """Return an `assignment_ended` event."""
+    base = {"assignment_id": str(key), "member_id": str(key), "unit": unit, "role": role}
+    return "assignment_ended", {**base, "ended_on": str(day)}
+
+
+def elected(key: UUID, member: UUID, unit: str, day: date) -> SampleEvent:
+    """Return an `assignment_started` event for the member's elected post."""
+    name, data = assignment_started(key, unit, "elected_post", day)
+    return name, {**data, "member_id": str(member)}
+
+
+def resigned(key: UUID, member: UUID, unit: str, day: date) -> SampleEvent:
+    """Return an `assignment_ended` event for the member's elected post."""
+    name, data = assignment_ended(key, unit, "elected_post", day)
+    return name, {**data, "member_id": str(member)}
+
+
+def merged(member: UUID, into: UUID) -> SampleEvent:
+    """Return a `member_merged` event."""
+    both = {"member_id": str(member), "into_id": str(into), "transfers": []}
+    return "member_merged", {**both, "unit": "1001", "joined_on": "2025-01-01", "source": "union"}
+
+
+def leader_split(metrics: Metrics, unit: str) -> dict[str, int]:
+    """Return the number of post holders (`due`) and how many had an offer (`on_time`)."""
+    return board(metrics, unit)["leader_education_offered"].split
+
+
+def fulfilled(unit: str, key: str, day: date) -> SampleEvent:
+    """Return a `commitment_fulfilled` event."""
+    return "commitment_fulfilled", {"unit": unit, "key": key, "fulfilled_on": str(day)}
+
+
+def reopened(unit: str, key: str, day: date) -> SampleEvent:
+    """Return a `commitment_reopened` event."""
+    return "commitment_reopened", {"unit": unit, "key": key, "reopened_on": str(day)}
+
+
+def fetch_goal(system: System, key: str, unit: str, year: int) -> dict[str, Any]:
+    result: dict[str, Any] = system.call(
+        "GET", "metrics", f"/goals/{key}?unit={unit}&year={year}"
+    ).json()
+    return result
+
+
+def increment(session: Session, unit: str, measure: str, day: date, amount: int) -> None:
+    """Add to a counter directly, without an event."""
+    add_increments(session, load_history(session), [Increment(unit, measure, day, amount)])

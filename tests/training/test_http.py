@@ -1,6 +1,6 @@
 """HTTP tests for the training service."""
 
-from datetime import timedelta
+from datetime import date, timedelta
 from typing import Any
 from uuid import UUID, uuid4
 
@@ -16,6 +16,7 @@ TODAY = clock.today()
 TOMORROW = TODAY + timedelta(days=1)
 JOINED = TODAY - timedelta(days=10)
 LONG_AGO = TODAY - timedelta(days=400)
+IMPORTED_JOINED = date(2019, 1, 1)
 
 Answer = dict[str, Any]
 
@@ -37,6 +38,8 @@ def _members_in_units(module_database: Database, members: dict[str, UUID]) -> No
         deliver(session, [joined(JOINED, members["north"], unit="0180")])
         deliver(session, [joined(JOINED, members["ingrid"], unit="skane")])
         deliver(session, [joined(LONG_AGO, members["late"], unit="0180")])
+        imported = joined(IMPORTED_JOINED, uuid4(), unit="stockholms-lan", source="import")
+        deliver(session, [imported])
 
 
 def test_offer_creation_is_idempotent_and_rejects_different_values(
@@ -278,8 +281,10 @@ def test_party_summaries_list_each_district(call: Any) -> None:
 
 
 def test_open_introductions_checks_unit_scope_and_input(call: Any) -> None:
-    body = {"unit": "0180", "kind": INTRODUCTION, "joined_before": str(LONG_AGO)}
-    assert call("POST", "/obligations/open", body) == (200, {"opened": 0})
+    body = {"unit": "stockholms-lan", "kind": INTRODUCTION, "joined_before": str(LONG_AGO)}
     assert call("POST", "/obligations/open", body, unit="skane")[0] == 403
+    assert call("POST", "/obligations/open", {**body, "unit": "skane"}) == (200, {"opened": 0})
+    assert call("POST", "/obligations/open", body, unit="stockholms-lan") == (200, {"opened": 1})
+    assert call("POST", "/obligations/open", body) == (200, {"opened": 0})
     assert call("POST", "/obligations/open", {**body, "kind": EDUCATION})[0] == 422
     assert call("POST", "/obligations/open", {**body, "joined_before": "i fjol"})[0] == 422

@@ -26,6 +26,7 @@ from tests.metrics.factories import (
     TODAY,
     UNITS,
     SampleEvent,
+    assignment_started,
     board,
     counted,
     create_empty_metrics,
@@ -112,11 +113,14 @@ def test_withdrawn_offer_is_not_counted(metrics: Metrics) -> None:
     assert leader_split(metrics, "SE") == {"due": 1, "on_time": 1}
 
 
-def test_other_obligation_kinds_and_roles_are_ignored(metrics: Metrics) -> None:
+def test_other_obligation_kinds_are_ignored(metrics: Metrics) -> None:
     name, data = leader_obligation(ANNA, 1, DAYS[2], "met")
-    deliver(metrics, (name, {**data, "kind": "academy"}))
-    name, data = elected(POSTS[0], ANNA, "1001", DAYS[0])
-    deliver(metrics, (name, {**data, "role": "nominating_committee"}))
+    deliver(metrics, elected(POSTS[0], ANNA, "1001", DAYS[0]), (name, {**data, "kind": "academy"}))
+    assert leader_split(metrics, "SE") == {"due": 1}
+
+
+def test_other_roles_are_ignored(metrics: Metrics) -> None:
+    deliver(metrics, assignment_started(POSTS[0], "1001", "nominating_committee", DAYS[0]))
     assert leader_split(metrics, "SE") == {}
 
 

@@ -4,7 +4,7 @@ from datetime import date
 from typing import Any
 
 import pytest
-from sqlalchemy import delete, select
+from sqlalchemy import select
 from sqlalchemy.orm import Session
 
 from infra.database import Database
@@ -12,7 +12,6 @@ from infra.errors import Conflict, Invalid
 from infra.events.outbox import OutboxRow
 from infra.organisation.tree import Node, Tree
 from infra.validation.query_strings import Paging
-from services.metrics.goals.models import Target
 from services.metrics.goals.reader import GoalReader
 from services.metrics.programme.goals import GOALS, Goal
 from services.metrics.programme.period import Period
@@ -153,9 +152,6 @@ def test_target_can_be_lowered_when_parent_is_overallocated(any_database: Databa
 
 
 def test_concurrent_targets_cannot_overallocate_parent(empty_postgresql: Database) -> None:
-    with empty_postgresql.transaction() as session:
-        session.execute(delete(Target))
-
     def giving(unit: str) -> Any:
         return lambda session: give_target(
             reader(session), RECRUITED, unit, 6_000, force=False, by="a"

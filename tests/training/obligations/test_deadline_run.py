@@ -51,19 +51,23 @@ def test_only_7_day_reminder_is_published_after_downtime(session: Session) -> No
     assert announced(session) == [(EDUCATION, 7)]
 
 
-@pytest.mark.parametrize("gone", ["met", "cancelled", "overdue"])
-def test_met_cancelled_or_overdue_obligation_gets_no_reminder(session: Session, gone: str) -> None:
+@pytest.mark.parametrize("status", ["met", "cancelled", "overdue"])
+def test_met_cancelled_or_overdue_obligation_gets_no_reminder(
+    session: Session, status: str
+) -> None:
     deliver(session, [joined(JOINED)])
-    if gone == "met":
-        for kind in (EDUCATION, INTRODUCTION):
-            offer_training(session, JOINED, kind)
-    elif gone == "cancelled":
+    if status == "met":
+        offer_training(session, JOINED, EDUCATION)
+    elif status == "cancelled":
         deliver(session, [left(date(2026, 2, 1))])
     else:
-        mark_overdue(session, date(2027, 1, 1), 500)
-    announce_deadlines(session, date(2027, 1, 1), 500)
+        mark_overdue(session, DUE + timedelta(days=1), 500)
+    deliver(session, [joined(JOINED, OTHER)])
+    for ahead in (30, 7):
+        announce_deadlines(session, DUE - timedelta(days=ahead), 500)
 
-    assert announced(session) == []
+    reminded = [data["member_id"] for name, data in published(session) if "due_soon" in name]
+    assert reminded == [str(OTHER)] * 2
 
 
 def test_obligation_opened_past_deadline_gets_no_reminder(session: Session) -> None:

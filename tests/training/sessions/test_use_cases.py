@@ -161,15 +161,15 @@ def test_list_filters_by_unit_course_and_date(
     )
     there = plan(session, tree, course(session, tree), unit="0180")
 
-    def found(**changes: Any) -> list[Any]:
+    def listed(**changes: Any) -> list[Any]:
         query = {"unit": "SE", "course_id": None, "from_": None, "limit": 10, "cursor": None}
         return list(
             list_sessions(session, tree, request_of(SessionsQuery, {**query, **changes})).items
         )
 
-    assert found(unit="skane") == [soon, later]
-    assert found(course_id=there.course_id) == [there]
-    assert found(from_=date(2026, 6, 12)) == [later]
+    assert listed(unit="skane") == [soon, later]
+    assert listed(course_id=there.course_id) == [there]
+    assert listed(from_=date(2026, 6, 12)) == [later]
 
 
 def test_unknown_session_raises_not_found(session: Session) -> None:

@@ -35,6 +35,7 @@ def test_list_is_sorted_by_deadline_across_pages(session: Session, tree: Tree) -
         id=uuid4(),
         member_id=OTHER,
         unit="1280",
+        opened_in="1280",
         kind="leader_education",
         opened_on=date(2020, 1, 1),
         status="open",

@@ -146,7 +146,13 @@ def upgrade() -> None:
         ),
         sa.Index("obligation_by_remind_on", "remind_on", "id", **where("remind_on IS NOT NULL")),
         sa.Index("obligation_by_status", "status", "due_order", "id"),
-        sa.Index("obligation_of_unit", "unit", "due_order", "id", postgresql_include=["status"]),
+    )
+    # SQLite prefers the newest of two equally good indexes, so this one is created last.
+    op.create_index(
+        "obligation_of_unit",
+        "obligation",
+        ["unit", "due_order", "id"],
+        postgresql_include=["status"],
     )
     op.create_table(
         "offer",

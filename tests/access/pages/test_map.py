@@ -12,7 +12,7 @@ from tests import fork_server
 from tests.access.pages.conftest import check
 from tests.access.pages.test_officers import sign_in
 from tests.access.pages.tiles import tile_server
-from tests.campaign.areas.sample_areas import square
+from tests.campaign.factories.areas import square
 from tests.conftest import System
 
 NewLink = Callable[..., dict[str, Any]]

@@ -1,6 +1,5 @@
 """Tests for recording the attendance of members and guests at activities."""
 
-from collections.abc import Iterator
 from datetime import UTC, date, datetime
 from typing import Any
 from uuid import uuid4
@@ -8,22 +7,11 @@ from uuid import uuid4
 import pytest
 from sqlalchemy.orm import Session
 
-from infra import clock
-from infra.database import Database
 from infra.errors import Conflict, Invalid
 from services.campaign.activities.use_cases import cancel_activity
-from tests.campaign.activities.sample_activities import (
-    ANNA,
-    BO,
-    CILLA,
-    NOW,
-    Row,
-    came,
-    embedded,
-    past,
-    plan,
-    published,
-)
+from tests.campaign.factories.activities import NOW, Row, attend, make_activity, past_times
+from tests.campaign.factories.organisation import ANNA, BO, CILLA
+from tests.campaign.factories.outbox import published_events
 
 WEEK: Row = {
     "kind": "campaign_week",
@@ -31,41 +19,28 @@ WEEK: Row = {
     "ends_at": datetime(2026, 6, 4, 18, tzinfo=UTC),
 }
 
-
-@pytest.fixture(scope="module")
-def database(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Database]:
-    """Yield a database shared by this module's tests. Each test rolls back its changes."""
-    database = embedded(tmp_path_factory.mktemp("campaign"))
-    yield database
-    database.close()
+pytestmark = pytest.mark.frozen(now=NOW)
 
 
-@pytest.fixture
-def session(database: Database, monkeypatch: pytest.MonkeyPatch) -> Iterator[Session]:
-    """Yield a session that is rolled back afterwards, with the clock frozen at `NOW`."""
-    monkeypatch.setattr(clock, "now", lambda: NOW)
-    with database.transaction() as session:
-        yield session
-        session.rollback()
-
-
-def counted(session: Session) -> list[Any]:
+def held_counts(session: Session) -> list[Any]:
     """Return (version, members, guests) for each `activity_held` event."""
-    held = [data for name, data in published(session) if name == "activity_held"]
+    held = [data for name, data in published_events(session) if name == "activity_held"]
     return [(data["version"], data["members"], data["guests"]) for data in held]
 
 
-def attended(session: Session) -> list[str]:
+def published_attendees(session: Session) -> list[str]:
     """Return the member ids from the `activity_attended` events, in order."""
-    return [data["member_id"] for name, data in published(session) if name == "activity_attended"]
+    return [
+        data["member_id"] for name, data in published_events(session) if name == "activity_attended"
+    ]
 
 
 def test_recording_attendance_marks_activity_as_held(session: Session) -> None:
-    activity = plan(session, **past())
+    activity = make_activity(session, **past_times())
 
-    came(session, activity, ANNA, guests=3)
+    attend(session, activity, ANNA, guests=3)
 
-    (_, planned), (first, held), (second, attendance) = published(session)
+    (_, planned), (first, held), (second, attendance) = published_events(session)
     assert (first, second) == ("activity_held", "activity_attended")
     assert held == {**planned, "members": 1, "guests": 3, "version": 2}
     assert attendance == {
@@ -77,36 +52,36 @@ def test_recording_attendance_marks_activity_as_held(session: Session) -> None:
 
 
 def test_activity_can_be_held_without_attendees(session: Session) -> None:
-    activity = plan(session, **past())
+    activity = make_activity(session, **past_times())
 
-    came(session, activity)
-    came(session, activity)
+    attend(session, activity)
+    attend(session, activity)
 
-    assert (activity.status, counted(session)) == ("held", [(2, 0, 0)])
+    assert (activity.status, held_counts(session)) == ("held", [(2, 0, 0)])
 
 
 def test_repeated_attendance_adds_members_and_replaces_guest_count(session: Session) -> None:
-    activity = plan(session, **past())
+    activity = make_activity(session, **past_times())
 
-    came(session, activity, ANNA, ANNA, BO, guests=5)
-    came(session, activity, BO, CILLA, guests=4)
-    came(session, activity, ANNA)
-    came(session, activity, CILLA, BO, guests=4)
+    attend(session, activity, ANNA, ANNA, BO, guests=5)
+    attend(session, activity, BO, CILLA, guests=4)
+    attend(session, activity, ANNA)
+    attend(session, activity, CILLA, BO, guests=4)
 
-    assert counted(session) == [(2, 2, 5), (3, 3, 4)]
-    assert attended(session) == [str(member) for member in (ANNA, BO, CILLA)]
+    assert held_counts(session) == [(2, 2, 5), (3, 3, 4)]
+    assert published_attendees(session) == [str(member) for member in (ANNA, BO, CILLA)]
 
 
 def test_attendance_date_must_be_a_past_activity_day(session: Session) -> None:
-    activity = plan(session, **WEEK)
+    activity = make_activity(session, **WEEK)
 
     for day in (date(2026, 5, 27), date(2026, 6, 5), date(2026, 6, 2)):
         with pytest.raises(Invalid) as caught:
-            came(session, activity, ANNA, held_on=day)
+            attend(session, activity, ANNA, held_on=day)
         assert set(caught.value.errors) == {"held_on"}
 
-    came(session, activity, ANNA, held_on=date(2026, 5, 30))
-    assert [data["held_on"] for _, data in published(session)] == [
+    attend(session, activity, ANNA, held_on=date(2026, 5, 30))
+    assert [data["held_on"] for _, data in published_events(session)] == [
         "2026-05-28",
         "2026-05-30",
         "2026-05-30",
@@ -114,34 +89,34 @@ def test_attendance_date_must_be_a_past_activity_day(session: Session) -> None:
 
 
 def test_later_attendance_cannot_change_held_on(session: Session) -> None:
-    activity = plan(session, **WEEK)
-    came(session, activity, ANNA, held_on=date(2026, 5, 30))
+    activity = make_activity(session, **WEEK)
+    attend(session, activity, ANNA, held_on=date(2026, 5, 30))
 
     with pytest.raises(Conflict):
-        came(session, activity, BO, held_on=date(2026, 5, 31))
+        attend(session, activity, BO, held_on=date(2026, 5, 31))
 
-    came(session, activity, BO)
-    assert counted(session) == [(2, 1, 0), (3, 2, 0)]
+    attend(session, activity, BO)
+    assert held_counts(session) == [(2, 1, 0), (3, 2, 0)]
 
 
 def test_attendance_for_future_activity_is_refused(session: Session) -> None:
     with pytest.raises(Invalid) as caught:
-        came(session, plan(session), ANNA)
+        attend(session, make_activity(session), ANNA)
     assert set(caught.value.errors) == {"held_on"}
 
 
 def test_attendance_for_cancelled_activity_is_refused(session: Session) -> None:
-    activity = plan(session, **past())
+    activity = make_activity(session, **past_times())
     cancel_activity(session, activity, "weather")
 
     with pytest.raises(Conflict):
-        came(session, activity, ANNA)
+        attend(session, activity, ANNA)
 
 
 def test_one_request_can_record_a_thousand_attendees(session: Session) -> None:
-    activity = plan(session, **past())
+    activity = make_activity(session, **past_times())
 
-    came(session, activity, *(uuid4() for _ in range(1000)))
+    attend(session, activity, *(uuid4() for _ in range(1000)))
 
-    assert counted(session) == [(2, 1000, 0)]
-    assert len(set(attended(session))) == 1000
+    assert held_counts(session) == [(2, 1000, 0)]
+    assert len(set(published_attendees(session))) == 1000

@@ -1,6 +1,5 @@
 """Tests for changing planned activities, and for the events that changes publish."""
 
-from collections.abc import Iterator
 from dataclasses import replace
 from datetime import datetime
 from typing import Any
@@ -9,49 +8,25 @@ from uuid import UUID
 import pytest
 from sqlalchemy.orm import Session
 
-from infra import clock
-from infra.database import Database
 from infra.errors import Conflict, Invalid
 from infra.organisation import units
 from services.campaign.activities.models import Activity, Signup
 from services.campaign.activities.schemas import ActivityChange, ActivityLeader
 from services.campaign.activities.use_cases import cancel_activity, change_activity, plan_activity
 from services.campaign.areas.use_cases import create_area
-from tests.campaign.activities.sample_activities import (
-    ANNA,
-    NOW,
-    Row,
-    embedded,
-    plan,
-    planning_of,
-    published,
-    sign_up,
-)
-from tests.campaign.areas.sample_areas import area_request
+from tests.campaign.factories.activities import NOW, Row, activity_request, make_activity, sign_up
+from tests.campaign.factories.areas import area_request
+from tests.campaign.factories.organisation import ANNA
+from tests.campaign.factories.outbox import published_events
 
 LINK = "https://mote.example.se"
+
+pytestmark = pytest.mark.frozen(now=NOW)
 
 
 def at(text: str) -> datetime:
     """Parse an ISO 8601 timestamp."""
     return datetime.fromisoformat(text)
-
-
-@pytest.fixture(scope="module")
-def database(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Database]:
-    """Yield a database shared by this module's tests. Each test rolls back its changes."""
-    database = embedded(tmp_path_factory.mktemp("campaign"))
-    yield database
-    database.close()
-
-
-@pytest.fixture
-def session(database: Database, monkeypatch: pytest.MonkeyPatch) -> Iterator[Session]:
-    """Yield a session that is rolled back afterwards, with the clock frozen at `NOW`."""
-    monkeypatch.setattr(clock, "now", lambda: NOW)
-    with database.transaction() as session:
-        yield session
-        session.rollback()
 
 
 def change(session: Session, activity: Activity, **changes: Any) -> None:
@@ -60,7 +35,7 @@ def change(session: Session, activity: Activity, **changes: Any) -> None:
 
 
 def test_activity_can_be_rescheduled_only_while_planned(session: Session) -> None:
-    activity = plan(session)
+    activity = make_activity(session)
     later = {
         "starts_at": at("2026-06-09T18:00:00+02:00"),
         "ends_at": at("2026-06-09T20:00:00+02:00"),
@@ -69,7 +44,7 @@ def test_activity_can_be_rescheduled_only_while_planned(session: Session) -> Non
     change(session, activity, **later)
     change(session, activity, **later)
 
-    (_, first), (name, moved) = published(session)
+    (_, first), (name, moved) = published_events(session)
     assert name == "activity_planned"
     assert moved == {**first, "held_on": "2026-06-09", "version": 2}
     cancel_activity(session, activity, "weather")
@@ -78,7 +53,7 @@ def test_activity_can_be_rescheduled_only_while_planned(session: Session) -> Non
 
 
 def test_start_cannot_be_moved_past_end(session: Session) -> None:
-    activity = plan(session)
+    activity = make_activity(session)
     later = {"starts_at": at("2026-06-02T18:00:00Z")}
 
     with pytest.raises(Invalid) as caught:
@@ -88,8 +63,8 @@ def test_start_cannot_be_moved_past_end(session: Session) -> None:
 
 
 def test_changing_unpublished_fields_publishes_no_event(session: Session) -> None:
-    request = planning_of(partners=["abf"])
-    activity = plan(session, request)
+    request = activity_request(partners=["abf"])
+    activity = make_activity(session, request)
     changes: Row = {
         "title": "Vården i Malmö",
         "place": "Folkets hus",
@@ -105,7 +80,7 @@ def test_changing_unpublished_fields_publishes_no_event(session: Session) -> Non
     stored = {name: getattr(activity, name) for name in changes}
     assert stored == {**changes, "leader": {"group": "church"}}
     assert activity.version == 2
-    assert [name for name, _ in published(session)] == ["activity_planned"]
+    assert [name for name, _ in published_events(session)] == ["activity_planned"]
     replayed, new = plan_activity(session, units.load_tree(session), request)
     assert (replayed, new) == (activity, False)
     with pytest.raises(Conflict):
@@ -113,12 +88,14 @@ def test_changing_unpublished_fields_publishes_no_event(session: Session) -> Non
 
 
 def test_changing_mode_or_openness_publishes_new_version(session: Session) -> None:
-    activity = plan(session, place="Folkets hus")
+    activity = make_activity(session, place="Folkets hus")
 
     change(session, activity, mode="remote", place=None, link=LINK)
     change(session, activity, open=False, closed_reason="Få platser.")
 
-    events = [(data["mode"], data["open"], data["version"]) for _, data in published(session)]
+    events = [
+        (data["mode"], data["open"], data["version"]) for _, data in published_events(session)
+    ]
     assert events == [("physical", True, 1), ("remote", True, 2), ("remote", False, 3)]
 
 
@@ -138,7 +115,7 @@ def test_changing_mode_or_openness_publishes_new_version(session: Session) -> No
 def test_invalid_change_is_refused_with_field_error(
     session: Session, changes: Row, field: str
 ) -> None:
-    activity = plan(session, place="Folkets hus")
+    activity = make_activity(session, place="Folkets hus")
 
     with pytest.raises(Invalid) as caught:
         change(session, activity, **changes)
@@ -148,7 +125,7 @@ def test_invalid_change_is_refused_with_field_error(
 
 
 def test_door_knocking_activity_areas_can_be_changed(session: Session) -> None:
-    activity = plan(session, kind="door_knocking")
+    activity = make_activity(session, kind="door_knocking")
     area, _ = create_area(session, units.load_tree(session), area_request())
 
     change(session, activity, areas=[area.id])
@@ -159,7 +136,7 @@ def test_door_knocking_activity_areas_can_be_changed(session: Session) -> None:
 def test_changing_limit_promotes_waiting_signups_but_never_demotes(
     session: Session,
 ) -> None:
-    activity = plan(session, limit=1)
+    activity = make_activity(session, limit=1)
     signups = [sign_up(session, activity) for _ in range(4)]
 
     def now() -> list[str]:
@@ -174,7 +151,7 @@ def test_changing_limit_promotes_waiting_signups_but_never_demotes(
 
 
 def test_switching_to_remote_mode_makes_existing_signups_remote(session: Session) -> None:
-    activity = plan(session, mode="hybrid", link=LINK)
+    activity = make_activity(session, mode="hybrid", link=LINK)
     signup = sign_up(session, activity)
 
     change(session, activity, mode="remote")

@@ -1,32 +1,18 @@
 """The party-wide list of activity kinds."""
 
-from collections.abc import Iterator
 from dataclasses import replace
-from pathlib import Path
 
 import pytest
 from sqlalchemy.orm import Session
 
-from infra import clock
 from infra.errors import Conflict
 from infra.validation.query_strings import Paging
 from services.campaign.activities.kinds import add_kind, list_kinds
 from services.campaign.activities.schemas import ActivityKindRequest
-from tests.campaign.activities.sample_activities import (
-    NOW,
-    embedded,
-    plan,
-    published,
-)
+from tests.campaign.factories.activities import NOW, make_activity
+from tests.campaign.factories.outbox import published_events
 
-
-@pytest.fixture
-def session(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Iterator[Session]:
-    database = embedded(tmp_path)
-    monkeypatch.setattr(clock, "now", lambda: NOW)
-    with database.transaction() as session:
-        yield session
-    database.close()
+pytestmark = pytest.mark.frozen(now=NOW)
 
 
 def test_added_kind_can_be_used_for_new_activities(session: Session) -> None:
@@ -34,8 +20,8 @@ def test_added_kind_can_be_used_for_new_activities(session: Session) -> None:
 
     assert add_kind(session, added)[1]
     assert not add_kind(session, added)[1]
-    assert plan(session, kind="book_circle").kind == "book_circle"
-    assert published(session)[0][1]["kind"] == "book_circle"
+    assert make_activity(session, kind="book_circle").kind == "book_circle"
+    assert published_events(session)[0][1]["kind"] == "book_circle"
     with pytest.raises(Conflict):
         add_kind(session, replace(added, label="Läsecirkel"))
 

@@ -1,6 +1,5 @@
 """HTTP tests for the activity routes."""
 
-from collections.abc import Iterator
 from datetime import timedelta
 from typing import Any
 from uuid import uuid4
@@ -8,23 +7,13 @@ from uuid import uuid4
 import pytest
 
 from infra import clock
-from tests import fork_server
-from tests.campaign.activities.sample_activities import ANNA, BO, Row, embedded
+from tests.campaign.factories.activities import Row
+from tests.campaign.factories.organisation import ANNA, BO
 from tests.process import Running
 
 YESTERDAY = clock.today() - timedelta(days=1)
 TOMORROW = clock.today() + timedelta(days=1)
 NOBODYS = "6f1d0f0e-8a37-4d0a-9f39-0d2b2c0c4a11"
-
-
-@pytest.fixture(scope="module")
-def campaign(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Running]:
-    """Start the campaign service in its own process, with the sample units."""
-    home = tmp_path_factory.mktemp("campaign")
-    embedded(home).close()
-    running = fork_server.start(["campaign"], home)
-    yield running
-    running.close()
 
 
 def post(campaign: Running, path: str, body: Any, **kwargs: Any) -> tuple[int, Row]:
@@ -53,7 +42,7 @@ def body(**changes: Any) -> Row:
     return {**payload, **changes}
 
 
-def planned(campaign: Running, **changes: Any) -> str:
+def create_planned_activity(campaign: Running, **changes: Any) -> str:
     """Create an activity and return its URL path."""
     status, activity = post(campaign, "/activities", body(**changes))
     assert status == 201, activity
@@ -85,7 +74,7 @@ def test_activity_can_be_planned_rescheduled_held_and_evaluated(campaign: Runnin
 
 
 def test_cancelled_activity_refuses_attendance_and_signups(campaign: Running) -> None:
-    path = planned(campaign)
+    path = create_planned_activity(campaign)
 
     cancelled = [post(campaign, f"{path}/cancel", {"reason": "weather"}) for _ in range(2)]
 
@@ -97,7 +86,7 @@ def test_cancelled_activity_refuses_attendance_and_signups(campaign: Running) ->
 
 
 def test_cancelling_signup_promotes_next_on_waiting_list(campaign: Running) -> None:
-    path = planned(campaign, limit=1)
+    path = create_planned_activity(campaign, limit=1)
     payload = {"id": str(uuid4()), "member_id": str(ANNA)}
 
     first, again = (post(campaign, f"{path}/signups", payload) for _ in range(2))
@@ -115,8 +104,10 @@ def test_cancelling_signup_promotes_next_on_waiting_list(campaign: Running) -> N
 
 
 def test_activities_are_listed_in_date_order(campaign: Running) -> None:
-    late = planned(campaign, unit="skane", kind="petition", starts_at=f"{TOMORROW}T10:00:00Z")
-    early = planned(campaign, kind="petition")
+    late = create_planned_activity(
+        campaign, unit="skane", kind="petition", starts_at=f"{TOMORROW}T10:00:00Z"
+    )
+    early = create_planned_activity(campaign, kind="petition")
 
     items = get(campaign, "/activities?unit=skane&kind=petition")[1]["items"]
     from_tomorrow = get(campaign, f"/activities?kind=petition&from={TOMORROW}")[1]["items"]
@@ -178,7 +169,7 @@ def test_invalid_activity_returns_422_with_field_error(
 def test_invalid_activity_action_returns_422_with_field_error(
     campaign: Running, action: str, given: Row, field: str
 ) -> None:
-    path = planned(campaign)
+    path = create_planned_activity(campaign)
 
     status, problem = post(campaign, f"{path}/{action}", given)
 
@@ -188,7 +179,7 @@ def test_invalid_activity_action_returns_422_with_field_error(
 
 def test_branch_token_cannot_access_closed_district_activity(campaign: Running) -> None:
     token = campaign.token(unit="1280")
-    path = planned(campaign, unit="skane", open=False, closed_reason="Styrelsen")
+    path = create_planned_activity(campaign, unit="skane", open=False, closed_reason="Styrelsen")
 
     assert post(campaign, "/activities", body(unit="skane"), token=token)[0] == 403
     assert get(campaign, path, token=token)[0] == 403
@@ -204,7 +195,10 @@ def test_branch_token_cannot_access_closed_district_activity(campaign: Running) 
 
 
 def test_only_petitions_accept_signatures(campaign: Running) -> None:
-    petition, meeting = planned(campaign, kind="petition"), planned(campaign)
+    petition, meeting = (
+        create_planned_activity(campaign, kind="petition"),
+        create_planned_activity(campaign),
+    )
     signed = post(campaign, f"{petition}/attendance", {"signatures": 412})
     refused = post(campaign, f"{meeting}/attendance", {"signatures": 412})
     assert (signed[0], signed[1]["signatures"]) == (200, 412)
@@ -213,7 +207,7 @@ def test_only_petitions_accept_signatures(campaign: Running) -> None:
 
 def test_other_units_can_view_and_join_open_activity(campaign: Running) -> None:
     token = campaign.token(unit="1280")
-    path = planned(campaign, unit="skane", description="En forskare berättar.")
+    path = create_planned_activity(campaign, unit="skane", description="En forskare berättar.")
     signups = f"{path}/signups"
 
     signed_up, again = (
@@ -240,4 +234,4 @@ def test_adding_activity_kind_requires_party_wide_token(campaign: Running) -> No
     assert post(campaign, "/activity-kinds", kind) == (200, kind)
     assert post(campaign, "/activity-kinds", {**kind, "label": "Läsecirkel"})[0] == 409
     assert kind in get(campaign, "/activity-kinds", token=token)[1]["items"]
-    assert planned(campaign, kind="book_circle")
+    assert create_planned_activity(campaign, kind="book_circle")

@@ -1,15 +1,14 @@
 """Tests for concurrent sign-ups and attendance lists on PostgreSQL."""
 
-from collections.abc import Callable, Iterator
+from collections.abc import Callable
 from concurrent.futures import ThreadPoolExecutor
 from typing import Any
 from uuid import UUID, uuid4
 
 import pytest
-from sqlalchemy import select, text
+from sqlalchemy import select
 from sqlalchemy.orm import Session
 
-from infra import clock
 from infra.database import Database
 from infra.errors import Conflict
 from services.campaign.activities.attendance import Attendance
@@ -17,49 +16,22 @@ from services.campaign.activities.models import Activity, Signup
 from services.campaign.activities.queries import get_activity
 from services.campaign.activities.signups import cancel_signup, sign_up_prospect
 from services.campaign.member_events.use_cases import erase_members, merge_members
-from tests.campaign.activities.sample_activities import (
-    ANNA,
-    BO,
-    NOW,
-    came,
-    made,
-    names,
-    past,
-    plan,
-    sign_up,
-)
+from tests.campaign.factories.activities import NOW, attend, make_activity, past_times, sign_up
+from tests.campaign.factories.organisation import ANNA, BO
+from tests.campaign.factories.outbox import published_names
 from tests.campaign.member_events.test_leaves import LEFT, deliver
-from tests.databases import copied
-from tests.membership.concurrency import during
-from tests.servers import PostgresServer
+from tests.concurrency import during
 
-NAME = "campaign_signups"
+pytestmark = pytest.mark.frozen(now=NOW)
 
 
-@pytest.fixture(scope="module")
-def shared(databases: PostgresServer) -> Iterator[Database]:
-    """Yield a campaign database on PostgreSQL."""
-    result = made(copied(databases, NAME, "campaign"))
-    yield result
-    result.close()
-
-
-@pytest.fixture
-def database(shared: Database, monkeypatch: pytest.MonkeyPatch) -> Database:
-    """Return the shared database with no activities, and freeze the clock at `NOW`."""
-    monkeypatch.setattr(clock, "now", lambda: NOW)
-    with shared.transaction() as session:
-        session.execute(text("TRUNCATE activity, former_member, member_departure, outbox CASCADE"))
-    return shared
-
-
-def planned(database: Database, **changes: Any) -> UUID:
+def create_planned_activity(database: Database, **changes: Any) -> UUID:
     """Plan an activity and return its id."""
     with database.transaction() as session:
-        return plan(session, **changes).id
+        return make_activity(session, **changes).id
 
 
-def signing_up(activity_id: UUID, **changes: Any) -> Callable[[Session], str]:
+def sign_up_action(activity_id: UUID, **changes: Any) -> Callable[[Session], str]:
     """Return a function that signs up as the route does and returns the status."""
 
     def work(session: Session) -> str:
@@ -69,136 +41,138 @@ def signing_up(activity_id: UUID, **changes: Any) -> Callable[[Session], str]:
     return work
 
 
-def coming(activity_id: UUID, *members: UUID) -> Callable[[Session], None]:
+def attend_action(activity_id: UUID, *members: UUID) -> Callable[[Session], None]:
     """Return a function that records attendance as the route does."""
 
     def work(session: Session) -> None:
-        came(session, get_activity(session, activity_id, lock=True), *members)
+        attend(session, get_activity(session, activity_id, lock=True), *members)
 
     return work
 
 
-def test_race_for_last_place_puts_loser_on_waiting_list(database: Database) -> None:
-    activity_id = planned(database, limit=1)
+def test_race_for_last_place_puts_loser_on_waiting_list(postgresql: Database) -> None:
+    activity_id = create_planned_activity(postgresql, limit=1)
 
-    second = during(database, signing_up(activity_id), signing_up(activity_id))
+    second = during(postgresql, sign_up_action(activity_id), sign_up_action(activity_id))
 
     assert second.result() == "waiting"
 
 
-def test_concurrent_requests_do_not_exceed_capacity(database: Database) -> None:
-    activity_id = planned(database, limit=5)
+def test_concurrent_requests_do_not_exceed_capacity(postgresql: Database) -> None:
+    activity_id = create_planned_activity(postgresql, limit=5)
 
     def sign_one_up(_: int) -> str:
-        with database.transaction() as session:
-            return signing_up(activity_id)(session)
+        with postgresql.transaction() as session:
+            return sign_up_action(activity_id)(session)
 
     with ThreadPoolExecutor(8) as pool:
         result = list(pool.map(sign_one_up, range(24)))
 
     assert (result.count("signed_up"), result.count("waiting")) == (5, 19)
-    with database.read_only() as session:
+    with postgresql.read_only() as session:
         numbers = session.scalars(select(Signup.number).order_by(Signup.number)).all()
     assert numbers == list(range(1, 25))
 
 
-def test_concurrent_public_signups_get_distinct_numbers(database: Database) -> None:
-    activity_id = planned(database, open=True)
+def test_concurrent_public_signups_get_distinct_numbers(postgresql: Database) -> None:
+    activity_id = create_planned_activity(postgresql, open=True)
 
     def sign_up_publicly(session: Session) -> None:
         sign_up_prospect(session, activity_id, uuid4(), uuid4())
         session.flush()
 
-    during(database, sign_up_publicly, sign_up_publicly).result()
+    during(postgresql, sign_up_publicly, sign_up_publicly).result()
 
-    with database.read_only() as session:
+    with postgresql.read_only() as session:
         assert sorted(session.scalars(select(Signup.number))) == [1, 2]
 
 
-def test_concurrent_requests_with_same_id_create_one_signup(database: Database) -> None:
-    activity_id = planned(database)
-    same = signing_up(activity_id, id=uuid4(), member_id=ANNA)
+def test_concurrent_requests_with_same_id_create_one_signup(postgresql: Database) -> None:
+    activity_id = create_planned_activity(postgresql)
+    same = sign_up_action(activity_id, id=uuid4(), member_id=ANNA)
 
-    during(database, same, same).result()
+    during(postgresql, same, same).result()
 
-    with database.read_only() as session:
+    with postgresql.read_only() as session:
         assert len(session.scalars(select(Signup)).all()) == 1
 
 
-def test_freed_place_goes_to_waiting_list_before_concurrent_request(database: Database) -> None:
-    activity_id = planned(database, limit=1)
-    with database.transaction() as session:
+def test_freed_place_goes_to_waiting_list_before_concurrent_request(postgresql: Database) -> None:
+    activity_id = create_planned_activity(postgresql, limit=1)
+    with postgresql.transaction() as session:
         activity = get_activity(session, activity_id, lock=True)
         holder, waiting = (sign_up(session, activity).id for _ in range(2))
 
     def give_up(session: Session) -> None:
         cancel_signup(session, get_activity(session, activity_id, lock=True), holder)
 
-    assert during(database, give_up, signing_up(activity_id)).result() == "waiting"
-    with database.read_only() as session:
+    assert during(postgresql, give_up, sign_up_action(activity_id)).result() == "waiting"
+    with postgresql.read_only() as session:
         assert session.get_one(Signup, waiting).status == "signed_up"
 
 
-def test_concurrent_attendance_lists_are_both_counted(database: Database) -> None:
-    activity_id = planned(database, **past())
-    first, second = coming(activity_id, ANNA, BO), coming(activity_id, BO, uuid4())
+def test_concurrent_attendance_lists_are_both_counted(postgresql: Database) -> None:
+    activity_id = create_planned_activity(postgresql, **past_times())
+    first, second = attend_action(activity_id, ANNA, BO), attend_action(activity_id, BO, uuid4())
 
-    during(database, first, second).result()
+    during(postgresql, first, second).result()
 
-    with database.read_only() as session:
+    with postgresql.read_only() as session:
         activity = session.get_one(Activity, activity_id)
         assert (activity.members, activity.version) == (3, 3)
-        assert names(session).count("activity_attended") == 3
+        assert published_names(session).count("activity_attended") == 3
 
 
 def test_erasure_removes_concurrently_recorded_attendance(
-    database: Database,
+    postgresql: Database,
 ) -> None:
-    activity_id = planned(database, **past())
+    activity_id = create_planned_activity(postgresql, **past_times())
 
     def erase(session: Session) -> None:
         erase_members(session, {ANNA})
 
-    during(database, coming(activity_id, ANNA, BO), erase).result()
+    during(postgresql, attend_action(activity_id, ANNA, BO), erase).result()
 
-    with database.read_only() as session:
+    with postgresql.read_only() as session:
         assert session.get_one(Activity, activity_id).members == 2
         assert session.scalars(select(Attendance.member_id)).all() == [BO]
 
 
 @pytest.mark.parametrize("list_first", [True, False])
 def test_member_merged_while_attendance_is_recorded_counts_once(
-    database: Database, list_first: bool
+    postgresql: Database, list_first: bool
 ) -> None:
-    activity_id = planned(database, **past())
-    with database.transaction() as session:
-        coming(activity_id, BO)(session)
+    activity_id = create_planned_activity(postgresql, **past_times())
+    with postgresql.transaction() as session:
+        attend_action(activity_id, BO)(session)
 
     def merge(session: Session) -> None:
         merge_members(session, ANNA, BO)
 
-    works = (coming(activity_id, ANNA), merge)
-    during(database, *(works if list_first else works[::-1])).result()
+    works = (attend_action(activity_id, ANNA), merge)
+    during(postgresql, *(works if list_first else works[::-1])).result()
 
-    with database.read_only() as session:
+    with postgresql.read_only() as session:
         assert session.get_one(Activity, activity_id).members == 1
         assert session.scalars(select(Attendance.member_id)).all() == [BO]
 
 
-def test_concurrent_id_reuse_across_activities_raises_conflict(database: Database) -> None:
+def test_concurrent_id_reuse_across_activities_raises_conflict(postgresql: Database) -> None:
     one_id = uuid4()
-    first, second = (signing_up(planned(database), id=one_id) for _ in range(2))
+    first, second = (
+        sign_up_action(create_planned_activity(postgresql), id=one_id) for _ in range(2)
+    )
     with pytest.raises(Conflict):
-        during(database, first, second).result()
+        during(postgresql, first, second).result()
 
 
-def test_signup_during_leave_is_cancelled(database: Database) -> None:
-    activity_id = planned(database)
+def test_signup_during_leave_is_cancelled(postgresql: Database) -> None:
+    activity_id = create_planned_activity(postgresql)
 
     def leave(session: Session) -> None:
         deliver(session, LEFT)
 
-    during(database, signing_up(activity_id, member_id=ANNA), leave).result()
+    during(postgresql, sign_up_action(activity_id, member_id=ANNA), leave).result()
 
-    with database.read_only() as session:
+    with postgresql.read_only() as session:
         assert session.scalars(select(Signup.status)).all() == ["cancelled"]

@@ -1,6 +1,5 @@
 """Tests for sign-ups, activity limits and the waiting list."""
 
-from collections.abc import Iterator
 from dataclasses import replace
 from datetime import timedelta
 from functools import partial
@@ -12,7 +11,6 @@ import pytest
 from sqlalchemy.orm import Session
 
 from infra import clock
-from infra.database import Database
 from infra.errors import Conflict, Invalid, NotFound
 from services.campaign.activities import signups as activities_signups
 from services.campaign.activities.models import Activity
@@ -26,35 +24,12 @@ from services.campaign.activities.signups import (
 )
 from services.campaign.activities.use_cases import cancel_activity
 from services.campaign.member_events.use_cases import erase_members
-from tests.campaign.activities.sample_activities import (
-    ANNA,
-    BO,
-    NOW,
-    came,
-    embedded,
-    past,
-    plan,
-    sign_up,
-)
+from tests.campaign.factories.activities import NOW, attend, make_activity, past_times, sign_up
+from tests.campaign.factories.organisation import ANNA, BO
 
 LINK = "https://mote.example.se"
 
-
-@pytest.fixture(scope="module")
-def database(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Database]:
-    """Yield a database shared by this module's tests. Each test rolls back its changes."""
-    database = embedded(tmp_path_factory.mktemp("campaign"))
-    yield database
-    database.close()
-
-
-@pytest.fixture
-def session(database: Database, monkeypatch: pytest.MonkeyPatch) -> Iterator[Session]:
-    """Yield a session that is rolled back afterwards, with the clock frozen at `NOW`."""
-    monkeypatch.setattr(clock, "now", lambda: NOW)
-    with database.transaction() as session:
-        yield session
-        session.rollback()
+pytestmark = pytest.mark.frozen(now=NOW)
 
 
 def statuses(session: Session, activity: Activity, **query: Any) -> list[str]:
@@ -64,7 +39,7 @@ def statuses(session: Session, activity: Activity, **query: Any) -> list[str]:
 
 
 def test_replay_returns_stored_signup(session: Session) -> None:
-    activity, signup_id = plan(session), uuid4()
+    activity, signup_id = make_activity(session), uuid4()
     request = SignupRequest(id=signup_id, member_id=ANNA, prospect_id=None, remote=None)
 
     first, new = activities_signups.sign_up(session, activity, request)
@@ -74,13 +49,13 @@ def test_replay_returns_stored_signup(session: Session) -> None:
     with pytest.raises(Conflict):
         activities_signups.sign_up(session, activity, replace(request, member_id=BO))
     with pytest.raises(Conflict):
-        activities_signups.sign_up(session, plan(session), request)
+        activities_signups.sign_up(session, make_activity(session), request)
 
 
 def test_member_cannot_sign_up_twice_for_same_activity(session: Session) -> None:
-    activity = plan(session)
+    activity = make_activity(session)
     signup = sign_up(session, activity, member_id=ANNA)
-    sign_up(session, plan(session), member_id=ANNA)
+    sign_up(session, make_activity(session), member_id=ANNA)
 
     with pytest.raises(Conflict):
         sign_up(session, activity, member_id=ANNA)
@@ -90,7 +65,7 @@ def test_member_cannot_sign_up_twice_for_same_activity(session: Session) -> None
 
 
 def test_waiting_list_is_promoted_in_signup_order(session: Session) -> None:
-    activity = plan(session, limit=2)
+    activity = make_activity(session, limit=2)
     first, second, third, _ = (sign_up(session, activity) for _ in range(4))
     assert statuses(session, activity) == ["signed_up", "signed_up", "waiting", "waiting"]
 
@@ -105,7 +80,7 @@ def test_waiting_list_is_promoted_in_signup_order(session: Session) -> None:
 
 
 def test_cancelling_waiting_signup_does_not_affect_others(session: Session) -> None:
-    activity = plan(session, limit=1)
+    activity = make_activity(session, limit=1)
     _, waiting, _ = (sign_up(session, activity) for _ in range(3))
 
     cancel_signup(session, activity, waiting.id)
@@ -114,7 +89,7 @@ def test_cancelling_waiting_signup_does_not_affect_others(session: Session) -> N
 
 
 def test_remote_signup_does_not_count_towards_hybrid_limit(session: Session) -> None:
-    activity = plan(session, mode="hybrid", link=LINK, limit=1)
+    activity = make_activity(session, mode="hybrid", link=LINK, limit=1)
 
     at_home = [sign_up(session, activity, remote=True) for _ in range(2)]
     there, waiting = (sign_up(session, activity) for _ in range(2))
@@ -126,20 +101,22 @@ def test_remote_signup_does_not_count_towards_hybrid_limit(session: Session) -> 
 
 
 def test_remote_field_is_rejected_unless_activity_is_hybrid(session: Session) -> None:
-    remote = plan(session, mode="remote", link=LINK, limit=1)
+    remote = make_activity(session, mode="remote", link=LINK, limit=1)
 
     assert sign_up(session, remote).remote
     assert sign_up(session, remote).status == "waiting"
-    for activity in (remote, plan(session)):
+    for activity in (remote, make_activity(session)):
         with pytest.raises(Invalid) as caught:
             sign_up(session, activity, remote=True)
         assert set(caught.value.errors) == {"remote"}
 
 
 def test_prospect_can_sign_up_only_for_open_activities(session: Session) -> None:
-    prospect_id, closed = uuid4(), plan(session, kind="decision_meeting")
+    prospect_id, closed = uuid4(), make_activity(session, kind="decision_meeting")
 
-    assert sign_up(session, plan(session), prospect_id=prospect_id).prospect_id == prospect_id
+    assert (
+        sign_up(session, make_activity(session), prospect_id=prospect_id).prospect_id == prospect_id
+    )
     with pytest.raises(Invalid) as caught:
         sign_up(session, closed, prospect_id=prospect_id)
     assert set(caught.value.errors) == {"prospect_id"}
@@ -149,9 +126,13 @@ def test_prospect_can_sign_up_only_for_open_activities(session: Session) -> None
 def test_signup_is_rejected_for_ended_or_cancelled_activity(
     session: Session, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    activity, cancelled, held = plan(session), plan(session), plan(session, **past())
+    activity, cancelled, held = (
+        make_activity(session),
+        make_activity(session),
+        make_activity(session, **past_times()),
+    )
     cancel_activity(session, cancelled, "weather")
-    came(session, held)
+    attend(session, held)
     monkeypatch.setattr(clock, "now", lambda: NOW + timedelta(days=2))
 
     for over in (activity, cancelled, held):
@@ -160,8 +141,8 @@ def test_signup_is_rejected_for_ended_or_cancelled_activity(
 
 
 def test_cancelling_unknown_or_unrelated_signup_raises_not_found(session: Session) -> None:
-    activity = plan(session)
-    elsewhere = sign_up(session, plan(session))
+    activity = make_activity(session)
+    elsewhere = sign_up(session, make_activity(session))
 
     for signup_id in (uuid4(), elsewhere.id):
         with pytest.raises(NotFound):
@@ -169,7 +150,7 @@ def test_cancelling_unknown_or_unrelated_signup_raises_not_found(session: Sessio
 
 
 def test_signup_cannot_be_cancelled_after_activity_is_cancelled(session: Session) -> None:
-    activity = plan(session)
+    activity = make_activity(session)
     signup = sign_up(session, activity)
     cancel_activity(session, activity, "weather")
 
@@ -178,7 +159,7 @@ def test_signup_cannot_be_cancelled_after_activity_is_cancelled(session: Session
 
 
 def test_public_signup_does_not_count_towards_limit(session: Session) -> None:
-    activity = plan(session, limit=1)
+    activity = make_activity(session, limit=1)
 
     for _ in range(3):
         sign_up_prospect(session, activity.id, uuid4(), uuid4())
@@ -189,9 +170,12 @@ def test_public_signup_does_not_count_towards_limit(session: Session) -> None:
 
 
 def test_invalid_public_signup_is_ignored(session: Session) -> None:
-    prospect_id, activity = uuid4(), plan(session)
-    over, closed = plan(session, **past()), plan(session, kind="decision_meeting")
-    cancelled = plan(session)
+    prospect_id, activity = uuid4(), make_activity(session)
+    over, closed = (
+        make_activity(session, **past_times()),
+        make_activity(session, kind="decision_meeting"),
+    )
+    cancelled = make_activity(session)
     cancel_activity(session, cancelled, "weather")
 
     for activity_id in (activity.id, activity.id, over.id, closed.id, cancelled.id, uuid4()):
@@ -206,7 +190,7 @@ def test_public_signups_and_withdrawals_converge_in_any_order(
     session: Session, events: int, coming: int
 ) -> None:
     for order in permutations(range(events)):
-        activity, prospect_id, steps = plan(session), uuid4(), []
+        activity, prospect_id, steps = make_activity(session), uuid4(), []
         for signup_id in sorted((uuid4(), uuid4())):
             steps.append(partial(sign_up_prospect, session, activity.id, prospect_id, signup_id))
             steps.append(partial(withdraw_public_signup, session, activity.id, signup_id))
@@ -217,7 +201,7 @@ def test_public_signups_and_withdrawals_converge_in_any_order(
 
 
 def test_erased_prospect_has_no_signup_in_either_event_order(session: Session) -> None:
-    activity, first, second = plan(session), uuid4(), uuid4()
+    activity, first, second = make_activity(session), uuid4(), uuid4()
 
     sign_up_prospect(session, activity.id, first, uuid4())
     erase_members(session, {first, second})

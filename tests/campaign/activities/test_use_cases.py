@@ -1,6 +1,5 @@
 """Tests for planning, rescheduling, cancelling, evaluating and listing activities."""
 
-from collections.abc import Iterator
 from dataclasses import replace
 from datetime import UTC, date, datetime, timedelta
 from typing import Any
@@ -9,8 +8,6 @@ from uuid import UUID, uuid4
 import pytest
 from sqlalchemy.orm import Session
 
-from infra import clock
-from infra.database import Database
 from infra.errors import Conflict, Invalid, NotFound
 from infra.organisation import units
 from services.campaign.activities.models import Activity
@@ -18,22 +15,23 @@ from services.campaign.activities.queries import get_activity, list_activities
 from services.campaign.activities.schemas import ActivitiesQuery, ActivityChange, ActivityLeader
 from services.campaign.activities.use_cases import cancel_activity, change_activity, plan_activity
 from services.campaign.areas.use_cases import create_area
-from tests.campaign.activities.sample_activities import (
-    ANNA,
+from tests.campaign.factories.activities import (
     NOW,
     Row,
-    came,
-    embedded,
-    past,
-    plan,
-    planning_of,
-    published,
+    activity_request,
+    attend,
+    make_activity,
+    past_times,
 )
-from tests.campaign.areas.sample_areas import area_request
+from tests.campaign.factories.areas import area_request
+from tests.campaign.factories.organisation import ANNA
+from tests.campaign.factories.outbox import published_events
 
 EVALUATION: Row = {"grade": 4, "worked": "Fikat.", "improve": None}
 ALL: Row = {"unit": "SE", "kind": None, "status": None, "first_day": None, "last_day": None}
 PAGE: Row = {"limit": 100, "cursor": None}
+
+pytestmark = pytest.mark.frozen(now=NOW)
 
 
 def at(text: str) -> datetime:
@@ -41,31 +39,14 @@ def at(text: str) -> datetime:
     return datetime.fromisoformat(text)
 
 
-@pytest.fixture(scope="module")
-def database(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Database]:
-    """Yield a database shared by this module's tests. Each test rolls back its changes."""
-    database = embedded(tmp_path_factory.mktemp("campaign"))
-    yield database
-    database.close()
-
-
-@pytest.fixture
-def session(database: Database, monkeypatch: pytest.MonkeyPatch) -> Iterator[Session]:
-    """Yield a session that is rolled back afterwards, with the clock frozen at `NOW`."""
-    monkeypatch.setattr(clock, "now", lambda: NOW)
-    with database.transaction() as session:
-        yield session
-        session.rollback()
-
-
-def refused(session: Session, **changes: Any) -> dict[str, list[str]]:
+def invalid_fields(session: Session, **changes: Any) -> dict[str, list[str]]:
     """Assert that the request raises Invalid, and return the invalid fields."""
     with pytest.raises(Invalid) as caught:
-        plan(session, **changes)
+        make_activity(session, **changes)
     return caught.value.errors
 
 
-def listed(session: Session, **query: Any) -> list[Activity]:
+def find_activities(session: Session, **query: Any) -> list[Activity]:
     """Return the activities that match the query."""
     page = list_activities(
         session, units.load_tree(session), ActivitiesQuery(**{**ALL, **PAGE, **query})
@@ -74,7 +55,7 @@ def listed(session: Session, **query: Any) -> list[Activity]:
 
 
 def test_planning_activity_publishes_activity_planned(session: Session) -> None:
-    activity = plan(session)
+    activity = make_activity(session)
 
     expected = {
         "activity_id": str(activity.id),
@@ -87,7 +68,7 @@ def test_planning_activity_publishes_activity_planned(session: Session) -> None:
         "guests": 0,
         "version": 1,
     }
-    assert published(session) == [("activity_planned", expected)]
+    assert published_events(session) == [("activity_planned", expected)]
 
 
 def test_replay_returns_stored_activity_even_after_rescheduling(
@@ -95,9 +76,9 @@ def test_replay_returns_stored_activity_even_after_rescheduling(
 ) -> None:
     tree, request = (
         units.load_tree(session),
-        planning_of(leader=ActivityLeader(group="church"), partners=["abf"]),
+        activity_request(leader=ActivityLeader(group="church"), partners=["abf"]),
     )
-    activity = plan(session, request)
+    activity = make_activity(session, request)
     later = ActivityChange(ends_at=at("2026-06-02T19:00:00+00:00"))
     change_activity(session, tree, activity, later)
 
@@ -113,7 +94,7 @@ def test_replay_returns_stored_activity_even_after_rescheduling(
     [
         ({"kind": "no_such_kind"}, "kind"),
         ({"unit": "9999"}, "unit"),
-        ({"unit": "1281"}, "unit"),
+        ({"unit": "0181"}, "unit"),
         ({"unit": "ssu"}, "unit"),
         ({"entry_id": UUID(int=7)}, "entry_id"),
         ({"kind": "conference"}, "unit"),
@@ -136,8 +117,8 @@ def test_replay_returns_stored_activity_even_after_rescheduling(
 def test_validation_error_names_the_invalid_field(
     session: Session, changes: Row, field: str
 ) -> None:
-    assert set(refused(session, **changes)) == {field}
-    assert published(session) == []
+    assert set(invalid_fields(session, **changes)) == {field}
+    assert published_events(session) == []
 
 
 def test_activity_areas_must_belong_to_unit_or_descendant(session: Session) -> None:
@@ -147,19 +128,22 @@ def test_activity_areas_must_belong_to_unit_or_descendant(session: Session) -> N
     )
     evening: Row = {"kind": "door_knocking", "areas": [own]}
 
-    assert plan(session, **evening).areas == plan(session, unit="skane", **evening).areas
+    assert (
+        make_activity(session, **evening).areas
+        == make_activity(session, unit="skane", **evening).areas
+    )
     for invalid_id in (above, ANNA):
-        assert set(refused(session, **{**evening, "areas": [own, invalid_id]})) == {"areas"}
+        assert set(invalid_fields(session, **{**evening, "areas": [own, invalid_id]})) == {"areas"}
 
 
 def test_activity_is_open_unless_decision_meeting_or_explicitly_closed(session: Session) -> None:
-    assert not plan(session, kind="decision_meeting").open
-    assert not plan(session, open=False, closed_reason="Lokalen är liten.").open
-    assert plan(session, kind="social").open
+    assert not make_activity(session, kind="decision_meeting").open
+    assert not make_activity(session, open=False, closed_reason="Lokalen är liten.").open
+    assert make_activity(session, kind="social").open
 
 
 def test_activity_can_last_fourteen_calendar_days(session: Session) -> None:
-    activity = plan(session, ends_at=at("2026-06-16T21:59:00+00:00"))
+    activity = make_activity(session, ends_at=at("2026-06-16T21:59:00+00:00"))
 
     assert activity.ends_at - activity.starts_at > timedelta(days=14)
 
@@ -176,7 +160,7 @@ def test_activity_can_last_fourteen_calendar_days(session: Session) -> None:
 def test_duration_is_correct_across_daylight_saving_changes(
     session: Session, starts_at: str, ends_at: str, hours: int
 ) -> None:
-    activity = plan(session, starts_at=at(starts_at), ends_at=at(ends_at))
+    activity = make_activity(session, starts_at=at(starts_at), ends_at=at(ends_at))
 
     assert activity.ends_at - activity.starts_at == timedelta(hours=hours)
     assert activity.starts_at.tzinfo == UTC
@@ -189,7 +173,7 @@ def test_end_before_start_is_refused_across_daylight_saving_change(session: Sess
         "ends_at": at("2026-10-25T02:50:00+02:00"),
     }
 
-    assert set(refused(session, **backwards)) == {"ends_at"}
+    assert set(invalid_fields(session, **backwards)) == {"ends_at"}
 
 
 def test_held_on_uses_stockholm_date(session: Session) -> None:
@@ -198,16 +182,16 @@ def test_held_on_uses_stockholm_date(session: Session) -> None:
         "ends_at": at("2026-06-02T23:00:00+00:00"),
     }
 
-    assert plan(session, **late).held_on == date(2026, 6, 3)
+    assert make_activity(session, **late).held_on == date(2026, 6, 3)
 
 
 def test_cancelling_is_idempotent_and_reason_cannot_change(session: Session) -> None:
-    activity = plan(session)
+    activity = make_activity(session)
 
     cancel_activity(session, activity, "weather")
     cancel_activity(session, activity, "weather")
 
-    assert [(name, data["version"]) for name, data in published(session)] == [
+    assert [(name, data["version"]) for name, data in published_events(session)] == [
         ("activity_planned", 1),
         ("activity_cancelled", 2),
     ]
@@ -216,18 +200,18 @@ def test_cancelling_is_idempotent_and_reason_cannot_change(session: Session) -> 
 
 
 def test_held_activity_cannot_be_cancelled(session: Session) -> None:
-    activity = plan(session, **past())
-    came(session, activity)
+    activity = make_activity(session, **past_times())
+    attend(session, activity)
 
     with pytest.raises(Conflict):
         cancel_activity(session, activity, "weather")
 
 
 def test_evaluation_requires_held_activity_and_cannot_change(session: Session) -> None:
-    activity = plan(session, **past())
+    activity = make_activity(session, **past_times())
     with pytest.raises(Conflict):
         activity.evaluate(**EVALUATION)
-    came(session, activity)
+    attend(session, activity)
 
     activity.evaluate(**EVALUATION)
     activity.evaluate(**EVALUATION)
@@ -238,17 +222,17 @@ def test_evaluation_requires_held_activity_and_cannot_change(session: Session) -
 
 
 def test_activities_can_be_filtered_by_unit_kind_status_and_date(session: Session) -> None:
-    first = plan(session, **past())
-    second = plan(session, kind="social")
-    third = plan(session, unit="skane", starts_at=at("2026-06-02T15:00:00+00:00"))
+    first = make_activity(session, **past_times())
+    second = make_activity(session, kind="social")
+    third = make_activity(session, unit="skane", starts_at=at("2026-06-02T15:00:00+00:00"))
     cancel_activity(session, third, "other")
     day = date(2026, 6, 2)
 
-    assert listed(session, unit="1280") == [first, second]
-    assert listed(session, kind="social") == [second]
-    assert listed(session, status="cancelled") == [third]
-    assert listed(session, last_day=day - timedelta(days=1)) == [first]
-    assert set(listed(session, first_day=day, last_day=day)) == {second, third}
+    assert find_activities(session, unit="1280") == [first, second]
+    assert find_activities(session, kind="social") == [second]
+    assert find_activities(session, status="cancelled") == [third]
+    assert find_activities(session, last_day=day - timedelta(days=1)) == [first]
+    assert set(find_activities(session, first_day=day, last_day=day)) == {second, third}
 
 
 def test_unknown_id_is_not_found(session: Session) -> None:

@@ -1,8 +1,6 @@
 """Tests for assigning and releasing areas. An area has one assignee at a time."""
 
-from collections.abc import Iterator
 from datetime import UTC, datetime, timedelta, timezone
-from pathlib import Path
 from typing import Any
 from uuid import UUID, uuid4
 
@@ -14,45 +12,36 @@ from infra.errors import Conflict, Invalid
 from services.campaign.areas.assignments import erase_assignees, reassign_areas
 from services.campaign.areas.models import Area, AreaAssignment
 from services.campaign.visits.assignment_history import assignment_at, assignments_of_areas
-from tests.campaign.areas.sample_areas import (
+from tests.campaign.factories.areas import (
     DAY,
     HOUR,
     MINUTE,
     NOW,
-    asking,
+    active_assignment,
     assign,
-    at,
-    done,
-    drawn,
-    find_holder,
-    holder,
-    made,
-    names_published,
-    published,
+    assignment_fields,
+    find_assignment,
+    freeze_clock,
+    in_transaction,
+    make_area,
     release,
 )
+from tests.campaign.factories.outbox import clear_outbox, published_events, published_names
 
 MEMBER = UUID("11111111-1111-4111-8111-111111111111")
 OTHER = UUID("22222222-2222-4222-8222-222222222222")
 OVER_BEFORE = "The assignment ends before it begins. Use a later instant."
 
-
-@pytest.fixture
-def database(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Iterator[Database]:
-    """A campaign database, with the clock frozen at NOW."""
-    made_here = made(tmp_path)
-    at(monkeypatch, NOW)
-    yield made_here
-    made_here.close()
+pytestmark = pytest.mark.frozen(now=NOW)
 
 
 @pytest.fixture
 def area_id(database: Database) -> UUID:
     """The id of an area that has never been assigned."""
-    return drawn(database)
+    return make_area(database)
 
 
-def had(database: Database, area_id: UUID, instant: datetime) -> UUID | None:
+def assignment_id_at(database: Database, area_id: UUID, instant: datetime) -> UUID | None:
     """Return the id of the area's assignment at `instant`, or None."""
     with database.read_only() as session:
         assignment = assignment_at(
@@ -61,7 +50,7 @@ def had(database: Database, area_id: UUID, instant: datetime) -> UUID | None:
     return assignment.id if assignment else None
 
 
-def faults(database: Database, area_id: UUID, **changes: Any) -> dict[str, list[str]]:
+def invalid_fields(database: Database, area_id: UUID, **changes: Any) -> dict[str, list[str]]:
     """Expect the request to raise Invalid, and return its field errors."""
     with pytest.raises(Invalid) as raised:
         assign(database, area_id, **changes)
@@ -72,7 +61,7 @@ def test_assigning_area_publishes_event_without_assignee(database: Database, are
     assignment, new = assign(database, area_id, until=NOW + HOUR - MINUTE, mode="tally")
 
     assert new
-    assert holder(database, area_id).assignee == "volontär 7"
+    assert active_assignment(database, area_id).assignee == "volontär 7"
     assert (assignment.unit, assignment.round, assignment.assigned_at) == ("1280", 1, NOW)
     told = {
         "area_id": str(area_id),
@@ -82,7 +71,7 @@ def test_assigning_area_publishes_event_without_assignee(database: Database, are
         "round": 1,
         "until": "2026-03-02T16:59:00Z",
     }
-    assert published(database) == [("area_assigned", told)]
+    assert published_events(database) == [("area_assigned", told)]
 
 
 def test_assigned_area_conflict_shows_end_time_but_not_assignee(
@@ -94,31 +83,31 @@ def test_assigned_area_conflict_shows_end_time_but_not_assignee(
         assign(database, area_id, assignee="volontär 8")
 
     assert raised.value.detail == "The area is assigned until 2026-03-02T19:00:00.000000Z."
-    assert names_published(database) == ["area_assigned", "area_expiring"]
+    assert published_names(database) == ["area_assigned", "area_expiring"]
 
 
 def test_replayed_request_returns_stored_assignment(
     database: Database, area_id: UUID, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    request = asking()
+    request = assignment_fields()
     assign(database, area_id, **request)
-    elsewhere = drawn(database, 1)
+    elsewhere = make_area(database, 1)
     for instant in (NOW, NOW + DAY):
-        at(monkeypatch, instant)
+        freeze_clock(monkeypatch, instant)
         assert not assign(database, area_id, **request)[1]
         with pytest.raises(Conflict):
             assign(database, area_id, **{**request, "mode": "tally", "until": NOW + 2 * DAY})
         with pytest.raises(Conflict):
             assign(database, elsewhere, **{**request, "until": NOW + 2 * DAY})
-    assert find_holder(database, elsewhere) is None
-    assert names_published(database) == ["area_assigned", "area_expiring"]
+    assert find_assignment(database, elsewhere) is None
+    assert published_names(database) == ["area_assigned", "area_expiring"]
 
 
 def test_until_accepts_any_time_zone(database: Database, area_id: UUID) -> None:
-    request = asking(until=(NOW + 2 * HOUR).astimezone(timezone(timedelta(hours=9))))
+    request = assignment_fields(until=(NOW + 2 * HOUR).astimezone(timezone(timedelta(hours=9))))
     assign(database, area_id, **request)
 
-    assert holder(database, area_id).until == NOW + 2 * HOUR
+    assert active_assignment(database, area_id).until == NOW + 2 * HOUR
     assert not assign(database, area_id, **request)[1]
 
 
@@ -138,8 +127,8 @@ def test_until_accepts_any_time_zone(database: Database, area_id: UUID) -> None:
 def test_until_in_past_or_beyond_ninety_days_is_refused(
     database: Database, area_id: UUID, until: datetime, message: str
 ) -> None:
-    assert faults(database, area_id, until=until) == {"until": [message]}
-    assert find_holder(database, area_id) is None
+    assert invalid_fields(database, area_id, until=until) == {"until": [message]}
+    assert find_assignment(database, area_id) is None
 
 
 def test_assignment_can_last_ninety_days(database: Database, area_id: UUID) -> None:
@@ -160,7 +149,7 @@ def test_short_assignment_gets_its_reminder_immediately(
 ) -> None:
     assignment, _ = assign(database, area_id, until=NOW + span)
 
-    assert names_published(database) == told
+    assert published_names(database) == told
     assert assignment.remind_at == (NOW + MINUTE if span > DAY else None)
 
 
@@ -168,30 +157,30 @@ def test_area_can_be_reassigned_the_instant_it_expires(
     database: Database, area_id: UUID, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     first, _ = assign(database, area_id)
-    at(monkeypatch, first.until - timedelta(microseconds=1))
-    assert find_holder(database, area_id) is not None
-    at(monkeypatch, first.until)
-    assert find_holder(database, area_id) is None
+    freeze_clock(monkeypatch, first.until - timedelta(microseconds=1))
+    assert find_assignment(database, area_id) is not None
+    freeze_clock(monkeypatch, first.until)
+    assert find_assignment(database, area_id) is None
 
     second, _ = assign(database, area_id, assignee="volontär 8", until=first.until + DAY)
 
-    told = published(database, "area_released")
+    told = published_events(database, "area_released")
     assert [(data["assignment_id"], data["reason"]) for _, data in told] == [
         (str(first.id), "expired")
     ]
-    assert holder(database, area_id).id == second.id
-    assert had(database, area_id, first.until - MINUTE) == first.id
-    assert had(database, area_id, first.until) == second.id
+    assert active_assignment(database, area_id).id == second.id
+    assert assignment_id_at(database, area_id, first.until - MINUTE) == first.id
+    assert assignment_id_at(database, area_id, first.until) == second.id
 
 
 def test_early_release_frees_area_and_is_idempotent(
     database: Database, area_id: UUID, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     assignment, _ = assign(database, area_id, until=NOW + 3 * DAY)
-    at(monkeypatch, NOW + HOUR)
+    freeze_clock(monkeypatch, NOW + HOUR)
 
     released, new = release(database, area_id, reason="done")
-    at(monkeypatch, NOW + 2 * HOUR)
+    freeze_clock(monkeypatch, NOW + 2 * HOUR)
     replays = [
         release(database, area_id, reason="done", assignment_id=named)
         for named in (None, assignment.id)
@@ -201,7 +190,7 @@ def test_early_release_frees_area_and_is_idempotent(
     assert (released.ended_at, released.end_reason) == (NOW + HOUR, "released")
     assert released.remind_at is None
     assert [(each.ended_at, new) for each, new in replays] == [(NOW + HOUR, False)] * 2
-    ((_, told),) = published(database, "area_released")
+    ((_, told),) = published_events(database, "area_released")
     assert told == {
         "area_id": str(area_id),
         "unit": "1280",
@@ -221,13 +210,13 @@ def test_late_release_does_not_affect_newer_assignment(database: Database, area_
     second, _ = assign(database, area_id)
 
     assert not release(database, area_id, assignment_id=first.id)[1]
-    assert holder(database, area_id).id == second.id
+    assert active_assignment(database, area_id).id == second.id
 
 
 def test_expired_or_unknown_assignment_cannot_be_released(
     database: Database, area_id: UUID, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    elsewhere, _ = assign(database, drawn(database, 1))
+    elsewhere, _ = assign(database, make_area(database, 1))
     with pytest.raises(Conflict):
         release(database, area_id)
     for named in (uuid4(), elsewhere.id):
@@ -235,45 +224,47 @@ def test_expired_or_unknown_assignment_cannot_be_released(
             release(database, area_id, assignment_id=named)
         assert set(raised.value.errors) == {"assignment_id"}
     assignment, _ = assign(database, area_id)
-    at(monkeypatch, assignment.until)
+    freeze_clock(monkeypatch, assignment.until)
     with pytest.raises(Conflict):
         release(database, area_id)
-    assert published(database, "area_released") == []
+    assert published_events(database, "area_released") == []
 
 
 def test_assignment_at_works_in_any_time_zone(
     database: Database, area_id: UUID, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     first, _ = assign(database, area_id)
-    at(monkeypatch, NOW + HOUR)
+    freeze_clock(monkeypatch, NOW + HOUR)
     release(database, area_id)
 
     for zone in (UTC, timezone(14 * HOUR), timezone(-12 * HOUR)):
-        assert had(database, area_id, NOW.astimezone(zone)) == first.id
-        assert had(database, area_id, (NOW + HOUR - MINUTE).astimezone(zone)) == first.id
-        assert had(database, area_id, (NOW - HOUR).astimezone(zone)) is None
-        assert had(database, area_id, (NOW + 2 * HOUR).astimezone(zone)) is None
+        assert assignment_id_at(database, area_id, NOW.astimezone(zone)) == first.id
+        assert (
+            assignment_id_at(database, area_id, (NOW + HOUR - MINUTE).astimezone(zone)) == first.id
+        )
+        assert assignment_id_at(database, area_id, (NOW - HOUR).astimezone(zone)) is None
+        assert assignment_id_at(database, area_id, (NOW + 2 * HOUR).astimezone(zone)) is None
 
 
 def test_later_assignment_wins_when_clock_skew_causes_overlap(
     database: Database, area_id: UUID, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     assign(database, area_id)
-    at(monkeypatch, NOW + MINUTE)
+    freeze_clock(monkeypatch, NOW + MINUTE)
     release(database, area_id)
-    at(monkeypatch, NOW + MINUTE / 2)
+    freeze_clock(monkeypatch, NOW + MINUTE / 2)
     second, _ = assign(database, area_id)
 
-    assert had(database, area_id, NOW + MINUTE / 2) == second.id
+    assert assignment_id_at(database, area_id, NOW + MINUTE / 2) == second.id
 
 
 def test_area_of_closed_unit_cannot_be_assigned(database: Database, area_id: UUID) -> None:
     def move(session: Any) -> None:
-        get_row(session, Area, area_id).unit = "1282"
+        get_row(session, Area, area_id).unit = "0181"
 
-    done(database, move)
+    in_transaction(database, move)
 
-    assert set(faults(database, area_id)) == {"unit"}
+    assert set(invalid_fields(database, area_id)) == {"unit"}
 
 
 def test_erasing_member_releases_areas_and_anonymises_assignments(
@@ -282,15 +273,15 @@ def test_erasing_member_releases_areas_and_anonymises_assignments(
     first, _ = assign(database, area_id, assignee=str(MEMBER))
     release(database, area_id, reason="done")
     second, _ = assign(database, area_id, assignee=str(MEMBER))
-    other, _ = assign(database, drawn(database, 1), assignee=str(OTHER))
-    names_published(database, forget=True)
+    other, _ = assign(database, make_area(database, 1), assignee=str(OTHER))
+    clear_outbox(database)
 
     for _ in range(2):
-        done(database, lambda session: erase_assignees(session, [MEMBER]))
+        in_transaction(database, lambda session: erase_assignees(session, [MEMBER]))
 
-    assert find_holder(database, area_id) is None
-    assert holder(database, other.area_id).assignee == str(OTHER)
-    assert names_published(database) == ["area_released"]
+    assert find_assignment(database, area_id) is None
+    assert active_assignment(database, other.area_id).assignee == str(OTHER)
+    assert published_names(database) == ["area_released"]
     with database.read_only() as session:
         for each in (first, second):
             stored = session.get_one(AreaAssignment, each.id)
@@ -300,22 +291,22 @@ def test_erasing_member_releases_areas_and_anonymises_assignments(
 def test_merge_moves_assignments_to_target_member(database: Database, area_id: UUID) -> None:
     assign(database, area_id, assignee=str(MEMBER))
 
-    done(database, lambda session: reassign_areas(session, MEMBER, OTHER))
+    in_transaction(database, lambda session: reassign_areas(session, MEMBER, OTHER))
 
-    assert holder(database, area_id).assignee == str(OTHER)
+    assert active_assignment(database, area_id).assignee == str(OTHER)
 
 
 def test_assignment_can_be_backdated(database: Database, area_id: UUID) -> None:
     saturday = {"assigned_at": NOW - 2 * DAY, "until": NOW - 2 * DAY + 3 * HOUR}
-    request = asking(**saturday)
+    request = assignment_fields(**saturday)
 
     assignment, new = assign(database, area_id, **request)
 
     assert (new, assignment.assigned_at) == (True, NOW - 2 * DAY)
     assert not assign(database, area_id, **request)[1]
-    assert had(database, area_id, NOW - 2 * DAY + HOUR) == assignment.id
-    assert find_holder(database, area_id) is None
-    assert names_published(database) == ["area_assigned"]
+    assert assignment_id_at(database, area_id, NOW - 2 * DAY + HOUR) == assignment.id
+    assert find_assignment(database, area_id) is None
+    assert published_names(database) == ["area_assigned"]
     with pytest.raises(Conflict):
         assign(database, area_id, **{**request, "assigned_at": NOW - DAY})
 
@@ -324,10 +315,10 @@ def test_backdating_cannot_exceed_one_week_or_overlap_previous_assignment(
     database: Database, area_id: UUID
 ) -> None:
     for instant in (NOW - 7 * DAY - MINUTE, NOW + MINUTE):
-        assert set(faults(database, area_id, assigned_at=instant)) == {"assigned_at"}
+        assert set(invalid_fields(database, area_id, assigned_at=instant)) == {"assigned_at"}
     assign(database, area_id, assigned_at=NOW - 7 * DAY, until=NOW - 6 * DAY)
 
-    refused = faults(database, area_id, assigned_at=NOW - 6 * DAY - MINUTE)
+    refused = invalid_fields(database, area_id, assigned_at=NOW - 6 * DAY - MINUTE)
 
     until = "The area was assigned until 2026-02-24T16:00:00.000000Z. Begin then or later."
     assert refused == {"assigned_at": [until]}
@@ -339,7 +330,7 @@ def test_assignment_lookup_tolerates_ten_minutes_of_clock_skew(
 ) -> None:
     first = assign(database, area_id, until=NOW + HOUR)[0].id
 
-    assert had(database, area_id, NOW - 10 * MINUTE) == first
-    assert had(database, area_id, NOW + HOUR + 9 * MINUTE) == first
-    assert had(database, area_id, NOW - 11 * MINUTE) is None
-    assert had(database, area_id, NOW + HOUR + 10 * MINUTE) is None
+    assert assignment_id_at(database, area_id, NOW - 10 * MINUTE) == first
+    assert assignment_id_at(database, area_id, NOW + HOUR + 9 * MINUTE) == first
+    assert assignment_id_at(database, area_id, NOW - 11 * MINUTE) is None
+    assert assignment_id_at(database, area_id, NOW + HOUR + 10 * MINUTE) is None

@@ -1,8 +1,6 @@
 """Tests for areas defined by entrances, where each door is a household."""
 
-from collections.abc import Iterator
 from dataclasses import asdict, replace
-from pathlib import Path
 from typing import Any
 from uuid import UUID
 
@@ -18,27 +16,18 @@ from services.campaign.areas.models import Area
 from services.campaign.areas.schemas import AreaChange, AreaRequest, Entrance
 from services.campaign.areas.use_cases import change_area
 from services.campaign.hand_outs.held_areas import list_held_areas
-from tests.campaign.areas.sample_areas import (
+from tests.campaign.factories.areas import (
     HOUR,
     NOW,
+    area_fields,
     assign,
-    at,
-    draw,
-    drawing,
-    made,
+    freeze_clock,
     release,
+    submit_area,
 )
-from tests.campaign.visits import sample_visits
+from tests.campaign.factories.visits import log_batch, visit_request
 
 TWO = [Entrance(label="12 A", floors=2, doors=1), Entrance(label="12 B", floors=1, doors=3)]
-
-
-@pytest.fixture
-def database(tmp_path: Path) -> Iterator[Database]:
-    """A campaign database with a few sample units."""
-    made_here = made(tmp_path)
-    yield made_here
-    made_here.close()
 
 
 def next_doors(database: Database, area_id: UUID) -> list[str]:
@@ -47,17 +36,17 @@ def next_doors(database: Database, area_id: UUID) -> list[str]:
         return [door.reference for door in doors]
 
 
-def faults(database: Database, **changes: Any) -> set[str]:
+def invalid_fields(database: Database, **changes: Any) -> set[str]:
     with pytest.raises(Invalid) as refused:
-        draw(database, **changes)
+        submit_area(database, **changes)
     return set(refused.value.errors)
 
 
 def test_each_entrance_door_becomes_a_household(database: Database) -> None:
-    request = drawing(polygon=None, households=None, entrances=TWO)
+    request = area_fields(polygon=None, households=None, entrances=TWO)
 
-    area, new = draw(database, **request)
-    replay = draw(database, **request)
+    area, new = submit_area(database, **request)
+    replay = submit_area(database, **request)
 
     assert (new, replay[1], area.households) == (True, False, 5)
     assert next_doors(database, area.id) == ["1.1.1", "1.2.1", "2.1.1", "2.1.2", "2.1.3"]
@@ -67,9 +56,9 @@ def test_volunteer_gets_all_doors_of_large_area(
     database: Database, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     """The phone app would show any door missing from the list as already visited."""
-    at(monkeypatch, NOW)
+    freeze_clock(monkeypatch, NOW)
     tower = Entrance(label="Tornet", floors=25, doors=40)
-    area_id = draw(database, polygon=None, households=None, entrances=[tower])[0].id
+    area_id = submit_area(database, polygon=None, households=None, entrances=[tower])[0].id
     assign(database, area_id, assignee="volontär 7")
     with database.read_only() as session:
         (held,) = list_held_areas(session, units.load_tree(session), "1280", "volontär 7")
@@ -77,9 +66,9 @@ def test_volunteer_gets_all_doors_of_large_area(
 
 
 def test_held_areas_are_all_listed(database: Database, monkeypatch: pytest.MonkeyPatch) -> None:
-    at(monkeypatch, NOW)
+    freeze_clock(monkeypatch, NOW)
     for _ in range(21):
-        assign(database, draw(database, polygon=None)[0].id, assignee="volontär 7")
+        assign(database, submit_area(database, polygon=None)[0].id, assignee="volontär 7")
     with database.read_only() as session:
         assert len(list_held_areas(session, units.load_tree(session), "1280", "volontär 7")) == 21
 
@@ -87,8 +76,8 @@ def test_held_areas_are_all_listed(database: Database, monkeypatch: pytest.Monke
 def test_doors_cannot_change_once_area_is_assigned_or_visited(
     database: Database, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    at(monkeypatch, NOW)
-    area_id = draw(database, polygon=None, households=None, entrances=TWO)[0].id
+    freeze_clock(monkeypatch, NOW)
+    area_id = submit_area(database, polygon=None, households=None, entrances=TWO)[0].id
 
     def change(*entrances: Entrance) -> Area:
         with database.transaction() as session:
@@ -103,8 +92,8 @@ def test_doors_cannot_change_once_area_is_assigned_or_visited(
     assign(database, area_id)
     with pytest.raises(Conflict, match="other labels"):
         change(*TWO)
-    visit = sample_visits.visit(area_id, "1.1.2", "declined", hours=0)
-    assert sample_visits.logged(database, visit) == [True]
+    visit = visit_request(area_id, "1.1.2", "declined", hours=0)
+    assert log_batch(database, visit) == [True]
     release(database, area_id)
     with pytest.raises(Conflict, match="other labels"):
         change(*TWO)
@@ -119,30 +108,30 @@ def test_late_visit_to_removed_door_fails_on_area_id(
 
     With any other error, the conversation would be lost.
     """
-    at(monkeypatch, NOW)
-    area_id = draw(database, polygon=None, households=None, entrances=TWO)[0].id
+    freeze_clock(monkeypatch, NOW)
+    area_id = submit_area(database, polygon=None, households=None, entrances=TWO)[0].id
     assign(database, area_id)
-    at(monkeypatch, NOW + HOUR)
+    freeze_clock(monkeypatch, NOW + HOUR)
     release(database, area_id)
     with database.transaction() as session:
         area = get_row(session, Area, area_id, lock=True)
         change_area(session, units.load_tree(session), area, AreaChange(entrances=TWO[:1]))
 
-    late = sample_visits.visit(area_id, "2.1.3", "conversation", hours=0)
-    assert sample_visits.logged(database, late) == [{"area_id"}]
+    late = visit_request(area_id, "2.1.3", "conversation", hours=0)
+    assert log_batch(database, late) == [{"area_id"}]
 
 
 def test_areas_without_polygon_never_overlap(database: Database) -> None:
     for _ in range(2):
-        assert draw(database, polygon=None, entrances=TWO)[1]
-    assert draw(database)[1]
+        assert submit_area(database, polygon=None, entrances=TWO)[1]
+    assert submit_area(database)[1]
 
 
 def test_invalid_household_and_entrance_combinations_are_refused(database: Database) -> None:
-    assert faults(database, households=4, entrances=TWO) == {"households"}
+    assert invalid_fields(database, households=4, entrances=TWO) == {"households"}
     tower = Entrance(label="Tornet", floors=50, doors=10)
-    assert faults(database, households=None, entrances=[tower] * 3) == {"entrances"}
-    assert faults(database, mode="visits") == {"mode"}
+    assert invalid_fields(database, households=None, entrances=[tower] * 3) == {"entrances"}
+    assert invalid_fields(database, mode="visits") == {"mode"}
     with pytest.raises(Invalid) as refused:
         load(AreaRequest, {"unit": "1280", "name": "Rosengård"})
     assert set(refused.value.errors) == {"households"}

@@ -1,7 +1,6 @@
 """Tests for an area's household list and the next doors to visit."""
 
-from collections.abc import Iterator, Sequence
-from pathlib import Path
+from collections.abc import Sequence
 from uuid import UUID, uuid4
 
 import pytest
@@ -9,26 +8,17 @@ import pytest
 from infra.database import Database
 from infra.errors import Invalid, NotFound
 from services.campaign.areas.households import add_households, get_area_summary
-from tests.campaign.visits.sample_visits import (
+from tests.campaign.factories.visits import (
     DAY,
     START,
-    area,
-    assign,
-    assigned,
-    doors,
-    logged,
-    made,
+    household_states,
+    log_batch,
+    make_area_with_households,
+    make_assigned_area,
+    make_past_assignment,
     next_doors,
-    visit,
+    visit_request,
 )
-
-
-@pytest.fixture
-def database(tmp_path: Path) -> Iterator[Database]:
-    """Yield a campaign database with the sample units."""
-    database = made(tmp_path)
-    yield database
-    database.close()
 
 
 def add(database: Database, area_id: UUID, references: Sequence[str]) -> int:
@@ -38,28 +28,28 @@ def add(database: Database, area_id: UUID, references: Sequence[str]) -> int:
 
 
 def test_households_are_listed_in_order_without_duplicates(database: Database) -> None:
-    area_id, other = assigned(database), assigned(database)
+    area_id, other = make_assigned_area(database), make_assigned_area(database)
 
     assert add(database, area_id, ["c", "a", "c"]) == 2
     assert add(database, area_id, ["a", "b"]) == 3
     assert add(database, area_id, ["a", "b"]) == 3
     assert add(database, other, ["a"]) == 1
 
-    assert list(doors(database, area_id)) == ["c", "a", "b"]
-    assert [ordinal for ordinal, *_ in doors(database, area_id).values()] == [1, 2, 3]
+    assert list(household_states(database, area_id)) == ["c", "a", "b"]
+    assert [ordinal for ordinal, *_ in household_states(database, area_id).values()] == [1, 2, 3]
     assert next_doors(database, area_id) == ["c", "a", "b"]
     assert next_doors(database, area_id, limit=2) == ["c", "a"]
 
 
 def test_request_exceeding_household_count_adds_no_households(database: Database) -> None:
-    area_id = assigned(database, 3)
+    area_id = make_assigned_area(database, 3)
     add(database, area_id, ["a", "b"])
 
     with pytest.raises(Invalid) as refused:
         add(database, area_id, ["b", "c", "d"])
 
     assert set(refused.value.errors) == {"references"}
-    assert list(doors(database, area_id)) == ["a", "b"]
+    assert list(household_states(database, area_id)) == ["a", "b"]
     assert add(database, area_id, ["b", "c"]) == 3
 
 
@@ -69,27 +59,37 @@ def test_unknown_area_raises_not_found(database: Database) -> None:
 
 
 def test_next_doors_lists_unvisited_households_before_return_visits(database: Database) -> None:
-    area_id = assigned(database, 6)
+    area_id = make_assigned_area(database, 6)
     add(database, area_id, ["a", "b", "c", "d", "e", "f"])
 
     outcomes = {"a": "return_later", "b": "no_answer", "d": "return_later", "e": "conversation"}
-    logged(database, *(visit(area_id, door, outcome) for door, outcome in outcomes.items()))
+    log_batch(
+        database, *(visit_request(area_id, door, outcome) for door, outcome in outcomes.items())
+    )
     assert next_doors(database, area_id) == ["c", "f", "a", "d"]
     assert next_doors(database, area_id, limit=3) == ["c", "f", "a"]
 
-    logged(database, visit(area_id, "a", "declined", 2), visit(area_id, "c", "no_answer", 2))
+    log_batch(
+        database,
+        visit_request(area_id, "a", "declined", 2),
+        visit_request(area_id, "c", "no_answer", 2),
+    )
     assert next_doors(database, area_id) == ["f", "d"]
 
 
 def test_new_round_offers_all_doors_again(database: Database) -> None:
     with database.transaction() as session:
-        area_id = area(session, 3, current=2)
-        assign(session, area_id)
-        assign(session, area_id, START + DAY, round=2)
+        area_id = make_area_with_households(session, 3, current=2)
+        make_past_assignment(session, area_id)
+        make_past_assignment(session, area_id, START + DAY, round=2)
     add(database, area_id, ["a", "b", "c"])
 
-    logged(database, *(visit(area_id, door, "conversation") for door in "abc"))
+    log_batch(database, *(visit_request(area_id, door, "conversation") for door in "abc"))
     assert next_doors(database, area_id) == ["a", "b", "c"]
 
-    logged(database, visit(area_id, "a", "return_later", 25), visit(area_id, "b", "declined", 25))
+    log_batch(
+        database,
+        visit_request(area_id, "a", "return_later", 25),
+        visit_request(area_id, "b", "declined", 25),
+    )
     assert next_doors(database, area_id) == ["c", "a"]

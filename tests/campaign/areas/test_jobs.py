@@ -8,7 +8,9 @@ import pytest
 
 from infra.database import Database
 from services.campaign.areas.jobs import AreaAssignmentJobs
-from tests.campaign.areas.sample_areas import DAY, NOW, assign, at, drawn, made, names_published
+from tests.campaign.factories.areas import DAY, NOW, assign, freeze_clock, make_area
+from tests.campaign.factories.databases import sqlite_database
+from tests.campaign.factories.outbox import published_names
 
 
 @pytest.fixture
@@ -16,7 +18,7 @@ def service(tmp_path: Path) -> Iterator[Any]:
     """An in-process service instance with its own database."""
     jobs: Any = AreaAssignmentJobs()
     jobs.name = "campaign"
-    jobs.database = made(tmp_path)
+    jobs.database = sqlite_database(tmp_path)
     yield jobs
     jobs.database.close()
 
@@ -25,15 +27,15 @@ def test_jobs_process_all_due_assignments_in_batches(
     service: Any, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setattr("services.campaign.areas.jobs.BATCH_SIZE", 2)
-    at(monkeypatch, NOW)
+    freeze_clock(monkeypatch, NOW)
     for column in range(5):
-        assign(service.database, drawn(service.database, column), until=NOW + 3 * DAY)
+        assign(service.database, make_area(service.database, column), until=NOW + 3 * DAY)
     for days in (2, 2, 3, 3):
-        at(monkeypatch, NOW + days * DAY)
+        freeze_clock(monkeypatch, NOW + days * DAY)
         run(service)
 
     event_names = ["area_assigned", "area_expiring", "area_released"]
-    assert names_published(service.database) == [name for name in event_names for _ in range(5)]
+    assert published_names(service.database) == [name for name in event_names for _ in range(5)]
 
 
 def test_jobs_survive_database_outage(service: Any, tmp_path: Path) -> None:

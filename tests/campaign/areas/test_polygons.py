@@ -8,7 +8,7 @@ from shapely import Polygon
 
 from infra.errors import Invalid
 from services.campaign.areas.polygons import find_overlap, read_polygon, square_metres
-from tests.campaign.areas.sample_areas import square
+from tests.campaign.factories.areas import square
 
 OUTER = [[13.0, 55.5], [13.1, 55.5], [13.1, 55.6], [13.0, 55.6], [13.0, 55.5]]
 BOW = [[13.0, 55.5], [13.1, 55.6], [13.1, 55.5], [13.0, 55.6], [13.0, 55.5]]
@@ -27,12 +27,12 @@ def circle(points: int) -> list[list[float]]:
     return [*ring, ring[0]]
 
 
-def moved(at: int, point: object) -> list[list[object]]:
+def ring_with_point(at: int, point: object) -> list[list[object]]:
     """Return the outer ring with the point at index `at` replaced."""
     return [[*OUTER[:at], point, *OUTER[at + 1 :]]]
 
 
-def refused(rings: list[list[object]]) -> str:
+def polygon_error(rings: list[list[object]]) -> str:
     """Expect `read_polygon` to reject the rings, and return the error message."""
     with pytest.raises(Invalid) as raised:
         read_polygon(rings)
@@ -59,27 +59,51 @@ def refused(rings: list[list[object]]) -> str:
         ([OUTER, hole(13.095, 55.51)], "Self-intersection at 13.10000, 55.52000."),
         ([hole(13.05, 55.55), OUTER], "Hole lies outside shell at"),
         ([[OUTER[0], OUTER[1], OUTER[1], OUTER[0]]], "Too few points in geometry component"),
-        (moved(1, [200, 55.5]), "Point 1 of ring 0 is not in Sweden: the longitude is not"),
-        (moved(2, [55.6, 13.1]), "Point 2 of ring 0 is not in Sweden: the longitude is not"),
-        (moved(2, [13.1, 48.0]), "Point 2 of ring 0 is not in Sweden: the latitude is not"),
-        (moved(1, [math.inf, 55.5]), "Point 1 of ring 0 is not in Sweden: the longitude is not"),
-        (moved(1, [math.nan, 55.5]), "Point 1 of ring 0 is not in Sweden: the longitude is not"),
-        (moved(1, [10**30, 55.5]), "Point 1 of ring 0 is not in Sweden: the longitude is not"),
-        (moved(3, [13.0]), "Point 3 of ring 0 is not a pair of longitude and latitude."),
-        (moved(3, [13.0, 55.6, 2.0]), "Point 3 of ring 0 is not a pair of longitude and latitude."),
-        (moved(3, {"lon": 13.0}), "Point 3 of ring 0 is not a pair of longitude and latitude."),
-        (moved(3, 13.0), "Point 3 of ring 0 is not a pair of longitude and latitude."),
-        (moved(3, ["13.0", 55.6]), "Point 3 of ring 0 is not a pair of numbers."),
-        (moved(3, [True, 55.6]), "Point 3 of ring 0 is not a pair of numbers."),
+        (
+            ring_with_point(1, [200, 55.5]),
+            "Point 1 of ring 0 is not in Sweden: the longitude is not",
+        ),
+        (
+            ring_with_point(2, [55.6, 13.1]),
+            "Point 2 of ring 0 is not in Sweden: the longitude is not",
+        ),
+        (
+            ring_with_point(2, [13.1, 48.0]),
+            "Point 2 of ring 0 is not in Sweden: the latitude is not",
+        ),
+        (
+            ring_with_point(1, [math.inf, 55.5]),
+            "Point 1 of ring 0 is not in Sweden: the longitude is not",
+        ),
+        (
+            ring_with_point(1, [math.nan, 55.5]),
+            "Point 1 of ring 0 is not in Sweden: the longitude is not",
+        ),
+        (
+            ring_with_point(1, [10**30, 55.5]),
+            "Point 1 of ring 0 is not in Sweden: the longitude is not",
+        ),
+        (ring_with_point(3, [13.0]), "Point 3 of ring 0 is not a pair of longitude and latitude."),
+        (
+            ring_with_point(3, [13.0, 55.6, 2.0]),
+            "Point 3 of ring 0 is not a pair of longitude and latitude.",
+        ),
+        (
+            ring_with_point(3, {"lon": 13.0}),
+            "Point 3 of ring 0 is not a pair of longitude and latitude.",
+        ),
+        (ring_with_point(3, 13.0), "Point 3 of ring 0 is not a pair of longitude and latitude."),
+        (ring_with_point(3, ["13.0", 55.6]), "Point 3 of ring 0 is not a pair of numbers."),
+        (ring_with_point(3, [True, 55.6]), "Point 3 of ring 0 is not a pair of numbers."),
         (square(side=0.00001)["coordinates"], "Is smaller than a square metre."),
     ],
 )
 def test_invalid_polygon_is_refused_with_specific_message(rings: Any, message: str) -> None:
-    assert message in refused(rings)
+    assert message in polygon_error(rings)
 
 
 def test_point_limit_is_checked_before_points_are_validated() -> None:
-    assert refused([["no point"] * 100_000]) == "Has 100000 points. Send 1 to 500."
+    assert polygon_error([["no point"] * 100_000]) == "Has 100000 points. Send 1 to 500."
 
 
 @pytest.mark.parametrize(

@@ -1,10 +1,5 @@
 """Tests for door-knocking progress per area and per unit."""
 
-from collections.abc import Iterator
-from pathlib import Path
-
-import pytest
-
 from infra.database import Database
 from infra.organisation import units
 from services.campaign.areas.household_schemas import (
@@ -14,24 +9,15 @@ from services.campaign.areas.household_schemas import (
 )
 from services.campaign.areas.households import AreaSummary, get_area_summary
 from services.campaign.areas.progress import area_progress, unit_progress
-from tests.campaign.visits.sample_visits import (
+from tests.campaign.factories.visits import (
     DAY,
     START,
-    area,
-    assign,
-    assigned,
-    logged,
-    made,
-    visit,
+    log_batch,
+    make_area_with_households,
+    make_assigned_area,
+    make_past_assignment,
+    visit_request,
 )
-
-
-@pytest.fixture
-def database(tmp_path: Path) -> Iterator[Database]:
-    """Yield a campaign database with the sample units."""
-    database = made(tmp_path)
-    yield database
-    database.close()
 
 
 def sums(database: Database, unit: str) -> UnitProgressResponse:
@@ -42,11 +28,15 @@ def sums(database: Database, unit: str) -> UnitProgressResponse:
 
 def test_each_round_reports_share_of_households_visited(database: Database) -> None:
     with database.transaction() as session:
-        area_id = area(session, 3, current=2)
-        assign(session, area_id)
-        assign(session, area_id, START + DAY, round=2)
-    logged(database, visit(area_id, "a", "conversation"), visit(area_id, "b", "no_answer"))
-    logged(database, visit(area_id, "a", "declined", 25))
+        area_id = make_area_with_households(session, 3, current=2)
+        make_past_assignment(session, area_id)
+        make_past_assignment(session, area_id, START + DAY, round=2)
+    log_batch(
+        database,
+        visit_request(area_id, "a", "conversation"),
+        visit_request(area_id, "b", "no_answer"),
+    )
+    log_batch(database, visit_request(area_id, "a", "declined", 25))
 
     with database.read_only() as session:
         progress = area_progress(session, get_area_summary(session, area_id))
@@ -59,8 +49,8 @@ def test_each_round_reports_share_of_households_visited(database: Database) -> N
 
 
 def test_share_never_exceeds_one_after_area_shrinks(database: Database) -> None:
-    area_id = assigned(database, 2)
-    logged(database, *(visit(area_id, name, "declined") for name in "ab"))
+    area_id = make_assigned_area(database, 2)
+    log_batch(database, *(visit_request(area_id, name, "declined") for name in "ab"))
 
     with database.read_only() as session:
         summary = get_area_summary(session, area_id)
@@ -71,10 +61,12 @@ def test_share_never_exceeds_one_after_area_shrinks(database: Database) -> None:
 
 def test_unit_progress_sums_all_areas_in_subtree(database: Database) -> None:
     with database.transaction() as session:
-        areas = [area(session, 4, unit) for unit in ("1280", "1280", "1281", "0180")]
+        areas = [
+            make_area_with_households(session, 4, unit) for unit in ("1280", "1280", "1281", "0180")
+        ]
         for each in areas:
-            assign(session, each)
-    logged(database, *(visit(each, "a", "conversation") for each in areas[1:]))
+            make_past_assignment(session, each)
+    log_batch(database, *(visit_request(each, "a", "conversation") for each in areas[1:]))
 
     def done(doors: int, share: float) -> list[RoundResponse]:
         return [

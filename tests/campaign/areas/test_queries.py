@@ -1,8 +1,6 @@
 """Tests for listing areas: unit filters, pagination and current assignments."""
 
-from collections.abc import Iterator
 from dataclasses import replace
-from pathlib import Path
 from typing import Any
 from uuid import UUID
 
@@ -13,19 +11,12 @@ from infra.database import Database
 from infra.organisation import units
 from services.campaign.areas.queries import list_areas
 from services.campaign.areas.schemas import AreasQuery
-from tests.campaign.areas.sample_areas import HOUR, NOW, assign, at, drawn, made
+from tests.campaign.factories.areas import HOUR, NOW, assign, freeze_clock, make_area
+
+pytestmark = pytest.mark.frozen(now=NOW)
 
 
-@pytest.fixture
-def database(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Iterator[Database]:
-    """A campaign database, with the clock frozen at NOW."""
-    made_here = made(tmp_path)
-    at(monkeypatch, NOW)
-    yield made_here
-    made_here.close()
-
-
-def listed(database: Database, **changes: Any) -> tuple[list[UUID], str | None]:
+def list_ids(database: Database, **changes: Any) -> tuple[list[UUID], str | None]:
     """Return the area ids on one page, and the next cursor."""
     query = replace(AreasQuery(unit="SE", free=None, limit=100, cursor=None), **changes)
     with database.read_only() as session:
@@ -38,20 +29,20 @@ def test_areas_are_filtered_by_unit_and_sorted_oldest_first(
 ) -> None:
     ids = []
     for number, unit in enumerate(("1280", "1281", "skane")):
-        at(monkeypatch, NOW + number * HOUR)
-        ids.append(drawn(database, unit=unit))
+        freeze_clock(monkeypatch, NOW + number * HOUR)
+        ids.append(make_area(database, unit=unit))
 
-    assert listed(database) == (ids, None)
-    assert listed(database, unit="skane") == (ids, None)
-    assert listed(database, unit="1281") == (ids[1:2], None)
-    assert listed(database, unit="1282") == ([], None)
+    assert list_ids(database) == (ids, None)
+    assert list_ids(database, unit="skane") == (ids, None)
+    assert list_ids(database, unit="1281") == (ids[1:2], None)
+    assert list_ids(database, unit="0181") == ([], None)
 
 
 def test_area_list_is_paginated(database: Database) -> None:
-    ids = sorted(drawn(database, column) for column in range(5))
+    ids = sorted(make_area(database, column) for column in range(5))
     result, cursor = [], None
     for _ in range(3):
-        page_ids, cursor = listed(database, limit=2, cursor=cursor)
+        page_ids, cursor = list_ids(database, limit=2, cursor=cursor)
         result += page_ids
     assert (result, cursor) == (ids, None)
 
@@ -59,19 +50,19 @@ def test_area_list_is_paginated(database: Database) -> None:
 def test_free_filter_separates_free_and_assigned_areas(
     database: Database, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    free, held = drawn(database, 0), drawn(database, 1)
+    free, held = make_area(database, 0), make_area(database, 1)
     assign(database, held)
 
-    assert listed(database, free=True)[0] == [free]
-    assert listed(database, free=False)[0] == [held]
-    at(monkeypatch, NOW + 3 * HOUR)
-    assert set(listed(database, free=True)[0]) == {free, held}
-    assert listed(database, free=False)[0] == []
+    assert list_ids(database, free=True)[0] == [free]
+    assert list_ids(database, free=False)[0] == [held]
+    freeze_clock(monkeypatch, NOW + 3 * HOUR)
+    assert set(list_ids(database, free=True)[0]) == {free, held}
+    assert list_ids(database, free=False)[0] == []
 
 
 def test_areas_and_their_assignments_load_in_two_queries(database: Database) -> None:
     for column in range(6):
-        area_id = drawn(database, column)
+        area_id = make_area(database, column)
         if column % 2:
             assign(database, area_id, assignee=f"volontär {column}")
     statements: list[str] = []

@@ -1,16 +1,14 @@
 """Tests for race conditions when areas are created, assigned and released."""
 
 from collections import Counter
-from collections.abc import Callable, Iterator, Sequence
+from collections.abc import Callable, Sequence
 from concurrent.futures import Future, ThreadPoolExecutor
 from functools import partial
-from pathlib import Path
 from threading import Barrier
 from typing import Any
 from uuid import uuid4
 
 import pytest
-from sqlalchemy import text
 
 from infra import clock
 from infra.database import Database
@@ -23,68 +21,30 @@ from services.campaign.areas.models import Area
 from services.campaign.areas.queries import assigned_conflict
 from services.campaign.areas.schemas import AreaAssignmentRequest, ReleaseRequest
 from services.campaign.areas.use_cases import begin_round, create_area
-from tests.campaign.activities import sample_activities
-from tests.campaign.areas.sample_areas import (
+from tests.campaign.factories.activities import make_activity
+from tests.campaign.factories.areas import (
     DAY,
     HOUR,
+    active_assignment,
     area_request,
-    asking,
     assign,
-    draw,
-    drawn,
+    assignment_fields,
     hand_out,
-    holder,
-    made,
-    made_on_server,
-    published,
+    make_area,
     release,
     square,
+    submit_area,
 )
+from tests.campaign.factories.outbox import published_events
+from tests.concurrency import is_waiting_for_lock
 from tests.example_counts import examples
 from tests.process import eventually
-from tests.servers import PostgresServer
 
-NAME = "campaign_area_races"
 CROWD = 200
 TIMES = examples(3)
-WAITING = """
-SELECT count(*) FROM pg_stat_activity
-WHERE wait_event_type = 'Lock' AND datname = current_database()
-"""
 
 
-@pytest.fixture(scope="module")
-def server(databases: PostgresServer) -> Iterator[Database]:
-    """Yield a PostgreSQL campaign database shared by this module's tests."""
-    database = made_on_server(databases, NAME)
-    yield database
-    database.close()
-
-
-@pytest.fixture
-def postgresql(server: Database) -> Database:
-    """The shared PostgreSQL database, with its areas and outbox emptied."""
-    with server.transaction() as session:
-        session.execute(text("TRUNCATE area, outbox CASCADE"))
-    return server
-
-
-@pytest.fixture
-def sqlite(tmp_path: Path) -> Iterator[Database]:
-    """Yield a campaign database on SQLite."""
-    database = made(tmp_path)
-    yield database
-    database.close()
-
-
-@pytest.fixture(params=["sqlite", "postgresql"])
-def either(request: pytest.FixtureRequest) -> Database:
-    """A database without areas. Each test runs on both SQLite and PostgreSQL."""
-    result: Database = request.getfixturevalue(request.param)
-    return result
-
-
-def at_once(works: Sequence[Callable[[], Any]]) -> list[Any]:
+def run_concurrently(works: Sequence[Callable[[], Any]]) -> list[Any]:
     """Run the callables concurrently. Return each one's result, or the Problem it raised."""
     barrier = Barrier(len(works))
 
@@ -110,87 +70,90 @@ def during(
         with database.transaction() as session:
             first(session)
             later = pool.submit(second)
-            eventually(lambda: later.done() or _waits(database), "the second waits")
+            eventually(lambda: later.done() or is_waiting_for_lock(database), "the second waits")
             assert not later.done()
         later.exception(timeout=90)
     return later
 
 
-def _waits(database: Database) -> bool:
-    with database.read_only() as session:
-        return bool(session.scalar(text(WAITING)))
-
-
-def soon(**changes: Any) -> dict[str, Any]:
+def three_hour_assignment(**changes: Any) -> dict[str, Any]:
     """Return the fields of an assignment request that ends three hours from now."""
-    return asking(until=clock.now() + 3 * HOUR, **changes)
+    return assignment_fields(until=clock.now() + 3 * HOUR, **changes)
 
 
-def test_exactly_one_concurrent_request_gets_the_area(either: Database) -> None:
+def test_exactly_one_concurrent_request_gets_the_area(any_database: Database) -> None:
     for column in range(TIMES):
-        area_id = drawn(either, column)
-        requests = [soon(assignee=f"v-{number}") for number in range(CROWD)]
+        area_id = make_area(any_database, column)
+        requests = [three_hour_assignment(assignee=f"v-{number}") for number in range(CROWD)]
 
-        result = at_once([partial(assign, either, area_id, **each) for each in requests])
+        result = run_concurrently(
+            [partial(assign, any_database, area_id, **each) for each in requests]
+        )
 
         lost = [each for each in result if isinstance(each, Problem)]
         ((won, new),) = [each for each in result if not isinstance(each, Problem)]
         assert (len(lost), new) == (CROWD - 1, True)
         assert {type(each) for each in lost} == {Conflict}
         assert {each.detail for each in lost} == {assigned_conflict(won).detail}
-        assert holder(either, area_id).id == won.id
-    assert len(published(either, "area_assigned")) == TIMES
+        assert active_assignment(any_database, area_id).id == won.id
+    assert len(published_events(any_database, "area_assigned")) == TIMES
 
 
-def test_concurrent_replays_create_one_assignment(either: Database) -> None:
-    area_id, request = drawn(either), soon()
+def test_concurrent_replays_create_one_assignment(any_database: Database) -> None:
+    area_id, request = make_area(any_database), three_hour_assignment()
 
-    result = at_once([lambda: assign(either, area_id, **request)] * 50)
+    result = run_concurrently([lambda: assign(any_database, area_id, **request)] * 50)
 
     assert Counter(new for _, new in result) == {True: 1, False: 49}
     assert {assignment.id for assignment, _ in result} == {request["id"]}
 
 
-def test_concurrent_hand_outs_assign_each_area_once(either: Database) -> None:
-    ids = {drawn(either, column) for column in range(30)}
+def test_concurrent_hand_outs_assign_each_area_once(any_database: Database) -> None:
+    ids = {make_area(any_database, column) for column in range(30)}
 
-    result = at_once([lambda: hand_out(either, **soon()) for _ in range(60)])
+    result = run_concurrently(
+        [lambda: hand_out(any_database, **three_hour_assignment()) for _ in range(60)]
+    )
 
     assigned_ids = [each[0].area_id for each in result if not isinstance(each, Problem)]
     assert len(assigned_ids) == len(ids)
     assert set(assigned_ids) == ids
 
 
-def test_concurrent_activity_and_unit_hand_outs_never_share_areas(either: Database) -> None:
-    ids = [drawn(either, column) for column in range(20)]
-    with either.transaction() as session:
+def test_concurrent_activity_and_unit_hand_outs_never_share_areas(any_database: Database) -> None:
+    ids = [make_area(any_database, column) for column in range(20)]
+    with any_database.transaction() as session:
         fields: dict[str, Any] = {"unit": "skane", "kind": "door_knocking", "areas": ids}
-        evening = sample_activities.plan(session, **fields).id
-    requests = [soon(activity_id=evening), soon()] * 20
+        evening = make_activity(session, **fields).id
+    requests = [three_hour_assignment(activity_id=evening), three_hour_assignment()] * 20
 
-    result = at_once([partial(hand_out, either, **{**each, "id": uuid4()}) for each in requests])
+    result = run_concurrently(
+        [partial(hand_out, any_database, **{**each, "id": uuid4()}) for each in requests]
+    )
 
     assigned_ids = [each[0].area_id for each in result if not isinstance(each, Problem)]
     assert len(assigned_ids) == len(ids)
     assert set(assigned_ids) == set(ids)
 
 
-def test_concurrent_hand_out_replays_assign_one_area(either: Database) -> None:
+def test_concurrent_hand_out_replays_assign_one_area(any_database: Database) -> None:
     for column in range(4):
-        drawn(either, column)
-    request = soon(unit="1280")
+        make_area(any_database, column)
+    request = three_hour_assignment(unit="1280")
 
-    result = at_once([lambda: hand_out(either, **request)] * 8)
+    result = run_concurrently([lambda: hand_out(any_database, **request)] * 8)
 
     assert len({assignment.area_id for assignment, _ in result}) == 1
     assert Counter(new for _, new in result) == {True: 1, False: 7}
-    assert len(published(either, "area_assigned")) == 1
+    assert len(published_events(any_database, "area_assigned")) == 1
 
 
-def test_only_one_of_concurrent_overlapping_areas_is_created(either: Database) -> None:
+def test_only_one_of_concurrent_overlapping_areas_is_created(any_database: Database) -> None:
     squares = [square(shift / 100) for shift in range(20)]
 
-    result = at_once([partial(draw, either, polygon=each) for each in squares])
+    result = run_concurrently(
+        [partial(submit_area, any_database, polygon=each) for each in squares]
+    )
 
     lost = [each for each in result if isinstance(each, Problem)]
     assert len(lost) == 19
@@ -198,8 +161,8 @@ def test_only_one_of_concurrent_overlapping_areas_is_created(either: Database) -
     assert {tuple(each.errors) for each in lost} == {("polygon",)}
 
 
-def test_adjacent_areas_can_be_created_concurrently(either: Database) -> None:
-    result = at_once([partial(drawn, either, column) for column in range(20)])
+def test_adjacent_areas_can_be_created_concurrently(any_database: Database) -> None:
+    result = run_concurrently([partial(make_area, any_database, column) for column in range(20)])
 
     assert len(set(result)) == 20
 
@@ -210,7 +173,7 @@ def test_overlap_check_waits_for_uncommitted_area(postgresql: Database) -> None:
     def draw_first(session: Any) -> None:
         create_area(session, units.load_tree(session), first)
 
-    later = during(postgresql, draw_first, lambda: draw(postgresql, polygon=square(0.5)))
+    later = during(postgresql, draw_first, lambda: submit_area(postgresql, polygon=square(0.5)))
 
     assert isinstance(later.exception(), Invalid)
 
@@ -218,8 +181,8 @@ def test_overlap_check_waits_for_uncommitted_area(postgresql: Database) -> None:
 def test_area_can_be_assigned_while_expiry_job_runs(
     postgresql: Database, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    area_id = drawn(postgresql)
-    first, _ = assign(postgresql, area_id, **soon())
+    area_id = make_area(postgresql)
+    first, _ = assign(postgresql, area_id, **three_hour_assignment())
     monkeypatch.setattr(clock, "now", lambda: first.until)
 
     later = during(
@@ -229,33 +192,35 @@ def test_area_can_be_assigned_while_expiry_job_runs(
     )
 
     assert later.result()[1]
-    (released,) = [data["assignment_id"] for _, data in published(postgresql, "area_released")]
+    (released,) = [
+        data["assignment_id"] for _, data in published_events(postgresql, "area_released")
+    ]
     assert released == str(first.id)
 
 
 def test_expiry_job_skips_assignment_locked_by_request(
     postgresql: Database, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    area_id, other = drawn(postgresql), drawn(postgresql, 1)
-    first, _ = assign(postgresql, area_id, **soon())
-    assign(postgresql, other, **soon())
+    area_id, other = make_area(postgresql), make_area(postgresql, 1)
+    first, _ = assign(postgresql, area_id, **three_hour_assignment())
+    assign(postgresql, other, **three_hour_assignment())
     monkeypatch.setattr(clock, "now", lambda: first.until + HOUR)
 
     with postgresql.transaction() as session:
         area = get_row(session, Area, area_id, lock=True)
-        request = AreaAssignmentRequest(**asking(until=first.until + DAY))
+        request = AreaAssignmentRequest(**assignment_fields(until=first.until + DAY))
         assign_area(session, units.load_tree(session), area, request)
         with postgresql.transaction() as timer:
             assert expire_assignments(timer, clock.now(), 100) == 1
 
     with postgresql.transaction() as timer:
         assert expire_assignments(timer, clock.now(), 100) == 0
-    assert len(published(postgresql, "area_released")) == 2
+    assert len(published_events(postgresql, "area_released")) == 2
 
 
 def test_two_replicas_never_expire_the_same_assignment(postgresql: Database) -> None:
     for column in range(2):
-        assign(postgresql, drawn(postgresql, column), **soon())
+        assign(postgresql, make_area(postgresql, column), **three_hour_assignment())
     over = clock.now() + 4 * HOUR
 
     with postgresql.transaction() as session:
@@ -263,26 +228,26 @@ def test_two_replicas_never_expire_the_same_assignment(postgresql: Database) -> 
         with postgresql.transaction() as other:
             assert expire_assignments(other, over, 100) == 1
 
-    released = [data["assignment_id"] for _, data in published(postgresql, "area_released")]
+    released = [data["assignment_id"] for _, data in published_events(postgresql, "area_released")]
     assert len(set(released)) == len(released) == 2
 
 
 def test_assignment_racing_with_round_change_gets_new_round(postgresql: Database) -> None:
-    area_id = drawn(postgresql)
+    area_id = make_area(postgresql)
 
     def begin(session: Any) -> None:
         begin_round(session, get_row(session, Area, area_id, lock=True), 2)
 
     assignment, _ = during(
-        postgresql, begin, lambda: assign(postgresql, area_id, **soon())
+        postgresql, begin, lambda: assign(postgresql, area_id, **three_hour_assignment())
     ).result()
 
     assert assignment.round == 2
 
 
 def test_concurrent_releases_publish_one_event(postgresql: Database) -> None:
-    area_id = drawn(postgresql)
-    assign(postgresql, area_id, **soon())
+    area_id = make_area(postgresql)
+    assign(postgresql, area_id, **three_hour_assignment())
     request = ReleaseRequest(assignment_id=None, reason=None)
 
     def release_first(session: Any) -> None:
@@ -292,14 +257,14 @@ def test_concurrent_releases_publish_one_event(postgresql: Database) -> None:
     _, new = during(postgresql, release_first, lambda: release(postgresql, area_id)).result()
 
     assert not new
-    assert len(published(postgresql, "area_released")) == 1
+    assert len(published_events(postgresql, "area_released")) == 1
 
 
 def test_concurrent_requests_cannot_reuse_id_for_different_areas(postgresql: Database) -> None:
-    request = {**soon(), "id": uuid4()}
-    ids = [drawn(postgresql, column) for column in range(2)]
+    request = {**three_hour_assignment(), "id": uuid4()}
+    ids = [make_area(postgresql, column) for column in range(2)]
 
-    result = at_once([partial(assign, postgresql, area_id, **request) for area_id in ids])
+    result = run_concurrently([partial(assign, postgresql, area_id, **request) for area_id in ids])
 
     assert sorted(isinstance(each, Conflict) for each in result) == [False, True]
-    assert len(published(postgresql, "area_assigned")) == 1
+    assert len(published_events(postgresql, "area_assigned")) == 1

@@ -1,7 +1,5 @@
 """Tests that rounds begin in sequence, and only while the area is unassigned."""
 
-from collections.abc import Iterator
-from pathlib import Path
 from uuid import UUID
 
 import pytest
@@ -11,16 +9,9 @@ from infra.database.queries import get_row
 from infra.errors import Conflict
 from services.campaign.areas.models import Area
 from services.campaign.areas.use_cases import begin_round
-from tests.campaign.areas.sample_areas import NOW, assign, at, drawn, made, release
+from tests.campaign.factories.areas import NOW, assign, freeze_clock, make_area, release
 
-
-@pytest.fixture
-def database(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Iterator[Database]:
-    """A campaign database, with the clock frozen at NOW."""
-    made_here = made(tmp_path)
-    at(monkeypatch, NOW)
-    yield made_here
-    made_here.close()
+pytestmark = pytest.mark.frozen(now=NOW)
 
 
 def begin(database: Database, area_id: UUID, number: int) -> int:
@@ -32,7 +23,7 @@ def begin(database: Database, area_id: UUID, number: int) -> int:
 
 
 def test_assignment_belongs_to_current_round_of_area(database: Database) -> None:
-    area_id = drawn(database)
+    area_id = make_area(database)
     rounds = []
     for number in (1, 2, 3):
         if number > 1:
@@ -44,13 +35,13 @@ def test_assignment_belongs_to_current_round_of_area(database: Database) -> None
 
 @pytest.mark.parametrize("number", [3, 4, 100])
 def test_round_cannot_be_skipped(database: Database, number: int) -> None:
-    area_id = drawn(database)
+    area_id = make_area(database)
     with pytest.raises(Conflict, match="The next round is 2"):
         begin(database, area_id, number)
 
 
 def test_earlier_round_cannot_be_restarted(database: Database) -> None:
-    area_id = drawn(database)
+    area_id = make_area(database)
     begin(database, area_id, 2)
     begin(database, area_id, 3)
     with pytest.raises(Conflict):
@@ -60,9 +51,9 @@ def test_earlier_round_cannot_be_restarted(database: Database) -> None:
 def test_round_cannot_begin_while_area_is_assigned(
     database: Database, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    area_id = drawn(database)
+    area_id = make_area(database)
     assignment, _ = assign(database, area_id)
     with pytest.raises(Conflict, match="The area is assigned until 2026-03-02T19:00"):
         begin(database, area_id, 2)
-    at(monkeypatch, assignment.until)
+    freeze_clock(monkeypatch, assignment.until)
     assert begin(database, area_id, 2) == 2

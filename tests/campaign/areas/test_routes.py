@@ -14,10 +14,7 @@ import requests
 from infra import clock
 from infra.http.requests import MAX_BODY
 from tests import fork_server
-from tests.campaign.areas.sample_areas import (
-    Row,
-    square,
-)
+from tests.campaign.factories.areas import Row, square
 from tests.process import Running
 
 COLUMNS = count()
@@ -47,7 +44,7 @@ def get(campaign: Running, path: str, **kwargs: Any) -> Row:
     return answer
 
 
-def drawing(**changes: Any) -> Row:
+def area_body(**changes: Any) -> Row:
     """Build the request body for a new area that overlaps no other."""
     body = {
         "id": str(uuid4()),
@@ -59,14 +56,14 @@ def drawing(**changes: Any) -> Row:
     return {**body, **changes}
 
 
-def drawn(campaign: Running, **changes: Any) -> str:
+def post_area(campaign: Running, **changes: Any) -> str:
     """Create an area and return its id."""
-    status, area = post(campaign, "/areas", drawing(**changes))
+    status, area = post(campaign, "/areas", area_body(**changes))
     assert status == 201, area
     return str(area["id"])
 
 
-def asking(**changes: Any) -> Row:
+def assignment_body(**changes: Any) -> Row:
     """Build the request body for a two-hour assignment."""
     until = clock.now() + timedelta(hours=2)
     body = {"id": str(uuid4()), "assignee": "v-1", "until": clock.rfc3339(until), "mode": "visits"}
@@ -74,7 +71,7 @@ def asking(**changes: Any) -> Row:
 
 
 def test_area_lifecycle_from_creation_to_second_round(campaign: Running) -> None:
-    body, ask = drawing(unit="1261"), asking(assignee="v-7")
+    body, ask = area_body(unit="1261"), assignment_body(assignee="v-7")
     path = f"/areas/{body['id']}"
     first, again = (post(campaign, "/areas", body) for _ in range(2))
     assigned = [post(campaign, f"{path}/assignments", ask) for _ in range(2)]
@@ -114,7 +111,7 @@ def test_volunteer_gets_area_reports_visits_and_releases_it(campaign: Running) -
     volunteer = campaign.token(READ_AND_WRITE, "1262", subject="v-12")
 
     area_id = post(campaign, "/areas", area)[1]["id"]
-    ask = {"unit": "1262", **asking(assignee="v-12")}
+    ask = {"unit": "1262", **assignment_body(assignee="v-12")}
     assert post(campaign, "/areas/hand-out", ask, token=volunteer)[0] == 201
     (held,) = get(campaign, "/areas/held", token=volunteer)["items"]
     token = campaign.token(READ_AND_WRITE, "1280")
@@ -145,7 +142,7 @@ def test_volunteer_gets_area_reports_visits_and_releases_it(campaign: Running) -
 
 
 def test_patch_updates_area_name_and_households(campaign: Running) -> None:
-    body = drawing()
+    body = area_body()
     _, area = post(campaign, "/areas", body)
     path = f"/areas/{body['id']}"
     changed = campaign.call("PATCH", "campaign", path, {"name": "Herrgården", "households": 9})
@@ -157,11 +154,13 @@ def test_patch_updates_area_name_and_households(campaign: Running) -> None:
 
 
 def test_only_one_concurrent_assignment_request_returns_201(campaign: Running) -> None:
-    path, token = f"/areas/{drawn(campaign)}/assignments", campaign.token()
+    path, token = f"/areas/{post_area(campaign)}/assignments", campaign.token()
     url, headers = campaign.url("campaign") + path, {"Authorization": f"Bearer {token}"}
 
     def ask(number: int) -> requests.Response:
-        return requests.post(url, json=asking(assignee=f"v-{number}"), headers=headers, timeout=90)
+        return requests.post(
+            url, json=assignment_body(assignee=f"v-{number}"), headers=headers, timeout=90
+        )
 
     with ThreadPoolExecutor(CROWD) as pool:
         responses = list(pool.map(ask, range(CROWD)))
@@ -175,9 +174,9 @@ def test_only_one_concurrent_assignment_request_returns_201(campaign: Running) -
 
 
 def test_hand_out_returns_409_once_all_areas_are_assigned(campaign: Running) -> None:
-    ids = {drawn(campaign, unit="1262") for _ in range(2)}
+    ids = {post_area(campaign, unit="1262") for _ in range(2)}
     responses = [
-        post(campaign, "/areas/hand-out", asking(unit="1262", assignee=f"v-{number}"))
+        post(campaign, "/areas/hand-out", assignment_body(unit="1262", assignee=f"v-{number}"))
         for number in range(3)
     ]
 
@@ -186,7 +185,7 @@ def test_hand_out_returns_409_once_all_areas_are_assigned(campaign: Running) -> 
 
 
 def test_activity_hand_out_is_limited_to_its_areas_and_unit(campaign: Running) -> None:
-    area_id, _ = (drawn(campaign, unit="1264") for _ in range(2))
+    area_id, _ = (post_area(campaign, unit="1264") for _ in range(2))
     evening = {
         "unit": "1264",
         "kind": "door_knocking",
@@ -197,16 +196,18 @@ def test_activity_hand_out_is_limited_to_its_areas_and_unit(campaign: Running) -
         "areas": [area_id],
     }
     _, activity = post(campaign, "/activities", evening)
-    ask = asking(activity_id=activity["id"])
+    ask = assignment_body(activity_id=activity["id"])
 
     foreign, _ = post(campaign, "/areas/hand-out", ask, token=campaign.token(unit="1280"))
     status, assignment = post(campaign, "/areas/hand-out", ask, token=campaign.token(unit="1264"))
-    both = post(campaign, "/areas/hand-out", asking(activity_id=activity["id"], unit="1264"))
+    both = post(
+        campaign, "/areas/hand-out", assignment_body(activity_id=activity["id"], unit="1264")
+    )
 
     assert (foreign, status, assignment["area_id"]) == (403, 201, area_id)
     assert (assignment["activity_id"], assignment["unit"]) == (activity["id"], "1264")
     assert (both[0], set(both[1]["errors"])) == (422, {"unit"})
-    assert post(campaign, "/areas/hand-out", asking(activity_id=activity["id"]))[0] == 409
+    assert post(campaign, "/areas/hand-out", assignment_body(activity_id=activity["id"]))[0] == 409
 
 
 @pytest.mark.parametrize(
@@ -226,7 +227,7 @@ def test_activity_hand_out_is_limited_to_its_areas_and_unit(campaign: Running) -
     ids=range(10),
 )
 def test_invalid_polygon_returns_422_with_field_error(campaign: Running, polygon: Any) -> None:
-    body = drawing(unit="1263", polygon=polygon)
+    body = area_body(unit="1263", polygon=polygon)
     status, answer = post(campaign, "/areas", body)
 
     assert (status, set(answer["errors"])) == (422, {"polygon"})
@@ -247,13 +248,13 @@ def test_invalid_polygon_returns_422_with_field_error(campaign: Running, polygon
 def test_malformed_geojson_returns_422_with_field_error(
     campaign: Running, polygon: Any, field: str
 ) -> None:
-    status, answer = post(campaign, "/areas", drawing(polygon=polygon))
+    status, answer = post(campaign, "/areas", area_body(polygon=polygon))
     assert (status, set(answer["errors"])) == (422, {field})
 
 
 def test_polygon_exceeding_body_size_limit_returns_413(campaign: Running) -> None:
     ring = [[13.0, 55.5]] * (MAX_BODY // 10)
-    body = json.dumps(drawing(polygon={"type": "Polygon", "coordinates": [ring]}))
+    body = json.dumps(area_body(polygon={"type": "Polygon", "coordinates": [ring]}))
     headers = {
         "Authorization": f"Bearer {campaign.token()}",
         "Content-Type": "application/json",
@@ -283,24 +284,24 @@ def test_invalid_input_returns_422_with_field_error(
     campaign: Running, path: str, body: Row, field: str
 ) -> None:
     if path:
-        path = f"/{drawn(campaign)}/{path}"
-    whole = {"": drawing(), "assignments": asking()}.get(path.rpartition("/")[2], {})
+        path = f"/{post_area(campaign)}/{path}"
+    whole = {"": area_body(), "assignments": assignment_body()}.get(path.rpartition("/")[2], {})
     status, answer = post(campaign, f"/areas{path}", {**whole, **body})
 
     assert (status, set(answer["errors"])) == (422, {field})
 
 
 def test_unit_scoped_token_cannot_access_areas_of_other_units(campaign: Running) -> None:
-    area_id = drawn(campaign)
+    area_id = post_area(campaign)
     near, far = (campaign.token(READ_AND_WRITE, unit) for unit in ("skane", "1281"))
     calls: tuple[tuple[str, str, Row | None], ...] = (
         ("GET", f"/areas/{area_id}", None),
         ("PATCH", f"/areas/{area_id}", {}),
-        ("POST", f"/areas/{area_id}/assignments", asking()),
+        ("POST", f"/areas/{area_id}/assignments", assignment_body()),
         ("POST", f"/areas/{area_id}/release", {}),
         ("POST", f"/areas/{area_id}/rounds", {"round": 2}),
-        ("POST", "/areas/hand-out", asking(unit="1280")),
-        ("POST", "/areas", drawing()),
+        ("POST", "/areas/hand-out", assignment_body(unit="1280")),
+        ("POST", "/areas", area_body()),
     )
     refused = {campaign.call(m, "campaign", path, body, far).status_code for m, path, body in calls}
     accepted = {

@@ -1,7 +1,5 @@
 """Tests for the access keys of calendar feeds."""
 
-from collections.abc import Iterator
-from pathlib import Path
 from uuid import uuid4
 
 import pytest
@@ -10,37 +8,30 @@ from sqlalchemy.orm import Session
 from infra.errors import Conflict, Invalid, NotFound, Unauthorized
 from infra.validation.query_strings import UnitPageQuery
 from services.campaign.calendars.keys import check_key, create_key, list_keys, revoke_key
-from tests.campaign.wheel.sample_wheel import opened, tree
-
-
-@pytest.fixture
-def session(tmp_path: Path) -> Iterator[Session]:
-    """Yield a session on a database with the sample units."""
-    with opened(tmp_path) as session:
-        yield session
+from tests.campaign.factories.wheel import unit_tree_of
 
 
 def test_key_is_returned_once_and_valid_for_one_calendar(session: Session) -> None:
     key_id = uuid4()
-    created, key = create_key(session, tree(session), "1280", key_id)
-    replayed, replayed_key = create_key(session, tree(session), "1280", key_id)
+    created, key = create_key(session, unit_tree_of(session), "1280", key_id)
+    replayed, replayed_key = create_key(session, unit_tree_of(session), "1280", key_id)
 
     assert key is not None
     assert (replayed.id, replayed_key) == (created.id, None)
     assert key.encode() not in created.digest
     check_key(session, key, "1280")
-    for unit in ("1281", "1280-by", "skane", "SE", ""):
+    for unit in ("1281", "1280-rosengard", "skane", "SE", ""):
         with pytest.raises(Unauthorized):
             check_key(session, key, unit)
     with pytest.raises(Unauthorized):
         check_key(session, key[:-1], "1280")
     with pytest.raises(Conflict):
-        create_key(session, tree(session), "1281", key_id)
+        create_key(session, unit_tree_of(session), "1281", key_id)
 
 
 def test_revoking_key_leaves_other_keys_valid(session: Session) -> None:
-    created, key = create_key(session, tree(session), "1280", uuid4())
-    _, other = create_key(session, tree(session), "1280", uuid4())
+    created, key = create_key(session, unit_tree_of(session), "1280", uuid4())
+    _, other = create_key(session, unit_tree_of(session), "1280", uuid4())
     assert key is not None
     assert other is not None
     assert key != other
@@ -56,11 +47,11 @@ def test_revoking_key_leaves_other_keys_valid(session: Session) -> None:
 
 def test_keys_are_listed_for_unit_and_its_descendants(session: Session) -> None:
     for unit in ("1280", "0180", "SE"):
-        create_key(session, tree(session), unit, uuid4())
+        create_key(session, unit_tree_of(session), unit, uuid4())
 
     def seen(unit: str) -> list[str]:
         query = UnitPageQuery(unit=unit, limit=100, cursor=None)
-        return [key.unit for key in list_keys(session, tree(session), query).items]
+        return [key.unit for key in list_keys(session, unit_tree_of(session), query).items]
 
     assert seen("SE") == ["SE", "0180", "1280"]
     assert seen("skane") == ["1280"]
@@ -68,6 +59,6 @@ def test_keys_are_listed_for_unit_and_its_descendants(session: Session) -> None:
 
 def test_unknown_unit_or_key_is_refused(session: Session) -> None:
     with pytest.raises(Invalid):
-        create_key(session, tree(session), "nowhere", uuid4())
+        create_key(session, unit_tree_of(session), "nowhere", uuid4())
     with pytest.raises(NotFound):
         revoke_key(session, uuid4())

@@ -1,63 +1,53 @@
 """Tests for the contents of a unit's calendar."""
 
-from collections.abc import Iterator
 from datetime import UTC, date, datetime, timedelta
-from pathlib import Path
 from typing import Any
 
 import pytest
 from sqlalchemy.orm import Session
 
-from infra import clock
 from infra.formats.ical import Occasion
 from services.campaign.calendars.queries import calendar_entries
 from services.campaign.wheel.adaptations import adapt_entry
 from services.campaign.wheel.entries import withdraw_entry
-from tests.campaign.wheel.sample_wheel import (
-    activity,
-    adapting,
-    entry,
-    opened,
-    published,
-    tree,
-    wheel,
+from tests.campaign.factories.wheel import (
+    adaptation_request,
+    make_entry,
+    make_wheel,
+    make_wheel_activity,
+    publish,
+    unit_tree_of,
 )
 
 TODAY = date(2027, 3, 10)
 
-
-@pytest.fixture
-def session(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Iterator[Session]:
-    """A database session, with the date frozen in March 2027."""
-    monkeypatch.setattr(clock, "today", lambda: TODAY)
-    with opened(tmp_path) as session:
-        yield session
+pytestmark = pytest.mark.frozen(today=TODAY)
 
 
-def shown(session: Session, unit: str) -> dict[str, Occasion]:
+def entries_by_title(session: Session, unit: str) -> dict[str, Occasion]:
     """Return the unit's calendar entries, keyed by title."""
-    return {found.title: found for found in calendar_entries(session, tree(session), unit)}
+    return {found.title: found for found in calendar_entries(session, unit_tree_of(session), unit)}
 
 
 def test_published_wheel_entry_appears_as_all_day_event(session: Session) -> None:
-    plan = wheel(session)
-    created = entry(session, plan.id, units=["skane"])
-    assert shown(session, "1280") == {}
-    published(session, plan.id)
+    plan = make_wheel(session)
+    created = make_entry(session, plan.id, units=["skane"])
+    assert entries_by_title(session, "1280") == {}
+    publish(session, plan.id)
 
-    (found,) = shown(session, "1280").values()
+    (found,) = entries_by_title(session, "1280").values()
 
     assert (found.starts, found.ends) == (date(2027, 3, 1), date(2027, 4, 1))
     assert (found.sequence, found.cancelled, found.about) == (0, False, "Lyssna")
     assert str(created.id) in found.uid
-    assert shown(session, "0180") == {}
+    assert entries_by_title(session, "0180") == {}
 
 
 def test_wheel_entry_changes_keep_uid_and_increase_sequence(session: Session) -> None:
-    plan = wheel(session)
-    created = entry(session, plan.id)
-    published(session, plan.id)
-    unit_tree = tree(session)
+    plan = make_wheel(session)
+    created = make_entry(session, plan.id)
+    publish(session, plan.id)
+    unit_tree = unit_tree_of(session)
 
     def now() -> Occasion:
         session.flush()
@@ -65,7 +55,7 @@ def test_wheel_entry_changes_keep_uid_and_increase_sequence(session: Session) ->
         return found
 
     def adapt(unit: str, **changes: Any) -> Occasion:
-        adapt_entry(session, unit_tree, plan, created.id, unit, adapting(**changes))
+        adapt_entry(session, unit_tree, plan, created.id, unit, adaptation_request(**changes))
         return now()
 
     versions = [
@@ -86,14 +76,16 @@ def test_wheel_entry_changes_keep_uid_and_increase_sequence(session: Session) ->
 
 
 def test_calendar_shows_open_activities_of_unit_and_ancestors(session: Session) -> None:
-    for unit in ("1280", "skane", "SE", "1280-by", "1281"):
-        activity(session, unit=unit, title=unit)
-    activity(session, title="Styrelsen", open=False, closed_reason="Bara styrelsen")
-    activity(session, title="Årsmöte", kind="decision_meeting")
-    activity(session, "cancelled", title="Inställt")
-    activity(session, "held", title="Hållet", starts_at=datetime(2027, 3, 1, 17, tzinfo=UTC))
+    for unit in ("1280", "skane", "SE", "1280-rosengard", "1281"):
+        make_wheel_activity(session, unit=unit, title=unit)
+    make_wheel_activity(session, title="Styrelsen", open=False, closed_reason="Bara styrelsen")
+    make_wheel_activity(session, title="Årsmöte", kind="decision_meeting")
+    make_wheel_activity(session, "cancelled", title="Inställt")
+    make_wheel_activity(
+        session, "held", title="Hållet", starts_at=datetime(2027, 3, 1, 17, tzinfo=UTC)
+    )
 
-    found = shown(session, "1280")
+    found = entries_by_title(session, "1280")
 
     assert set(found) == {"1280", "skane", "SE", "Inställt", "Hållet"}
     assert {title for title, each in found.items() if each.cancelled} == {"Inställt"}
@@ -102,31 +94,33 @@ def test_calendar_shows_open_activities_of_unit_and_ancestors(session: Session) 
 
 def test_entries_older_than_one_year_are_left_out(session: Session) -> None:
     edge = datetime(2026, 3, 9, 23, tzinfo=UTC)
-    activity(session, title="Nyss", starts_at=edge)
-    activity(session, title="Länge sedan", starts_at=edge - timedelta(seconds=1))
-    old = wheel(session, starts_on=date(2024, 1, 1), ends_on=date(2026, 3, 9), phases=[])
+    make_wheel_activity(session, title="Nyss", starts_at=edge)
+    make_wheel_activity(session, title="Länge sedan", starts_at=edge - timedelta(seconds=1))
+    old = make_wheel(session, starts_on=date(2024, 1, 1), ends_on=date(2026, 3, 9), phases=[])
     window = {"from_on": date(2026, 1, 1), "to_on": date(2026, 3, 9), "phase": None}
-    entry(session, old.id, title="Förra", **window)
-    published(session, old.id)
-    long = wheel(session, starts_on=date(2025, 1, 1), ends_on=date(2028, 1, 1), phases=[])
+    make_entry(session, old.id, title="Förra", **window)
+    publish(session, old.id)
+    long = make_wheel(session, starts_on=date(2025, 1, 1), ends_on=date(2028, 1, 1), phases=[])
     for title, last in (("Till i går", date(2026, 3, 9)), ("Till i dag", date(2026, 3, 10))):
-        entry(session, long.id, title=title, **{**window, "to_on": last})
-    published(session, long.id)
+        make_entry(session, long.id, title=title, **{**window, "to_on": last})
+    publish(session, long.id)
 
-    assert set(shown(session, "1280")) == {"Nyss", "Till i dag"}
+    assert set(entries_by_title(session, "1280")) == {"Nyss", "Till i dag"}
 
 
 def test_full_calendar_keeps_latest_entries_and_adds_notice(
     session: Session, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setattr("services.campaign.calendars.queries.MAX_ENTRIES", 2)
-    plan = wheel(session)
+    plan = make_wheel(session)
     for day in range(1, 4):
-        entry(session, plan.id, title=f"Fönster {day}", from_on=date(2027, 3, day))
-        activity(session, title=f"Möte {day}", starts_at=datetime(2027, 3, day, 17, tzinfo=UTC))
-    published(session, plan.id)
+        make_entry(session, plan.id, title=f"Fönster {day}", from_on=date(2027, 3, day))
+        make_wheel_activity(
+            session, title=f"Möte {day}", starts_at=datetime(2027, 3, day, 17, tzinfo=UTC)
+        )
+    publish(session, plan.id)
 
-    assert list(shown(session, "1280")) == [
+    assert list(entries_by_title(session, "1280")) == [
         "Kalendern är full: årshjulet före denna dag visas inte",
         *("Fönster 2", "Fönster 3"),
         "Kalendern är full: mötena före denna dag visas inte",
@@ -135,13 +129,17 @@ def test_full_calendar_keeps_latest_entries_and_adds_notice(
 
 
 def test_times_use_stockholm_zone_or_utc_when_ambiguous(session: Session) -> None:
-    summer = activity(session, title="Mars", starts_at=datetime(2027, 3, 28, 0, 30, tzinfo=UTC))
+    summer = make_wheel_activity(
+        session, title="Mars", starts_at=datetime(2027, 3, 28, 0, 30, tzinfo=UTC)
+    )
     summer.ends_at = datetime(2027, 3, 28, 1, 30, tzinfo=UTC)
-    winter = activity(session, title="Oktober", starts_at=datetime(2027, 10, 31, 0, 30, tzinfo=UTC))
+    winter = make_wheel_activity(
+        session, title="Oktober", starts_at=datetime(2027, 10, 31, 0, 30, tzinfo=UTC)
+    )
     winter.ends_at = datetime(2027, 10, 31, 1, 15, tzinfo=UTC)
     session.flush()
 
-    found = shown(session, "1280")
+    found = entries_by_title(session, "1280")
 
     march, october = found["Mars"], found["Oktober"]
     assert (str(march.starts), str(march.ends)) == (

@@ -1,6 +1,5 @@
 """HTTP tests for calendar feeds, as calendar apps request them."""
 
-from collections.abc import Iterator
 from datetime import UTC, timedelta
 from typing import Any
 from uuid import uuid4
@@ -10,21 +9,9 @@ import requests
 from icalendar import Calendar
 
 from infra import clock
-from tests import fork_server
-from tests.campaign.wheel import sample_wheel
 from tests.process import Running
 
 SOON = clock.now().replace(microsecond=0) + timedelta(days=30)
-
-
-@pytest.fixture(scope="module")
-def campaign(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Running]:
-    """Start the campaign service in its own process, with the sample units."""
-    home = tmp_path_factory.mktemp("calendars")
-    sample_wheel.ready(f"sqlite:///{home}/campaign.db").close()
-    running = fork_server.start(["campaign"], home)
-    yield running
-    running.close()
 
 
 def address(campaign: Running, unit: str) -> str:
@@ -91,11 +78,11 @@ def test_unchanged_calendar_returns_304_for_matching_etag(campaign: Running) -> 
 def test_key_gives_access_to_one_calendar_until_revoked(campaign: Running) -> None:
     body = {"id": str(uuid4())}
     created, replayed = (
-        campaign.call("POST", "campaign", "/units/1280-by/calendar", body) for _ in range(2)
+        campaign.call("POST", "campaign", "/units/1280-rosengard/calendar", body) for _ in range(2)
     )
     path = created.json()["address"]
-    elsewhere = path.replace("1280-by", "1281")
-    listed = campaign.call("GET", "campaign", "/calendars?unit=1280-by").json()["items"]
+    elsewhere = path.replace("1280-rosengard", "1281")
+    listed = campaign.call("GET", "campaign", "/calendars?unit=1280-rosengard").json()["items"]
 
     assert (created.status_code, replayed.status_code, replayed.json()["address"]) == (
         201,

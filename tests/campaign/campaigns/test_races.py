@@ -1,7 +1,6 @@
 """Tests for campaign queries and race conditions on PostgreSQL."""
 
-from collections.abc import Callable, Iterator
-from concurrent.futures import Future, ThreadPoolExecutor
+from concurrent.futures import ThreadPoolExecutor
 from datetime import UTC, date, datetime
 from typing import Any
 from uuid import UUID, uuid4
@@ -10,7 +9,6 @@ import pytest
 from sqlalchemy import text
 from sqlalchemy.orm import Session
 
-from infra import clock
 from infra.database import Database
 from infra.database.paging import Page
 from infra.database.queries import get_row
@@ -29,71 +27,28 @@ from services.campaign.conversations.use_cases import log_conversation, log_conv
 from services.campaign.conversations.void import void_conversation
 from services.campaign.volunteers.weekly_counts import count_week, weeks_to_count
 from services.campaign.workplaces.use_cases import list_workplaces
-from tests.campaign.campaigns.sample_campaigns import (
+from tests.campaign.factories.campaigns import (
     START,
     TODAY,
-    campaign,
-    log,
-    made,
-    published,
-    report,
-    workplace,
+    log_todays_report,
+    make_campaign,
+    make_workplace,
+    todays_report,
 )
-from tests.databases import copied
-from tests.process import eventually
-from tests.servers import PostgresServer
+from tests.campaign.factories.outbox import published_data
+from tests.concurrency import during
 
-NAME = "campaign_races"
 NOW = datetime(2026, 11, 18, 12, tzinfo=UTC)
 LAST = date(2026, 11, 11)
 WEEK = date(2026, 11, 9)
-WAITING = "SELECT count(*) FROM pg_locks WHERE NOT granted"
-FILLED = "conversation, campaign, campaign_goal, participation, workplace, outbox"
-COUNTED = "late_report, volunteer_count"
+
+pytestmark = pytest.mark.frozen(today=TODAY)
 
 
-@pytest.fixture(scope="module")
-def shared(databases: PostgresServer) -> Iterator[Database]:
-    """Yield a campaign database on PostgreSQL."""
-    result = made(copied(databases, NAME, "campaign"))
-    yield result
-    result.close()
-
-
-@pytest.fixture
-def database(shared: Database, monkeypatch: pytest.MonkeyPatch) -> Database:
-    """The shared database with its campaign data cleared, and the date frozen at TODAY."""
-    monkeypatch.setattr(clock, "today", lambda: TODAY)
-    with shared.transaction() as session:
-        session.execute(text(f"TRUNCATE {FILLED}, {COUNTED}"))
+@pytest.fixture(autouse=True)
+def reset_weekly_count(postgresql: Database) -> None:
+    with postgresql.transaction() as session:
         session.execute(text("UPDATE volunteer_week SET next = NULL"))
-    return shared
-
-
-def during(
-    database: Database, first: Callable[[Session], Any], second: Callable[[Session], Any]
-) -> Future[Any]:
-    """Run `second` while the transaction of `first` is still open.
-
-    The transaction commits once `second` blocks on a lock. Returns the future of `second`.
-    """
-
-    def later() -> Any:
-        with database.transaction() as session:
-            return second(session)
-
-    def waits() -> bool:
-        with database.read_only() as session:
-            return bool(session.scalar(text(WAITING)))
-
-    with ThreadPoolExecutor(1) as pool:
-        with database.transaction() as session:
-            first(session)
-            future = pool.submit(later)
-            eventually(lambda: future.done() or waits(), "the second waits")
-            assert not future.done()
-        future.exception(timeout=90)
-    return future
 
 
 def progress(database: Database, key: UUID, unit: str = "SE") -> CampaignProgressResponse:
@@ -103,13 +58,13 @@ def progress(database: Database, key: UUID, unit: str = "SE") -> CampaignProgres
         return campaign_progress(session, load_tree(session), result, unit)
 
 
-def test_campaign_queries_work_on_postgresql(database: Database) -> None:
-    with database.transaction() as session:
-        key = campaign(session, topics=["skola"])
-        workplace(session, "Hamnen")
+def test_campaign_queries_work_on_postgresql(postgresql: Database) -> None:
+    with postgresql.transaction() as session:
+        key = make_campaign(session, topics=["skola"])
+        make_workplace(session, "Hamnen")
         fields: dict[str, Any] = {"campaign_id": key, "workplace": "Hamnen", "topics": ["skola"]}
         for unit, by in (("1280", "a"), ("1280-rosengard", "b"), ("1281", "a"), ("1281", None)):
-            log(session, unit=unit, logged_by=by, held_on=LAST, count=5, **fields)
+            log_todays_report(session, unit=unit, logged_by=by, held_on=LAST, count=5, **fields)
         tree, result = load_tree(session), get_row(session, Campaign, key)
         set_campaign_goal(session, tree, result, "skane", 40)
         inactive = list_inactive_branches(session, tree, result, "SE", 7)
@@ -121,7 +76,7 @@ def test_campaign_queries_work_on_postgresql(database: Database) -> None:
             list_workplaces(session, tree, workplaces),
         ]
 
-    totals = progress(database, key, "skane")
+    totals = progress(postgresql, key, "skane")
 
     assert (totals.conversations, totals.share, totals.volunteers) == (20, 0.5, 2)
     assert (totals.workplaces, [row.conversations for row in totals.children]) == (
@@ -137,58 +92,58 @@ def test_campaign_queries_work_on_postgresql(database: Database) -> None:
     assert [len(page.items) for page in listed] == [1, 1]
 
 
-def test_concurrent_reports_from_one_volunteer_are_both_counted(database: Database) -> None:
-    with database.transaction() as session:
-        key = campaign(session)
+def test_concurrent_reports_from_one_volunteer_are_both_counted(postgresql: Database) -> None:
+    with postgresql.transaction() as session:
+        key = make_campaign(session)
     fields: dict[str, Any] = {"campaign_id": key, "logged_by": "a"}
 
     future = during(
-        database,
-        lambda one: log(one, **fields, count=2),
-        lambda other: log(other, **fields, count=3),
+        postgresql,
+        lambda one: log_todays_report(one, **fields, count=2),
+        lambda other: log_todays_report(other, **fields, count=3),
     )
 
     assert future.exception() is None
-    assert progress(database, key).conversations == 5
+    assert progress(postgresql, key).conversations == 5
 
 
-def test_concurrent_voids_subtract_report_once(database: Database) -> None:
-    with database.transaction() as session:
-        key = campaign(session)
-        mistake = log(session, campaign_id=key, logged_by="a", count=2)
-        log(session, campaign_id=key, logged_by="a", count=3)
+def test_concurrent_voids_subtract_report_once(postgresql: Database) -> None:
+    with postgresql.transaction() as session:
+        key = make_campaign(session)
+        mistake = log_todays_report(session, campaign_id=key, logged_by="a", count=2)
+        log_todays_report(session, campaign_id=key, logged_by="a", count=3)
 
     def void(session: Session) -> bool:
         return void_conversation(session, mistake, "mistake")[1]
 
-    assert during(database, void, void).result() is False
-    assert progress(database, key).conversations == 3
+    assert during(postgresql, void, void).result() is False
+    assert progress(postgresql, key).conversations == 3
 
 
 def test_concurrent_batches_in_opposite_order_do_not_deadlock(
-    database: Database,
+    postgresql: Database,
 ) -> None:
-    with database.transaction() as session:
-        keys = [campaign(session) for _ in range(3)]
+    with postgresql.transaction() as session:
+        keys = [make_campaign(session) for _ in range(3)]
     each = [(key, unit) for key in keys for unit in ("1280", "1281", "0180")]
 
     def send(turn: int) -> None:
         order = each if turn % 2 else each[::-1]
-        reports = [report(campaign_id=key, unit=unit, logged_by="a") for key, unit in order]
-        with database.transaction() as session:
+        reports = [todays_report(campaign_id=key, unit=unit, logged_by="a") for key, unit in order]
+        with postgresql.transaction() as session:
             log_conversations(session, load_tree(session), reports)
 
     with ThreadPoolExecutor(4) as pool:
         list(pool.map(send, range(40)))
 
-    assert [progress(database, key).conversations for key in keys] == [120, 120, 120]
+    assert [progress(postgresql, key).conversations for key in keys] == [120, 120, 120]
 
 
-def test_adding_same_workplace_concurrently_raises_conflict(database: Database) -> None:
+def test_adding_same_workplace_concurrently_raises_conflict(postgresql: Database) -> None:
     future = during(
-        database,
-        lambda one: workplace(one, "Hamnen"),
-        lambda other: workplace(other, "Hamnen", "0180"),
+        postgresql,
+        lambda one: make_workplace(one, "Hamnen"),
+        lambda other: make_workplace(other, "Hamnen", "0180"),
     )
 
     assert isinstance(future.exception(), Conflict)
@@ -199,29 +154,29 @@ def count(session: Session) -> int:
     return count_week(session, load_tree(session), WEEK)
 
 
-def test_two_replicas_publish_volunteer_counts_only_once(database: Database) -> None:
-    with database.transaction() as session:
-        log(session, logged_by="a", held_on=LAST)
+def test_two_replicas_publish_volunteer_counts_only_once(postgresql: Database) -> None:
+    with postgresql.transaction() as session:
+        log_todays_report(session, logged_by="a", held_on=LAST)
 
-    assert during(database, count, count).result() == 0
-    with database.read_only() as session:
-        assert len(published(session, "volunteers_counted")) == 3
+    assert during(postgresql, count, count).result() == 0
+    with postgresql.read_only() as session:
+        assert len(published_data(session, "volunteers_counted")) == 3
 
 
 def test_report_committed_during_weekly_count_triggers_recount(
-    database: Database,
+    postgresql: Database,
 ) -> None:
-    with database.transaction() as session:
-        log(session, logged_by="a", held_on=LAST)
-    with database.transaction() as late:
-        log(late, unit="1281", logged_by="b", held_on=LAST)
-        with database.transaction() as counting:
+    with postgresql.transaction() as session:
+        log_todays_report(session, logged_by="a", held_on=LAST)
+    with postgresql.transaction() as late:
+        log_todays_report(late, unit="1281", logged_by="b", held_on=LAST)
+        with postgresql.transaction() as counting:
             assert count(counting) == 3
 
-    with database.transaction() as session:
+    with postgresql.transaction() as session:
         assert weeks_to_count(session, NOW) == [WEEK]
         count(session)
-        result = published(session, "volunteers_counted")[3:]
+        result = published_data(session, "volunteers_counted")[3:]
     assert [(data["unit"], data["volunteers"], data["version"]) for data in result] == [
         ("1281", 1, 1),
         ("SE", 2, 2),
@@ -229,13 +184,13 @@ def test_report_committed_during_weekly_count_triggers_recount(
     ]
 
 
-def test_concurrent_replay_of_report_is_counted_once(database: Database) -> None:
-    with database.transaction() as session:
-        key = campaign(session)
-    sent = report(campaign_id=key, logged_by="a", id=uuid4(), count=7)
+def test_concurrent_replay_of_report_is_counted_once(postgresql: Database) -> None:
+    with postgresql.transaction() as session:
+        key = make_campaign(session)
+    sent = todays_report(campaign_id=key, logged_by="a", id=uuid4(), count=7)
 
     def send(session: Session) -> bool:
         return log_conversation(session, load_tree(session), sent)[1]
 
-    assert during(database, send, send).result() is False
-    assert progress(database, key).conversations == 7
+    assert during(postgresql, send, send).result() is False
+    assert progress(postgresql, key).conversations == 7

@@ -9,7 +9,8 @@ import pytest
 
 from infra import clock
 from tests import fork_server
-from tests.campaign.campaigns.sample_campaigns import Row, log, made_in
+from tests.campaign.factories.campaigns import Row, log_todays_report
+from tests.campaign.factories.databases import sqlite_database
 from tests.process import Running, eventually
 
 TODAY = clock.today()
@@ -22,9 +23,9 @@ NOTHING = "6f1d0f0e-8a37-4d0a-9f39-0d2b2c0c4a11"
 def running(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Running]:
     """The campaign service, with a few units and one conversation from a past week."""
     home = tmp_path_factory.mktemp("campaign")
-    database = made_in(home)
+    database = sqlite_database(home)
     with database.transaction() as session:
-        log(session, unit="0180", held_on=START, logged_by="v-9")
+        log_todays_report(session, unit="0180", held_on=START, logged_by="v-9")
     database.close()
     started = fork_server.start(["campaign"], home)
     yield started
@@ -45,7 +46,7 @@ def call(running: Running) -> Any:
     return send
 
 
-def asking(**changes: Any) -> Row:
+def campaign_body(**changes: Any) -> Row:
     """Build the request body for a campaign."""
     body = {
         "id": str(uuid4()),
@@ -59,19 +60,19 @@ def asking(**changes: Any) -> Row:
     return {**body, **changes}
 
 
-def telling(**changes: Any) -> Row:
+def conversation_body(**changes: Any) -> Row:
     """Build the request body for a conversation report."""
     body = {"unit": "1280", "arena": "door", "held_on": str(TODAY), "logged_by": "v-1"}
     return {"id": str(uuid4()), **body, **changes}
 
 
-def refused(answer: tuple[int, Row]) -> tuple[int, set[str]]:
+def status_and_errors(answer: tuple[int, Row]) -> tuple[int, set[str]]:
     """Return the status code and the names of the fields with errors."""
     return answer[0], set(answer[1].get("errors", {}))
 
 
 def test_campaign_can_be_created_shown_listed_and_ended(call: Any) -> None:
-    body = asking()
+    body = campaign_body()
     first, again = (call("POST", "/campaigns", body) for _ in range(2))
     path = f"/campaigns/{body['id']}"
     shown, listed = call("GET", path), call("GET", "/campaigns?unit=1280&method=mobilise")
@@ -103,18 +104,18 @@ def test_campaign_can_be_created_shown_listed_and_ended(call: Any) -> None:
     ],
 )
 def test_invalid_campaign_returns_422_with_field_error(call: Any, changes: Row, field: str) -> None:
-    assert refused(call("POST", "/campaigns", asking(**changes))) == (422, {field})
+    assert status_and_errors(call("POST", "/campaigns", campaign_body(**changes))) == (422, {field})
 
 
 def test_progress_and_inactive_branches_reflect_reported_conversations(call: Any) -> None:
-    body = asking()
+    body = campaign_body()
     call("POST", "/campaigns", body)
     path = f"/campaigns/{body['id']}"
     call("POST", "/workplaces", {"unit": "1281", "name": "Bruket"})
     reports = [
-        telling(campaign_id=body["id"], count=5, topics=["skola"]),
-        telling(campaign_id=body["id"], unit="1280-rosengard", logged_by="v-2"),
-        telling(campaign_id=body["id"], arena="workplace", workplace="Bruket"),
+        conversation_body(campaign_id=body["id"], count=5, topics=["skola"]),
+        conversation_body(campaign_id=body["id"], unit="1280-rosengard", logged_by="v-2"),
+        conversation_body(campaign_id=body["id"], arena="workplace", workplace="Bruket"),
     ]
     assert call("POST", "/conversations/batch", {"items": reports})[1]["created"] == 3
     goal = call("PUT", f"{path}/goals/1280", {"target": 14})
@@ -150,7 +151,7 @@ def test_progress_and_inactive_branches_reflect_reported_conversations(call: Any
 
 
 def test_conversation_with_invalid_campaign_or_workplace_is_refused(call: Any) -> None:
-    body = asking(ends_on=None)
+    body = campaign_body(ends_on=None)
     call("POST", "/campaigns", body)
     key = body["id"]
     before = (START - timedelta(days=1)).isoformat()
@@ -161,25 +162,30 @@ def test_conversation_with_invalid_campaign_or_workplace_is_refused(call: Any) -
         ({"campaign_id": key, "held_on": before}, "campaign_id"),
         ({"workplace": "Ingenstans"}, "workplace"),
     ):
-        assert refused(call("POST", "/conversations", telling(**changes))) == (422, {field})
+        assert status_and_errors(call("POST", "/conversations", conversation_body(**changes))) == (
+            422,
+            {field},
+        )
     assert call("GET", f"/campaigns/{key}/progress")[1]["conversations"] == 0
 
 
 @pytest.mark.parametrize("target", [0, -1, 1.5, "7", True, None, 10**9 + 1])
 def test_invalid_goal_target_returns_422(call: Any, target: Any) -> None:
-    body = asking()
+    body = campaign_body()
     call("POST", "/campaigns", body)
 
     response = call("PUT", f"/campaigns/{body['id']}/goals/1280", {"target": target})
 
-    assert refused(response) == (422, {"target"})
+    assert status_and_errors(response) == (422, {"target"})
 
 
 def test_workplace_name_must_be_valid_and_unique(call: Any) -> None:
     body = {"id": str(uuid4()), "unit": "1280", "name": "Hamnen"}
     first, again = (call("POST", "/workplaces", body) for _ in range(2))
     other = call("POST", "/workplaces", {**body, "id": str(uuid4())})
-    call("POST", "/conversations", telling(workplace="Hamnen", arena="workplace", count=3))
+    call(
+        "POST", "/conversations", conversation_body(workplace="Hamnen", arena="workplace", count=3)
+    )
     _, reached = call("GET", f"/workplaces/reached?unit=1280&year={TODAY.year}")
 
     assert (first, again, other[0]) == ((201, body), (200, body), 409)
@@ -187,7 +193,10 @@ def test_workplace_name_must_be_valid_and_unique(call: Any) -> None:
     assert reached["workplaces"] >= 1
     assert reached["conversations"] >= 3
     for name in ("", "x" * 201, "ring 0701740605", None):
-        assert refused(call("POST", "/workplaces", {**body, "name": name})) == (422, {"name"})
+        assert status_and_errors(call("POST", "/workplaces", {**body, "name": name})) == (
+            422,
+            {"name"},
+        )
 
 
 def test_scheduled_job_publishes_weekly_volunteer_counts(call: Any) -> None:
@@ -202,7 +211,7 @@ def test_scheduled_job_publishes_weekly_volunteer_counts(call: Any) -> None:
 
 
 def test_branch_token_is_limited_to_its_branch(call: Any) -> None:
-    of_district, of_other = asking(), asking(unit="1281")
+    of_district, of_other = campaign_body(), campaign_body(unit="1281")
     for body in (of_district, of_other):
         assert call("POST", "/campaigns", body)[0] == 201
     above, beside = (f"/campaigns/{body['id']}" for body in (of_district, of_other))
@@ -223,7 +232,7 @@ def test_branch_token_is_limited_to_its_branch(call: Any) -> None:
     assert status("POST", f"{above}/end", ending) == 403
     assert status("PUT", f"{above}/goals/1280", {"target": 5}) == 200
     assert status("PUT", f"{above}/goals/skane", {"target": 5}) == 403
-    assert status("POST", "/campaigns", asking()) == 403
+    assert status("POST", "/campaigns", campaign_body()) == 403
     assert status("POST", "/workplaces", {"unit": "1281", "name": "Skolan"}) == 403
 
 

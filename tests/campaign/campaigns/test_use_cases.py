@@ -1,9 +1,7 @@
 """Tests for the campaign lifecycle, and for logging conversations in a campaign."""
 
-from collections.abc import Iterator
 from dataclasses import replace
 from datetime import date, timedelta
-from pathlib import Path
 from typing import Any
 from uuid import UUID, uuid4
 
@@ -11,7 +9,6 @@ import pytest
 from sqlalchemy import event
 from sqlalchemy.orm import Session
 
-from infra import clock
 from infra.database.queries import get_row
 from infra.errors import Conflict, Invalid, NotFound
 from infra.organisation.units import load_tree
@@ -20,44 +17,35 @@ from services.campaign.campaigns.schemas import CampaignChange, CampaignsQuery
 from services.campaign.campaigns.use_cases import change_campaign, list_campaigns
 from services.campaign.conversations.models import Conversation
 from services.campaign.conversations.use_cases import log_conversation, log_conversations
-from tests.campaign.campaigns.sample_campaigns import (
+from tests.campaign.factories.campaigns import (
     START,
     TODAY,
-    campaign,
-    created,
-    log,
-    made_in,
-    report,
+    log_todays_report,
+    make_campaign,
+    submit_campaign,
+    todays_report,
 )
 
 DAY = timedelta(days=1)
 
-
-@pytest.fixture
-def session(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Iterator[Session]:
-    """Yield a session on a campaign database, with the date frozen at `TODAY`."""
-    monkeypatch.setattr(clock, "today", lambda: TODAY)
-    database = made_in(tmp_path)
-    with database.transaction() as session:
-        yield session
-    database.close()
+pytestmark = pytest.mark.frozen(today=TODAY)
 
 
-def wrong(session: Session, **changes: Any) -> set[str]:
+def invalid_fields(session: Session, **changes: Any) -> set[str]:
     """Expect the report to be refused, and return the names of the invalid fields."""
     with pytest.raises(Invalid) as refused:
-        log(session, **changes)
+        log_todays_report(session, **changes)
     return set(refused.value.errors)
 
 
 def test_campaign_replay_is_idempotent_and_changed_request_conflicts(session: Session) -> None:
     key = uuid4()
-    first, new = created(session, id=key)
-    replayed, second = created(session, id=key)
+    first, new = submit_campaign(session, id=key)
+    replayed, second = submit_campaign(session, id=key)
 
     assert (new, second, replayed.id) == (True, False, first.id)
     with pytest.raises(Conflict):
-        created(session, id=key, method="petition")
+        submit_campaign(session, id=key, method="petition")
 
 
 @pytest.mark.parametrize(
@@ -73,13 +61,13 @@ def test_campaign_with_invalid_unit_or_period_is_refused(
     session: Session, changes: dict[str, Any], field: str
 ) -> None:
     with pytest.raises(Invalid) as refused:
-        created(session, **changes)
+        submit_campaign(session, **changes)
 
     assert set(refused.value.errors) == {field}
 
 
 def test_ending_campaign_is_idempotent_and_date_cannot_change(session: Session) -> None:
-    stored, _ = created(session)
+    stored, _ = submit_campaign(session)
 
     stored.end(TODAY - DAY)
     stored.end(TODAY - DAY)
@@ -90,7 +78,7 @@ def test_ending_campaign_is_idempotent_and_date_cannot_change(session: Session) 
 
 @pytest.mark.parametrize("on", [START - DAY, TODAY - DAY, TODAY + DAY])
 def test_ended_on_must_be_within_campaign_period(session: Session, on: date) -> None:
-    stored, _ = created(session, ends_on=TODAY - 2 * DAY)
+    stored, _ = submit_campaign(session, ends_on=TODAY - 2 * DAY)
 
     with pytest.raises(Invalid) as refused:
         stored.end(on)
@@ -104,15 +92,15 @@ def topics(session: Session, conversation_id: UUID) -> list[str]:
 
 def test_campaign_can_be_renamed_and_extended_until_ended(session: Session) -> None:
     tree, key = load_tree(session), uuid4()
-    stored, _ = created(session, id=key, ends_on=TODAY - DAY)
+    stored, _ = submit_campaign(session, id=key, ends_on=TODAY - DAY)
     changes = CampaignChange(name="Vinterns samtal", ends_on=None, topics=["skola"])
 
     change_campaign(session, tree, stored, changes)
 
-    assert topics(session, log(session, campaign_id=stored.id, topics=["vård", "skola"])) == [
-        "skola"
-    ]
-    assert created(session, id=key, ends_on=TODAY - DAY) == (stored, False)
+    assert topics(
+        session, log_todays_report(session, campaign_id=stored.id, topics=["vård", "skola"])
+    ) == ["skola"]
+    assert submit_campaign(session, id=key, ends_on=TODAY - DAY) == (stored, False)
     for invalid_change, field in (
         (CampaignChange(ends_on=START - DAY), "ends_on"),
         (CampaignChange(topics=["x"]), "topics.0"),
@@ -132,30 +120,30 @@ def test_unknown_campaign_raises_not_found(session: Session) -> None:
 
 
 def test_conversation_unit_must_be_within_campaign_unit(session: Session) -> None:
-    of_party, of_district = campaign(session), campaign(session, unit="skane")
+    of_party, of_district = make_campaign(session), make_campaign(session, unit="skane")
 
     for unit in ("1280", "1280-rosengard", "skane"):
-        log(session, unit=unit, campaign_id=of_party)
-        log(session, unit=unit, campaign_id=of_district)
-    assert wrong(session, unit="0180", campaign_id=of_district) == {"campaign_id"}
-    assert wrong(session, unit="SE", campaign_id=of_district) == {"campaign_id"}
-    assert wrong(session, campaign_id=uuid4()) == {"campaign_id"}
+        log_todays_report(session, unit=unit, campaign_id=of_party)
+        log_todays_report(session, unit=unit, campaign_id=of_district)
+    assert invalid_fields(session, unit="0180", campaign_id=of_district) == {"campaign_id"}
+    assert invalid_fields(session, unit="SE", campaign_id=of_district) == {"campaign_id"}
+    assert invalid_fields(session, campaign_id=uuid4()) == {"campaign_id"}
 
 
 def test_conversation_date_must_be_within_campaign_period(session: Session) -> None:
-    stored, _ = created(session, ends_on=TODAY - DAY)
+    stored, _ = submit_campaign(session, ends_on=TODAY - DAY)
 
-    log(session, campaign_id=stored.id, held_on=START)
-    log(session, campaign_id=stored.id, held_on=TODAY - DAY)
+    log_todays_report(session, campaign_id=stored.id, held_on=START)
+    log_todays_report(session, campaign_id=stored.id, held_on=TODAY - DAY)
     for day in (START - DAY, TODAY):
-        assert wrong(session, campaign_id=stored.id, held_on=day) == {"campaign_id"}
+        assert invalid_fields(session, campaign_id=stored.id, held_on=day) == {"campaign_id"}
     stored.end(TODAY - 2 * DAY)
-    assert wrong(session, campaign_id=stored.id, held_on=TODAY - DAY) == {"campaign_id"}
+    assert invalid_fields(session, campaign_id=stored.id, held_on=TODAY - DAY) == {"campaign_id"}
 
 
 def test_report_can_be_replayed_after_campaign_ends(session: Session) -> None:
-    stored, _ = created(session)
-    sent = report(campaign_id=stored.id)
+    stored, _ = submit_campaign(session)
+    sent = todays_report(campaign_id=stored.id)
     log_conversation(session, load_tree(session), sent)
     stored.end(TODAY - DAY)
 
@@ -163,20 +151,22 @@ def test_report_can_be_replayed_after_campaign_ends(session: Session) -> None:
 
 
 def test_topics_outside_campaign_list_are_dropped_from_report(session: Session) -> None:
-    own, free = campaign(session, topics=["skola", "vård"]), campaign(session)
+    own, free = make_campaign(session, topics=["skola", "vård"]), make_campaign(session)
 
-    sent = report(campaign_id=own, topics=["hyra", "vård", "skola"])
+    sent = todays_report(campaign_id=own, topics=["hyra", "vård", "skola"])
     tree = load_tree(session)
     stored, _ = log_conversation(session, tree, sent)
 
     assert stored.topics == ["vård", "skola"]
-    assert topics(session, log(session, campaign_id=free, topics=["hyra"])) == ["hyra"]
+    assert topics(session, log_todays_report(session, campaign_id=free, topics=["hyra"])) == [
+        "hyra"
+    ]
     change_campaign(session, tree, session.get_one(Campaign, own), CampaignChange(topics=["skola"]))
     assert log_conversation(session, tree, replace(sent, topics=["vård", "skola"]))[1] is False
 
 
 def test_unknown_campaign_fails_only_that_report_in_batch(session: Session) -> None:
-    reports = [report(campaign_id=key) for key in (campaign(session), uuid4(), None)]
+    reports = [todays_report(campaign_id=key) for key in (make_campaign(session), uuid4(), None)]
 
     outcomes = log_conversations(session, load_tree(session), reports)
 
@@ -190,7 +180,9 @@ def test_report_without_campaign_or_workplace_skips_their_queries(
     event.listen(
         session.get_bind(), "before_cursor_execute", lambda *each: statements.append(each[2])
     )
-    log_conversations(session, load_tree(session), [report(logged_by="v-1") for _ in range(3)])
+    log_conversations(
+        session, load_tree(session), [todays_report(logged_by="v-1") for _ in range(3)]
+    )
 
     tables = ("campaign ", "workplace ", "participation ", "late_report ")
     assert statements
@@ -198,7 +190,7 @@ def test_report_without_campaign_or_workplace_skips_their_queries(
     assert not [text for text in statements for table in tables if f"INTO {table}" in text]
 
 
-def listed(session: Session, unit: str, method: str | None = None) -> list[UUID]:
+def list_ids(session: Session, unit: str, method: str | None = None) -> list[UUID]:
     """Return the ids of the rows that the list query returns."""
     query = CampaignsQuery(unit=unit, method=method, limit=100, cursor=None)
     return [each.id for each in list_campaigns(session, load_tree(session), query).items]
@@ -207,13 +199,13 @@ def listed(session: Session, unit: str, method: str | None = None) -> list[UUID]
 def test_list_includes_campaigns_of_ancestors_and_descendants(
     session: Session,
 ) -> None:
-    party = campaign(session)
-    skane = campaign(session, unit="skane", starts_on=START + DAY)
-    malmo = campaign(session, unit="1280", starts_on=START + 2 * DAY, method="petition")
+    party = make_campaign(session)
+    skane = make_campaign(session, unit="skane", starts_on=START + DAY)
+    malmo = make_campaign(session, unit="1280", starts_on=START + 2 * DAY, method="petition")
 
-    assert listed(session, "SE") == [malmo, skane, party]
-    assert listed(session, "1280") == [malmo, skane, party]
-    assert listed(session, "1280-rosengard") == [malmo, skane, party]
-    assert listed(session, "1281") == [skane, party]
-    assert listed(session, "stockholms-lan") == [party]
-    assert listed(session, "skane", "petition") == [malmo]
+    assert list_ids(session, "SE") == [malmo, skane, party]
+    assert list_ids(session, "1280") == [malmo, skane, party]
+    assert list_ids(session, "1280-rosengard") == [malmo, skane, party]
+    assert list_ids(session, "1281") == [skane, party]
+    assert list_ids(session, "stockholms-lan") == [party]
+    assert list_ids(session, "skane", "petition") == [malmo]

@@ -1,16 +1,12 @@
 """Tests for the yearly conference and its attendance."""
 
-from collections.abc import Iterator
 from datetime import UTC, date, datetime, timedelta
-from pathlib import Path
 from typing import Any
 from uuid import UUID, uuid4
 
 import pytest
 from sqlalchemy.orm import Session
 
-from infra import clock
-from infra.database import Database
 from infra.errors import Conflict, Invalid, NotFound
 from infra.organisation import units
 from services.campaign.activities.models import Activity
@@ -20,34 +16,22 @@ from services.campaign.activities.use_cases import cancel_activity, change_activ
 from services.campaign.conferences.schemas import ConferenceReply
 from services.campaign.conferences.use_cases import attend_conference, conference_of_year
 from services.campaign.wheel.models import Wheel
-from tests.campaign.activities.sample_activities import plan, planning_of
-from tests.campaign.consultations.sample_consultations import (
-    NOW,
-    Row,
-    published,
-    registered,
-    sqlite,
-)
+from tests.campaign.factories.activities import activity_request, make_activity
+from tests.campaign.factories.consultations import NOW, Row, add_two_districts
+from tests.campaign.factories.organisation import unit_registered
+from tests.campaign.factories.outbox import published_events
 
 MAY = datetime(2026, 5, 20, 8, tzinfo=UTC)
 DAY = date(2026, 5, 20)
 NEXT_YEAR = datetime(2027, 5, 20, 8, tzinfo=UTC)
 
-
-@pytest.fixture
-def session(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Iterator[Session]:
-    """Yield a session with the clock frozen at noon."""
-    monkeypatch.setattr(clock, "now", lambda: NOW)
-    database: Database = sqlite(tmp_path)
-    with database.transaction() as session:
-        yield session
-    database.close()
+pytestmark = [pytest.mark.frozen(now=NOW), pytest.mark.sample.with_args(add_two_districts)]
 
 
 def conference(session: Session, starts_at: datetime = MAY, **changes: Any) -> Activity:
     """Plan an eight-hour party conference."""
     times: Row = {"starts_at": starts_at, "ends_at": starts_at + timedelta(hours=8)}
-    return plan(session, unit="SE", kind="conference", **times, **changes)
+    return make_activity(session, unit="SE", kind="conference", **times, **changes)
 
 
 def move(session: Session, activity: Activity, starts_at: datetime) -> None:
@@ -62,18 +46,18 @@ def attend(session: Session, activity_id: UUID, *codes: str) -> None:
     attend_conference(session, units.load_tree(session), activity_id, codes, by_party=False)
 
 
-def told(session: Session) -> list[Row]:
+def attendance_events(session: Session) -> list[Row]:
     """Return the data of the published `conference_attended` events."""
-    return [data for name, data in published(session) if name == "conference_attended"]
+    return [data for name, data in published_events(session) if name == "conference_attended"]
 
 
-def shown(session: Session, unit: str = "SE", year: int = 2026) -> ConferenceReply:
+def conference_for_unit(session: Session, unit: str = "SE", year: int = 2026) -> ConferenceReply:
     """Return the year's conference, with attendance for the unit."""
     return conference_of_year(session, units.load_tree(session), year, unit)
 
 
 def test_only_one_conference_per_year_is_allowed(session: Session) -> None:
-    request = planning_of(unit="SE", kind="conference", starts_at=MAY, ends_at=NOW)
+    request = activity_request(unit="SE", kind="conference", starts_at=MAY, ends_at=NOW)
     tree = units.load_tree(session)
     first, _ = plan_activity(session, tree, request)
 
@@ -88,7 +72,7 @@ def test_cancelled_conference_frees_its_year(session: Session) -> None:
     cancel_activity(session, conference(session), "no_venue")
     second = conference(session)
 
-    assert shown(session).activity_id == second.id
+    assert conference_for_unit(session).activity_id == second.id
 
 
 def test_rescheduled_conference_reserves_new_year_and_frees_old(session: Session) -> None:
@@ -98,10 +82,10 @@ def test_rescheduled_conference_reserves_new_year_and_frees_old(session: Session
     move(session, other, NEXT_YEAR.replace(year=2028))
     move(session, moving, NEXT_YEAR + timedelta(days=1))
 
-    assert shown(session, year=2027).activity_id == moving.id
-    assert shown(session, year=2028).activity_id == other.id
+    assert conference_for_unit(session, year=2027).activity_id == moving.id
+    assert conference_for_unit(session, year=2028).activity_id == other.id
     with pytest.raises(NotFound):
-        shown(session)
+        conference_for_unit(session)
 
 
 def test_attendance_is_published_once_per_unit(session: Session) -> None:
@@ -110,19 +94,21 @@ def test_attendance_is_published_once_per_unit(session: Session) -> None:
     attend(session, activity.id, "norr", "0003")
 
     fields = {"activity_id": str(activity.id), "held_on": "2026-05-20"}
-    assert told(session) == [{**fields, "unit": unit} for unit in ("0001", "norr", "0003")]
+    assert attendance_events(session) == [
+        {**fields, "unit": unit} for unit in ("0001", "norr", "0003")
+    ]
 
 
 @pytest.mark.parametrize("unit", ["SE", "0001-by", "ssu", "nowhere", "0002"])
 def test_only_open_branches_and_districts_can_attend(session: Session, unit: str) -> None:
-    closed_unit = registered("0002", "branch", "norr", open=False, version=2, valid_from=DAY)
+    closed_unit = unit_registered("0002", "branch", "norr", open=False, version=2, valid_from=DAY)
     units.copy(session, [closed_unit])
     activity = conference(session)
     with pytest.raises(Invalid) as refused:
         attend(session, activity.id, "0001", unit)
 
     assert list(refused.value.errors) == ["units.1"]
-    assert told(session) == []
+    assert attendance_events(session) == []
 
 
 def test_branch_cannot_record_attendance_before_conference_begins(session: Session) -> None:
@@ -145,7 +131,7 @@ def test_ongoing_conference_can_be_cancelled_despite_branch_attendance(
 def test_attendance_at_future_cancelled_or_unknown_conference_is_refused(session: Session) -> None:
     later, cancelled = conference(session, NEXT_YEAR), conference(session)
     cancel_activity(session, cancelled, "no_venue")
-    meeting = plan(session, unit="norr")
+    meeting = make_activity(session, unit="norr")
 
     for activity_id in (later.id, cancelled.id):
         with pytest.raises(Conflict):
@@ -161,7 +147,7 @@ def test_held_conference_cannot_be_rescheduled_or_cancelled(
     activity = conference(session)
     attend(session, activity.id, "0001")
     attend(session, activity.id, "0003")
-    held = [data["version"] for name, data in published(session) if name == "activity_held"]
+    held = [data["version"] for name, data in published_events(session) if name == "activity_held"]
 
     assert held == [2]
     with pytest.raises(Conflict):
@@ -178,8 +164,8 @@ def test_conference_lists_present_units_absent_units_and_wheels(
     units.copy(
         session,
         [
-            registered("0002", "branch", "norr", **closed, valid_from=after),
-            registered("0004", "branch", "norr", **closed, valid_from=DAY),
+            unit_registered("0002", "branch", "norr", **closed, valid_from=after),
+            unit_registered("0004", "branch", "norr", **closed, valid_from=DAY),
         ],
     )
     activity = conference(session)
@@ -189,7 +175,7 @@ def test_conference_lists_present_units_absent_units_and_wheels(
     wheel = Wheel(id=uuid4(), **fields, **span, conference_id=activity.id, digest=b"")
     session.add(wheel)
 
-    assert shown(session) == ConferenceReply(
+    assert conference_for_unit(session) == ConferenceReply(
         year=2026,
         activity_id=activity.id,
         held_on=DAY,
@@ -198,7 +184,10 @@ def test_conference_lists_present_units_absent_units_and_wheels(
         absent=["0002", "syd"],
         wheels=[wheel.id],
     )
-    assert (shown(session, "norr").present, shown(session, "norr").absent) == (
+    assert (
+        conference_for_unit(session, "norr").present,
+        conference_for_unit(session, "norr").absent,
+    ) == (
         ["0001", "norr"],
         ["0002"],
     )

@@ -2,15 +2,12 @@
 
 import csv
 import io
-from collections.abc import Iterator
-from pathlib import Path
 from typing import Any
 
 import pytest
 from sqlalchemy.orm import Session
 
 from infra import clock
-from infra.database import Database
 from infra.errors import Invalid
 from infra.organisation import units
 from services.campaign.consultations.models import Consultation
@@ -18,48 +15,40 @@ from services.campaign.consultations.results import list_consultations, results_
 from services.campaign.consultations.schedule import open_or_close_one
 from services.campaign.consultations.schemas import ConsultationsQuery
 from services.campaign.member_events.use_cases import erase_members
-from tests.campaign.consultations.sample_consultations import (
+from tests.campaign.factories.consultations import (
     HOUR,
     NOW,
-    answer,
-    answer_all,
-    ask,
-    published,
-    registered,
-    someone,
-    sqlite,
+    add_two_districts,
+    make_answer,
+    make_answers,
+    make_consultation,
+    next_member,
 )
+from tests.campaign.factories.organisation import unit_registered
+from tests.campaign.factories.outbox import published_events
 
 OPTIONS = ["Ja", "Nej"]
 
-
-@pytest.fixture
-def session(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Iterator[Session]:
-    """Yield a session with the clock frozen at noon."""
-    monkeypatch.setattr(clock, "now", lambda: NOW)
-    database: Database = sqlite(tmp_path)
-    with database.transaction() as session:
-        yield session
-    database.close()
+pytestmark = [pytest.mark.frozen(now=NOW), pytest.mark.sample.with_args(add_two_districts)]
 
 
 @pytest.fixture
-def asked(session: Session) -> Consultation:
+def answered_consultation(session: Session) -> Consultation:
     """A party-wide consultation, with only a few answers in the district `syd`."""
-    result = ask(session, options=OPTIONS)
-    answer_all(session, result.id, "0001", (9, 9))
-    answer_all(session, result.id, "0001-by", (5, 0))
-    answer_all(session, result.id, "0003", (6, 2))
+    result = make_consultation(session, options=OPTIONS)
+    make_answers(session, result.id, "0001", (9, 9))
+    make_answers(session, result.id, "0001-by", (5, 0))
+    make_answers(session, result.id, "0003", (6, 2))
     return result
 
 
-def shown(session: Session, asked: Consultation, unit: str) -> dict[str, tuple[Any, ...]]:
+def result_counts(session: Session, asked: Consultation, unit: str) -> dict[str, tuple[Any, ...]]:
     """Return (total answers, *counts per option) for the unit and each of its children."""
     result = show_results(session, units.load_tree(session), asked, unit)
     return {row.unit: (row.answers, *row.counts) for row in (result, *result.children)}
 
 
-def listed(session: Session, unit: str, status: str | None = None) -> list[Any]:
+def list_ids(session: Session, unit: str, status: str | None = None) -> list[Any]:
     """Return the ids of the rows that the list query returns."""
     query = ConsultationsQuery(unit=unit, status=status, limit=100, cursor=None)
     page = list_consultations(session, units.load_tree(session), query)
@@ -72,8 +61,10 @@ def close(session: Session, asked: Consultation, monkeypatch: pytest.MonkeyPatch
     assert open_or_close_one(session, units.load_tree(session))
 
 
-def test_open_consultation_shows_only_answer_totals(session: Session, asked: Consultation) -> None:
-    assert shown(session, asked, "SE") == {
+def test_open_consultation_shows_only_answer_totals(
+    session: Session, answered_consultation: Consultation
+) -> None:
+    assert result_counts(session, answered_consultation, "SE") == {
         "SE": (31, None, None),
         "norr": (23, None, None),
         "syd": (8, None, None),
@@ -81,59 +72,62 @@ def test_open_consultation_shows_only_answer_totals(session: Session, asked: Con
 
 
 def test_closed_consultation_suppresses_small_unit_and_next_smallest(
-    session: Session, asked: Consultation, monkeypatch: pytest.MonkeyPatch
+    session: Session, answered_consultation: Consultation, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    answer_all(session, asked.id, "0002", (3, 1))
-    close(session, asked, monkeypatch)
+    make_answers(session, answered_consultation.id, "0002", (3, 1))
+    close(session, answered_consultation, monkeypatch)
 
-    assert shown(session, asked, "SE") == {
+    assert result_counts(session, answered_consultation, "SE") == {
         "SE": (35, 23, 12),
         "norr": (27, 17, 10),
         "syd": (8, 6, 2),
     }
-    assert shown(session, asked, "0002") == {"0002": (4, None, None)}
-    assert shown(session, asked, "0001") == {"0001": (23, None, None), "0001-by": (5, 5, 0)}
+    assert result_counts(session, answered_consultation, "0002") == {"0002": (4, None, None)}
+    assert result_counts(session, answered_consultation, "0001") == {
+        "0001": (23, None, None),
+        "0001-by": (5, 5, 0),
+    }
 
 
 def test_published_results_do_not_change_when_units_move(
-    session: Session, asked: Consultation, monkeypatch: pytest.MonkeyPatch
+    session: Session, answered_consultation: Consultation, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    answer_all(session, asked.id, "0002", (7, 8))
-    close(session, asked, monkeypatch)
-    before = shown(session, asked, "SE")
+    make_answers(session, answered_consultation.id, "0002", (7, 8))
+    close(session, answered_consultation, monkeypatch)
+    before = result_counts(session, answered_consultation, "SE")
 
-    units.copy(session, [registered("0002", "branch", "syd", version=2)])
+    units.copy(session, [unit_registered("0002", "branch", "syd", version=2)])
 
-    assert shown(session, asked, "SE") == before
+    assert result_counts(session, answered_consultation, "SE") == before
 
 
 def test_backfilling_results_of_closed_consultation_publishes_no_event(
-    session: Session, asked: Consultation, monkeypatch: pytest.MonkeyPatch
+    session: Session, answered_consultation: Consultation, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    answer_all(session, asked.id, "0002", (7, 8))
-    asked.closed_at = asked.closes_at
-    count = len(published(session))
-    close(session, asked, monkeypatch)
+    make_answers(session, answered_consultation.id, "0002", (7, 8))
+    answered_consultation.closed_at = answered_consultation.closes_at
+    count = len(published_events(session))
+    close(session, answered_consultation, monkeypatch)
 
-    assert shown(session, asked, "SE")["SE"] == (46, 27, 19)
-    assert len(published(session)) == count
+    assert result_counts(session, answered_consultation, "SE")["SE"] == (46, 27, 19)
+    assert len(published_events(session)) == count
 
 
 def test_results_omit_units_that_were_not_consulted(session: Session) -> None:
-    result = ask(session, units=["0001"])
-    assert list(shown(session, result, "SE")) == ["SE", "norr"]
-    assert list(shown(session, result, "norr")) == ["norr", "0001"]
-    assert list(shown(session, result, "0001")) == ["0001", "0001-by"]
+    result = make_consultation(session, units=["0001"])
+    assert list(result_counts(session, result, "SE")) == ["SE", "norr"]
+    assert list(result_counts(session, result, "norr")) == ["norr", "0001"]
+    assert list(result_counts(session, result, "0001")) == ["0001", "0001-by"]
     with pytest.raises(Invalid):
-        shown(session, result, "nowhere")
+        result_counts(session, result, "nowhere")
 
 
 def test_csv_export_is_protected_against_formula_injection(
     session: Session, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    units.copy(session, [registered("syd", "district", "SE", name="@syd", version=2)])
-    result = ask(session, options=["=1+1", "-2", "Nej, tack"])
-    answer_all(session, result.id, "0003", (6, 5, 7))
+    units.copy(session, [unit_registered("syd", "district", "SE", name="@syd", version=2)])
+    result = make_consultation(session, options=["=1+1", "-2", "Nej, tack"])
+    make_answers(session, result.id, "0003", (6, 5, 7))
     close(session, result, monkeypatch)
     tree = units.load_tree(session)
     table = results_as_csv(show_results(session, tree, result, "SE")).decode()
@@ -146,8 +140,10 @@ def test_csv_export_is_protected_against_formula_injection(
     ]
 
 
-def test_suppressed_counts_are_empty_csv_cells(session: Session, asked: Consultation) -> None:
-    result = show_results(session, units.load_tree(session), asked, "syd")
+def test_suppressed_counts_are_empty_csv_cells(
+    session: Session, answered_consultation: Consultation
+) -> None:
+    result = show_results(session, units.load_tree(session), answered_consultation, "syd")
     assert results_as_csv(result).decode().splitlines()[1:] == [
         "syd,Syd,8,,",
         "0003,0003,8,,",
@@ -155,37 +151,37 @@ def test_suppressed_counts_are_empty_csv_cells(session: Session, asked: Consulta
 
 
 def test_list_includes_consultations_of_ancestors_and_descendants(session: Session) -> None:
-    all_ = ask(session).id
-    north = ask(session, unit="norr", opens_at=NOW - 2 * HOUR).id
-    some = ask(session, units=["0002", "syd"], opens_at=NOW - 3 * HOUR).id
+    all_ = make_consultation(session).id
+    north = make_consultation(session, unit="norr", opens_at=NOW - 2 * HOUR).id
+    some = make_consultation(session, units=["0002", "syd"], opens_at=NOW - 3 * HOUR).id
 
-    assert listed(session, "SE") == [all_, north, some]
-    assert listed(session, "0001-by") == [all_, north]
-    assert listed(session, "norr") == [all_, north, some]
-    assert listed(session, "0003") == [all_, some]
+    assert list_ids(session, "SE") == [all_, north, some]
+    assert list_ids(session, "0001-by") == [all_, north]
+    assert list_ids(session, "norr") == [all_, north, some]
+    assert list_ids(session, "0003") == [all_, some]
 
 
 def test_list_filters_by_current_status(session: Session, monkeypatch: pytest.MonkeyPatch) -> None:
-    later = ask(session, opens_at=NOW + HOUR, closes_at=NOW + 3 * HOUR).id
-    now = ask(session, closes_at=NOW + HOUR).id
+    later = make_consultation(session, opens_at=NOW + HOUR, closes_at=NOW + 3 * HOUR).id
+    now = make_consultation(session, closes_at=NOW + HOUR).id
 
-    assert listed(session, "SE", "planned") == [later]
-    assert listed(session, "SE", "open") == [now]
+    assert list_ids(session, "SE", "planned") == [later]
+    assert list_ids(session, "SE", "open") == [now]
     monkeypatch.setattr(clock, "now", lambda: NOW + HOUR)
-    assert listed(session, "SE", "open") == [later]
-    assert listed(session, "SE", "closed") == [now]
+    assert list_ids(session, "SE", "open") == [later]
+    assert list_ids(session, "SE", "closed") == [now]
     session.get_one(Consultation, now).withdrawal_reason = "Felstavad."
-    assert listed(session, "SE", "closed") == []
-    assert listed(session, "SE", "withdrawn") == [now]
+    assert list_ids(session, "SE", "closed") == []
+    assert list_ids(session, "SE", "withdrawn") == [now]
 
 
 def test_answer_of_erased_member_still_counts(
     session: Session, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    asked = ask(session, unit="0001", options=OPTIONS)
-    answer_all(session, asked.id, "0001", (4, 0))
-    erased = someone("0001")
-    answer(session, asked.id, member_id=erased, option=1)
+    asked = make_consultation(session, unit="0001", options=OPTIONS)
+    make_answers(session, asked.id, "0001", (4, 0))
+    erased = next_member("0001")
+    make_answer(session, asked.id, member_id=erased, option=1)
     erase_members(session, {erased})
     close(session, asked, monkeypatch)
-    assert shown(session, asked, "0001")["0001"] == (5, 4, 1)
+    assert result_counts(session, asked, "0001")["0001"] == (5, 4, 1)

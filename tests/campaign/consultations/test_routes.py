@@ -2,7 +2,6 @@
 
 import json
 import sqlite3
-from collections.abc import Iterator
 from contextlib import closing
 from datetime import datetime, time, timedelta
 from pathlib import Path
@@ -12,22 +11,13 @@ from uuid import UUID, uuid4
 import pytest
 
 from infra import clock
-from tests import fork_server
-from tests.campaign.consultations.sample_consultations import Row, someone, sqlite
+from tests.campaign.factories.consultations import Row, add_two_districts, next_member
 from tests.process import Running, answer_token, eventually
 
 DAY = timedelta(days=1)
 TODAY = clock.today()
 
-
-@pytest.fixture(scope="module")
-def campaign(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Running]:
-    """Start the campaign service in its own process, with the sample units."""
-    home = tmp_path_factory.mktemp("consulted")
-    sqlite(home).close()
-    running = fork_server.start(["campaign"], home)
-    yield running
-    running.close()
+pytestmark = pytest.mark.sample.with_args(add_two_districts)
 
 
 def post(campaign: Running, path: str, body: Any, **kwargs: Any) -> tuple[int, Row]:
@@ -42,7 +32,7 @@ def get(campaign: Running, path: str, **kwargs: Any) -> tuple[int, Row]:
     return response.status_code, response.json()
 
 
-def asking(**changes: Any) -> Row:
+def consultation_body(**changes: Any) -> Row:
     """Build the request body for a currently open consultation in the district `norr`."""
     now = clock.now()
     times = {"opens_at": clock.rfc3339(now - DAY), "closes_at": clock.rfc3339(now + DAY)}
@@ -51,7 +41,7 @@ def asking(**changes: Any) -> Row:
 
 def ask(campaign: Running, **changes: Any) -> str:
     """Create a consultation and return its URL path."""
-    status, result = post(campaign, "/consultations", asking(**changes))
+    status, result = post(campaign, "/consultations", consultation_body(**changes))
     assert status == 201, result
     return f"/consultations/{result['id']}"
 
@@ -60,7 +50,7 @@ def answer(
     campaign: Running, path: str, member_id: UUID | None = None, **changes: Any
 ) -> tuple[int, Row]:
     """Submit an answer as `member_id`, or by default as a different member on each call."""
-    token = answer_token(member_id or someone(), path[-36:])
+    token = answer_token(member_id or next_member(), path[-36:])
     return post(campaign, f"{path}/answers", {"option": 0, **changes}, token=token)
 
 
@@ -72,7 +62,7 @@ def events(campaign: Running, path: str) -> list[str]:
 
 def test_consultation_can_be_created_answered_and_counted(campaign: Running) -> None:
     path = ask(campaign)
-    member_id, answer_id = someone(), str(uuid4())
+    member_id, answer_id = next_member(), str(uuid4())
     replies = [answer(campaign, path, member_id, id=answer_id) for _ in range(2)]
     other = answer(campaign, path, member_id, id=answer_id, option=1)
     for option in (0, 0, 0, 0, 1, 1, 1, 1, 1):
@@ -131,7 +121,7 @@ def test_job_closes_consultation_and_later_answers_are_refused(campaign: Running
 
 
 def test_respondent_id_never_appears_in_events_or_logs(campaign: Running) -> None:
-    member_id = str(someone())
+    member_id = str(next_member())
     assert answer(campaign, ask(campaign), UUID(member_id))[0] == 201
     feed = get(campaign, "/events?after=0&limit=5000")[1]["items"]
     log = Path(campaign.log).read_text(encoding="utf-8")
@@ -162,7 +152,7 @@ def test_respondent_id_never_appears_in_events_or_logs(campaign: Running) -> Non
 def test_invalid_consultation_returns_422_with_field_error(
     campaign: Running, changes: Row, field: str
 ) -> None:
-    status, refused = post(campaign, "/consultations", asking(**changes))
+    status, refused = post(campaign, "/consultations", consultation_body(**changes))
     assert (status, list(refused["errors"])) == (422, [field])
 
 

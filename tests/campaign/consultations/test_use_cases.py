@@ -1,9 +1,7 @@
 """Tests for planning, answering and withdrawing consultations."""
 
-from collections.abc import Iterator
 from dataclasses import replace
 from datetime import datetime, timedelta
-from pathlib import Path
 from typing import Any
 from uuid import UUID, uuid4
 
@@ -13,7 +11,6 @@ from sqlalchemy.orm import Session
 
 from infra import clock
 from infra.context import Context, working_on
-from infra.database import Database
 from infra.errors import Conflict, Forbidden, Invalid, NotFound
 from infra.organisation import units
 from services.campaign.consultations.models import Answer
@@ -27,29 +24,21 @@ from services.campaign.consultations.use_cases import (
     withdraw_consultation,
 )
 from services.campaign.members.former_members import store_erased, store_merge
-from tests.campaign.consultations.sample_consultations import (
+from tests.campaign.factories.consultations import (
     HOUR,
     NOW,
-    answer,
-    answering,
-    ask,
-    asking,
-    published,
-    someone,
-    sqlite,
+    add_two_districts,
+    answer_request,
+    consultation_request,
+    make_answer,
+    make_consultation,
+    next_member,
 )
+from tests.campaign.factories.outbox import published_events
 
 LATER = timedelta(days=367)
 
-
-@pytest.fixture
-def session(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Iterator[Session]:
-    """Yield a session with the clock frozen at noon."""
-    monkeypatch.setattr(clock, "now", lambda: NOW)
-    database: Database = sqlite(tmp_path)
-    with database.transaction() as session:
-        yield session
-    database.close()
+pytestmark = [pytest.mark.frozen(now=NOW), pytest.mark.sample.with_args(add_two_districts)]
 
 
 def at(monkeypatch: pytest.MonkeyPatch, instant: datetime) -> None:
@@ -64,7 +53,7 @@ def answers(session: Session) -> list[tuple[UUID | None, int]]:
 
 
 def test_planning_consultation_is_idempotent(session: Session) -> None:
-    tree, request = units.load_tree(session), asking(id=uuid4())
+    tree, request = units.load_tree(session), consultation_request(id=uuid4())
     first, new = plan_consultation(session, tree, request)
     replayed, newer = plan_consultation(session, tree, request)
 
@@ -76,11 +65,11 @@ def test_planning_consultation_is_idempotent(session: Session) -> None:
 
 
 def test_consultation_opens_immediately_only_if_opens_at_has_passed(session: Session) -> None:
-    now = ask(session, unit="norr")
-    later = ask(session, opens_at=NOW + HOUR, closes_at=NOW + 2 * HOUR)
+    now = make_consultation(session, unit="norr")
+    later = make_consultation(session, opens_at=NOW + HOUR, closes_at=NOW + 2 * HOUR)
 
     opened = {"consultation_id": str(now.id), "unit": "norr"}
-    assert published(session) == [("consultation_opened", opened)]
+    assert published_events(session) == [("consultation_opened", opened)]
     assert later.status == "planned"
 
 
@@ -104,13 +93,13 @@ def test_invalid_units_or_times_are_refused_with_field_error(
     session: Session, changes: dict[str, Any], field: str
 ) -> None:
     with pytest.raises(Invalid) as refused:
-        ask(session, **changes)
+        make_consultation(session, **changes)
     assert list(refused.value.errors) == [field]
 
 
 def test_answer_is_idempotent_and_its_event_is_anonymous(session: Session) -> None:
-    consultation = ask(session, unit="norr", units=["0001", "0002"])
-    request = answering(id=uuid4(), unit="0001-by", option=2)
+    consultation = make_consultation(session, unit="norr", units=["0001", "0002"])
+    request = answer_request(id=uuid4(), unit="0001-by", option=2)
     tree = units.load_tree(session)
     first, new = answer_consultation(session, tree, consultation.id, *request)
     replayed, newer = answer_consultation(session, tree, consultation.id, *request)
@@ -118,27 +107,27 @@ def test_answer_is_idempotent_and_its_event_is_anonymous(session: Session) -> No
     assert (new, newer) == (True, False)
     assert replayed.id == first.id
     expected = {"consultation_id": str(consultation.id), "unit": "0001-by"}
-    assert published(session)[1:] == [("consultation_answered", expected)]
+    assert published_events(session)[1:] == [("consultation_answered", expected)]
 
 
 @pytest.mark.parametrize("changes", [{}, {"option": 1}])
 def test_second_answer_from_same_member_conflicts(
     session: Session, changes: dict[str, Any]
 ) -> None:
-    consultation, member_id = ask(session), someone()
-    answer(session, consultation.id, member_id=member_id)
+    consultation, member_id = make_consultation(session), next_member()
+    make_answer(session, consultation.id, member_id=member_id)
 
     with pytest.raises(Conflict, match="already answered"):
-        answer(session, consultation.id, member_id=member_id, **changes)
+        make_answer(session, consultation.id, member_id=member_id, **changes)
     assert answers(session) == [(member_id, 0)]
-    assert len(published(session)) == 2
+    assert len(published_events(session)) == 2
 
 
 def test_other_callers_cannot_discover_an_answer_by_replaying_it(
     session: Session, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    consultation, tree = ask(session), units.load_tree(session)
-    request = answering(option=1)
+    consultation, tree = make_consultation(session), units.load_tree(session)
+    request = answer_request(option=1)
     with working_on(Context(caller="anna")):
         answer_consultation(session, tree, consultation.id, *request)
 
@@ -148,29 +137,29 @@ def test_other_callers_cannot_discover_an_answer_by_replaying_it(
             assert not answer_consultation(session, tree, consultation.id, *request)[1]
         for option in range(3):
             for request_id in (request[0].id, uuid4()):
-                guess = answering(member_id=request[1], id=request_id, option=option)
+                guess = answer_request(member_id=request[1], id=request_id, option=option)
                 with working_on(Context(caller="bo")), pytest.raises(Conflict, match=reason):
                     answer_consultation(session, tree, consultation.id, *guess)
 
 
 def test_answer_id_cannot_be_reused_by_another_member(session: Session) -> None:
-    consultation, key = ask(session), uuid4()
-    answer(session, consultation.id, id=key)
+    consultation, key = make_consultation(session), uuid4()
+    make_answer(session, consultation.id, id=key)
     with pytest.raises(Conflict):
-        answer(session, consultation.id, id=key)
+        make_answer(session, consultation.id, id=key)
 
 
 @pytest.mark.parametrize("unit", ["0002", "0003", "norr"])
 def test_member_outside_consulted_units_cannot_answer(session: Session, unit: str) -> None:
-    consultation = ask(session, unit="norr", units=["0001", "0001-by"])
+    consultation = make_consultation(session, unit="norr", units=["0001", "0001-by"])
     with pytest.raises(Forbidden, match="does not ask"):
-        answer(session, consultation.id, unit=unit)
+        make_answer(session, consultation.id, unit=unit)
     assert answers(session) == []
 
 
 def test_answer_with_unknown_option_is_refused(session: Session) -> None:
     with pytest.raises(Invalid) as refused:
-        answer(session, ask(session).id, option=3)
+        make_answer(session, make_consultation(session).id, option=3)
     assert list(refused.value.errors) == ["option"]
     assert answers(session) == []
 
@@ -178,50 +167,53 @@ def test_answer_with_unknown_option_is_refused(session: Session) -> None:
 def test_answers_are_refused_before_opening_and_after_closing(
     session: Session, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    consultation, request = ask(session, opens_at=NOW + HOUR, closes_at=NOW + 2 * HOUR), answering()
+    consultation, request = (
+        make_consultation(session, opens_at=NOW + HOUR, closes_at=NOW + 2 * HOUR),
+        answer_request(),
+    )
     tree = units.load_tree(session)
     with pytest.raises(Conflict, match="planned"):
-        answer(session, consultation.id)
+        make_answer(session, consultation.id)
     at(monkeypatch, NOW + HOUR)
     first, _ = answer_consultation(session, tree, consultation.id, *request)
     at(monkeypatch, NOW + 2 * HOUR)
     with pytest.raises(Conflict, match="closed"):
-        answer(session, consultation.id)
+        make_answer(session, consultation.id)
 
     # A phone that replays an accepted answer after closing still gets the stored answer.
     replayed, new = answer_consultation(session, tree, consultation.id, *request)
     assert (replayed.id, new) == (first.id, False)
     with pytest.raises(NotFound):
-        answer(session, uuid4())
+        make_answer(session, uuid4())
 
 
 def test_first_answer_publishes_opened_event_if_job_is_late(
     session: Session, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    consultation = ask(session, opens_at=NOW + HOUR, closes_at=NOW + 2 * HOUR)
+    consultation = make_consultation(session, opens_at=NOW + HOUR, closes_at=NOW + 2 * HOUR)
     at(monkeypatch, NOW + HOUR)
-    answer(session, consultation.id)
-    answer(session, consultation.id)
+    make_answer(session, consultation.id)
+    make_answer(session, consultation.id)
 
-    names = [name for name, _ in published(session)]
+    names = [name for name, _ in published_events(session)]
     assert names == ["consultation_opened", "consultation_answered", "consultation_answered"]
 
 
 def test_erasing_member_keeps_answer_but_anonymises_it(session: Session) -> None:
-    consultation, member_id = ask(session), someone()
-    answer(session, consultation.id, member_id=member_id)
+    consultation, member_id = make_consultation(session), next_member()
+    make_answer(session, consultation.id, member_id=member_id)
     store_erased(session, {member_id})
     erase_respondents(session, {member_id})
     session.expire_all()
 
     assert answers(session) == [(None, 0)]
     with pytest.raises(Forbidden, match="no longer a member"):
-        answer(session, ask(session).id, member_id=member_id)
+        make_answer(session, make_consultation(session).id, member_id=member_id)
 
 
 def test_merge_moves_answer_to_target_member(session: Session) -> None:
-    consultation, member_id, into_id = ask(session), someone(), someone()
-    request = answering(id=uuid4(), member_id=member_id)
+    consultation, member_id, into_id = make_consultation(session), next_member(), next_member()
+    request = answer_request(id=uuid4(), member_id=member_id)
     tree = units.load_tree(session)
     first, _ = answer_consultation(session, tree, consultation.id, *request)
     store_merge(session, member_id, into_id)
@@ -232,17 +224,20 @@ def test_merge_moves_answer_to_target_member(session: Session) -> None:
     replayed, new = answer_consultation(session, tree, consultation.id, *request)
     assert (replayed.id, new) == (first.id, False)
     with pytest.raises(Conflict):
-        answer(session, consultation.id, member_id=member_id, option=1)
+        make_answer(session, consultation.id, member_id=member_id, option=1)
 
 
 def test_merge_deletes_duplicate_answer_unless_consultation_is_closed(
     session: Session, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    member_id, into_id = someone(), someone()
-    open_, closing = ask(session, closes_at=NOW + 2 * HOUR), ask(session)
+    member_id, into_id = next_member(), next_member()
+    open_, closing = (
+        make_consultation(session, closes_at=NOW + 2 * HOUR),
+        make_consultation(session),
+    )
     for consultation in (open_, closing):
-        answer(session, consultation.id, member_id=member_id, option=0)
-        answer(session, consultation.id, member_id=into_id, option=1)
+        make_answer(session, consultation.id, member_id=member_id, option=0)
+        make_answer(session, consultation.id, member_id=into_id, option=1)
     at(monkeypatch, NOW + HOUR)
     reassign_answers(session, member_id, into_id)
 
@@ -252,15 +247,15 @@ def test_merge_deletes_duplicate_answer_unless_consultation_is_closed(
 def test_withdrawn_consultation_has_no_answers_or_results(
     session: Session, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    tree, consultation = units.load_tree(session), ask(session)
-    answer(session, consultation.id)
+    tree, consultation = units.load_tree(session), make_consultation(session)
+    make_answer(session, consultation.id)
 
     for _ in range(2):
         withdraw_consultation(session, consultation, "Felstavad.")
 
     assert answers(session) == []
     with pytest.raises(Conflict, match="withdrawn"):
-        answer(session, consultation.id)
+        make_answer(session, consultation.id)
     with pytest.raises(Conflict, match="another reason"):
         withdraw_consultation(session, consultation, "Ett annat skäl.")
     results = show_results(session, tree, consultation, "SE")
@@ -268,15 +263,15 @@ def test_withdrawn_consultation_has_no_answers_or_results(
     assert (results.answers, set(results.counts)) == (0, {None})
     at(monkeypatch, consultation.closes_at)
     assert not open_or_close_one(session, tree)
-    names = [name for name, _ in published(session)]
+    names = [name for name, _ in published_events(session)]
     assert names == ["consultation_opened", "consultation_answered", "consultation_withdrawn"]
 
 
 def test_consultation_can_be_withdrawn_when_planned_but_not_closed(
     session: Session, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    planned = ask(session, opens_at=NOW + HOUR, closes_at=NOW + 2 * HOUR)
-    closed = ask(session)
+    planned = make_consultation(session, opens_at=NOW + HOUR, closes_at=NOW + 2 * HOUR)
+    closed = make_consultation(session)
     withdraw_consultation(session, planned, "Felstavad.")
     at(monkeypatch, NOW + HOUR)
 

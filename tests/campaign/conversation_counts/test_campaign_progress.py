@@ -1,8 +1,6 @@
 """Tests for campaign progress: conversations, goals, volunteers and workplaces."""
 
 from collections import Counter
-from collections.abc import Iterator
-from pathlib import Path
 from random import Random
 from typing import Any
 from uuid import UUID
@@ -10,7 +8,6 @@ from uuid import UUID
 import pytest
 from sqlalchemy.orm import Session
 
-from infra import clock
 from infra.database.queries import get_row
 from infra.errors import Invalid
 from infra.organisation.units import load_tree
@@ -23,24 +20,15 @@ from services.campaign.conversation_counts.schemas import (
 )
 from services.campaign.conversations.use_cases import log_conversations
 from services.campaign.conversations.void import void_conversation
-from tests.campaign.campaigns.sample_campaigns import (
+from tests.campaign.factories.campaigns import (
     TODAY,
-    campaign,
-    log,
-    made_in,
-    report,
-    workplace,
+    log_todays_report,
+    make_campaign,
+    make_workplace,
+    todays_report,
 )
 
-
-@pytest.fixture
-def session(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Iterator[Session]:
-    """Yield a session on a campaign database, with the date frozen at `TODAY`."""
-    monkeypatch.setattr(clock, "today", lambda: TODAY)
-    database = made_in(tmp_path)
-    with database.transaction() as session:
-        yield session
-    database.close()
+pytestmark = pytest.mark.frozen(today=TODAY)
 
 
 def progress(session: Session, key: UUID, unit: str = "SE") -> CampaignProgressResponse:
@@ -49,21 +37,21 @@ def progress(session: Session, key: UUID, unit: str = "SE") -> CampaignProgressR
     return campaign_progress(session, load_tree(session), result, unit)
 
 
-def aim(session: Session, key: UUID, unit: str, target: int) -> None:
+def set_unit_goal(session: Session, key: UUID, unit: str, target: int) -> None:
     """Set the unit's goal in the campaign."""
     set_campaign_goal(session, load_tree(session), get_row(session, Campaign, key), unit, target)
 
 
 def test_conversations_of_descendants_count_towards_unit_goal(session: Session) -> None:
-    key = campaign(session)
-    log(session, campaign_id=key, unit="1280-rosengard", count=30)
-    log(session, campaign_id=key, unit="1280", count=10)
-    log(session, campaign_id=key, unit="skane", count=5)
-    log(session, campaign_id=campaign(session), unit="1280", count=7)
-    log(session, unit="1280", count=9)
-    aim(session, key, "skane", 90)
-    aim(session, key, "1280", 1000)
-    aim(session, key, "1280", 20)
+    key = make_campaign(session)
+    log_todays_report(session, campaign_id=key, unit="1280-rosengard", count=30)
+    log_todays_report(session, campaign_id=key, unit="1280", count=10)
+    log_todays_report(session, campaign_id=key, unit="skane", count=5)
+    log_todays_report(session, campaign_id=make_campaign(session), unit="1280", count=7)
+    log_todays_report(session, unit="1280", count=9)
+    set_unit_goal(session, key, "skane", 90)
+    set_unit_goal(session, key, "1280", 1000)
+    set_unit_goal(session, key, "1280", 20)
 
     result = progress(session, key, "skane")
 
@@ -75,9 +63,9 @@ def test_conversations_of_descendants_count_towards_unit_goal(session: Session) 
 
 
 def test_party_progress_lists_districts_but_not_side_organisations(session: Session) -> None:
-    key = campaign(session)
-    log(session, campaign_id=key, unit="0180", count=2)
-    log(session, campaign_id=key, unit="SE", count=3)
+    key = make_campaign(session)
+    log_todays_report(session, campaign_id=key, unit="0180", count=2)
+    log_todays_report(session, campaign_id=key, unit="SE", count=3)
 
     result = progress(session, key)
 
@@ -87,8 +75,8 @@ def test_party_progress_lists_districts_but_not_side_organisations(session: Sess
 
 
 def test_progress_lists_only_children_involved_in_campaign(session: Session) -> None:
-    key = campaign(session, unit="1280")
-    log(session, campaign_id=key, unit="1280-rosengard", count=4)
+    key = make_campaign(session, unit="1280")
+    log_todays_report(session, campaign_id=key, unit="1280-rosengard", count=4)
 
     for unit, child in (("SE", "skane"), ("skane", "1280"), ("1280", "1280-rosengard")):
         (below,) = progress(session, key, unit).children
@@ -102,12 +90,12 @@ def test_progress_lists_only_children_involved_in_campaign(session: Session) -> 
 def test_each_volunteer_is_counted_once_across_units(
     session: Session,
 ) -> None:
-    key = campaign(session)
+    key = make_campaign(session)
     for unit, volunteer in (("1280", "a"), ("1281", "a"), ("1281", "b"), ("0180", "c")):
-        log(session, campaign_id=key, unit=unit, logged_by=volunteer)
-        log(session, campaign_id=key, unit=unit, logged_by=volunteer)
-    log(session, campaign_id=key, logged_by=None)
-    log(session, logged_by="d")
+        log_todays_report(session, campaign_id=key, unit=unit, logged_by=volunteer)
+        log_todays_report(session, campaign_id=key, unit=unit, logged_by=volunteer)
+    log_todays_report(session, campaign_id=key, logged_by=None)
+    log_todays_report(session, logged_by="d")
 
     result = {unit: progress(session, key, unit).volunteers for unit in ("SE", "skane", "1281")}
 
@@ -115,23 +103,23 @@ def test_each_volunteer_is_counted_once_across_units(
 
 
 def test_each_workplace_is_counted_once(session: Session) -> None:
-    key = campaign(session)
+    key = make_campaign(session)
     for name in ("Hamnen", "Sjukhuset", "Skolan"):
-        workplace(session, name)
+        make_workplace(session, name)
     for unit, name in (("1280", "Hamnen"), ("1280", "Hamnen"), ("0180", "Sjukhuset")):
-        log(session, campaign_id=key, unit=unit, workplace=name)
-    log(session, workplace="Skolan")
+        log_todays_report(session, campaign_id=key, unit=unit, workplace=name)
+    log_todays_report(session, workplace="Skolan")
 
     assert progress(session, key).workplaces == 2
     assert progress(session, key, "skane").workplaces == 1
 
 
 def test_voided_conversation_is_subtracted_exactly_once(session: Session) -> None:
-    key = campaign(session)
-    workplace(session, "Hamnen")
+    key = make_campaign(session)
+    make_workplace(session, "Hamnen")
     fields: dict[str, Any] = {"campaign_id": key, "logged_by": "a", "count": 3}
-    log(session, **fields)
-    mistake = log(session, **{**fields, "logged_by": "b", "workplace": "Hamnen"})
+    log_todays_report(session, **fields)
+    mistake = log_todays_report(session, **{**fields, "logged_by": "b", "workplace": "Hamnen"})
     for _ in range(2):
         void_conversation(session, mistake, "mistake")
 
@@ -144,9 +132,9 @@ def test_totals_match_reports_after_random_replays_and_voids(
     session: Session,
 ) -> None:
     rng = Random(5)
-    keys = [campaign(session) for _ in range(2)]
+    keys = [make_campaign(session) for _ in range(2)]
     sent = [
-        report(
+        todays_report(
             campaign_id=rng.choice(keys),
             unit=rng.choice(("1280", "1280-rosengard", "1281", "0180")),
             logged_by=rng.choice(("a", "b", None)),
@@ -170,9 +158,9 @@ def test_totals_match_reports_after_random_replays_and_voids(
 
 @pytest.mark.parametrize("unit", ["SE", "1281", "ssu", "nowhere"])
 def test_goal_for_unit_outside_campaign_is_refused(session: Session, unit: str) -> None:
-    key = campaign(session, unit="1280")
+    key = make_campaign(session, unit="1280")
 
     with pytest.raises(Invalid) as refused:
-        aim(session, key, unit, 5)
+        set_unit_goal(session, key, unit, 5)
 
     assert set(refused.value.errors) == {"unit"}

@@ -1,9 +1,8 @@
 """Tests that topics are counted by area and day and cannot be traced to a household."""
 
-from collections.abc import Callable, Iterator
+from collections.abc import Callable
 from dataclasses import replace
 from datetime import UTC, date, datetime, timedelta
-from pathlib import Path
 from uuid import UUID, uuid4
 
 import pytest
@@ -22,15 +21,13 @@ from services.campaign.conversations.void import correct_conversation
 from services.campaign.visits import void
 from services.campaign.visits.models import Visit
 from services.campaign.visits.schemas import DeviceVoidRequest, VisitRequest
-from tests.campaign.visits.sample_visits import (
+from tests.campaign.factories.visits import (
     DAY,
     HOUR,
     START,
-    assigned,
-    logged,
-    made,
-    made_on_server,
-    visit,
+    log_batch,
+    make_assigned_area,
+    visit_request,
 )
 from tests.campaign.visits.test_tallies import log as log_tally
 from tests.campaign.visits.test_tallies import tally
@@ -42,26 +39,17 @@ MIDNIGHT = datetime(2026, 3, 2, 23, tzinfo=UTC)
 SECOND = timedelta(seconds=1)
 SetClock = Callable[[datetime], None]
 
+pytestmark = pytest.mark.frozen(now=EVENING)
+
 
 @pytest.fixture
 def at(monkeypatch: pytest.MonkeyPatch) -> SetClock:
     return lambda instant: monkeypatch.setattr(clock, "now", lambda: instant)
 
 
-@pytest.fixture(params=["sqlite", "postgresql"])
-def database(request: pytest.FixtureRequest, tmp_path: Path, at: SetClock) -> Iterator[Database]:
-    if request.param == "sqlite":
-        database = made(tmp_path)
-    else:
-        database = made_on_server(request.getfixturevalue("databases"), f"topics_{uuid4().hex}")
-    at(EVENING)
-    yield database
-    database.close()
-
-
 def talk(database: Database, area_id: UUID, door: str, *topics: str) -> VisitRequest:
-    request = visit(area_id, door, "conversation", topics=list(topics))
-    assert logged(database, request) == [True]
+    request = visit_request(area_id, door, "conversation", topics=list(topics))
+    assert log_batch(database, request) == [True]
     return request
 
 
@@ -73,38 +61,42 @@ def counts(database: Database) -> dict[str, int]:
     return {row.topic: row.conversations for row in rows}
 
 
-def test_counts_appear_at_midnight_in_stockholm(database: Database, at: SetClock) -> None:
-    area_id = assigned(database)
-    talk(database, area_id, "a", "skola", "vård")
-    talk(database, area_id, "b", "skola")
-    log_tally(database, assigned(database, mode="tally"), tally(conversation=3, topics=["vård"]))
+def test_counts_appear_at_midnight_in_stockholm(any_database: Database, at: SetClock) -> None:
+    area_id = make_assigned_area(any_database)
+    talk(any_database, area_id, "a", "skola", "vård")
+    talk(any_database, area_id, "b", "skola")
+    log_tally(
+        any_database,
+        make_assigned_area(any_database, mode="tally"),
+        tally(conversation=3, topics=["vård"]),
+    )
 
     at(MIDNIGHT - SECOND)
-    assert counts(database) == {}
+    assert counts(any_database) == {}
     at(MIDNIGHT)
-    assert counts(database) == {"skola": 2, "vård": 4}
+    assert counts(any_database) == {"skola": 2, "vård": 4}
 
 
-def test_late_report_counts_the_day_after_it_arrives(database: Database, at: SetClock) -> None:
-    area_id = assigned(database)
-    talk(database, area_id, "a", "skola")
+def test_late_report_counts_the_day_after_it_arrives(any_database: Database, at: SetClock) -> None:
+    area_id = make_assigned_area(any_database)
+    talk(any_database, area_id, "a", "skola")
     at(EVENING + 3 * DAY)
 
-    talk(database, area_id, "b", "skola", "vård")
+    talk(any_database, area_id, "b", "skola", "vård")
 
-    assert counts(database) == {"skola": 1}
+    assert counts(any_database) == {"skola": 1}
     at(MIDNIGHT + 3 * DAY)
-    assert counts(database) == {"skola": 2, "vård": 1}
+    assert counts(any_database) == {"skola": 2, "vård": 1}
 
 
-def test_stored_topics_cannot_be_traced_to_a_household(database: Database) -> None:
-    area_id = assigned(database)
-    talk(database, area_id, "a", "skola")
-    talk(database, area_id, "b", "klimat")
-    talk(database, area_id, "c")
-    log_tally(database, assigned(database, mode="tally"), tally(topics=["skola"]))
+def test_stored_topics_cannot_be_traced_to_a_household(any_database: Database) -> None:
+    area_id = make_assigned_area(any_database)
+    talk(any_database, area_id, "a", "skola")
+    talk(any_database, area_id, "b", "klimat")
+    talk(any_database, area_id, "c")
+    log_tally(any_database, make_assigned_area(any_database, mode="tally"), tally(topics=["skola"]))
 
-    with database.read_only() as session:
+    with any_database.read_only() as session:
         dumps = {
             table: str(session.execute(text(f'SELECT * FROM "{table}"')).all())
             for table in inspect(session.connection()).get_table_names()
@@ -116,54 +108,54 @@ def test_stored_topics_cannot_be_traced_to_a_household(database: Database) -> No
     assert {table for table, dump in dumps.items() if "skola" in dump} == {"topic", "group_topic"}
 
 
-def test_replay_does_not_count_or_reveal_topics(database: Database, at: SetClock) -> None:
-    sent = talk(database, assigned(database), "a", "skola")
-    counted, numbers = assigned(database, mode="tally"), tally(topics=["skola"])
-    log_tally(database, counted, numbers)
+def test_replay_does_not_count_or_reveal_topics(any_database: Database, at: SetClock) -> None:
+    sent = talk(any_database, make_assigned_area(any_database), "a", "skola")
+    counted, numbers = make_assigned_area(any_database, mode="tally"), tally(topics=["skola"])
+    log_tally(any_database, counted, numbers)
 
     for guess in (["skola"], ["vård"], []):
-        assert logged(database, replace(sent, topics=guess)) == [False]
-        assert not log_tally(database, counted, replace(numbers, topics=guess))[1]
+        assert log_batch(any_database, replace(sent, topics=guess)) == [False]
+        assert not log_tally(any_database, counted, replace(numbers, topics=guess))[1]
 
     at(MIDNIGHT)
-    assert counts(database) == {"skola": 2}
+    assert counts(any_database) == {"skola": 2}
 
 
-def test_voiding_one_visit_reveals_no_topics(database: Database, at: SetClock) -> None:
-    area_id = assigned(database)
-    spied_on = talk(database, area_id, "a", "skola")
-    talk(database, area_id, "b", "vård")
+def test_voiding_one_visit_reveals_no_topics(any_database: Database, at: SetClock) -> None:
+    area_id = make_assigned_area(any_database)
+    spied_on = talk(any_database, area_id, "a", "skola")
+    talk(any_database, area_id, "b", "vård")
     at(EVENING + DAY)
 
-    with database.transaction() as session:
+    with any_database.transaction() as session:
         stored, area = void.lock_report(session, Visit, spied_on.id)
         void.void_visits(session, {area.id: area}, [stored], "mistake")
 
     at(EVENING + 2 * DAY)
-    assert counts(database) == {"skola": 1, "vård": 1}
+    assert counts(any_database) == {"skola": 1, "vård": 1}
 
 
 def test_voiding_device_reports_removes_their_topics_next_day(
-    database: Database, at: SetClock
+    any_database: Database, at: SetClock
 ) -> None:
-    area_id = assigned(database, assignee="stolen")
-    talk(database, area_id, "a", "skola")
-    talk(database, area_id, "b", "vård")
-    talk(database, assigned(database), "a", "vård")
+    area_id = make_assigned_area(any_database, assignee="stolen")
+    talk(any_database, area_id, "a", "skola")
+    talk(any_database, area_id, "b", "vård")
+    talk(any_database, make_assigned_area(any_database), "a", "vård")
     at(MIDNIGHT + SECOND)
     phone = DeviceVoidRequest(unit="SE", logged_by="stolen", reported_on=START.date(), reason=None)
 
-    with database.transaction() as session:
+    with any_database.transaction() as session:
         void.void_in_area(session, area_id, phone)
 
-    assert counts(database) == {"skola": 1, "vård": 2}
+    assert counts(any_database) == {"skola": 1, "vård": 2}
     at(MIDNIGHT + DAY)
-    assert counts(database) == {"vård": 1}
+    assert counts(any_database) == {"vård": 1}
 
 
-def test_correcting_door_report_cannot_change_topics(database: Database, at: SetClock) -> None:
-    talk(database, assigned(database), "a", "skola")
-    with database.transaction() as session:
+def test_correcting_door_report_cannot_change_topics(any_database: Database, at: SetClock) -> None:
+    talk(any_database, make_assigned_area(any_database), "a", "skola")
+    with any_database.transaction() as session:
         tree, mistake = units.load_tree(session), session.scalars(select(Conversation)).one()
         right = from_attributes(ConversationRequest, mistake, id=uuid4(), topics=["vård"])
         with pytest.raises(Invalid) as refused:
@@ -171,4 +163,4 @@ def test_correcting_door_report_cannot_change_topics(database: Database, at: Set
         correct_conversation(session, tree, mistake.id, replace(right, topics=[]))
 
     at(MIDNIGHT)
-    assert (list(refused.value.errors), counts(database)) == (["topics"], {"skola": 1})
+    assert (list(refused.value.errors), counts(any_database)) == (["topics"], {"skola": 1})

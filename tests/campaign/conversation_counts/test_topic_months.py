@@ -1,9 +1,7 @@
 """Tests for topic counts by unit and month."""
 
-from collections.abc import Iterator
 from dataclasses import replace
 from datetime import date, timedelta
-from pathlib import Path
 from typing import Any
 from uuid import uuid4
 
@@ -11,26 +9,17 @@ import pytest
 from sqlalchemy.orm import Session
 
 from infra import clock
-from infra.database import Database
 from infra.organisation import units
 from services.campaign.conversation_counts.schemas import TopicMonthsQuery
 from services.campaign.conversation_counts.topic_months import list_topic_months
 from services.campaign.conversations.schemas import ConversationRequest
 from services.campaign.conversations.use_cases import log_conversations
 from services.campaign.conversations.void import correct_conversation, void_conversation
-from tests.campaign.consultations.sample_consultations import NOW, sqlite
+from tests.campaign.factories.consultations import NOW, add_two_districts
 
 MAY, JUNE = date(2026, 5, 1), date(2026, 6, 1)
 
-
-@pytest.fixture
-def session(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Iterator[Session]:
-    """Yield a session with the clock frozen at noon."""
-    monkeypatch.setattr(clock, "now", lambda: NOW)
-    database: Database = sqlite(tmp_path)
-    with database.transaction() as session:
-        yield session
-    database.close()
+pytestmark = [pytest.mark.frozen(now=NOW), pytest.mark.sample.with_args(add_two_districts)]
 
 
 def report(**changes: Any) -> ConversationRequest:

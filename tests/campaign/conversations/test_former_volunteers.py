@@ -1,38 +1,32 @@
 """Tests for campaign participation totals after a volunteer is erased or merged."""
 
-from collections.abc import Iterator
-from pathlib import Path
 from uuid import UUID
 
 import pytest
 from sqlalchemy import select
 from sqlalchemy.orm import Session
 
-from infra import clock
 from services.campaign.conversations.former_volunteers import (
     erase_volunteers,
     reassign_conversations,
 )
 from services.campaign.conversations.models import Participation
-from tests.campaign.campaigns.sample_campaigns import TODAY, campaign, log, made_in
+from tests.campaign.factories.campaigns import TODAY, log_todays_report, make_campaign
 
 ANNA = UUID("11111111-1111-4111-8111-111111111111")
 BO = UUID("22222222-2222-4222-8222-222222222222")
 
+pytestmark = pytest.mark.frozen(today=TODAY)
 
-@pytest.fixture
-def session(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Iterator[Session]:
-    """Yield a session with two campaigns, in which Anna and Bo have logged reports."""
-    monkeypatch.setattr(clock, "today", lambda: TODAY)
-    database = made_in(tmp_path)
-    with database.transaction() as session:
-        for key in (campaign(session), campaign(session)):
-            log(session, campaign_id=key, logged_by=str(ANNA), count=2)
-            log(session, campaign_id=key, unit="1281", logged_by=str(ANNA), count=3)
-            log(session, campaign_id=key, logged_by=str(BO), count=4)
-            log(session, campaign_id=key, count=5)
-        yield session
-    database.close()
+
+@pytest.fixture(autouse=True)
+def sample_reports(session: Session) -> None:
+    """Create two campaigns, in which Anna and Bo have logged reports."""
+    for key in (make_campaign(session), make_campaign(session)):
+        log_todays_report(session, campaign_id=key, logged_by=str(ANNA), count=2)
+        log_todays_report(session, campaign_id=key, unit="1281", logged_by=str(ANNA), count=3)
+        log_todays_report(session, campaign_id=key, logged_by=str(BO), count=4)
+        log_todays_report(session, campaign_id=key, count=5)
 
 
 def sums(session: Session) -> set[tuple[str, str, int]]:

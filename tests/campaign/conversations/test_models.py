@@ -4,7 +4,6 @@ from collections import Counter
 from dataclasses import dataclass, field
 from datetime import date
 from functools import partial
-from pathlib import Path
 from typing import Any
 from uuid import UUID
 
@@ -27,7 +26,8 @@ from services.campaign.conversations.models import VOID_REASONS, Conversation
 from services.campaign.conversations.schemas import ConversationRequest
 from services.campaign.conversations.use_cases import log_conversation, log_conversations
 from services.campaign.conversations.void import correct_conversation, void_conversation
-from tests.campaign.conversations.sample_conversations import made, published, report
+from tests.campaign.factories.conversations import conversation_request
+from tests.campaign.factories.outbox import published_events
 from tests.example_counts import examples
 
 UNITS = ("SE", "skane", "1280", "1281", "0180")
@@ -39,7 +39,7 @@ Sums = Counter[tuple[str, int]]
 """Conversation totals by unit and year."""
 
 REPORTS = st.builds(
-    report,
+    conversation_request,
     # Use a small id range, so that different reports sometimes share an id.
     id=st.integers(1, 400).map(lambda number: UUID(int=number, version=4)),
     unit=st.sampled_from(UNITS),
@@ -114,7 +114,7 @@ class Telephones(RuleBasedStateMachine):
         self.tree = units.load_tree(self.session)
         self.model = Model()
         self.told: Sums = Counter()
-        self.heard = len(published(self.session))
+        self.heard = len(published_events(self.session))
 
     def teardown(self) -> None:
         """Roll back the example's transaction."""
@@ -197,7 +197,7 @@ class Telephones(RuleBasedStateMachine):
 
     def hear(self) -> None:
         """Add newly published events to the running totals."""
-        events = published(self.session, self.heard)
+        events = published_events(self.session, skip=self.heard)
         self.heard += len(events)
         for name, data in events:
             self.told[data["unit"], int(data["held_on"][:4])] += SIGNS[name] * data["count"]
@@ -214,9 +214,8 @@ class Telephones(RuleBasedStateMachine):
 
 @pytest.mark.tried
 def test_random_operation_sequences_match_reference_model(
-    tmp_path: Path,
+    database: Database,
 ) -> None:
-    database = made(f"sqlite:///{tmp_path}/campaign.db")
     machine: Any = partial(Telephones, database)
     run_state_machine_as_test(
         machine,
@@ -226,4 +225,3 @@ def test_random_operation_sequences_match_reference_model(
             suppress_health_check=[HealthCheck.too_slow, HealthCheck.data_too_large],
         ),
     )
-    database.close()

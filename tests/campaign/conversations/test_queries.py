@@ -1,8 +1,6 @@
 """Tests for filtering and ordering conversation reports."""
 
-from collections.abc import Iterator
 from datetime import date
-from pathlib import Path
 from typing import Any
 from uuid import UUID, uuid4
 
@@ -14,7 +12,7 @@ from infra.organisation import units
 from services.campaign.conversations.models import Conversation
 from services.campaign.conversations.queries import EXPORT_COLUMNS, export_rows, list_conversations
 from services.campaign.conversations.schemas import ConversationsQuery
-from tests.campaign.conversations.sample_conversations import made, report
+from tests.campaign.factories.conversations import conversation_request
 
 OURS, THEIRS = uuid4(), uuid4()
 ALL: dict[str, Any] = {
@@ -28,10 +26,9 @@ ALL: dict[str, Any] = {
 }
 
 
-@pytest.fixture
-def session(tmp_path: Path) -> Iterator[Session]:
-    """Yield a session with five reports. Each report's `count` is its index."""
-    database = made(f"sqlite:///{tmp_path}/campaign.db")
+@pytest.fixture(autouse=True)
+def sample_reports(session: Session) -> None:
+    """Store five reports. Each report's `count` is its index."""
     reports: list[dict[str, Any]] = [
         {"held_on": date(2023, 3, 1), "arena": "online", "campaign_id": OURS},
         {"held_on": date(2023, 3, 2), "arena": "online", "campaign_id": THEIRS},
@@ -39,13 +36,10 @@ def session(tmp_path: Path) -> Iterator[Session]:
         {"held_on": date(2023, 3, 3), "unit": "1281"},
         {"held_on": date(2024, 1, 1), "unit": "0180"},
     ]
-    with database.transaction() as session:
-        for number, changes in enumerate(reports):
-            row = report(count=number, **changes)
-            session.add(Conversation(**vars(row), logged_at=clock.now()))
-        session.flush()
-        yield session
-    database.close()
+    for number, changes in enumerate(reports):
+        row = conversation_request(count=number, **changes)
+        session.add(Conversation(**vars(row), logged_at=clock.now()))
+    session.flush()
 
 
 @pytest.mark.parametrize(

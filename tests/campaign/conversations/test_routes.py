@@ -15,7 +15,8 @@ from infra import clock
 from infra.organisation import units
 from services.campaign.conversations.use_cases import log_conversations
 from tests import fork_server
-from tests.campaign.conversations.sample_conversations import Row, made, report
+from tests.campaign.factories.conversations import Row, conversation_request
+from tests.campaign.factories.databases import sqlite_database
 from tests.process import Running, eventually
 
 TODAY = clock.today()
@@ -27,10 +28,12 @@ MANY = 2500
 def campaign(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Running]:
     """Start the campaign service, with `MANY` reports in branch 0180."""
     home = tmp_path_factory.mktemp("campaign")
-    database = made(f"sqlite:///{home}/campaign.db")
+    database = sqlite_database(home)
     with database.transaction() as session:
         tree = units.load_tree(session)
-        many = [report(unit="0180", arena="phone", logged_by="=1+1") for _ in range(MANY)]
+        many = [
+            conversation_request(unit="0180", arena="phone", logged_by="=1+1") for _ in range(MANY)
+        ]
         log_conversations(session, tree, many)
     database.close()
     running = fork_server.start(["campaign"], home)
@@ -49,14 +52,14 @@ def post(campaign: Running, path: str, sent: Any, token: str | None = None) -> t
     return response.status_code, response.json()
 
 
-def listed(campaign: Running, query: str) -> list[Row]:
+def list_items(campaign: Running, query: str) -> list[Row]:
     response = campaign.call("GET", "campaign", f"/conversations?{query}")
     assert response.status_code == 200, response.text
     items: list[Row] = response.json()["items"]
     return items
 
 
-def exported(campaign: Running, query: str) -> list[dict[str, str]]:
+def export_rows(campaign: Running, query: str) -> list[dict[str, str]]:
     response = campaign.call("GET", "campaign", f"/conversations.csv?{query}")
     assert response.status_code == 200, response.text
     assert response.headers["Content-Type"] == "text/csv; charset=utf-8"
@@ -95,7 +98,7 @@ def test_invalid_report_returns_field_error_and_is_not_stored(campaign: Running,
             status, refusal = post(campaign, path or "/conversations", sent)
             assert (changes, status) == (changes, 422)
         assert set(refusal["errors"]) == {field}, changes
-    assert [row for row in listed(campaign, f"unit={unit}") if row["unit"] == unit] == [stored]
+    assert [row for row in list_items(campaign, f"unit={unit}") if row["unit"] == unit] == [stored]
 
 
 def test_list_and_export_filter_by_unit_arena_and_date(campaign: Running) -> None:
@@ -109,8 +112,8 @@ def test_list_and_export_filter_by_unit_arena_and_date(campaign: Running) -> Non
 
     def found(query: str) -> int:
         query = f"from=2023-03-01&to=2023-03-03&{query}"
-        rows = listed(campaign, query)
-        assert [row["id"] for row in exported(campaign, query)] == [row["id"] for row in rows]
+        rows = list_items(campaign, query)
+        assert [row["id"] for row in export_rows(campaign, query)] == [row["id"] for row in rows]
         return len(rows)
 
     assert found("") == 4
@@ -119,11 +122,11 @@ def test_list_and_export_filter_by_unit_arena_and_date(campaign: Running) -> Non
     assert found("unit=0180") == 0
     assert found("arena=online") == 2
     assert found(f"campaign_id={NOBODY}") == 0
-    assert len(listed(campaign, "from=2023-03-02&to=2023-03-02")) == 2
+    assert len(list_items(campaign, "from=2023-03-02&to=2023-03-02")) == 2
 
 
 def test_csv_export_includes_all_reports_and_escapes_formulas(campaign: Running) -> None:
-    rows = exported(campaign, "unit=0180")
+    rows = export_rows(campaign, "unit=0180")
 
     assert len({row["id"] for row in rows}) == len(rows) == MANY
     assert {row["logged_by"] for row in rows} == {"'=1+1"}
@@ -152,7 +155,7 @@ def test_correction_replaces_original_report(campaign: Running) -> None:
     assert (status, made["id"], made["corrects"]) == (201, right["id"], wrong["id"])
     assert again == (200, made)
     assert (other[0], second[0]) == (409, 409)
-    rows = listed(campaign, "from=2022-02-02&to=2022-02-02")
+    rows = list_items(campaign, "from=2022-02-02&to=2022-02-02")
     assert {row["id"]: row["void_reason"] for row in rows} == {
         wrong["id"]: "mistake",
         right["id"]: None,
@@ -270,7 +273,7 @@ def test_import_lists_rejected_rows_and_is_idempotent(campaign: Running, tmp_pat
         with rejects.open(encoding="utf-8", newline="") as kept:
             values = [row["problem"].partition(":")[0] for row in csv.DictReader(kept)]
         assert values == [*bad.values()]
-    (row,) = listed(campaign, "from=2021-03-01&to=2021-03-01")
+    (row,) = list_items(campaign, "from=2021-03-01&to=2021-03-01")
     assert (row["count"], row["logged_by"]) == (2, "v-1")
 
 
@@ -281,7 +284,7 @@ def test_killed_import_can_be_resumed(campaign: Running, tmp_path: Path) -> None
     file.write_text("\n".join(["id,unit,arena,held_on,count", *rows]), encoding="utf-8")
     first = fork_server.fork(["import", "conversations", str(file)], campaign.env)
     try:
-        eventually(lambda: listed(campaign, "from=2020-03-01&to=2020-03-01"), "some are there")
+        eventually(lambda: list_items(campaign, "from=2020-03-01&to=2020-03-01"), "some are there")
     finally:
         first.kill()
         first.wait()
@@ -290,6 +293,6 @@ def test_killed_import_can_be_resumed(campaign: Running, tmp_path: Path) -> None
 
     assert sum(counts) == all_of_them
     assert counts[1] >= 1000
-    values = exported(campaign, "unit=1281&from=2020-03-01&to=2020-03-01")
+    values = export_rows(campaign, "unit=1281&from=2020-03-01&to=2020-03-01")
     assert {row["id"] for row in values} == {row.partition(",")[0] for row in rows}
     assert len(values) == all_of_them

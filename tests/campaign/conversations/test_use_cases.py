@@ -1,9 +1,7 @@
 """Tests for logging, voiding, correcting and anonymising conversation reports."""
 
-from collections.abc import Iterator
 from dataclasses import replace
 from datetime import date, timedelta
-from pathlib import Path
 from typing import Any
 from uuid import UUID, uuid4
 
@@ -11,6 +9,7 @@ import pytest
 from sqlalchemy.orm import Session
 
 from infra import clock
+from infra.database import Database
 from infra.errors import Conflict, Invalid, NotFound
 from infra.organisation import units
 from infra.organisation.tree import Tree
@@ -23,25 +22,13 @@ from services.campaign.conversations.schemas import dropped_topics
 from services.campaign.conversations.use_cases import log_conversation, log_conversations
 from services.campaign.conversations.void import correct_conversation, void_conversation
 from services.campaign.member_events.use_cases import erase_members, merge_members
-from tests.campaign.conversations.sample_conversations import DAY, log, made, published, report
+from tests.campaign.factories.conversations import DAY, conversation_request, make_conversation
+from tests.campaign.factories.outbox import (
+    published_events,
+)
 
 
-@pytest.fixture
-def session(tmp_path: Path) -> Iterator[Session]:
-    """Yield a session on a database with the sample units."""
-    database = made(f"sqlite:///{tmp_path}/campaign.db")
-    with database.transaction() as session:
-        yield session
-    database.close()
-
-
-@pytest.fixture
-def tree(session: Session) -> Tree:
-    """Return the tree of sample units."""
-    return units.load_tree(session)
-
-
-def stored(session: Session, conversation: Conversation) -> Conversation:
+def reload(session: Session, conversation: Conversation) -> Conversation:
     """Reload the report from the database."""
     session.flush()
     session.expire_all()
@@ -49,13 +36,13 @@ def stored(session: Session, conversation: Conversation) -> Conversation:
 
 
 def test_replay_returns_stored_report(session: Session, tree: Tree) -> None:
-    sent = report()
+    sent = conversation_request()
     first = log_conversation(session, tree, sent)
     again = log_conversation(session, tree, replace(sent))
 
     assert (first[1], again[1]) == (True, False)
     assert again[0].id == sent.id
-    assert [name for name, _ in published(session)] == ["conversation_logged"]
+    assert [name for name, _ in published_events(session)] == ["conversation_logged"]
 
 
 @pytest.mark.parametrize(
@@ -74,7 +61,7 @@ def test_replay_returns_stored_report(session: Session, tree: Tree) -> None:
 def test_report_with_changed_field_is_not_a_replay(
     session: Session, tree: Tree, name: str, value: Any
 ) -> None:
-    sent = report()
+    sent = conversation_request()
     conversation, _ = log_conversation(session, tree, sent)
 
     assert conversation.is_replay(sent)
@@ -82,13 +69,13 @@ def test_report_with_changed_field_is_not_a_replay(
 
 
 def test_different_report_with_same_id_raises_conflict(session: Session, tree: Tree) -> None:
-    sent = report()
+    sent = conversation_request()
     log_conversation(session, tree, sent)
     others: list[dict[str, Any]] = [{"count": 4}, {"logged_by": "v-2"}, {"unit": "1281"}]
     for other in others:
         with pytest.raises(Conflict):
             log_conversation(session, tree, replace(sent, **other))
-    assert len(published(session)) == 1
+    assert len(published_events(session)) == 1
 
 
 @pytest.mark.parametrize(
@@ -104,13 +91,13 @@ def test_validation_error_names_the_invalid_field(
     session: Session, tree: Tree, changes: dict[str, Any], field: str
 ) -> None:
     with pytest.raises(Invalid) as refusal:
-        log_conversation(session, tree, report(**changes))
+        log_conversation(session, tree, conversation_request(**changes))
     assert set(refusal.value.errors) == {field}
-    assert published(session) == []
+    assert published_events(session) == []
 
 
 def test_report_is_stored_without_unknown_topics(session: Session, tree: Tree) -> None:
-    sent = report(topics=["solskola", "skola"])
+    sent = conversation_request(topics=["solskola", "skola"])
 
     stored, new = log_conversation(session, tree, sent)
 
@@ -123,11 +110,11 @@ def test_report_is_stored_without_unknown_topics(session: Session, tree: Tree) -
 def test_closed_unit_accepts_reports_dated_before_closure(
     session: Session,
 ) -> None:
-    assert log(session, unit="0181", held_on=date(2024, 12, 31)).unit == "0181"
+    assert make_conversation(session, unit="0181", held_on=date(2024, 12, 31)).unit == "0181"
 
 
 def test_overlapping_batches_log_each_report_once(session: Session, tree: Tree) -> None:
-    reports = [report(held_on=DAY - timedelta(days=n), count=n + 1) for n in range(4)]
+    reports = [conversation_request(held_on=DAY - timedelta(days=n), count=n + 1) for n in range(4)]
     log_conversations(session, tree, [reports[3], reports[1]])
     outcomes = log_conversations(
         session, tree, [reports[1], reports[0], reports[2], reports[0], reports[3]]
@@ -135,11 +122,11 @@ def test_overlapping_batches_log_each_report_once(session: Session, tree: Tree) 
 
     assert [outcome.created for outcome in outcomes] == [False, True, True, False, False]
     assert [outcome.problem for outcome in outcomes] == [None] * 5
-    assert sorted(data["count"] for _, data in published(session)) == [1, 2, 3, 4]
+    assert sorted(data["count"] for _, data in published_events(session)) == [1, 2, 3, 4]
 
 
 def test_replay_succeeds_after_unit_is_closed(session: Session, tree: Tree) -> None:
-    sent = report(unit="0181", held_on=date(2024, 12, 31))
+    sent = conversation_request(unit="0181", held_on=date(2024, 12, 31))
     log_conversation(session, tree, sent)
     empty = Tree(())
 
@@ -147,28 +134,29 @@ def test_replay_succeeds_after_unit_is_closed(session: Session, tree: Tree) -> N
 
 
 def test_voiding_report_is_idempotent(session: Session) -> None:
-    conversation = log(session, held_on=date(2019, 2, 3))
+    conversation = make_conversation(session, held_on=date(2019, 2, 3))
     first = void_conversation(session, conversation.id, "duplicate")
     again = void_conversation(session, conversation.id, "duplicate")
 
     assert (first[1], again[1]) == (True, False)
-    logged, voided = published(session)
+    logged, voided = published_events(session)
     assert (logged[0], voided[0]) == ("conversation_logged", "conversation_voided")
     assert voided[1] == logged[1]
     with pytest.raises(Conflict):
         void_conversation(session, conversation.id, "mistake")
-    assert len(published(session)) == 2
+    assert len(published_events(session)) == 2
 
 
 def test_correction_voids_original_and_logs_replacement(session: Session, tree: Tree) -> None:
-    wrong = log(session, count=30, held_on=date(2024, 12, 31))
-    right = report(count=3, held_on=DAY, unit="1281")
+    wrong = make_conversation(session, count=30, held_on=date(2024, 12, 31))
+    right = conversation_request(count=3, held_on=DAY, unit="1281")
     corrected, new = correct_conversation(session, tree, wrong.id, right)
 
     assert (new, corrected.corrects, corrected.count) == (True, wrong.id, 3)
-    assert stored(session, wrong).void_reason == "mistake"
+    assert reload(session, wrong).void_reason == "mistake"
     events = [
-        (name, each["unit"], each["held_on"], each["count"]) for name, each in published(session)
+        (name, each["unit"], each["held_on"], each["count"])
+        for name, each in published_events(session)
     ]
     assert events == [
         ("conversation_logged", "1280", "2024-12-31", 30),
@@ -178,88 +166,90 @@ def test_correction_voids_original_and_logs_replacement(session: Session, tree: 
 
 
 def test_replay_returns_stored_correction(session: Session, tree: Tree) -> None:
-    wrong, right = log(session), report(count=4)
+    wrong, right = make_conversation(session), conversation_request(count=4)
     correct_conversation(session, tree, wrong.id, right)
     again = correct_conversation(session, tree, wrong.id, replace(right))
     logged = log_conversation(session, tree, replace(right))
     voided = void_conversation(session, wrong.id, "mistake")
 
     assert (again[0].id, again[1], logged[1], voided[1]) == (right.id, False, False, False)
-    assert len(published(session)) == 3
+    assert len(published_events(session)) == 3
 
 
 def test_correction_can_be_corrected(session: Session, tree: Tree) -> None:
-    first, second, third = log(session, count=1), report(count=2), report(count=3)
+    first, second, third = (
+        make_conversation(session, count=1),
+        conversation_request(count=2),
+        conversation_request(count=3),
+    )
     correct_conversation(session, tree, first.id, second)
     correct_conversation(session, tree, second.id, third)
 
     assert correct_conversation(session, tree, first.id, second)[1] is False
     signs = {"conversation_logged": 1, "conversation_voided": -1}
-    assert sum(signs[name] * each["count"] for name, each in published(session)) == 3
+    assert sum(signs[name] * each["count"] for name, each in published_events(session)) == 3
 
 
 def test_report_cannot_be_corrected_twice(session: Session, tree: Tree) -> None:
-    wrong = log(session)
-    correct_conversation(session, tree, wrong.id, report())
+    wrong = make_conversation(session)
+    correct_conversation(session, tree, wrong.id, conversation_request())
 
     with pytest.raises(Conflict):
-        correct_conversation(session, tree, wrong.id, report())
+        correct_conversation(session, tree, wrong.id, conversation_request())
 
 
 def test_voided_report_cannot_be_corrected(session: Session, tree: Tree) -> None:
-    wrong = log(session)
+    wrong = make_conversation(session)
     void_conversation(session, wrong.id, "mistake")
 
     with pytest.raises(Conflict):
-        correct_conversation(session, tree, wrong.id, report())
-    assert len(published(session)) == 2
+        correct_conversation(session, tree, wrong.id, conversation_request())
+    assert len(published_events(session)) == 2
 
 
 def test_correction_requires_unused_id(session: Session, tree: Tree) -> None:
-    wrong, other = log(session), log(session)
+    wrong, other = make_conversation(session), make_conversation(session)
     for existing in (wrong, other):
         with pytest.raises(Conflict):
-            correct_conversation(session, tree, wrong.id, report(id=existing.id))
-    assert stored(session, wrong).voided_at is None
+            correct_conversation(session, tree, wrong.id, conversation_request(id=existing.id))
+    assert reload(session, wrong).voided_at is None
     with pytest.raises(NotFound):
-        correct_conversation(session, tree, uuid4(), report())
+        correct_conversation(session, tree, uuid4(), conversation_request())
 
 
-def test_invalid_correction_leaves_original_unchanged(tmp_path: Path) -> None:
-    database = made(f"sqlite:///{tmp_path}/campaign.db")
+def test_invalid_correction_leaves_original_unchanged(database: Database) -> None:
     with database.transaction() as session:
-        wrong = log(session)
+        wrong = make_conversation(session)
         tree = units.load_tree(session)
-    bad = report(held_on=clock.today() + timedelta(days=1))
+    bad = conversation_request(held_on=clock.today() + timedelta(days=1))
     with pytest.raises(Invalid), database.transaction() as session:
         correct_conversation(session, tree, wrong.id, bad)
     with database.read_only() as session:
         assert session.get_one(Conversation, wrong.id).voided_at is None
-        assert len(published(session)) == 1
-    database.close()
+        assert len(published_events(session)) == 1
 
 
 def test_erasure_clears_logged_by_and_keeps_report(session: Session, tree: Tree) -> None:
     member, other = uuid4(), uuid4()
-    sent = report(logged_by=str(member))
+    sent = conversation_request(logged_by=str(member))
     mine, _ = log_conversation(session, tree, sent)
-    theirs = log(session, logged_by=str(other))
+    theirs = make_conversation(session, logged_by=str(other))
     erase_volunteers(session, [member])
 
-    assert (stored(session, mine).logged_by, stored(session, mine).count) == (None, 3)
-    assert stored(session, theirs).logged_by == str(other)
+    assert (reload(session, mine).logged_by, reload(session, mine).count) == (None, 3)
+    assert reload(session, theirs).logged_by == str(other)
     # The phone is unaware of the erasure and resends the original report.
     assert log_conversation(session, tree, sent)[1] is False
-    assert len(published(session)) == 2
+    assert len(published_events(session)) == 2
 
 
 def test_merge_moves_reports_to_target_member(session: Session, tree: Tree) -> None:
     member, into = uuid4(), uuid4()
-    sent = report(logged_by=str(member))
+    sent = conversation_request(logged_by=str(member))
     mine, _ = log_conversation(session, tree, sent)
     reassign_conversations(session, member, into)
 
-    assert stored(session, mine).logged_by == str(into)
+    assert reload(session, mine).logged_by == str(into)
     assert log_conversation(session, tree, sent)[1] is False
     with pytest.raises(Conflict):
         log_conversation(session, tree, replace(sent, count=4))
@@ -268,11 +258,11 @@ def test_merge_moves_reports_to_target_member(session: Session, tree: Tree) -> N
 def test_late_report_by_erased_member_is_stored_anonymously(session: Session, tree: Tree) -> None:
     member = uuid4()
     erase_members(session, {member})
-    sent = report(logged_by=str(member))
+    sent = conversation_request(logged_by=str(member))
 
     late, new = log_conversation(session, tree, sent)
 
-    assert (new, stored(session, late).logged_by, stored(session, late).count) == (True, None, 3)
+    assert (new, reload(session, late).logged_by, reload(session, late).count) == (True, None, 3)
     assert log_conversation(session, tree, sent)[1] is False
     with pytest.raises(Conflict):
         log_conversation(session, tree, replace(sent, count=4))
@@ -280,13 +270,15 @@ def test_late_report_by_erased_member_is_stored_anonymously(session: Session, tr
 
 def test_reports_logged_after_merge_use_target_member_id(session: Session, tree: Tree) -> None:
     member, into = uuid4(), uuid4()
-    wrong = log(session, logged_by=str(member))
+    wrong = make_conversation(session, logged_by=str(member))
     merge_members(session, member, into)
 
-    right, new = correct_conversation(session, tree, wrong.id, report(logged_by=str(member)))
-    late = log(session, logged_by=str(member))
-    other = log(session, logged_by="volunteer 7")
+    right, new = correct_conversation(
+        session, tree, wrong.id, conversation_request(logged_by=str(member))
+    )
+    late = make_conversation(session, logged_by=str(member))
+    other = make_conversation(session, logged_by="volunteer 7")
 
     assert new
-    loggers = [stored(session, each).logged_by for each in (right, late, other)]
+    loggers = [reload(session, each).logged_by for each in (right, late, other)]
     assert loggers == [str(into), str(into), "volunteer 7"]

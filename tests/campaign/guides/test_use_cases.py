@@ -1,20 +1,17 @@
 """Tests for the guides to roles, campaign methods and the digital introduction."""
 
-from pathlib import Path
-
 import pytest
 
+from infra.database import Database
 from infra.errors import NotFound
 from infra.validation.query_strings import Paging
 from services.campaign.campaigns.models import METHODS
 from services.campaign.guides.schemas import GuideRequest
 from services.campaign.guides.use_cases import list_guides, replace_guide
 from services.membership.assignments.events import ROLES
-from tests.campaign.conversations.sample_conversations import made
 
 
-def test_default_guides_exist_and_can_be_replaced(tmp_path: Path) -> None:
-    database = made(f"sqlite:///{tmp_path}/campaign.db")
+def test_default_guides_exist_and_can_be_replaced(database: Database) -> None:
     request = GuideRequest(title="Värd", text="Du tar emot.", title_en="Host", text_en="You host.")
     with database.transaction() as session:
         replace_guide(session, "mentor", request)
@@ -27,4 +24,3 @@ def test_default_guides_exist_and_can_be_replaced(tmp_path: Path) -> None:
 
     assert set(guides) == {*ROLES, *METHODS, "digital_introduction"}
     assert guides["mentor"].text == "Du tar emot."
-    database.close()

@@ -1,7 +1,5 @@
 """Tests for handing out the next free area to a volunteer."""
 
-from collections.abc import Iterator
-from pathlib import Path
 from typing import Any
 from uuid import UUID, uuid4
 
@@ -15,49 +13,41 @@ from services.campaign.activities.queries import get_activity
 from services.campaign.activities.use_cases import cancel_activity
 from services.campaign.areas.models import Area
 from services.campaign.areas.use_cases import begin_round
-from tests.campaign.activities import sample_activities
-from tests.campaign.areas.sample_areas import (
+from tests.campaign.factories.activities import make_activity
+from tests.campaign.factories.areas import (
     DAY,
     HOUR,
     NOW,
-    asking,
     assign,
-    at,
-    done,
-    drawn,
+    assignment_fields,
+    freeze_clock,
     hand_out,
-    made,
+    in_transaction,
+    make_area,
     release,
 )
-from tests.campaign.campaigns import sample_campaigns
+from tests.campaign.factories.campaigns import make_campaign
 
-
-@pytest.fixture
-def database(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Iterator[Database]:
-    """A campaign database, with the clock frozen at NOW."""
-    made_here = made(tmp_path)
-    at(monkeypatch, NOW)
-    yield made_here
-    made_here.close()
+pytestmark = pytest.mark.frozen(now=NOW)
 
 
 def test_free_areas_are_handed_out_in_order_until_exhausted(
     database: Database, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     # The areas have the same creation time, so they are handed out in id order.
-    first, second, third = sorted(drawn(database, column) for column in range(3))
-    drawn(database, 9, unit="1281")
+    first, second, third = sorted(make_area(database, column) for column in range(3))
+    make_area(database, 9, unit="1281")
     assign(database, second)
 
     assert [hand_out(database)[0].area_id for _ in range(2)] == [first, third]
     with pytest.raises(Conflict, match="No area is free"):
         hand_out(database)
-    at(monkeypatch, NOW + 3 * HOUR)
+    freeze_clock(monkeypatch, NOW + 3 * HOUR)
     assert hand_out(database, until=NOW + DAY)[0].area_id == first
 
 
 def test_untouched_area_is_handed_out_before_unfinished_area(database: Database) -> None:
-    first, second = drawn(database, 0), drawn(database, 1)
+    first, second = make_area(database, 0), make_area(database, 1)
     assign(database, first)
     release(database, first, reason="unfinished")
 
@@ -68,20 +58,20 @@ def test_assignment_inherits_activity_campaign_until_campaign_ends(
     database: Database, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     today = clock.today()
-    area_ids = [drawn(database, column) for column in range(3)]
+    area_ids = [make_area(database, column) for column in range(3)]
 
     def plan(session: Any) -> UUID:
-        campaign_id = sample_campaigns.campaign(session, starts_on=today, ends_on=today)
-        evening = sample_activities.plan(
+        campaign_id = make_campaign(session, starts_on=today, ends_on=today)
+        evening = make_activity(
             session, kind="door_knocking", areas=area_ids, campaign_id=campaign_id
         )
         return evening.id
 
-    activity_id = done(database, plan)
+    activity_id = in_transaction(database, plan)
 
     first, _ = hand_out(database, activity_id=activity_id)
     elsewhere, _ = hand_out(database)
-    at(monkeypatch, NOW + DAY)
+    freeze_clock(monkeypatch, NOW + DAY)
     late, _ = hand_out(database, activity_id=activity_id, until=NOW + 2 * DAY)
 
     assert first.campaign_id is not None
@@ -89,7 +79,7 @@ def test_assignment_inherits_activity_campaign_until_campaign_ends(
 
 
 def test_done_area_is_not_handed_out_until_next_round(database: Database) -> None:
-    first, second = drawn(database, 0), drawn(database, 1)
+    first, second = make_area(database, 0), make_area(database, 1)
     assign(database, first)
     release(database, first, reason="done")
 
@@ -100,16 +90,16 @@ def test_done_area_is_not_handed_out_until_next_round(database: Database) -> Non
     def begin(session: Any) -> None:
         begin_round(session, get_row(session, Area, first, lock=True), 2)
 
-    done(database, begin)
+    in_transaction(database, begin)
     assignment, _ = hand_out(database)
     assert (assignment.area_id, assignment.round) == (first, 2)
 
 
 def test_area_in_earlier_round_is_handed_out_first(database: Database) -> None:
-    ahead, behind = drawn(database, 0), drawn(database, 1)
+    ahead, behind = make_area(database, 0), make_area(database, 1)
     assign(database, behind)
     release(database, behind)
-    done(database, lambda session: setattr(get_row(session, Area, ahead), "round", 2))
+    in_transaction(database, lambda session: setattr(get_row(session, Area, ahead), "round", 2))
 
     assert [hand_out(database)[0].area_id for _ in range(2)] == [behind, ahead]
 
@@ -117,8 +107,8 @@ def test_area_in_earlier_round_is_handed_out_first(database: Database) -> None:
 def test_replayed_hand_out_returns_same_assignment(
     database: Database, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    drawn(database)
-    request = asking(unit="1280", id=uuid4())
+    make_area(database)
+    request = assignment_fields(unit="1280", id=uuid4())
     first, new = hand_out(database, **request)
 
     replayed, new_again = hand_out(database, **request)
@@ -127,26 +117,26 @@ def test_replayed_hand_out_returns_same_assignment(
     assert replayed.id == first.id
     with pytest.raises(Conflict):
         hand_out(database, **{**request, "mode": "tally"})
-    at(monkeypatch, NOW + DAY)
+    freeze_clock(monkeypatch, NOW + DAY)
     assert not hand_out(database, **request)[1]
 
 
-def evening(database: Database, *areas: UUID, **changes: Any) -> UUID:
+def plan_door_knocking(database: Database, *areas: UUID, **changes: Any) -> UUID:
     """Plan a door-knocking activity with these areas and return its id."""
 
     def plan(session: Any) -> UUID:
         fields: dict[str, Any] = {"kind": "door_knocking", "areas": list(areas), **changes}
-        return sample_activities.plan(session, **fields).id
+        return make_activity(session, **fields).id
 
-    activity_id: UUID = done(database, plan)
+    activity_id: UUID = in_transaction(database, plan)
     return activity_id
 
 
 def test_activity_hands_out_only_its_own_areas(database: Database) -> None:
-    drawn(database, 0)
-    own = [drawn(database, 1), drawn(database, 2, unit="1281")]
-    activity_id = evening(database, *own, unit="skane")
-    request = asking(activity_id=activity_id, unit=None, id=uuid4())
+    make_area(database, 0)
+    own = [make_area(database, 1), make_area(database, 2, unit="1281")]
+    activity_id = plan_door_knocking(database, *own, unit="skane")
+    request = assignment_fields(activity_id=activity_id, unit=None, id=uuid4())
 
     first, _ = hand_out(database, **request)
     second, _ = hand_out(database, activity_id=activity_id)
@@ -156,7 +146,10 @@ def test_activity_hands_out_only_its_own_areas(database: Database) -> None:
     assert first.activity_id == second.activity_id == activity_id
     replayed, new = hand_out(database, **request)
     assert (replayed.id, new) == (first.id, False)
-    for other in ({"activity_id": evening(database, *own, unit="skane")}, {"assignee": "v-2"}):
+    for other in (
+        {"activity_id": plan_door_knocking(database, *own, unit="skane")},
+        {"assignee": "v-2"},
+    ):
         with pytest.raises(Conflict, match="taken"):
             hand_out(database, **{**request, **other})
     with pytest.raises(Conflict, match="No area is free"):
@@ -165,23 +158,23 @@ def test_activity_hands_out_only_its_own_areas(database: Database) -> None:
 
 
 def test_cancelled_activity_or_one_without_areas_refuses_hand_out(database: Database) -> None:
-    cancelled = evening(database, drawn(database))
+    cancelled = plan_door_knocking(database, make_area(database))
 
     def cancel(session: Any) -> None:
         cancel_activity(session, get_activity(session, cancelled, lock=True), "weather")
 
-    done(database, cancel)
+    in_transaction(database, cancel)
 
     with pytest.raises(Conflict, match="cancelled"):
         hand_out(database, activity_id=cancelled)
     with pytest.raises(Invalid) as raised:
-        hand_out(database, activity_id=evening(database))
+        hand_out(database, activity_id=plan_door_knocking(database))
     assert set(raised.value.errors) == {"activity_id"}
 
 
 @pytest.mark.parametrize(
     ("changes", "field"),
-    [({"unit": "nowhere"}, "unit"), ({"unit": "1282"}, "unit"), ({"until": NOW}, "until")],
+    [({"unit": "nowhere"}, "unit"), ({"unit": "0181"}, "unit"), ({"until": NOW}, "until")],
 )
 def test_invalid_hand_out_is_refused_with_field_error(
     database: Database, changes: dict[str, Any], field: str

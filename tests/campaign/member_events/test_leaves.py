@@ -1,9 +1,7 @@
 """Tests that leaving frees a member's sign-ups and areas, in any event order."""
 
-from collections.abc import Iterator
 from datetime import date, timedelta
 from itertools import permutations
-from pathlib import Path
 from typing import Any
 from uuid import UUID, uuid4
 
@@ -21,19 +19,14 @@ from services.campaign.member_events.use_cases import (
     follow_memberships,
     merge_members,
 )
-from tests.campaign.activities.sample_activities import (
-    ANNA,
-    BO,
-    CILLA,
-    NOW,
-    came,
-    embedded,
-    plan,
-    sign_up,
-)
-from tests.campaign.areas import sample_areas as areas
+from tests.campaign.factories import areas as areas_factory
+from tests.campaign.factories.activities import NOW, attend, make_activity, sign_up
+from tests.campaign.factories.areas import find_assignment, in_transaction, make_area
+from tests.campaign.factories.organisation import ANNA, BO, CILLA
 
 DAY = date(2026, 5, 1)
+
+pytestmark = pytest.mark.frozen(now=NOW)
 
 
 def event(name: str, member_id: UUID = ANNA, revision: int = 0, **data: Any) -> Event:
@@ -47,27 +40,10 @@ LEAVE_VOIDED = event("member_joined", revision=1)
 
 
 @pytest.fixture
-def session(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Iterator[Session]:
-    monkeypatch.setattr(clock, "now", lambda: NOW)
-    database = embedded(tmp_path)
-    with database.transaction() as session:
-        yield session
-    database.close()
-
-
-@pytest.fixture
-def line(session: Session) -> list[Signup]:
+def three_signups(session: Session) -> list[Signup]:
     """Return three sign-ups: Anna has the only place, and Bo and Cilla are waiting."""
-    activity = plan(session, limit=1)
+    activity = make_activity(session, limit=1)
     return [sign_up(session, activity, member_id=each) for each in (ANNA, BO, CILLA)]
-
-
-@pytest.fixture
-def database(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Iterator[Database]:
-    database = areas.made(tmp_path)
-    areas.at(monkeypatch, areas.NOW)
-    yield database
-    database.close()
 
 
 def deliver(session: Session, *events: Event) -> None:
@@ -80,20 +56,22 @@ def statuses(signups: list[Signup]) -> list[str]:
 
 
 def test_duplicate_leave_event_promotes_only_one_waiting_member(
-    session: Session, line: list[Signup]
+    session: Session, three_signups: list[Signup]
 ) -> None:
     deliver(session, LEFT, LEFT)
-    assert statuses(line) == ["cancelled", "signed_up", "waiting"]
+    assert statuses(three_signups) == ["cancelled", "signed_up", "waiting"]
 
 
-def test_freed_place_skips_waiting_member_who_left(session: Session, line: list[Signup]) -> None:
+def test_freed_place_skips_waiting_member_who_left(
+    session: Session, three_signups: list[Signup]
+) -> None:
     follow_memberships(session, [LEFT, event("member_left", BO, left_on=DAY)])
-    assert statuses(line) == ["cancelled", "cancelled", "signed_up"]
+    assert statuses(three_signups) == ["cancelled", "cancelled", "signed_up"]
 
 
 @pytest.mark.parametrize("join_is_late", [False, True])
 def test_leave_frees_place_taken_as_a_prospect(session: Session, join_is_late: bool) -> None:
-    activity, prospect_id = plan(session, limit=1), uuid4()
+    activity, prospect_id = make_activity(session, limit=1), uuid4()
     line = [sign_up(session, activity, prospect_id=prospect_id)]
     line.append(sign_up(session, activity, member_id=BO))
     joined = event("member_joined", prospect_id=prospect_id)
@@ -104,7 +82,7 @@ def test_leave_frees_place_taken_as_a_prospect(session: Session, join_is_late: b
 
 
 def test_prospect_who_joins_holds_one_place(session: Session) -> None:
-    activity, prospect_id = plan(session, limit=2), uuid4()
+    activity, prospect_id = make_activity(session, limit=2), uuid4()
     line = [sign_up(session, activity, prospect_id=prospect_id)]
     line += [sign_up(session, activity, member_id=each) for each in (ANNA, BO)]
 
@@ -115,7 +93,7 @@ def test_prospect_who_joins_holds_one_place(session: Session) -> None:
 
 
 def test_former_member_signs_up_only_after_rejoining(session: Session) -> None:
-    activity = plan(session)
+    activity = make_activity(session)
     deliver(session, LEFT)
     with pytest.raises(Invalid) as refused:
         sign_up(session, activity, member_id=ANNA)
@@ -128,42 +106,44 @@ def test_former_member_signs_up_only_after_rejoining(session: Session) -> None:
 def test_backdated_leave_keeps_past_signups_and_attendance(
     session: Session, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    activity = plan(session)
+    activity = make_activity(session)
     signup = sign_up(session, activity, member_id=ANNA)
     monkeypatch.setattr(clock, "now", lambda: activity.ends_at + timedelta(days=1))
     deliver(session, LEFT)
-    came(session, activity, ANNA)
+    attend(session, activity, ANNA)
     assert (signup.status, attended_ids(session, activity)) == ("signed_up", {ANNA})
 
 
 def test_voided_leave_restores_signups_without_displacing_others(
-    session: Session, line: list[Signup]
+    session: Session, three_signups: list[Signup]
 ) -> None:
-    free = sign_up(session, plan(session), member_id=ANNA)
+    free = sign_up(session, make_activity(session), member_id=ANNA)
     deliver(session, LEFT, LEAVE_VOIDED, LEFT)
-    assert statuses([free, *line]) == ["signed_up", "waiting", "signed_up", "waiting"]
+    assert statuses([free, *three_signups]) == ["signed_up", "waiting", "signed_up", "waiting"]
 
 
-def test_rejoining_makes_cancelled_signups_permanent(session: Session, line: list[Signup]) -> None:
+def test_rejoining_makes_cancelled_signups_permanent(
+    session: Session, three_signups: list[Signup]
+) -> None:
     second_leave = event("member_left", left_on=DAY + timedelta(days=9))
     deliver(session, LEFT, REJOINED, second_leave, LEAVE_VOIDED)
-    assert statuses(line) == ["cancelled", "signed_up", "waiting"]
+    assert statuses(three_signups) == ["cancelled", "signed_up", "waiting"]
 
 
 @pytest.mark.parametrize("later", [REJOINED, LEAVE_VOIDED])
 def test_outdated_leave_event_does_not_cancel_signup(
-    session: Session, line: list[Signup], later: Event
+    session: Session, three_signups: list[Signup], later: Event
 ) -> None:
     deliver(session, later, LEFT)
-    assert statuses(line) == ["signed_up", "waiting", "waiting"]
+    assert statuses(three_signups) == ["signed_up", "waiting", "waiting"]
 
 
 def test_rejoined_member_keeps_place_when_history_is_corrected(
-    session: Session, line: list[Signup]
+    session: Session, three_signups: list[Signup]
 ) -> None:
     old_leave = event("member_left", revision=1, left_on=DAY, rejoined=True)
     deliver(session, event("member_joined", revision=1), old_leave)
-    assert statuses(line) == ["signed_up", "waiting", "waiting"]
+    assert statuses(three_signups) == ["signed_up", "waiting", "waiting"]
 
 
 @pytest.mark.parametrize(
@@ -171,40 +151,46 @@ def test_rejoined_member_keeps_place_when_history_is_corrected(
     list(permutations([LEFT, LEAVE_VOIDED, event("member_left", revision=1, left_on=DAY)])),
 )
 def test_corrected_leave_frees_place_in_any_event_order(
-    session: Session, line: list[Signup], events: tuple[Event, ...]
+    session: Session, three_signups: list[Signup], events: tuple[Event, ...]
 ) -> None:
     deliver(session, *events)
-    assert statuses(line) == ["cancelled", "signed_up", "waiting"]
+    assert statuses(three_signups) == ["cancelled", "signed_up", "waiting"]
 
 
-def test_merge_into_former_member_frees_place(session: Session, line: list[Signup]) -> None:
+def test_merge_into_former_member_frees_place(
+    session: Session, three_signups: list[Signup]
+) -> None:
     former = uuid4()
     deliver(session, event("member_left", former, left_on=DAY))
     merge_members(session, ANNA, former)
-    assert statuses(line) == ["cancelled", "signed_up", "waiting"]
+    assert statuses(three_signups) == ["cancelled", "signed_up", "waiting"]
 
 
 def test_erasure_arriving_before_leave_event_frees_place(
-    session: Session, line: list[Signup]
+    session: Session, three_signups: list[Signup]
 ) -> None:
     erase_members(session, {ANNA})
     deliver(session, LEFT)
-    assert (line[0].member_id, statuses(line)) == (None, ["cancelled", "signed_up", "waiting"])
+    assert (three_signups[0].member_id, statuses(three_signups)) == (
+        None,
+        ["cancelled", "signed_up", "waiting"],
+    )
 
 
 def test_erasing_prospect_frees_their_place(session: Session) -> None:
-    activity, prospect_id = plan(session, limit=1, open=True), uuid4()
+    activity, prospect_id = make_activity(session, limit=1, open=True), uuid4()
     signups = [sign_up(session, activity, prospect_id=prospect_id), sign_up(session, activity)]
     erase_members(session, {prospect_id})
     assert statuses(signups) == ["cancelled", "signed_up"]
 
 
+@pytest.mark.frozen(now=areas_factory.NOW)
 def test_former_member_loses_area_and_cannot_be_assigned_again(database: Database) -> None:
-    area_id = areas.drawn(database)
-    areas.assign(database, area_id, assignee=str(ANNA))
-    areas.done(database, lambda session: deliver(session, LEFT))
+    area_id = make_area(database)
+    areas_factory.assign(database, area_id, assignee=str(ANNA))
+    in_transaction(database, lambda session: deliver(session, LEFT))
 
-    assert areas.find_holder(database, area_id) is None
+    assert find_assignment(database, area_id) is None
     with pytest.raises(Invalid) as refused:
-        areas.assign(database, area_id, assignee=str(ANNA))
+        areas_factory.assign(database, area_id, assignee=str(ANNA))
     assert set(refused.value.errors) == {"assignee"}

@@ -1,6 +1,5 @@
 """Tests for member erasures and merges, whose events can arrive in any order."""
 
-from collections.abc import Iterator
 from datetime import date
 from uuid import UUID, uuid4
 
@@ -8,100 +7,78 @@ import pytest
 from sqlalchemy import select
 from sqlalchemy.orm import Session
 
-from infra import clock
-from infra.database import Database
 from infra.errors import Invalid
 from infra.events.event import Event
 from services.campaign.activities.attendance import Attendance
 from services.campaign.member_events.use_cases import erase_members, merge_members
 from services.campaign.members.former_members import store_merge, void_merge
 from services.campaign.members.known_members import store_units, units_of_members
-from tests.campaign.activities.sample_activities import (
-    ANNA,
-    BO,
-    CILLA,
-    NOW,
-    came,
-    embedded,
-    names,
-    past,
-    plan,
-    sign_up,
-)
+from tests.campaign.factories.activities import NOW, attend, make_activity, past_times, sign_up
+from tests.campaign.factories.organisation import ANNA, BO, CILLA
+from tests.campaign.factories.outbox import published_names
+
+pytestmark = pytest.mark.frozen(now=NOW)
 
 
-@pytest.fixture(scope="module")
-def database(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Database]:
-    """Yield a database shared by this module's tests. Each test rolls back its changes."""
-    database = embedded(tmp_path_factory.mktemp("campaign"))
-    yield database
-    database.close()
-
-
-@pytest.fixture
-def session(database: Database, monkeypatch: pytest.MonkeyPatch) -> Iterator[Session]:
-    """Yield a session that is rolled back afterwards, with the clock frozen at `NOW`."""
-    monkeypatch.setattr(clock, "now", lambda: NOW)
-    with database.transaction() as session:
-        yield session
-        session.rollback()
-
-
-def there(session: Session) -> set[object]:
+def attendee_ids(session: Session) -> set[object]:
     """Return the member ids in the attendance table."""
     return set(session.scalars(select(Attendance.member_id)))
 
 
 def test_erasure_removes_attendance_but_keeps_count(session: Session) -> None:
-    activity = plan(session, **past())
-    came(session, activity, ANNA, BO)
-    events_before = names(session)
+    activity = make_activity(session, **past_times())
+    attend(session, activity, ANNA, BO)
+    events_before = published_names(session)
 
     erase_members(session, {ANNA})
 
-    assert (there(session), activity.members, names(session)) == ({BO}, 2, events_before)
+    assert (attendee_ids(session), activity.members, published_names(session)) == (
+        {BO},
+        2,
+        events_before,
+    )
 
 
 def test_late_attendance_list_does_not_restore_erased_member(session: Session) -> None:
-    activity = plan(session, **past())
-    came(session, activity, ANNA, BO)
+    activity = make_activity(session, **past_times())
+    attend(session, activity, ANNA, BO)
     erase_members(session, {ANNA})
 
-    came(session, activity, ANNA, CILLA)
+    attend(session, activity, ANNA, CILLA)
 
-    assert (there(session), activity.members) == ({BO, CILLA}, 3)
+    assert (attendee_ids(session), activity.members) == ({BO, CILLA}, 3)
     with pytest.raises(Invalid) as caught:
-        sign_up(session, plan(session), member_id=ANNA)
+        sign_up(session, make_activity(session), member_id=ANNA)
     assert set(caught.value.errors) == {"member_id"}
 
 
 def test_merge_counts_duplicate_attendance_once(session: Session) -> None:
-    both, one = plan(session, **past()), plan(session, **past())
-    came(session, both, ANNA, BO)
-    came(session, one, ANNA)
-    events_before = len(names(session))
+    both, one = make_activity(session, **past_times()), make_activity(session, **past_times())
+    attend(session, both, ANNA, BO)
+    attend(session, one, ANNA)
+    events_before = len(published_names(session))
 
     merge_members(session, ANNA, BO)
     merge_members(session, ANNA, BO)
 
-    assert there(session) == {BO}
+    assert attendee_ids(session) == {BO}
     assert (both.members, both.version, one.members, one.version) == (1, 3, 1, 2)
-    assert names(session)[events_before:] == ["activity_held"]
+    assert published_names(session)[events_before:] == ["activity_held"]
 
 
 def test_late_attendance_list_resolves_merged_id(session: Session) -> None:
-    activity = plan(session, **past())
-    came(session, activity, BO)
+    activity = make_activity(session, **past_times())
+    attend(session, activity, BO)
     merge_members(session, ANNA, BO)
 
-    came(session, activity, ANNA)
+    attend(session, activity, ANNA)
 
-    assert (there(session), activity.members) == ({BO}, 1)
-    assert sign_up(session, plan(session), member_id=ANNA).member_id == BO
+    assert (attendee_ids(session), activity.members) == ({BO}, 1)
+    assert sign_up(session, make_activity(session), member_id=ANNA).member_id == BO
 
 
 def test_merge_cancels_later_duplicate_signup(session: Session) -> None:
-    activity = plan(session, limit=2)
+    activity = make_activity(session, limit=2)
     first = sign_up(session, activity, member_id=BO)
     second = sign_up(session, activity, member_id=ANNA)
     waiting = sign_up(session, activity, member_id=CILLA)
@@ -119,56 +96,56 @@ def test_merge_cancels_later_duplicate_signup(session: Session) -> None:
 
 @pytest.mark.parametrize("order", [(0, 1), (1, 0)])
 def test_merge_chain_resolves_to_final_target(session: Session, order: tuple[int, int]) -> None:
-    activity = plan(session, **past())
-    came(session, activity, ANNA)
+    activity = make_activity(session, **past_times())
+    attend(session, activity, ANNA)
     merges = ((ANNA, BO), (BO, CILLA))
 
     for index in order:
         merge_members(session, *merges[index])
-    came(session, activity, BO)
+    attend(session, activity, BO)
 
-    assert (there(session), activity.members) == ({CILLA}, 1)
+    assert (attendee_ids(session), activity.members) == ({CILLA}, 1)
 
 
 @pytest.mark.parametrize("erased_first", [True, False])
 def test_erasing_merge_target_also_erases_merged_member(
     session: Session, erased_first: bool
 ) -> None:
-    activity = plan(session, **past())
-    came(session, activity, ANNA)
+    activity = make_activity(session, **past_times())
+    attend(session, activity, ANNA)
 
     if erased_first:
         erase_members(session, {BO})
     merge_members(session, ANNA, BO)
     erase_members(session, {BO})
-    came(session, activity, ANNA)
+    attend(session, activity, ANNA)
 
-    assert (there(session), activity.members) == (set(), 1)
+    assert (attendee_ids(session), activity.members) == (set(), 1)
 
 
 @pytest.mark.parametrize("voided_first", [True, False])
 def test_voiding_merge_restores_original_member_id(session: Session, voided_first: bool) -> None:
-    activity = plan(session, **past())
+    activity = make_activity(session, **past_times())
     steps = [lambda: merge_members(session, ANNA, BO), lambda: void_merge(session, ANNA, 1)]
     for step in reversed(steps) if voided_first else steps:
         step()
 
-    came(session, activity, ANNA, BO)
+    attend(session, activity, ANNA, BO)
 
-    assert there(session) == {ANNA, BO}
+    assert attendee_ids(session) == {ANNA, BO}
     merge_members(session, ANNA, BO, revision=1)
-    assert there(session) == {BO}
+    assert attendee_ids(session) == {BO}
 
 
 def test_voiding_second_merge_in_chain_keeps_first_merge(session: Session) -> None:
-    activity = plan(session, **past())
+    activity = make_activity(session, **past_times())
     merge_members(session, ANNA, BO)
     merge_members(session, BO, CILLA)
     void_merge(session, BO, 1)
 
-    came(session, activity, ANNA)
+    attend(session, activity, ANNA)
 
-    assert there(session) == {BO}
+    assert attendee_ids(session) == {BO}
 
 
 def test_member_unit_with_higher_revision_wins_over_later_date(session: Session) -> None:

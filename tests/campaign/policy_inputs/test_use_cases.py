@@ -1,17 +1,13 @@
 """Tests for receiving, taking up, answering and listing policy inputs."""
 
-from collections.abc import Iterator
 from dataclasses import replace
 from datetime import date, timedelta
-from pathlib import Path
 from typing import Any
 from uuid import uuid4
 
 import pytest
 from sqlalchemy.orm import Session
 
-from infra import clock
-from infra.database import Database
 from infra.errors import Conflict, Invalid, NotFound
 from infra.organisation import units
 from services.campaign.policy_inputs.models import PolicyInput
@@ -22,23 +18,16 @@ from services.campaign.policy_inputs.use_cases import (
     receive_input,
     take_up_input,
 )
-from tests.campaign.consultations.sample_consultations import NOW, Row, published, sqlite
+from tests.campaign.factories.consultations import NOW, Row, add_two_districts
+from tests.campaign.factories.outbox import published_events
 
 TODAY = date(2026, 6, 1)
 ANSWER = "Det står i valmanifestet."
 
-
-@pytest.fixture
-def session(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Iterator[Session]:
-    """Yield a session with the clock frozen at noon."""
-    monkeypatch.setattr(clock, "now", lambda: NOW)
-    database: Database = sqlite(tmp_path)
-    with database.transaction() as session:
-        yield session
-    database.close()
+pytestmark = [pytest.mark.frozen(now=NOW), pytest.mark.sample.with_args(add_two_districts)]
 
 
-def heard(**changes: Any) -> PolicyInputRequest:
+def policy_input_request(**changes: Any) -> PolicyInputRequest:
     """Build a policy input request."""
     request = PolicyInputRequest(
         id=uuid4(), unit="0001", topic="skola", text="Mindre klasser.", origin="conversation"
@@ -48,11 +37,11 @@ def heard(**changes: Any) -> PolicyInputRequest:
 
 def receive(session: Session, **changes: Any) -> PolicyInput:
     """Create a policy input and return the stored row."""
-    created, _ = receive_input(session, units.load_tree(session), heard(**changes))
+    created, _ = receive_input(session, units.load_tree(session), policy_input_request(**changes))
     return session.get_one(PolicyInput, created.id)
 
 
-def listed(session: Session, unit: str, **wanted: Any) -> list[Any]:
+def list_ids(session: Session, unit: str, **wanted: Any) -> list[Any]:
     """Return the ids of the rows that the list query returns."""
     query = PolicyInputsQuery(unit=unit, status=None, topic=None, limit=100, cursor=None)
     page = list_inputs(session, units.load_tree(session), replace(query, **wanted))
@@ -72,14 +61,14 @@ def test_input_lifecycle_publishes_events_without_text(session: Session) -> None
         "topic": "skola",
         "from": "conversation",
     }
-    assert published(session) == [
+    assert published_events(session) == [
         ("policy_input_received", data),
         ("policy_input_answered", {**data, "answered_on": str(TODAY)}),
     ]
 
 
 def test_replay_is_idempotent_and_changed_request_raises_conflict(session: Session) -> None:
-    tree, request = units.load_tree(session), heard(id=uuid4())
+    tree, request = units.load_tree(session), policy_input_request(id=uuid4())
     _, new = receive_input(session, tree, request)
     policy_input, newer = receive_input(session, tree, request)
     assert (new, newer, policy_input.id) == (True, False, request.id)
@@ -93,7 +82,7 @@ def test_replay_is_idempotent_and_changed_request_raises_conflict(session: Sessi
     assert policy_input.taken_up_at == taken_up_at == NOW
     with pytest.raises(Conflict):
         answer_input(session, policy_input.id, "Ett annat svar.", TODAY)
-    assert len(published(session)) == 2
+    assert len(published_events(session)) == 2
 
 
 @pytest.mark.parametrize(
@@ -108,7 +97,7 @@ def test_invalid_topic_or_unit_is_rejected(session: Session, changes: Row, field
     with pytest.raises(Invalid) as refused:
         receive(session, **changes)
     assert list(refused.value.errors) == [field]
-    assert published(session) == []
+    assert published_events(session) == []
 
 
 @pytest.mark.parametrize("days", [-1, 1])
@@ -134,10 +123,10 @@ def test_list_filters_by_unit_status_and_topic(session: Session) -> None:
     take_up_input(session, care)
     answer_input(session, south, ANSWER, TODAY)
 
-    assert set(listed(session, "SE")) == {school, care, south}
-    assert set(listed(session, "norr")) == {school, care}
-    assert listed(session, "0003") == [south]
-    assert listed(session, "SE", topic="vård") == [care]
-    assert listed(session, "SE", status="received") == [school]
-    assert listed(session, "SE", status="taken_up") == [care]
-    assert listed(session, "SE", status="answered") == [south]
+    assert set(list_ids(session, "SE")) == {school, care, south}
+    assert set(list_ids(session, "norr")) == {school, care}
+    assert list_ids(session, "0003") == [south]
+    assert list_ids(session, "SE", topic="vård") == [care]
+    assert list_ids(session, "SE", status="received") == [school]
+    assert list_ids(session, "SE", status="taken_up") == [care]
+    assert list_ids(session, "SE", status="answered") == [south]

@@ -1,9 +1,7 @@
 """Tests for template reviews and grades."""
 
-from collections.abc import Iterator
 from dataclasses import replace
 from datetime import date, timedelta
-from pathlib import Path
 from typing import Any
 
 import pytest
@@ -22,16 +20,9 @@ from services.campaign.templates.reviews import (
 )
 from services.campaign.templates.schemas import ReviewRequest
 from services.campaign.templates.use_cases import add_version
-from tests.campaign.wheel.sample_wheel import improving, opened, template, tree
+from tests.campaign.factories.wheel import make_template, unit_tree_of, version_request
 
 PAGE = Paging(limit=100, cursor=None)
-
-
-@pytest.fixture
-def session(tmp_path: Path) -> Iterator[Session]:
-    """Yield a session on a database with the sample units."""
-    with opened(tmp_path) as session:
-        yield session
 
 
 def review(session: Session, made: Template, **changes: Any) -> int:
@@ -39,15 +30,17 @@ def review(session: Session, made: Template, **changes: Any) -> int:
     request = ReviewRequest(
         unit="1280", version=None, grade=4, text=None, tried_on=date(2026, 3, 1)
     )
-    return review_template(session, tree(session), made, replace(request, **changes)).version
+    return review_template(
+        session, unit_tree_of(session), made, replace(request, **changes)
+    ).version
 
 
 def test_only_latest_review_per_unit_and_version_counts(session: Session) -> None:
-    created = template(session)
+    created = make_template(session)
     review(session, created, grade=1)
     review(session, created, grade=3, text="Bättre andra gången.")
     review(session, created, unit="1281", grade=4)
-    add_version(session, created.id, improving())
+    add_version(session, created.id, version_request())
 
     assert review(session, created, grade=5) == 2
     assert review(session, created, unit="1281", version=1, grade=5) == 1
@@ -68,7 +61,7 @@ def test_only_latest_review_per_unit_and_version_counts(session: Session) -> Non
 
 
 def test_new_template_has_no_grade(session: Session) -> None:
-    created = template(session)
+    created = make_template(session)
     assert grades_of_templates(session, [created.id]) == {}
     shown = describe_template(session, created)
     assert (shown.grade, shown.reviews) == (None, 0)
@@ -85,13 +78,13 @@ def test_new_template_has_no_grade(session: Session) -> None:
 def test_validation_error_names_the_invalid_field(
     session: Session, changes: dict[str, Any], field: str
 ) -> None:
-    created = template(session)
+    created = make_template(session)
     with pytest.raises(Invalid) as refused:
         review(session, created, **changes)
     assert set(refused.value.errors) == {field}
 
 
 def test_unit_cannot_review_template_it_cannot_see(session: Session) -> None:
-    created = template(session, unit="1281")
+    created = make_template(session, unit="1281")
     with pytest.raises(Forbidden):
         review(session, created, unit="1280")

@@ -1,8 +1,6 @@
 """Tests for creating, versioning and sharing templates."""
 
-from collections.abc import Iterator
 from dataclasses import replace
-from pathlib import Path
 from typing import Any
 from uuid import uuid4
 
@@ -25,38 +23,30 @@ from services.campaign.templates.use_cases import (
     unshare_template,
 )
 from services.campaign.wheel.resolved_plans import entry_for_unit
-from tests.campaign.wheel.sample_wheel import (
-    entry,
-    improving,
-    opened,
-    published,
-    template,
-    templating,
-    tree,
-    wheel,
+from tests.campaign.factories.wheel import (
+    make_entry,
+    make_template,
+    make_wheel,
+    publish,
+    template_request,
+    unit_tree_of,
+    version_request,
 )
 
 QUERY = TemplatesQuery(unit="SE", kind=None, shared=None, limit=100, cursor=None)
 
 
-@pytest.fixture
-def session(tmp_path: Path) -> Iterator[Session]:
-    """Yield a session on a database with the sample units."""
-    with opened(tmp_path) as session:
-        yield session
-
-
-def seen(session: Session, **changes: Any) -> set[str]:
+def template_titles(session: Session, **changes: Any) -> set[str]:
     """Return the titles of the templates that match the query."""
-    page = list_templates(session, tree(session), replace(QUERY, **changes))
+    page = list_templates(session, unit_tree_of(session), replace(QUERY, **changes))
     return {row.title for row in page.items}
 
 
 def test_replay_returns_stored_template(session: Session) -> None:
-    request = templating()
+    request = template_request()
 
-    created, new = add_template(session, tree(session), request)
-    again, newer = add_template(session, tree(session), request)
+    created, new = add_template(session, unit_tree_of(session), request)
+    again, newer = add_template(session, unit_tree_of(session), request)
 
     assert (new, newer) == (True, False)
     assert again.id == created.id
@@ -69,11 +59,11 @@ def test_replay_returns_stored_template(session: Session) -> None:
 def test_different_template_with_same_id_raises_conflict(
     session: Session, changes: dict[str, Any]
 ) -> None:
-    request = templating()
-    add_template(session, tree(session), request)
+    request = template_request()
+    add_template(session, unit_tree_of(session), request)
 
     with pytest.raises(Conflict):
-        add_template(session, tree(session), replace(request, **changes))
+        add_template(session, unit_tree_of(session), replace(request, **changes))
 
 
 @pytest.mark.parametrize(
@@ -88,13 +78,13 @@ def test_validation_error_names_the_invalid_field(
     session: Session, changes: dict[str, Any], field: str
 ) -> None:
     with pytest.raises(Invalid) as refused:
-        template(session, **changes)
+        make_template(session, **changes)
     assert set(refused.value.errors) == {field}
 
 
 def test_adding_version_keeps_earlier_versions(session: Session) -> None:
-    created = template(session)
-    request = improving()
+    created = make_template(session)
+    request = version_request()
 
     version, new = add_version(session, created.id, request)
     again = add_version(session, created.id, request)
@@ -104,12 +94,12 @@ def test_adding_version_keeps_earlier_versions(session: Session) -> None:
     assert created.version == 2
     assert get_version(session, created.id, 1).title == "Öppet möte om skolan"
     assert [row.version for row in list_versions(session, created.id)] == [2, 1]
-    assert seen(session) == {"Bättre"}
+    assert template_titles(session) == {"Bättre"}
 
 
 def test_version_id_cannot_be_reused(session: Session) -> None:
-    first, second = template(session), template(session)
-    request = improving(material=None)
+    first, second = make_template(session), make_template(session)
+    request = version_request(material=None)
     add_version(session, first.id, request)
 
     with pytest.raises(Conflict):
@@ -123,64 +113,64 @@ def test_version_id_cannot_be_reused(session: Session) -> None:
 
 def test_version_limit_is_enforced(session: Session, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr("services.campaign.templates.use_cases.MAX_VERSIONS", 2)
-    created = template(session)
-    add_version(session, created.id, improving())
+    created = make_template(session)
+    add_version(session, created.id, version_request())
 
     with pytest.raises(Conflict):
-        add_version(session, created.id, improving())
+        add_version(session, created.id, version_request())
 
 
 def test_template_is_hidden_from_unrelated_units_until_shared(
     session: Session,
 ) -> None:
-    created = template(session, unit="1280", title="Torgmöte")
+    created = make_template(session, unit="1280", title="Torgmöte")
 
-    for unit in ("SE", "skane", "1280", "1280-by"):
-        created.must_be_visible_to(tree(session), unit)
-        assert seen(session, unit=unit) == {"Torgmöte"}
+    for unit in ("SE", "skane", "1280", "1280-rosengard"):
+        created.must_be_visible_to(unit_tree_of(session), unit)
+        assert template_titles(session, unit=unit) == {"Torgmöte"}
     for unit in ("1281", "0180", "nowhere", ""):
         with pytest.raises(Forbidden):
-            created.must_be_visible_to(tree(session), unit)
-    assert seen(session, unit="1281") == set()
-    assert seen(session, shared=True) == set()
+            created.must_be_visible_to(unit_tree_of(session), unit)
+    assert template_titles(session, unit="1281") == set()
+    assert template_titles(session, shared=True) == set()
 
     shared = share_template(session, created.id).shared_at
     session.flush()
 
     assert share_template(session, created.id).shared_at == shared
-    created.must_be_visible_to(tree(session), "1281")
-    assert seen(session, unit="1281", shared=True) == {"Torgmöte"}
-    assert seen(session, unit="1280", shared=False) == set()
+    created.must_be_visible_to(unit_tree_of(session), "1281")
+    assert template_titles(session, unit="1281", shared=True) == {"Torgmöte"}
+    assert template_titles(session, unit="1280", shared=False) == set()
 
 
 def test_unshared_template_stays_in_wheels_that_use_it(
     session: Session,
 ) -> None:
-    created = template(session, unit="0180", title="Torgmöte")
+    created = make_template(session, unit="0180", title="Torgmöte")
     share_template(session, created.id)
-    plan = wheel(session, unit="skane")
-    existing_entry = entry(session, plan.id, template_id=created.id, units=["skane"])
+    plan = make_wheel(session, unit="skane")
+    existing_entry = make_entry(session, plan.id, template_id=created.id, units=["skane"])
 
     for _ in range(2):
         assert unshare_template(session, created.id).shared_at is None
     session.flush()
 
-    assert seen(session, unit="skane") == set()
+    assert template_titles(session, unit="skane") == set()
     with pytest.raises(Invalid):
-        entry(session, plan.id, template_id=created.id, units=["skane"])
-    published(session, plan.id)
-    shown = entry_for_unit(session, tree(session), plan, existing_entry, "1280")
+        make_entry(session, plan.id, template_id=created.id, units=["skane"])
+    publish(session, plan.id)
+    shown = entry_for_unit(session, unit_tree_of(session), plan, existing_entry, "1280")
     assert shown.material == "# Så gör ni\nBjud in grannarna."
 
 
 def test_template_list_is_filtered_by_kind_and_paginated(session: Session) -> None:
     for number in range(3):
-        template(session, kind="seminar", title=f"Seminarium {number}")
-    template(session, kind=None, title="Annat")
+        make_template(session, kind="seminar", title=f"Seminarium {number}")
+    make_template(session, kind=None, title="Annat")
     query = replace(QUERY, kind="seminar", limit=2)
 
-    first = list_templates(session, tree(session), query)
-    rest = list_templates(session, tree(session), replace(query, cursor=first.next))
+    first = list_templates(session, unit_tree_of(session), query)
+    rest = list_templates(session, unit_tree_of(session), replace(query, cursor=first.next))
 
     titles = [row.title for row in (*first.items, *rest.items)]
     assert titles == ["Seminarium 2", "Seminarium 1", "Seminarium 0"]
@@ -199,12 +189,12 @@ def test_template_list_is_filtered_by_kind_and_paginated(session: Session) -> No
 def test_has_material_requires_text_or_link(
     session: Session, material: str | None, links: list[Any], has_material: bool
 ) -> None:
-    created = template(session, material=material, links=links)
+    created = make_template(session, material=material, links=links)
     assert get_version(session, created.id, 1).has_material is has_material
 
 
 def test_unknown_id_is_not_found(session: Session) -> None:
-    created = template(session)
+    created = make_template(session)
     with pytest.raises(NotFound):
         get_row(session, Template, uuid4())
     with pytest.raises(NotFound):

@@ -1,6 +1,5 @@
 """Tests for the party's append-only topic list."""
 
-from collections.abc import Iterator
 from pathlib import Path
 from typing import Any
 
@@ -16,19 +15,11 @@ from samtal.demo.conversations import TOPICS
 from services.campaign.conversations.schemas import ConversationRequest
 from services.campaign.conversations.use_cases import log_conversation, log_conversations
 from services.campaign.topics.use_cases import add_topics, check_topics, list_topics
-from tests.campaign.consultations.sample_consultations import published
-from tests.campaign.conversations.sample_conversations import made, report
+from tests.campaign.factories.conversations import conversation_request
+from tests.campaign.factories.outbox import published_events
 
 
-@pytest.fixture
-def database(tmp_path: Path) -> Iterator[Database]:
-    """Yield a database with the default topics."""
-    database = made(f"sqlite:///{tmp_path}/campaign.db")
-    yield database
-    database.close()
-
-
-def asked(database: Database, reports: list[ConversationRequest]) -> int:
+def count_topic_queries(database: Database, reports: list[ConversationRequest]) -> int:
     """Log the reports and return the number of queries on the topic table."""
     seen: list[str] = []
 
@@ -43,14 +34,14 @@ def asked(database: Database, reports: list[ConversationRequest]) -> int:
     return len(seen)
 
 
-def words(session: Session) -> list[str]:
+def topic_words(session: Session) -> list[str]:
     page = list_topics(session, Paging(limit=500, cursor=None))
     return [topic.word for topic in page.items]
 
 
 def test_default_topics_include_common_and_demo_topics(database: Database) -> None:
     with database.read_only() as session:
-        topics = words(session)
+        topics = topic_words(session)
         check_topics(session, TOPICS)
     assert len(topics) >= 40
     assert {"skola", "vård", "omsorg", "trygghet", "jobb"} <= set(topics)
@@ -64,7 +55,7 @@ def test_adding_topic_is_idempotent(database: Database) -> None:
         assert [topic.word for topic in again] == ["simhall", "skola"]
         assert again[0].added_at == first["simhall"]
         check_topics(session, ["simhall"])
-        assert published(session) == [("topic_added", {"word": "simhall"})]
+        assert published_events(session) == [("topic_added", {"word": "simhall"})]
 
 
 def test_error_names_index_of_each_unknown_topic(database: Database) -> None:
@@ -74,21 +65,27 @@ def test_error_names_index_of_each_unknown_topic(database: Database) -> None:
 
 
 def test_topic_list_is_cached(database: Database) -> None:
-    assert asked(database, [report(topics=[])]) == 0
-    assert asked(database, [report(topics=["skola"]), report(topics=["vård"])]) == 1
-    assert asked(database, [report(topics=["jobb", "skola"])]) == 0
-    unknown = [report(topics=["nagelvård"]) for _ in range(50)]
-    assert asked(database, unknown) == 1
+    assert count_topic_queries(database, [conversation_request(topics=[])]) == 0
+    assert (
+        count_topic_queries(
+            database,
+            [conversation_request(topics=["skola"]), conversation_request(topics=["vård"])],
+        )
+        == 1
+    )
+    assert count_topic_queries(database, [conversation_request(topics=["jobb", "skola"])]) == 0
+    unknown = [conversation_request(topics=["nagelvård"]) for _ in range(50)]
+    assert count_topic_queries(database, unknown) == 1
 
 
 def test_topic_added_by_another_process_is_accepted_immediately(
     database: Database, tmp_path: Path
 ) -> None:
-    assert asked(database, [report(topics=["skola"])]) == 1
+    assert count_topic_queries(database, [conversation_request(topics=["skola"])]) == 1
     other = Database(f"sqlite:///{tmp_path}/campaign.db", "campaign")
     with other.transaction() as session:
         add_topics(session, ["simhall"])
     other.close()
     with database.transaction() as session:
-        sent = report(topics=["simhall"])
+        sent = conversation_request(topics=["simhall"])
         assert log_conversation(session, units.load_tree(session), sent)[1]

@@ -1,14 +1,11 @@
 """Tests that visits and tallies count towards the campaign of their assignment."""
 
-from collections.abc import Iterator
 from datetime import date
-from pathlib import Path
 from uuid import UUID
 
 import pytest
 from sqlalchemy import select
 
-from infra import clock
 from infra.database import Database
 from infra.organisation import units
 from services.campaign.campaigns.models import Campaign
@@ -16,26 +13,26 @@ from services.campaign.conversation_counts.campaign_progress import campaign_pro
 from services.campaign.conversation_counts.inactive_branches import list_inactive_branches
 from services.campaign.conversations.models import TopicCount
 from services.campaign.visits.dropped_topics import find_dropped_topics
-from tests.campaign.campaigns import sample_campaigns
-from tests.campaign.visits.sample_visits import DAY, START, assigned, logged, made, reported, visit
+from tests.campaign.factories.campaigns import make_campaign
+from tests.campaign.factories.visits import (
+    DAY,
+    START,
+    log_batch,
+    make_assigned_area,
+    published_conversations,
+    visit_request,
+)
+from tests.campaign.visits.test_tallies import invalid_fields, tally
 from tests.campaign.visits.test_tallies import log as log_tally
-from tests.campaign.visits.test_tallies import refused, tally
 
-
-@pytest.fixture
-def database(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Iterator[Database]:
-    """Yield a campaign database, with the clock frozen two days after `START`."""
-    monkeypatch.setattr(clock, "now", lambda: START + 2 * DAY)
-    database = made(tmp_path)
-    yield database
-    database.close()
+pytestmark = pytest.mark.frozen(now=START + 2 * DAY)
 
 
 @pytest.fixture
 def campaign_id(database: Database) -> UUID:
     """Create a campaign whose last day is the day of `START`."""
     with database.transaction() as session:
-        return sample_campaigns.campaign(
+        return make_campaign(
             session, starts_on=date(2026, 2, 1), ends_on=date(2026, 3, 2), topics=["skola", "vård"]
         )
 
@@ -50,24 +47,31 @@ def progress(database: Database, campaign_id: UUID) -> tuple[int, list[str]]:
 
 
 def test_visits_and_tallies_count_towards_campaign(database: Database, campaign_id: UUID) -> None:
-    visited = assigned(database, campaign_id=campaign_id)
-    counted = assigned(database, campaign_id=campaign_id, mode="tally")
+    visited = make_assigned_area(database, campaign_id=campaign_id)
+    counted = make_assigned_area(database, campaign_id=campaign_id, mode="tally")
     assert progress(database, campaign_id) == (0, ["1280", "1281"])
 
-    logged(database, visit(visited, "a", "conversation"), visit(visited, "b", "no_answer"))
+    log_batch(
+        database,
+        visit_request(visited, "a", "conversation"),
+        visit_request(visited, "b", "no_answer"),
+    )
     log_tally(database, counted, tally(conversation=3))
 
     assert progress(database, campaign_id) == (4, ["1281"])
 
 
 def test_only_campaign_topics_are_counted(database: Database, campaign_id: UUID) -> None:
-    visited = assigned(database, campaign_id=campaign_id)
-    counted = assigned(database, campaign_id=campaign_id, mode="tally")
+    visited = make_assigned_area(database, campaign_id=campaign_id)
+    counted = make_assigned_area(database, campaign_id=campaign_id, mode="tally")
     topics = ["skola", "hyra", "solskola"]
-    sent = visit(visited, "a", "conversation", topics=topics)
+    sent = visit_request(visited, "a", "conversation", topics=topics)
 
-    assert logged(database, sent, visit(visited, "b", "declined", topics=topics)) == [True, True]
-    assert logged(database, sent) == [False]
+    assert log_batch(database, sent, visit_request(visited, "b", "declined", topics=topics)) == [
+        True,
+        True,
+    ]
+    assert log_batch(database, sent) == [False]
     tallied = tally(topics=topics)
     stored, _ = log_tally(database, counted, tallied)
 
@@ -80,13 +84,15 @@ def test_only_campaign_topics_are_counted(database: Database, campaign_id: UUID)
 def test_reports_dated_after_campaign_end_are_rejected(
     database: Database, campaign_id: UUID
 ) -> None:
-    visited = assigned(database, campaign_id=campaign_id)
-    counted = assigned(database, campaign_id=campaign_id, mode="tally")
+    visited = make_assigned_area(database, campaign_id=campaign_id)
+    counted = make_assigned_area(database, campaign_id=campaign_id, mode="tally")
 
-    late = logged(
-        database, visit(visited, "a", "conversation", 20), visit(visited, "b", "declined")
+    late = log_batch(
+        database,
+        visit_request(visited, "a", "conversation", 20),
+        visit_request(visited, "b", "declined"),
     )
 
     assert late == [{"visited_at"}, True]
-    assert refused(database, counted, on=date(2026, 3, 3)) == {"on"}
-    assert reported(database) == []
+    assert invalid_fields(database, counted, on=date(2026, 3, 3)) == {"on"}
+    assert published_conversations(database) == []

@@ -1,7 +1,5 @@
 """Tests that household outcomes are deleted after 30 days, while totals remain."""
 
-from collections.abc import Iterator
-from pathlib import Path
 from uuid import UUID, uuid4
 
 import pytest
@@ -18,28 +16,19 @@ from services.campaign.conversations.models import Conversation
 from services.campaign.conversations.void import void_conversation
 from services.campaign.visits.models import Visit
 from services.campaign.visits.retention import delete_outcomes
-from tests.campaign.visits.sample_visits import (
+from tests.campaign.factories.visits import (
     DAY,
     HOUR,
     START,
-    assigned,
-    doors,
-    logged,
-    made,
+    household_states,
+    log_batch,
+    make_assigned_area,
     next_doors,
-    rounds,
-    visit,
+    round_totals,
+    visit_request,
 )
 
 END = START + DAY
-
-
-@pytest.fixture
-def database(tmp_path: Path) -> Iterator[Database]:
-    """Yield a campaign database with the sample units."""
-    database = made(tmp_path)
-    yield database
-    database.close()
 
 
 def delete(database: Database, days: int) -> int:
@@ -65,20 +54,26 @@ def assign(database: Database, area_id: UUID) -> AreaAssignment:
 def test_outcomes_are_deleted_30_days_after_round_ends(
     database: Database, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    area_id, recent = assigned(database), assigned(database, ended_at=END + 2 * DAY)
-    sent = [visit(area_id, "a", "conversation"), visit(area_id, "b", "return_later")]
-    logged(database, *sent, visit(recent, "a", "declined"))
-    counts = rounds(database, area_id)
+    area_id, recent = (
+        make_assigned_area(database),
+        make_assigned_area(database, ended_at=END + 2 * DAY),
+    )
+    sent = [
+        visit_request(area_id, "a", "conversation"),
+        visit_request(area_id, "b", "return_later"),
+    ]
+    log_batch(database, *sent, visit_request(recent, "a", "declined"))
+    counts = round_totals(database, area_id)
 
     assert [delete(database, days) for days in (29, 30, 31)] == [0, 1, 0]
 
-    assert doors(database, area_id) == {"a": (1, 1, None), "b": (2, 1, None)}
-    assert doors(database, recent) == {"a": (1, 1, "declined")}
-    assert rounds(database, area_id) == counts == [(1, 2, 2, 1)]
+    assert household_states(database, area_id) == {"a": (1, 1, None), "b": (2, 1, None)}
+    assert household_states(database, recent) == {"a": (1, 1, "declined")}
+    assert round_totals(database, area_id) == counts == [(1, 2, 2, 1)]
     with database.read_only() as session:
         assert len(session.scalars(select(Visit)).all()) == 1
     # Replays of deleted visits are rejected, because they would count twice.
-    assert logged(database, *sent) == [{"visited_at"}] * 2
+    assert log_batch(database, *sent) == [{"visited_at"}] * 2
 
     monkeypatch.setattr(clock, "now", lambda: END + 40 * DAY)
     assert assign(database, area_id).round == 2
@@ -86,11 +81,11 @@ def test_outcomes_are_deleted_30_days_after_round_ends(
 
 
 def test_conversation_can_be_voided_after_outcomes_are_deleted(database: Database) -> None:
-    area_id = assigned(database)
-    logged(database, visit(area_id, "a", "conversation"))
+    area_id = make_assigned_area(database)
+    log_batch(database, visit_request(area_id, "a", "conversation"))
     delete(database, 30)
 
     with database.transaction() as session:
         void_conversation(session, session.scalars(select(Conversation.id)).one(), None)
 
-    assert rounds(database, area_id) == [(1, 1, 1, 0)]
+    assert round_totals(database, area_id) == [(1, 1, 1, 0)]

@@ -9,8 +9,15 @@ import pytest
 
 from infra import clock
 from tests import fork_server
-from tests.campaign.visits import sample_visits
-from tests.campaign.visits.sample_visits import DAY, START, area, assign, log, made
+from tests.campaign.factories.databases import sqlite_database
+from tests.campaign.factories.visits import (
+    DAY,
+    START,
+    make_area_with_households,
+    make_past_assignment,
+    submit_visits,
+    visit_request,
+)
 from tests.process import Running, eventually
 
 NOBODY = "6f1d0f0e-8a37-4d0a-9f39-0d2b2c0c4a11"
@@ -34,22 +41,22 @@ def areas() -> dict[str, str]:
 def campaign(tmp_path_factory: pytest.TempPathFactory, areas: dict[str, str]) -> Iterator[Running]:
     """Start the campaign service, with areas that were assigned in the past."""
     home = tmp_path_factory.mktemp("campaign")
-    database = made(home)
+    database = sqlite_database(home)
     with database.transaction() as session:
         kinds = dict.fromkeys(("visits", "batch", "bad", "undone"), "visits") | {"tally": "tally"}
         for name, mode in kinds.items():
-            area_id = area(session, 10)
+            area_id = make_area_with_households(session, 10)
             areas[name] = str(area_id)
-            assign(session, area_id, mode=mode, assignee=name)
+            make_past_assignment(session, area_id, mode=mode, assignee=name)
         for name in ("north", "topics", "earlier"):
-            in_stockholm = area(session, 10, unit="0180")
-            assign(session, in_stockholm)
+            in_stockholm = make_area_with_households(session, 10, unit="0180")
+            make_past_assignment(session, in_stockholm)
             areas[name] = str(in_stockholm)
         with pytest.MonkeyPatch.context() as earlier:
             earlier.setattr(clock, "now", lambda: START + DAY)
-            log(
+            submit_visits(
                 session,
-                [sample_visits.visit(in_stockholm, "earlier", "conversation", topics=["skola"])],
+                [visit_request(in_stockholm, "earlier", "conversation", topics=["skola"])],
             )
     database.close()
     running = fork_server.start(["campaign"], home)

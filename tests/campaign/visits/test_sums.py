@@ -13,18 +13,18 @@ from hypothesis import strategies as st
 from infra.database import Database
 from services.campaign.areas.models import OUTCOMES, Area
 from services.campaign.visits.schemas import VisitRequest
-from tests.campaign.campaigns import sample_campaigns
-from tests.campaign.visits.sample_visits import (
+from tests.campaign.factories.campaigns import make_campaign
+from tests.campaign.factories.databases import sqlite_database
+from tests.campaign.factories.visits import (
     DAY,
     START,
-    assign,
-    assigned,
-    doors,
-    logged,
-    made,
+    household_states,
+    log_batch,
+    make_assigned_area,
+    make_past_assignment,
     next_doors,
-    rounds,
-    visit,
+    round_totals,
+    visit_request,
 )
 from tests.campaign.visits.test_void import conversations, void
 from tests.example_counts import examples
@@ -41,9 +41,9 @@ ACTIONS = st.lists(
 
 
 @pytest.fixture(scope="module")
-def database(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Database]:
+def shared_database(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Database]:
     """Yield a shared campaign database. Each example creates its own area."""
-    database = made(Path(tmp_path_factory.mktemp("campaign")))
+    database = sqlite_database(Path(tmp_path_factory.mktemp("campaign")))
     yield database
     database.close()
 
@@ -54,8 +54,8 @@ class Evening:
     def __init__(self, database: Database) -> None:
         self.database = database
         with database.transaction() as session:
-            self.campaign_id = sample_campaigns.campaign(session, starts_on=date(2026, 1, 1))
-        self.area_id = assigned(database, len(DOORS), campaign_id=self.campaign_id)
+            self.campaign_id = make_campaign(session, starts_on=date(2026, 1, 1))
+        self.area_id = make_assigned_area(database, len(DOORS), campaign_id=self.campaign_id)
         self.round = 1
         self.sent: list[VisitRequest] = []
         self.valid: dict[UUID, tuple[int, str, str]] = {}
@@ -64,8 +64,8 @@ class Evening:
         """Log a visit in the current or an earlier round, because phones can report late."""
         door, round_number = DOORS[number % len(DOORS)], 1 + number % self.round
         hours = 24 * (round_number - 1) + 1 + len(self.sent) / 60
-        request = visit(self.area_id, door, outcome, hours)
-        (result,) = logged(self.database, request)
+        request = visit_request(self.area_id, door, outcome, hours)
+        (result,) = log_batch(self.database, request)
         spoken = (round_number, door, "conversation") in self.valid.values()
         assert result == ({"household"} if spoken and outcome == "conversation" else True)
         if result is True:
@@ -73,7 +73,7 @@ class Evening:
             self.valid[request.id] = (round_number, door, outcome)
 
     def repeat(self, number: int) -> None:
-        assert logged(self.database, self.sent[number % len(self.sent)]) == [False]
+        assert log_batch(self.database, self.sent[number % len(self.sent)]) == [False]
 
     def void(self, number: int) -> None:
         request = self.sent[number % len(self.sent)]
@@ -86,7 +86,9 @@ class Evening:
             session.get_one(Area, self.area_id).round += 1
             since = START + self.round * DAY
             self.round += 1
-            assign(session, self.area_id, since, round=self.round, campaign_id=self.campaign_id)
+            make_past_assignment(
+                session, self.area_id, since, round=self.round, campaign_id=self.campaign_id
+            )
 
     def expected(self) -> list[tuple[int, ...]]:
         """Return (round, doors, reached, conversations) for each round that has visits."""
@@ -105,10 +107,10 @@ class Evening:
 @given(actions=ACTIONS)
 @settings(max_examples=examples(60), suppress_health_check=[HealthCheck.too_slow], deadline=None)
 def test_area_campaign_and_goal_totals_agree(
-    database: Database, actions: list[tuple[str, int, str | None]]
+    shared_database: Database, actions: list[tuple[str, int, str | None]]
 ) -> None:
-    evening = Evening(database)
-    _, goal_before = conversations(database, evening.campaign_id)
+    evening = Evening(shared_database)
+    _, goal_before = conversations(shared_database, evening.campaign_id)
     for action, number, outcome in actions:
         if outcome is not None:
             evening.visit(number, outcome)
@@ -119,10 +121,10 @@ def test_area_campaign_and_goal_totals_agree(
 
     expected = evening.expected()
     spoken = sum(each[-1] for each in expected)
-    in_campaign, goal = conversations(database, evening.campaign_id)
-    assert [each for each in rounds(database, evening.area_id) if each[1]] == expected
+    in_campaign, goal = conversations(shared_database, evening.campaign_id)
+    assert [each for each in round_totals(shared_database, evening.area_id) if each[1]] == expected
     assert (in_campaign, goal - goal_before) == (spoken, spoken)
     visited = {door for number, door, _ in evening.valid.values() if number == evening.round}
-    assert doors(database, evening.area_id).keys() - visited <= {
-        *next_doors(database, evening.area_id)
+    assert household_states(shared_database, evening.area_id).keys() - visited <= {
+        *next_doors(shared_database, evening.area_id)
     }

@@ -1,9 +1,7 @@
 """Tests that voiding a visit or tally reverts the area, campaign and goal totals."""
 
 from collections import Counter
-from collections.abc import Iterator
 from datetime import date
-from pathlib import Path
 from typing import Any
 from uuid import UUID, uuid4
 
@@ -30,37 +28,29 @@ from services.campaign.visits.void import (
     void_tally,
     void_visits,
 )
-from tests.campaign.campaigns import sample_campaigns
-from tests.campaign.visits.sample_visits import (
+from tests.campaign.factories.campaigns import make_campaign, todays_report
+from tests.campaign.factories.outbox import published_events
+from tests.campaign.factories.visits import (
     DAY,
     START,
-    assigned,
-    doors,
-    facts,
-    logged,
-    made,
+    household_states,
+    log_batch,
+    make_assigned_area,
     next_doors,
-    rounds,
-    visit,
+    round_totals,
+    visit_request,
 )
 from tests.campaign.visits.test_tallies import log as log_tally
 from tests.campaign.visits.test_tallies import tally
 
-
-@pytest.fixture
-def database(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Iterator[Database]:
-    """Yield a campaign database, with the clock frozen on the day of `START`."""
-    monkeypatch.setattr(clock, "now", lambda: START + DAY / 6)
-    database = made(tmp_path)
-    yield database
-    database.close()
+pytestmark = pytest.mark.frozen(now=START + DAY / 6)
 
 
 @pytest.fixture
 def campaign_id(database: Database) -> UUID:
     """Create a party-wide campaign."""
     with database.transaction() as session:
-        return sample_campaigns.campaign(session, starts_on=date(2026, 1, 1))
+        return make_campaign(session, starts_on=date(2026, 1, 1))
 
 
 def void(database: Database, visit_id: UUID) -> None:
@@ -76,7 +66,7 @@ def conversations(database: Database, campaign_id: UUID) -> tuple[int, int]:
         tree, campaign = units.load_tree(session), session.get_one(Campaign, campaign_id)
         progress = campaign_progress(session, tree, campaign, "SE")
     sums: Counter[str] = Counter()
-    for name, data in facts(database):
+    for name, data in published_events(database):
         sums[name] += data.get("count", 0)
     return progress.conversations, sums["conversation_logged"] - sums["conversation_voided"]
 
@@ -84,36 +74,39 @@ def conversations(database: Database, campaign_id: UUID) -> tuple[int, int]:
 def test_voiding_visit_reverts_totals_and_household_state(
     database: Database, campaign_id: UUID
 ) -> None:
-    area_id = assigned(database, campaign_id=campaign_id)
-    first, last = visit(area_id, "a", "return_later"), visit(area_id, "a", "conversation", 2)
-    logged(database, first, last)
-    assert (rounds(database, area_id), next_doors(database, area_id)) == ([(1, 1, 1, 1)], [])
+    area_id = make_assigned_area(database, campaign_id=campaign_id)
+    first, last = (
+        visit_request(area_id, "a", "return_later"),
+        visit_request(area_id, "a", "conversation", 2),
+    )
+    log_batch(database, first, last)
+    assert (round_totals(database, area_id), next_doors(database, area_id)) == ([(1, 1, 1, 1)], [])
 
     for _ in range(2):
         void(database, last.id)
 
-    assert rounds(database, area_id) == [(1, 1, 1, 0)]
-    assert doors(database, area_id) == {"a": (1, 1, "return_later")}
+    assert round_totals(database, area_id) == [(1, 1, 1, 0)]
+    assert household_states(database, area_id) == {"a": (1, 1, "return_later")}
     assert conversations(database, campaign_id) == (0, 0)
-    assert logged(database, last) == [False]
+    assert log_batch(database, last) == [False]
     void(database, first.id)
-    assert rounds(database, area_id) == [(1, 0, 0, 0)]
-    assert doors(database, area_id) == {"a": (1, 0, None)}
-    assert logged(database, visit(area_id, "a", "conversation", 3)) == [True]
+    assert round_totals(database, area_id) == [(1, 0, 0, 0)]
+    assert household_states(database, area_id) == {"a": (1, 0, None)}
+    assert log_batch(database, visit_request(area_id, "a", "conversation", 3)) == [True]
     assert conversations(database, campaign_id) == (1, 1)
-    voided = [data for name, data in facts(database) if name == "visits_voided"]
+    voided = [data for name, data in published_events(database) if name == "visits_voided"]
     assert [(each["conversation"], each["return_later"]) for each in voided] == [(1, 0), (0, 1)]
 
 
 def test_voiding_conversation_voids_its_visit(database: Database, campaign_id: UUID) -> None:
-    area_id = assigned(database, campaign_id=campaign_id)
-    logged(database, visit(area_id, "a", "conversation"))
+    area_id = make_assigned_area(database, campaign_id=campaign_id)
+    log_batch(database, visit_request(area_id, "a", "conversation"))
 
     with database.transaction() as session:
         conversation_id = session.scalars(select(Conversation.id)).one()
         void_conversation_at_door(session, conversation_id, "mistake")
 
-    assert rounds(database, area_id) == [(1, 0, 0, 0)]
+    assert round_totals(database, area_id) == [(1, 0, 0, 0)]
     assert next_doors(database, area_id) == ["a"]
     assert conversations(database, campaign_id) == (0, 0)
 
@@ -121,25 +114,25 @@ def test_voiding_conversation_voids_its_visit(database: Database, campaign_id: U
 def test_voiding_visit_also_voids_corrected_conversation(
     database: Database, campaign_id: UUID
 ) -> None:
-    area_id = assigned(database, campaign_id=campaign_id)
-    sent = visit(area_id, "a", "conversation")
-    logged(database, sent)
+    area_id = make_assigned_area(database, campaign_id=campaign_id)
+    sent = visit_request(area_id, "a", "conversation")
+    log_batch(database, sent)
 
     with database.transaction() as session:
         mistake = session.scalars(select(Conversation)).one()
-        report = sample_campaigns.report(held_on=mistake.held_on, campaign_id=campaign_id)
+        report = todays_report(held_on=mistake.held_on, campaign_id=campaign_id)
         correction = CorrectionRequest(**vars(report))
         correct_conversation(session, units.load_tree(session), mistake.id, correction)
 
-    assert rounds(database, area_id) == [(1, 1, 1, 1)]
+    assert round_totals(database, area_id) == [(1, 1, 1, 1)]
     assert conversations(database, campaign_id) == (1, 1)
     void(database, sent.id)
-    assert rounds(database, area_id) == [(1, 0, 0, 0)]
+    assert round_totals(database, area_id) == [(1, 0, 0, 0)]
     assert conversations(database, campaign_id) == (0, 0)
 
 
 def test_voiding_tally_reverts_totals(database: Database, campaign_id: UUID) -> None:
-    area_id = assigned(database, 1000, mode="tally", campaign_id=campaign_id)
+    area_id = make_assigned_area(database, 1000, mode="tally", campaign_id=campaign_id)
     valid, mistake = tally(conversation=2), tally(conversation=700)
     for request in (valid, mistake):
         log_tally(database, area_id, request)
@@ -150,20 +143,25 @@ def test_voiding_tally_reverts_totals(database: Database, campaign_id: UUID) -> 
             stored, area = lock_report(session, Tally, mistake.id)
             void_tally(session, area, stored, None)
 
-    assert rounds(database, area_id) == [(1, 11, 7, 2)]
+    assert round_totals(database, area_id) == [(1, 11, 7, 2)]
     assert conversations(database, campaign_id) == (2, 2)
     assert log_tally(database, area_id, mistake)[1] is False
 
 
 def test_bulk_void_is_limited_to_device_unit_and_day(database: Database, campaign_id: UUID) -> None:
     lost: Any = {"assignee": "lost", "campaign_id": campaign_id}
-    visited, counted = assigned(database, **lost), assigned(database, mode="tally", **lost)
-    other = assigned(database, assignee="kept", campaign_id=campaign_id)
-    logged(database, *(visit(area_id, "a", "conversation") for area_id in (visited, other)))
+    visited, counted = (
+        make_assigned_area(database, **lost),
+        make_assigned_area(database, mode="tally", **lost),
+    )
+    other = make_assigned_area(database, assignee="kept", campaign_id=campaign_id)
+    log_batch(
+        database, *(visit_request(area_id, "a", "conversation") for area_id in (visited, other))
+    )
     log_tally(database, counted, tally())
     with database.transaction() as session:
         for unit, logger in (("1280", "lost"), ("0180", "lost"), ("1280", "kept")):
-            report = sample_campaigns.report(
+            report = todays_report(
                 id=uuid4(),
                 unit=unit,
                 held_on=clock.today(),
@@ -187,7 +185,7 @@ def test_bulk_void_is_limited_to_device_unit_and_day(database: Database, campaig
     assert void_all(date(2026, 3, 2)) == (Counter(visits=1, tallies=1), 1)
     assert void_all(date(2026, 3, 2)) == (Counter(), 0)
     assert conversations(database, campaign_id) == (3, 3)
-    assert [rounds(database, each) for each in (visited, counted, other)] == [
+    assert [round_totals(database, each) for each in (visited, counted, other)] == [
         [(1, 0, 0, 0)],
         [(1, 0, 0, 0)],
         [(1, 1, 1, 1)],

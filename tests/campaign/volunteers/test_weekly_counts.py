@@ -1,8 +1,6 @@
 """Tests for publishing weekly volunteer counts and updating them after late changes."""
 
-from collections.abc import Iterator
 from datetime import UTC, date, datetime, timedelta
-from pathlib import Path
 from typing import Any
 
 import pytest
@@ -22,36 +20,25 @@ from services.campaign.volunteers.weekly_counts import (
     count_week,
     weeks_to_count,
 )
-from tests.campaign.campaigns.sample_campaigns import TODAY, log, made_in, published, registered
+from tests.campaign.factories.campaigns import TODAY, log_todays_report
+from tests.campaign.factories.organisation import unit_registered
+from tests.campaign.factories.outbox import published_data
 
 NOW = datetime(2026, 11, 18, 12, tzinfo=UTC)
 DAY = timedelta(days=1)
 LAST = TODAY - 7 * DAY
 """A day in the previous week, 2026-W46."""
 
-
-@pytest.fixture
-def database(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Iterator[Database]:
-    """Yield a campaign database, with the date frozen at `TODAY`."""
-    monkeypatch.setattr(clock, "today", lambda: TODAY)
-    instance = made_in(tmp_path)
-    yield instance
-    instance.close()
+pytestmark = pytest.mark.frozen(today=TODAY)
 
 
-@pytest.fixture
-def session(database: Database) -> Iterator[Session]:
-    with database.transaction() as session:
-        yield session
-
-
-def told(session: Session, now: datetime = NOW) -> dict[str, dict[str, tuple[int, int]]]:
+def count_weeks(session: Session, now: datetime = NOW) -> dict[str, dict[str, tuple[int, int]]]:
     """Count the due weeks and return the new (volunteers, version) pairs by week and unit."""
-    before = len(published(session, "volunteers_counted"))
+    before = len(published_data(session, "volunteers_counted"))
     for week in weeks_to_count(session, now):
         count_week(session, load_tree(session), week)
     counts: dict[str, dict[str, tuple[int, int]]] = {}
-    for data in published(session, "volunteers_counted")[before:]:
+    for data in published_data(session, "volunteers_counted")[before:]:
         of_week = counts.setdefault(data["week"], {})
         of_week[data["unit"]] = (data["volunteers"], data["version"])
     return counts
@@ -59,11 +46,11 @@ def told(session: Session, now: datetime = NOW) -> dict[str, dict[str, tuple[int
 
 def test_weekly_count_includes_each_volunteer_once_per_level(session: Session) -> None:
     for unit, by in (("1280", "a"), ("1280-rosengard", "b"), ("1281", "a"), ("0180", "c")):
-        log(session, unit=unit, logged_by=by, held_on=LAST)
-        log(session, unit=unit, logged_by=by, held_on=LAST - DAY)
-    log(session, unit="1280", held_on=LAST)
+        log_todays_report(session, unit=unit, logged_by=by, held_on=LAST)
+        log_todays_report(session, unit=unit, logged_by=by, held_on=LAST - DAY)
+    log_todays_report(session, unit="1280", held_on=LAST)
 
-    assert told(session) == {
+    assert count_weeks(session) == {
         "2026-W46": {
             "SE": (3, 1),
             "skane": (2, 1),
@@ -80,51 +67,51 @@ def test_unfinished_week_is_not_published(
 ) -> None:
     sunday = date(2026, 11, 22)
     monkeypatch.setattr(clock, "today", lambda: sunday)
-    log(session, logged_by="a", held_on=sunday)
+    log_todays_report(session, logged_by="a", held_on=sunday)
 
     # Monday starts at 23:00 UTC. The count waits one more hour for in-flight requests.
-    assert told(session, datetime(2026, 11, 22, 23, 59, tzinfo=UTC)) == {}
-    assert set(told(session, datetime(2026, 11, 23, 0, 1, tzinfo=UTC))) == {"2026-W47"}
+    assert count_weeks(session, datetime(2026, 11, 22, 23, 59, tzinfo=UTC)) == {}
+    assert set(count_weeks(session, datetime(2026, 11, 23, 0, 1, tzinfo=UTC))) == {"2026-W47"}
 
 
 def test_unchanged_count_is_not_republished(session: Session) -> None:
-    log(session, logged_by="a", held_on=LAST)
-    told(session)
-    log(session, logged_by="a", held_on=LAST)
-    log(session, held_on=LAST)
+    log_todays_report(session, logged_by="a", held_on=LAST)
+    count_weeks(session)
+    log_todays_report(session, logged_by="a", held_on=LAST)
+    log_todays_report(session, held_on=LAST)
 
-    assert told(session) == told(session) == {}
+    assert count_weeks(session) == count_weeks(session) == {}
 
 
 def test_late_report_or_void_republishes_count_with_higher_version(
     session: Session,
 ) -> None:
-    log(session, logged_by="a", held_on=LAST)
-    told(session)
-    late = log(session, unit="1281", logged_by="b", held_on=LAST)
-    after = told(session)
+    log_todays_report(session, logged_by="a", held_on=LAST)
+    count_weeks(session)
+    late = log_todays_report(session, unit="1281", logged_by="b", held_on=LAST)
+    after = count_weeks(session)
     void_conversation(session, late, "mistake")
 
     assert after == {"2026-W46": {"SE": (2, 2), "skane": (2, 2), "1281": (1, 1)}}
-    assert told(session) == {"2026-W46": {"SE": (1, 3), "skane": (1, 3), "1281": (0, 2)}}
+    assert count_weeks(session) == {"2026-W46": {"SE": (1, 3), "skane": (1, 3), "1281": (0, 2)}}
 
 
 def test_missed_weeks_are_counted_after_downtime(session: Session) -> None:
     for weeks in (1, 2, 5):
-        log(session, logged_by="a", held_on=TODAY - 7 * weeks * DAY)
+        log_todays_report(session, logged_by="a", held_on=TODAY - 7 * weeks * DAY)
     session.query(LateReport).delete()
 
-    assert set(told(session)) == {"2026-W42", "2026-W45", "2026-W46"}
+    assert set(count_weeks(session)) == {"2026-W42", "2026-W45", "2026-W46"}
     assert weeks_to_count(session, NOW) == []
     assert weeks_to_count(session, NOW + 14 * DAY) == [date(2026, 11, 16), date(2026, 11, 23)]
 
 
 def test_weeks_around_new_year_follow_iso_numbering(session: Session) -> None:
-    log(session, logged_by="a", held_on=date(2021, 1, 3))
-    log(session, logged_by="b", held_on=date(2020, 12, 28))
-    log(session, logged_by="c", held_on=date(2021, 1, 4))
+    log_todays_report(session, logged_by="a", held_on=date(2021, 1, 3))
+    log_todays_report(session, logged_by="b", held_on=date(2020, 12, 28))
+    log_todays_report(session, logged_by="c", held_on=date(2021, 1, 4))
 
-    counts = told(session)
+    counts = count_weeks(session)
 
     assert {week: of_week["SE"] for week, of_week in counts.items()} == {
         "2020-W53": (2, 1),
@@ -133,29 +120,29 @@ def test_weeks_around_new_year_follow_iso_numbering(session: Session) -> None:
 
 
 def test_one_run_counts_at_most_max_weeks(session: Session) -> None:
-    log(session, logged_by="a", held_on=date(2015, 1, 1))
+    log_todays_report(session, logged_by="a", held_on=date(2015, 1, 1))
 
     assert len(weeks_to_count(session, NOW)) == MAX_WEEKS
 
 
 def test_moved_unit_is_counted_under_its_new_parent(session: Session) -> None:
-    log(session, unit="1281", logged_by="a", held_on=LAST)
-    told(session)
-    units.copy(session, [registered("1281", "branch", "stockholms-lan", version=2)])
-    log(session, unit="1281", logged_by="b", held_on=LAST)
+    log_todays_report(session, unit="1281", logged_by="a", held_on=LAST)
+    count_weeks(session)
+    units.copy(session, [unit_registered("1281", "branch", "stockholms-lan", version=2)])
+    log_todays_report(session, unit="1281", logged_by="b", held_on=LAST)
 
-    assert told(session) == {
+    assert count_weeks(session) == {
         "2026-W46": {"SE": (2, 2), "skane": (0, 2), "stockholms-lan": (2, 1), "1281": (2, 2)}
     }
 
 
 def test_only_past_week_volunteer_reports_trigger_recount(session: Session) -> None:
-    log(session, logged_by="a", held_on=TODAY)
-    log(session, logged_by="a", held_on=date(2026, 11, 16))
-    log(session, held_on=LAST)
+    log_todays_report(session, logged_by="a", held_on=TODAY)
+    log_todays_report(session, logged_by="a", held_on=date(2026, 11, 16))
+    log_todays_report(session, held_on=LAST)
     assert session.scalars(select(LateReport.week)).all() == []
 
-    log(session, logged_by="a", held_on=date(2026, 11, 15))
+    log_todays_report(session, logged_by="a", held_on=date(2026, 11, 15))
     assert session.scalars(select(LateReport.week)).all() == [date(2026, 11, 9)]
 
 
@@ -172,7 +159,7 @@ def test_count_job_recovers_after_database_outage(
     service: Any, database: Database, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     with database.transaction() as session:
-        log(session, logged_by="a", held_on=LAST)
+        log_todays_report(session, logged_by="a", held_on=LAST)
 
     def away(*_: object) -> None:
         raise OperationalError("SELECT", {}, Exception("gone"))
@@ -181,9 +168,9 @@ def test_count_job_recovers_after_database_outage(
         broken.setattr("services.campaign.volunteers.jobs.count_week", away)
         service.count_volunteers()
     with database.read_only() as session:
-        assert published(session, "volunteers_counted") == []
+        assert published_data(session, "volunteers_counted") == []
     for _ in range(2):
         service.count_volunteers()
     with database.read_only() as session:
-        counts = published(session, "volunteers_counted")
+        counts = published_data(session, "volunteers_counted")
     assert [data["unit"] for data in counts] == ["1280", "SE", "skane"]

@@ -1,69 +1,63 @@
 """Tests for publishing yearly volunteer and workplace counts."""
 
-from collections.abc import Iterator
 from datetime import date
-from pathlib import Path
 
 import pytest
 from sqlalchemy.orm import Session
 
-from infra import clock
 from services.campaign.conversations.void import void_conversation
 from services.campaign.volunteers.yearly_counts import count_year, years_to_count
-from tests.campaign.campaigns.sample_campaigns import TODAY, log, made_in, published, workplace
+from tests.campaign.factories.campaigns import TODAY, log_todays_report, make_workplace
+from tests.campaign.factories.outbox import published_data
+
+pytestmark = pytest.mark.frozen(today=TODAY)
 
 
-@pytest.fixture
-def session(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Iterator[Session]:
-    """Yield a session on a campaign database, with the date frozen at `TODAY`."""
-    monkeypatch.setattr(clock, "today", lambda: TODAY)
-    database = made_in(tmp_path)
-    with database.transaction() as session:
-        yield session
-    database.close()
-
-
-def told(session: Session, year: int = 2026) -> dict[str, tuple[int, int, int]]:
+def run_yearly_count(session: Session, year: int = 2026) -> dict[str, tuple[int, int, int]]:
     """Count a year and return the new (volunteers, workplaces, version) values by unit."""
-    before = len(published(session, "year_counted"))
+    before = len(published_data(session, "year_counted"))
     count = count_year(session, year)
-    events = published(session, "year_counted")[before:]
+    events = published_data(session, "year_counted")[before:]
     assert len(events) == count
     return {row["unit"]: (row["volunteers"], row["workplaces"], row["version"]) for row in events}
 
 
 def test_volunteers_and_workplaces_count_once_per_level(session: Session) -> None:
     for name in ("Hamnen", "Skolan"):
-        workplace(session, name, "SE")
-    log(session, unit="1280", logged_by="a", workplace="Hamnen")
-    log(session, unit="1280-rosengard", logged_by="a", workplace="Skolan")
-    log(session, unit="1281", logged_by="b", workplace="Hamnen")
-    log(session, unit="1281")
-    log(session, unit="0180", logged_by="c", held_on=date(2025, 12, 31))
+        make_workplace(session, name, "SE")
+    log_todays_report(session, unit="1280", logged_by="a", workplace="Hamnen")
+    log_todays_report(session, unit="1280-rosengard", logged_by="a", workplace="Skolan")
+    log_todays_report(session, unit="1281", logged_by="b", workplace="Hamnen")
+    log_todays_report(session, unit="1281")
+    log_todays_report(session, unit="0180", logged_by="c", held_on=date(2025, 12, 31))
 
-    assert told(session) == {
+    assert run_yearly_count(session) == {
         "SE": (2, 2, 1),
         "skane": (2, 2, 1),
         "1280": (1, 2, 1),
         "1281": (1, 1, 1),
     }
-    assert told(session, 2025) == {"SE": (1, 0, 1), "stockholms-lan": (1, 0, 1), "0180": (1, 0, 1)}
+    assert run_yearly_count(session, 2025) == {
+        "SE": (1, 0, 1),
+        "stockholms-lan": (1, 0, 1),
+        "0180": (1, 0, 1),
+    }
 
 
 def test_only_changed_counts_are_republished(session: Session) -> None:
-    first = log(session, unit="1280", logged_by="a")
-    assert set(told(session)) == {"SE", "skane", "1280"}
-    assert told(session) == {}
+    first = log_todays_report(session, unit="1280", logged_by="a")
+    assert set(run_yearly_count(session)) == {"SE", "skane", "1280"}
+    assert run_yearly_count(session) == {}
 
-    log(session, unit="1281", logged_by="a")
-    assert told(session) == {"1281": (1, 0, 1)}
+    log_todays_report(session, unit="1281", logged_by="a")
+    assert run_yearly_count(session) == {"1281": (1, 0, 1)}
     void_conversation(session, first, "mistake")
-    assert told(session) == {"1280": (0, 0, 2)}
+    assert run_yearly_count(session) == {"1280": (0, 0, 2)}
 
 
 def test_previous_year_is_counted_in_january_or_if_missing(session: Session) -> None:
     assert years_to_count(session, TODAY) == [2025, 2026]
-    log(session, logged_by="a", held_on=date(2025, 12, 31))
-    told(session, 2025)
+    log_todays_report(session, logged_by="a", held_on=date(2025, 12, 31))
+    run_yearly_count(session, 2025)
     assert years_to_count(session, TODAY) == [2026]
     assert years_to_count(session, date(2026, 1, 31)) == [2025, 2026]

@@ -1,51 +1,41 @@
 """Tests for updating an existing wheel."""
 
-from collections.abc import Iterator
 from dataclasses import replace
 from datetime import date
-from pathlib import Path
 from typing import Any
 
 import pytest
 from sqlalchemy.orm import Session
 
-from infra import clock
 from infra.errors import Conflict, Invalid
 from services.campaign.wheel.copies import copy_wheel
 from services.campaign.wheel.entries import withdraw_entry
 from services.campaign.wheel.models import Wheel
 from services.campaign.wheel.schemas import WheelChange
 from services.campaign.wheel.use_cases import change_wheel, plan_wheel
-from tests.campaign.wheel.sample_wheel import (
+from tests.campaign.factories.wheel import (
     PHASES,
-    entry,
-    following,
-    opened,
-    planning_wheel,
-    published,
-    tree,
-    wheel,
+    make_entry,
+    make_wheel,
+    next_wheel_request,
+    publish,
+    unit_tree_of,
+    wheel_request,
 )
 
-
-@pytest.fixture
-def session(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Iterator[Session]:
-    """Yield a session with the date frozen in November 2026."""
-    monkeypatch.setattr(clock, "today", lambda: date(2026, 11, 23))
-    with opened(tmp_path) as session:
-        yield session
+pytestmark = pytest.mark.frozen(today=date(2026, 11, 23))
 
 
 def change(session: Session, changed: Wheel, **changes: Any) -> None:
     """Apply the changes as the route does."""
-    change_wheel(session, tree(session), changed, WheelChange(**changes))
+    change_wheel(session, unit_tree_of(session), changed, WheelChange(**changes))
 
 
 def test_original_request_is_still_a_replay_after_wheel_update(session: Session) -> None:
-    request = planning_wheel()
-    created = session.get_one(Wheel, plan_wheel(session, tree(session), request)[0].id)
-    entry(session, created.id)
-    published(session, created.id)
+    request = wheel_request()
+    created = session.get_one(Wheel, plan_wheel(session, unit_tree_of(session), request)[0].id)
+    make_entry(session, created.id)
+    publish(session, created.id)
     shorter = [replace(PHASES[0], to_on=date(2027, 6, 30))]
 
     change(session, created, title="Årshjul", ends_on=date(2029, 12, 31), phases=shorter)
@@ -53,9 +43,9 @@ def test_original_request_is_still_a_replay_after_wheel_update(session: Session)
     assert (created.title, created.ends_on) == ("Årshjul", date(2029, 12, 31))
     assert [phase["to_on"] for phase in created.phases] == ["2027-06-30"]
     assert created.published_at is not None
-    assert plan_wheel(session, tree(session), request) == (created, False)
+    assert plan_wheel(session, unit_tree_of(session), request) == (created, False)
     with pytest.raises(Conflict):
-        plan_wheel(session, tree(session), replace(request, title="Årshjul"))
+        plan_wheel(session, unit_tree_of(session), replace(request, title="Årshjul"))
 
 
 @pytest.mark.parametrize(
@@ -71,10 +61,10 @@ def test_original_request_is_still_a_replay_after_wheel_update(session: Session)
 def test_update_that_conflicts_with_entries_or_term_is_rejected(
     session: Session, changes: dict[str, Any], field: str
 ) -> None:
-    created = wheel(session)
-    withdrawn = entry(session, created.id, phase="Valrörelse")
+    created = make_wheel(session)
+    withdrawn = make_entry(session, created.id, phase="Valrörelse")
     withdraw_entry(session, created.id, withdrawn.id)
-    entry(session, created.id)
+    make_entry(session, created.id)
 
     with pytest.raises(Invalid) as refused:
         change(session, created, **changes)
@@ -85,12 +75,12 @@ def test_update_that_conflicts_with_entries_or_term_is_rejected(
 
 
 def test_copy_is_idempotent_after_source_wheel_changes(session: Session) -> None:
-    created = wheel(session)
-    request = following()
-    copied = copy_wheel(session, tree(session), created.id, request)[0].id
+    created = make_wheel(session)
+    request = next_wheel_request()
+    copied = copy_wheel(session, unit_tree_of(session), created.id, request)[0].id
     change(session, created, title="Årshjul", phases=[])
 
-    again, new = copy_wheel(session, tree(session), created.id, request)
+    again, new = copy_wheel(session, unit_tree_of(session), created.id, request)
     assert (again.id, new) == (copied, False)
     with pytest.raises(Conflict):
-        copy_wheel(session, tree(session), created.id, replace(request, years=3))
+        copy_wheel(session, unit_tree_of(session), created.id, replace(request, years=3))

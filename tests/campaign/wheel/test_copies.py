@@ -1,50 +1,40 @@
 """Tests for copying a wheel to a later term."""
 
-from collections.abc import Iterator
 from dataclasses import replace
 from datetime import date
-from pathlib import Path
 
 import pytest
 from sqlalchemy.orm import Session
 
-from infra import clock
 from infra.errors import Conflict, Invalid
 from services.campaign.templates.use_cases import add_version
 from services.campaign.wheel.copies import copy_wheel
 from services.campaign.wheel.entries import withdraw_entry
 from services.campaign.wheel.queries import entries_of_wheel
-from tests.campaign.wheel.sample_wheel import (
-    activity,
-    entry,
-    following,
-    improving,
-    opened,
-    template,
-    tree,
-    wheel,
+from tests.campaign.factories.wheel import (
+    make_entry,
+    make_template,
+    make_wheel,
+    make_wheel_activity,
+    next_wheel_request,
+    unit_tree_of,
+    version_request,
 )
 
-
-@pytest.fixture
-def session(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Iterator[Session]:
-    """Yield a session with the date frozen in November 2026."""
-    monkeypatch.setattr(clock, "today", lambda: date(2026, 11, 23))
-    with opened(tmp_path) as session:
-        yield session
+pytestmark = pytest.mark.frozen(today=date(2026, 11, 23))
 
 
 def test_copy_includes_active_entries_with_latest_template_versions(session: Session) -> None:
-    plan, source_template = wheel(session), template(session)
-    active = entry(session, plan.id, template_id=source_template.id, unit_kind="branch")
-    withdrawn = entry(session, plan.id)
+    plan, source_template = make_wheel(session), make_template(session)
+    active = make_entry(session, plan.id, template_id=source_template.id, unit_kind="branch")
+    withdrawn = make_entry(session, plan.id)
     withdraw_entry(session, plan.id, withdrawn.id)
-    add_version(session, source_template.id, improving())
+    add_version(session, source_template.id, version_request())
     session.flush()
-    request = following()
+    request = next_wheel_request()
 
-    created, new = copy_wheel(session, tree(session), plan.id, request)
-    again, newer = copy_wheel(session, tree(session), plan.id, request)
+    created, new = copy_wheel(session, unit_tree_of(session), plan.id, request)
+    again, newer = copy_wheel(session, unit_tree_of(session), plan.id, request)
 
     assert (new, newer, again.id) == (True, False, created.id)
     assert (created.starts_on, created.ends_on) == (date(2031, 1, 1), date(2034, 12, 31))
@@ -61,21 +51,31 @@ def test_copy_includes_active_entries_with_latest_template_versions(session: Ses
 
 
 def test_copy_can_shift_one_year_and_link_a_conference(session: Session) -> None:
-    conference = activity(session, unit="SE", kind="conference", open=False, closed_reason="Ombud")
-    plan = wheel(session, starts_on=date(2028, 2, 29), ends_on=date(2028, 12, 31), phases=[])
+    conference = make_wheel_activity(
+        session, unit="SE", kind="conference", open=False, closed_reason="Ombud"
+    )
+    plan = make_wheel(session, starts_on=date(2028, 2, 29), ends_on=date(2028, 12, 31), phases=[])
 
     created, _ = copy_wheel(
-        session, tree(session), plan.id, following(years=1, conference_id=conference.id)
+        session,
+        unit_tree_of(session),
+        plan.id,
+        next_wheel_request(years=1, conference_id=conference.id),
     )
 
     assert (created.starts_on, created.conference_id) == (date(2029, 2, 28), conference.id)
     with pytest.raises(Invalid):
-        copy_wheel(session, tree(session), plan.id, following(conference_id=activity(session).id))
+        copy_wheel(
+            session,
+            unit_tree_of(session),
+            plan.id,
+            next_wheel_request(conference_id=make_wheel_activity(session).id),
+        )
 
 
 def test_different_copy_with_same_id_raises_conflict(session: Session) -> None:
-    plan = wheel(session)
-    request = following()
-    copy_wheel(session, tree(session), plan.id, request)
+    plan = make_wheel(session)
+    request = next_wheel_request()
+    copy_wheel(session, unit_tree_of(session), plan.id, request)
     with pytest.raises(Conflict):
-        copy_wheel(session, tree(session), plan.id, replace(request, years=3))
+        copy_wheel(session, unit_tree_of(session), plan.id, replace(request, years=3))

@@ -1,53 +1,43 @@
 """Tests for adding and withdrawing entries, and for publishing a wheel."""
 
-from collections.abc import Iterator
 from dataclasses import replace
 from datetime import date
-from pathlib import Path
 from typing import Any
 from uuid import UUID
 
 import pytest
 from sqlalchemy.orm import Session
 
-from infra import clock
 from infra.errors import Conflict, Invalid, NotFound
 from services.campaign.templates.models import TemplateVersion
 from services.campaign.templates.use_cases import add_version, share_template
 from services.campaign.wheel.entries import add_entry, withdraw_entry
 from services.campaign.wheel.queries import entries_of_wheel, get_entry
 from services.campaign.wheel.use_cases import publish_wheel
-from tests.campaign.wheel.sample_wheel import (
-    entry,
-    filling,
-    improving,
-    opened,
-    published,
-    template,
-    tree,
-    wheel,
+from tests.campaign.factories.wheel import (
+    entry_request,
+    make_entry,
+    make_template,
+    make_wheel,
+    publish,
+    unit_tree_of,
+    version_request,
 )
 
 NOBODY = UUID("6f1d0f0e-8a37-4d0a-9f39-0d2b2c0c4a11")
 
-
-@pytest.fixture
-def session(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Iterator[Session]:
-    """Yield a session with the date frozen in November 2026."""
-    monkeypatch.setattr(clock, "today", lambda: date(2026, 11, 23))
-    with opened(tmp_path) as session:
-        yield session
+pytestmark = pytest.mark.frozen(today=date(2026, 11, 23))
 
 
 def test_entry_keeps_its_original_template_version(session: Session) -> None:
-    plan, source_template = wheel(session), template(session)
-    request = filling(source_template.id)
-    created, new = add_entry(session, tree(session), plan.id, request)
-    add_version(session, source_template.id, improving())
+    plan, source_template = make_wheel(session), make_template(session)
+    request = entry_request(source_template.id)
+    created, new = add_entry(session, unit_tree_of(session), plan.id, request)
+    add_version(session, source_template.id, version_request())
 
-    again, newer = add_entry(session, tree(session), plan.id, request)
-    later = entry(session, plan.id, template_id=source_template.id)
-    earlier = entry(session, plan.id, template_id=source_template.id, version=1)
+    again, newer = add_entry(session, unit_tree_of(session), plan.id, request)
+    later = make_entry(session, plan.id, template_id=source_template.id)
+    earlier = make_entry(session, plan.id, template_id=source_template.id, version=1)
 
     assert (new, newer, again.id, created.version) == (True, False, created.id, 1)
     assert (later.version, earlier.version) == (2, 1)
@@ -60,15 +50,15 @@ def test_entry_keeps_its_original_template_version(session: Session) -> None:
 def test_different_entry_with_same_id_raises_conflict(
     session: Session, changes: dict[str, Any]
 ) -> None:
-    plan, source_template = wheel(session), template(session)
-    add_version(session, source_template.id, improving())
-    request = filling(source_template.id, version=1)
-    add_entry(session, tree(session), plan.id, request)
+    plan, source_template = make_wheel(session), make_template(session)
+    add_version(session, source_template.id, version_request())
+    request = entry_request(source_template.id, version=1)
+    add_entry(session, unit_tree_of(session), plan.id, request)
 
     with pytest.raises(Conflict):
-        add_entry(session, tree(session), plan.id, replace(request, **changes))
+        add_entry(session, unit_tree_of(session), plan.id, replace(request, **changes))
     with pytest.raises(Conflict):
-        add_entry(session, tree(session), wheel(session).id, request)
+        add_entry(session, unit_tree_of(session), make_wheel(session).id, request)
 
 
 @pytest.mark.parametrize(
@@ -89,65 +79,65 @@ def test_different_entry_with_same_id_raises_conflict(
 def test_validation_error_names_the_invalid_field(
     session: Session, changes: dict[str, Any], field: str
 ) -> None:
-    plan = wheel(session, unit="skane")
-    request = filling(template(session).id, units=["skane"])
+    plan = make_wheel(session, unit="skane")
+    request = entry_request(make_template(session).id, units=["skane"])
     with pytest.raises(Invalid) as refused:
-        add_entry(session, tree(session), plan.id, replace(request, **changes))
+        add_entry(session, unit_tree_of(session), plan.id, replace(request, **changes))
     assert set(refused.value.errors) == {field}
 
 
 def test_entry_requires_visible_template_with_material(session: Session) -> None:
-    plan = wheel(session, unit="skane")
-    bare = template(session, material=None, links=[])
-    foreign = template(session, unit="0180")
+    plan = make_wheel(session, unit="skane")
+    bare = make_template(session, material=None, links=[])
+    foreign = make_template(session, unit="0180")
 
     for template_id in (bare.id, foreign.id):
         with pytest.raises(Invalid) as refused:
-            entry(session, plan.id, template_id=template_id, units=["skane"])
+            make_entry(session, plan.id, template_id=template_id, units=["skane"])
         assert set(refused.value.errors) == {"template_id"}
 
     share_template(session, foreign.id)
-    assert entry(session, plan.id, template_id=foreign.id, units=["skane"]).version == 1
+    assert make_entry(session, plan.id, template_id=foreign.id, units=["skane"]).version == 1
 
 
 @pytest.mark.parametrize(
     ("units", "kind", "holding"),
     [
-        (["SE"], None, {"SE", "skane", "1280", "1280-by", "0180"}),
+        (["SE"], None, {"SE", "skane", "1280", "1280-rosengard", "0180"}),
         (["SE"], "branch", {"1280", "0180"}),
-        (["skane", "0180"], None, {"skane", "1280", "1280-by", "0180"}),
-        (["1280"], "association", {"1280-by"}),
+        (["skane", "0180"], None, {"skane", "1280", "1280-rosengard", "0180"}),
+        (["1280"], "association", {"1280-rosengard"}),
         (["1280"], "district", set()),
     ],
 )
 def test_entry_applies_to_its_units_and_descendants_by_kind(
     session: Session, units: list[str], kind: str | None, holding: set[str]
 ) -> None:
-    created = entry(session, wheel(session).id, units=units, unit_kind=kind)
-    codes = ("SE", "skane", "1280", "1280-by", "0180", "nowhere")
-    assert {unit for unit in codes if created.applies_to(tree(session), unit)} == holding
+    created = make_entry(session, make_wheel(session).id, units=units, unit_kind=kind)
+    codes = ("SE", "skane", "1280", "1280-rosengard", "0180", "nowhere")
+    assert {unit for unit in codes if created.applies_to(unit_tree_of(session), unit)} == holding
 
 
 def test_publishing_requires_active_entry_and_is_idempotent(session: Session) -> None:
-    plan = wheel(session)
+    plan = make_wheel(session)
     with pytest.raises(Conflict):
         publish_wheel(session, plan.id)
-    withdrawn = entry(session, plan.id)
+    withdrawn = make_entry(session, plan.id)
     withdraw_entry(session, plan.id, withdrawn.id)
     session.flush()
     with pytest.raises(Conflict):
         publish_wheel(session, plan.id)
 
-    entry(session, plan.id)
-    first = published(session, plan.id).published_at
+    make_entry(session, plan.id)
+    first = publish(session, plan.id).published_at
 
     assert first is not None
     assert publish_wheel(session, plan.id).published_at == first
 
 
 def test_wheel_cannot_be_published_if_entry_lacks_material(session: Session) -> None:
-    plan = wheel(session)
-    created = entry(session, plan.id)
+    plan = make_wheel(session)
+    created = make_entry(session, plan.id)
     session.get_one(TemplateVersion, created.template_id).has_material = False
     session.flush()
 
@@ -156,11 +146,11 @@ def test_wheel_cannot_be_published_if_entry_lacks_material(session: Session) -> 
 
 
 def test_entries_can_be_added_and_withdrawn_after_publishing(session: Session) -> None:
-    plan = wheel(session)
-    first = entry(session, plan.id)
-    published(session, plan.id)
+    plan = make_wheel(session)
+    first = make_entry(session, plan.id)
+    publish(session, plan.id)
 
-    added = entry(session, plan.id, from_on=date(2027, 1, 1))
+    added = make_entry(session, plan.id, from_on=date(2027, 1, 1))
     withdrawn = withdraw_entry(session, plan.id, first.id).withdrawn_at
     again = withdraw_entry(session, plan.id, first.id).withdrawn_at
 
@@ -170,16 +160,16 @@ def test_entries_can_be_added_and_withdrawn_after_publishing(session: Session) -
 
 def test_entry_limit_is_enforced(session: Session, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr("services.campaign.wheel.entries.MAX_ENTRIES", 1)
-    plan = wheel(session)
-    entry(session, plan.id)
+    plan = make_wheel(session)
+    make_entry(session, plan.id)
     with pytest.raises(Conflict):
-        entry(session, plan.id)
+        make_entry(session, plan.id)
 
 
 def test_unknown_id_is_not_found(session: Session) -> None:
-    plan, other = wheel(session), wheel(session)
-    created = entry(session, other.id)
+    plan, other = make_wheel(session), make_wheel(session)
+    created = make_entry(session, other.id)
     with pytest.raises(NotFound):
         get_entry(session, plan.id, created.id)
     with pytest.raises(NotFound):
-        add_entry(session, tree(session), NOBODY, filling(created.template_id))
+        add_entry(session, unit_tree_of(session), NOBODY, entry_request(created.template_id))

@@ -1,14 +1,11 @@
 """Tests for wheel progress by unit."""
 
-from collections.abc import Iterator
 from datetime import date
-from pathlib import Path
 from typing import Any
 
 import pytest
 from sqlalchemy.orm import Session
 
-from infra import clock
 from infra.errors import Invalid
 from services.campaign.wheel.adaptations import adapt_entry
 from services.campaign.wheel.entries import withdraw_entry
@@ -16,56 +13,49 @@ from services.campaign.wheel.models import Wheel, WheelEntry
 from services.campaign.wheel.progress import wheel_progress
 from services.campaign.wheel.queries import entries_of_wheel
 from services.campaign.wheel.resolved_plans import entry_for_unit, plan_for_unit
-from tests.campaign.wheel.sample_wheel import (
-    activity,
-    adapting,
-    entry,
-    opened,
-    published,
-    tree,
-    wheel,
+from tests.campaign.factories.wheel import (
+    adaptation_request,
+    make_entry,
+    make_wheel,
+    make_wheel_activity,
+    publish,
+    unit_tree_of,
 )
 
 NONE = {"entries": 0, "planned": 0, "held": 0, "activities_planned": 0, "activities_held": 0}
 
-
-@pytest.fixture
-def session(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Iterator[Session]:
-    """Yield a session with the date frozen in November 2026."""
-    monkeypatch.setattr(clock, "today", lambda: date(2026, 11, 23))
-    with opened(tmp_path) as session:
-        yield session
+pytestmark = pytest.mark.frozen(today=date(2026, 11, 23))
 
 
 @pytest.fixture
 def plan(session: Session) -> Wheel:
     """Create a published wheel with a branch entry, a Skåne entry and a withdrawn entry."""
-    created = wheel(session)
-    branches = entry(session, created.id, unit_kind="branch", title="Torgmöte")
-    skane = entry(session, created.id, units=["skane"], title="Skånedag")
-    withdrawn = entry(session, created.id, title="Borta")
+    created = make_wheel(session)
+    branches = make_entry(session, created.id, unit_kind="branch", title="Torgmöte")
+    skane = make_entry(session, created.id, units=["skane"], title="Skånedag")
+    withdrawn = make_entry(session, created.id, title="Borta")
     withdraw_entry(session, created.id, withdrawn.id)
     for status, unit, carried in (
         ("held", "1280", branches),
-        ("held", "1280-by", branches),
+        ("held", "1280-rosengard", branches),
         ("planned", "1280", skane),
         ("planned", "1281", branches),
         ("cancelled", "0180", branches),
         ("held", "0180", withdrawn),
     ):
-        activity(session, status, unit=unit, entry_id=carried.id)
-    activity(session, "held", unit="0180")
-    return published(session, created.id)
+        make_wheel_activity(session, status, unit=unit, entry_id=carried.id)
+    make_wheel_activity(session, "held", unit="0180")
+    return publish(session, created.id)
 
 
-def named(session: Session, plan: Wheel, title: str) -> WheelEntry:
+def entry_by_title(session: Session, plan: Wheel, title: str) -> WheelEntry:
     """Return the entry with this title."""
     return next(result for result in entries_of_wheel(session, plan.id) if result.title == title)
 
 
-def counted(session: Session, plan: Wheel, unit: str) -> dict[str, dict[str, Any]]:
+def progress_counts(session: Session, plan: Wheel, unit: str) -> dict[str, dict[str, Any]]:
     """Return the progress counts for the unit and its children, by unit code."""
-    result = wheel_progress(session, tree(session), plan.id, unit)
+    result = wheel_progress(session, unit_tree_of(session), plan.id, unit)
     return {
         row.unit: {name: getattr(row, name) for name in NONE} for row in (result, *result.children)
     }
@@ -79,27 +69,27 @@ def test_planned_and_held_counts_roll_up_to_parent_units(session: Session, plan:
         "activities_planned": 2,
         "activities_held": 2,
     }
-    assert counted(session, plan, "SE") == {
+    assert progress_counts(session, plan, "SE") == {
         "SE": skane,
         "skane": skane,
         "stockholms-lan": {**NONE, "entries": 1},
     }
-    assert counted(session, plan, "skane")["1281"] == {
+    assert progress_counts(session, plan, "skane")["1281"] == {
         **NONE,
         "entries": 2,
         "planned": 1,
         "activities_planned": 1,
     }
-    assert counted(session, plan, "1280-by") == {
-        "1280-by": {**NONE, "entries": 1, "planned": 1, "held": 1, "activities_held": 1}
+    assert progress_counts(session, plan, "1280-rosengard") == {
+        "1280-rosengard": {**NONE, "entries": 1, "planned": 1, "held": 1, "activities_held": 1}
     }
 
 
 def test_dropped_entries_are_counted_by_unit(session: Session, plan: Wheel) -> None:
-    first = named(session, plan, "Torgmöte")
-    unit_tree = tree(session)
+    first = entry_by_title(session, plan, "Torgmöte")
+    unit_tree = unit_tree_of(session)
     for unit, dropped in (("1280", True), ("1281", False), ("0180", True)):
-        request = adapting(dropped=dropped)
+        request = adaptation_request(dropped=dropped)
         adapt_entry(session, unit_tree, plan, first.id, unit, request)
     session.flush()
 
@@ -115,9 +105,9 @@ def test_dropped_entries_are_counted_by_unit(session: Session, plan: Wheel) -> N
 def test_unit_plan_shows_adapted_entries_with_activity_counts(
     session: Session, plan: Wheel
 ) -> None:
-    unit_tree = tree(session)
-    branches = named(session, plan, "Torgmöte")
-    request = adapting(title="Torgmöte på Möllan", material="Vår egen text")
+    unit_tree = unit_tree_of(session)
+    branches = entry_by_title(session, plan, "Torgmöte")
+    request = adaptation_request(title="Torgmöte på Möllan", material="Vår egen text")
     adapt_entry(session, unit_tree, plan, branches.id, "1280", request)
     session.flush()
 
@@ -138,9 +128,9 @@ def test_unit_plan_shows_adapted_entries_with_activity_counts(
 
 
 def test_activity_cannot_use_entry_meant_for_another_unit(session: Session) -> None:
-    plan = wheel(session)
-    skane = entry(session, plan.id, units=["skane"])
-    activity(session, unit="1280", entry_id=skane.id)
+    plan = make_wheel(session)
+    skane = make_entry(session, plan.id, units=["skane"])
+    make_wheel_activity(session, unit="1280", entry_id=skane.id)
     with pytest.raises(Invalid) as refusal:
-        activity(session, unit="0180", entry_id=skane.id)
+        make_wheel_activity(session, unit="0180", entry_id=skane.id)
     assert refusal.value.errors.keys() == {"entry_id"}

@@ -1,11 +1,10 @@
 """Tests for concurrent changes to templates and wheels on PostgreSQL."""
 
-from collections.abc import Callable, Iterator
+from collections.abc import Callable
 from dataclasses import replace
 from typing import Any
 from uuid import uuid4
 
-import pytest
 from sqlalchemy.orm import Session
 
 from infra.database import Database
@@ -26,96 +25,86 @@ from services.campaign.wheel.progress import wheel_progress
 from services.campaign.wheel.queries import entries_of_wheel, list_wheels
 from services.campaign.wheel.resolved_plans import plan_for_unit
 from services.campaign.wheel.use_cases import publish_wheel
-from tests.campaign.wheel.sample_wheel import (
-    activity,
-    adapting,
-    entry,
-    filling,
-    following,
-    improving,
-    on_server,
-    published,
-    template,
-    tree,
-    wheel,
+from tests.campaign.factories.wheel import (
+    adaptation_request,
+    entry_request,
+    make_entry,
+    make_template,
+    make_wheel,
+    make_wheel_activity,
+    next_wheel_request,
+    publish,
+    unit_tree_of,
+    version_request,
 )
-from tests.membership.concurrency import during
-from tests.servers import PostgresServer
+from tests.concurrency import during
 
 Work = Callable[[Session], Any]
 
 
-@pytest.fixture(scope="module")
-def database(databases: PostgresServer) -> Iterator[Database]:
-    """Yield a campaign database on PostgreSQL with the sample units."""
-    created = on_server(databases, "campaign_wheel_races")
-    yield created
-    created.close()
-
-
-def test_concurrent_template_versions_get_consecutive_numbers(database: Database) -> None:
-    with database.transaction() as session:
-        template_id = template(session).id
+def test_concurrent_template_versions_get_consecutive_numbers(postgresql: Database) -> None:
+    with postgresql.transaction() as session:
+        template_id = make_template(session).id
 
     def improve(session: Session) -> int:
-        return add_version(session, template_id, improving())[0].version
+        return add_version(session, template_id, version_request())[0].version
 
-    assert during(database, improve, improve).result() == 3
+    assert during(postgresql, improve, improve).result() == 3
 
 
-def test_concurrent_identical_requests_create_one_row(database: Database) -> None:
-    with database.transaction() as session:
-        wheel_id, template_id = wheel(session).id, template(session).id
-    request, key_id, later = filling(template_id), uuid4(), following(years=1)
+def test_concurrent_identical_requests_create_one_row(postgresql: Database) -> None:
+    with postgresql.transaction() as session:
+        wheel_id, template_id = make_wheel(session).id, make_template(session).id
+    request, key_id, later = entry_request(template_id), uuid4(), next_wheel_request(years=1)
     works: list[Work] = [
-        lambda session: add_entry(session, tree(session), wheel_id, request)[1],
-        lambda session: copy_wheel(session, tree(session), wheel_id, later)[1],
-        lambda session: create_key(session, tree(session), "1280", key_id)[1] is not None,
+        lambda session: add_entry(session, unit_tree_of(session), wheel_id, request)[1],
+        lambda session: copy_wheel(session, unit_tree_of(session), wheel_id, later)[1],
+        lambda session: create_key(session, unit_tree_of(session), "1280", key_id)[1] is not None,
     ]
     for work in works:
-        assert during(database, work, work).result() is False
-    with database.read_only() as session:
+        assert during(postgresql, work, work).result() is False
+    with postgresql.read_only() as session:
         assert len(entries_of_wheel(session, later.id)) == 1
 
 
-def test_publish_fails_if_last_entry_is_withdrawn_concurrently(database: Database) -> None:
-    with database.transaction() as session:
-        wheel_id = wheel(session).id
-        entry_id = entry(session, wheel_id).id
+def test_publish_fails_if_last_entry_is_withdrawn_concurrently(postgresql: Database) -> None:
+    with postgresql.transaction() as session:
+        wheel_id = make_wheel(session).id
+        entry_id = make_entry(session, wheel_id).id
 
     def withdraw(session: Session) -> None:
         get_row(session, Wheel, wheel_id, lock=True)
         withdraw_entry(session, wheel_id, entry_id)
 
-    later = during(database, withdraw, lambda session: publish_wheel(session, wheel_id))
+    later = during(postgresql, withdraw, lambda session: publish_wheel(session, wheel_id))
 
     assert isinstance(later.exception(), Conflict)
 
 
-def test_concurrent_adaptations_get_consecutive_versions(database: Database) -> None:
-    with database.transaction() as session:
-        wheel_id = wheel(session).id
-        entry_id = entry(session, wheel_id).id
-        published(session, wheel_id)
+def test_concurrent_adaptations_get_consecutive_versions(postgresql: Database) -> None:
+    with postgresql.transaction() as session:
+        wheel_id = make_wheel(session).id
+        entry_id = make_entry(session, wheel_id).id
+        publish(session, wheel_id)
 
     def adapt(title: str) -> Work:
         def work(session: Session) -> int:
-            plan, request = session.get_one(Wheel, wheel_id), adapting(title=title)
-            unit_tree = tree(session)
+            plan, request = session.get_one(Wheel, wheel_id), adaptation_request(title=title)
+            unit_tree = unit_tree_of(session)
             return adapt_entry(session, unit_tree, plan, entry_id, "1280", request).version
 
         return work
 
-    assert during(database, adapt("Ett"), adapt("Två")).result() == 2
+    assert during(postgresql, adapt("Ett"), adapt("Två")).result() == 2
 
 
-def test_read_queries_work_on_postgresql(database: Database) -> None:
-    with database.transaction() as session:
-        plan, source_template = wheel(session), template(session)
-        created = entry(session, plan.id, template_id=source_template.id)
-        published(session, plan.id)
-        activity(session, "held", entry_id=created.id)
-        unit_tree = tree(session)
+def test_read_queries_work_on_postgresql(postgresql: Database) -> None:
+    with postgresql.transaction() as session:
+        plan, source_template = make_wheel(session), make_template(session)
+        created = make_entry(session, plan.id, template_id=source_template.id)
+        publish(session, plan.id)
+        make_wheel_activity(session, "held", entry_id=created.id)
+        unit_tree = unit_tree_of(session)
         tried_on = plan.created_at.date()
         review = ReviewRequest(unit="1280", version=None, grade=2, text=None, tried_on=tried_on)
         for grade in (2, 5):
@@ -123,7 +112,7 @@ def test_read_queries_work_on_postgresql(database: Database) -> None:
 
     templates = TemplatesQuery(unit="1280", kind=None, shared=None, limit=1, cursor=None)
     wheels = UnitPageQuery(unit="1280", limit=1, cursor=None)
-    with database.read_only() as session:
+    with postgresql.read_only() as session:
         assert (
             grades_of_templates(session, [source_template.id])[source_template.id]["grade"] == 5.0
         )

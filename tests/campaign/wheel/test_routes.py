@@ -1,15 +1,10 @@
 """Tests for the template and wheel routes."""
 
-from collections.abc import Iterator
 from datetime import timedelta
 from typing import Any
 from uuid import uuid4
 
-import pytest
-
 from infra import clock
-from tests import fork_server
-from tests.campaign.wheel import sample_wheel
 from tests.process import Running
 
 Row = dict[str, Any]
@@ -19,16 +14,6 @@ NOBODY = "6f1d0f0e-8a37-4d0a-9f39-0d2b2c0c4a11"
 LINK = {"title": "Affisch", "url": "https://example.se/affisch"}
 
 
-@pytest.fixture(scope="module")
-def campaign(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Running]:
-    """Start the campaign service in its own process, with the sample units."""
-    home = tmp_path_factory.mktemp("wheels")
-    sample_wheel.ready(f"sqlite:///{home}/campaign.db").close()
-    running = fork_server.start(["campaign"], home)
-    yield running
-    running.close()
-
-
 def send(campaign: Running, method: str, path: str, body: Any = None, **of: Any) -> tuple[int, Row]:
     """Send a request with a token for `unit`, and return the status code and JSON body."""
     token = campaign.token("campaign:read campaign:write", of.get("unit", "SE"))
@@ -36,7 +21,7 @@ def send(campaign: Running, method: str, path: str, body: Any = None, **of: Any)
     return response.status_code, response.json()
 
 
-def templating(**changes: Any) -> Row:
+def template_body(**changes: Any) -> Row:
     """Build a request body for a template."""
     body = {
         "id": str(uuid4()),
@@ -49,7 +34,7 @@ def templating(**changes: Any) -> Row:
     return {**body, **changes}
 
 
-def planning(**changes: Any) -> Row:
+def wheel_body(**changes: Any) -> Row:
     """Build a request body for a wheel."""
     body = {
         "id": str(uuid4()),
@@ -62,7 +47,7 @@ def planning(**changes: Any) -> Row:
     return {**body, **changes}
 
 
-def filling(template_id: str, **changes: Any) -> Row:
+def entry_body(template_id: str, **changes: Any) -> Row:
     """Build a request body for an entry."""
     body = {
         "id": str(uuid4()),
@@ -77,26 +62,26 @@ def filling(template_id: str, **changes: Any) -> Row:
     return {**body, **changes}
 
 
-def made(campaign: Running, path: str, body: Row) -> str:
+def create(campaign: Running, path: str, body: Row) -> str:
     """Create a resource with POST and return its id."""
     status, response = send(campaign, "POST", path, body)
     assert status == 201, response
     return str(response["id"])
 
 
-def published(campaign: Running) -> tuple[str, str, Row]:
+def publish_new_wheel(campaign: Running) -> tuple[str, str, Row]:
     """Publish a new wheel and return its path, its entry's id and the template's body."""
-    template = templating()
-    made(campaign, "/templates", template)
-    path = f"/wheels/{made(campaign, '/wheels', planning())}"
-    entry = made(campaign, f"{path}/entries", filling(template["id"]))
+    template = template_body()
+    create(campaign, "/templates", template)
+    path = f"/wheels/{create(campaign, '/wheels', wheel_body())}"
+    entry = create(campaign, f"{path}/entries", entry_body(template["id"]))
     status, _ = send(campaign, "POST", f"{path}/publish", {})
     assert status == 200
     return path, entry, template
 
 
 def test_template_can_be_created_versioned_reviewed_and_shared(campaign: Running) -> None:
-    body = templating(unit="1280")
+    body = template_body(unit="1280")
     first, again = (send(campaign, "POST", "/templates", body) for _ in range(2))
     path = f"/templates/{body['id']}"
     better = {"id": str(uuid4()), "title": "Bättre", "material": "Ny text", "links": []}
@@ -124,7 +109,7 @@ def test_template_can_be_created_versioned_reviewed_and_shared(campaign: Running
 
 
 def test_branch_can_read_adapt_and_drop_its_entries(campaign: Running) -> None:
-    path, entry, template = published(campaign)
+    path, entry, template = publish_new_wheel(campaign)
     own = f"{path}/entries/{entry}/adaptations/1280"
     change = {"title": "Torgmöte", "from": "2027-03-08", "material": "Vår text"}
 
@@ -151,11 +136,11 @@ def test_branch_can_read_adapt_and_drop_its_entries(campaign: Running) -> None:
 
 
 def test_wheel_can_be_published_once_it_has_entries(campaign: Running) -> None:
-    path = f"/wheels/{made(campaign, '/wheels', planning(unit='skane'))}"
+    path = f"/wheels/{create(campaign, '/wheels', wheel_body(unit='skane'))}"
     empty = send(campaign, "POST", f"{path}/publish", {})
-    template = made(campaign, "/templates", templating())
-    bare = made(campaign, "/templates", templating(material=None, links=[]))
-    body = filling(template, units=["skane"])
+    template = create(campaign, "/templates", template_body())
+    bare = create(campaign, "/templates", template_body(material=None, links=[]))
+    body = entry_body(template, units=["skane"])
     refused = send(campaign, "POST", f"{path}/entries", {**body, "template_id": bare})
     added = send(campaign, "POST", f"{path}/entries", body)
     draft = send(campaign, "GET", f"{path}?unit=1280", unit="1280")
@@ -176,7 +161,7 @@ def test_wheel_can_be_published_once_it_has_entries(campaign: Running) -> None:
 
 
 def test_adoption_counts_activities_and_copy_starts_at_zero(campaign: Running) -> None:
-    path, entry, _ = published(campaign)
+    path, entry, _ = publish_new_wheel(campaign)
     body = {
         "unit": "1280",
         "kind": "theme_meeting",
@@ -186,7 +171,7 @@ def test_adoption_counts_activities_and_copy_starts_at_zero(campaign: Running) -
         "ends_at": "2027-03-15T19:00:00Z",
         "entry_id": entry,
     }
-    made(campaign, "/activities", body)
+    create(campaign, "/activities", body)
 
     whole = send(campaign, "GET", f"{path}/adoption")[1]
     skane = send(campaign, "GET", f"{path}/adoption?unit=skane", unit="skane")[1]
@@ -269,12 +254,12 @@ BAD_ADAPTATIONS: list[tuple[Row, str]] = [
 
 
 def test_invalid_request_returns_field_errors_and_stores_nothing(campaign: Running) -> None:
-    path, entry, template = published(campaign)
+    path, entry, template = publish_new_wheel(campaign)
     good_review = {"unit": "1280", "grade": 4, "tried_on": "2026-03-01"}
     sent: list[tuple[str, str, Row, list[tuple[Row, str]]]] = [
-        ("POST", "/templates", templating(), BAD_TEMPLATES),
-        ("POST", "/wheels", planning(), BAD_WHEELS),
-        ("POST", f"{path}/entries", filling(template["id"]), BAD_ENTRIES),
+        ("POST", "/templates", template_body(), BAD_TEMPLATES),
+        ("POST", "/wheels", wheel_body(), BAD_WHEELS),
+        ("POST", f"{path}/entries", entry_body(template["id"]), BAD_ENTRIES),
         ("POST", f"/templates/{template['id']}/reviews", good_review, BAD_REVIEWS),
         ("PUT", f"{path}/entries/{entry}/adaptations/1280", {}, BAD_ADAPTATIONS),
     ]
@@ -294,24 +279,24 @@ def test_invalid_request_returns_field_errors_and_stores_nothing(campaign: Runni
 
 
 def test_district_token_is_limited_to_its_district(campaign: Running) -> None:
-    path, entry, template = published(campaign)
+    path, entry, template = publish_new_wheel(campaign)
     of_template = f"/templates/{template['id']}"
     review = {"unit": "0180", "grade": 4, "tried_on": "2026-03-01"}
     calls: list[tuple[str, str, Any]] = [
-        ("POST", "/templates", templating()),
+        ("POST", "/templates", template_body()),
         ("POST", f"{of_template}/versions", {"title": "x"}),
         ("POST", f"{of_template}/share", {}),
         ("POST", f"{of_template}/reviews", review),
         ("GET", "/templates?unit=SE", None),
-        ("POST", "/wheels", planning()),
-        ("POST", "/wheels", planning(unit="stockholms-lan")),
+        ("POST", "/wheels", wheel_body()),
+        ("POST", "/wheels", wheel_body(unit="stockholms-lan")),
         ("GET", "/wheels?unit=SE", None),
         ("GET", f"{path}?unit=0180", None),
         ("GET", f"{path}/adoption?unit=SE", None),
         ("GET", f"{path}/adoption?unit=0180", None),
         ("POST", f"{path}/publish", {}),
         ("POST", f"{path}/next", {"title": "x", "years": 1}),
-        ("POST", f"{path}/entries", filling(template["id"])),
+        ("POST", f"{path}/entries", entry_body(template["id"])),
         ("POST", f"{path}/entries/{entry}/withdraw", {}),
         ("PUT", f"{path}/entries/{entry}/adaptations/0180", {}),
     ]
@@ -319,4 +304,4 @@ def test_district_token_is_limited_to_its_district(campaign: Running) -> None:
         assert send(campaign, method, to, body, unit="skane")[0] == 403, (method, to)
     assert send(campaign, "GET", of_template, unit="skane")[0] == 200
     assert send(campaign, "GET", f"{path}?unit=1280", unit="skane")[0] == 200
-    assert send(campaign, "POST", "/wheels", planning(unit="skane"), unit="skane")[0] == 201
+    assert send(campaign, "POST", "/wheels", wheel_body(unit="skane"), unit="skane")[0] == 201

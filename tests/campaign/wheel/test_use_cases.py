@@ -1,16 +1,13 @@
 """Tests for creating, validating and listing wheels."""
 
-from collections.abc import Iterator
 from dataclasses import replace
 from datetime import date
-from pathlib import Path
 from typing import Any
 from uuid import UUID, uuid4
 
 import pytest
 from sqlalchemy.orm import Session
 
-from infra import clock
 from infra.database.queries import get_row
 from infra.errors import Conflict, Invalid, NotFound
 from infra.validation.query_strings import UnitPageQuery
@@ -18,26 +15,19 @@ from services.campaign.wheel.models import Wheel
 from services.campaign.wheel.queries import list_wheels
 from services.campaign.wheel.schemas import WheelPhase
 from services.campaign.wheel.use_cases import plan_wheel
-from tests.campaign.wheel.sample_wheel import (
+from tests.campaign.factories.wheel import (
     PHASES,
-    activity,
-    entry,
-    opened,
-    planning_wheel,
-    published,
-    tree,
-    wheel,
+    make_entry,
+    make_wheel,
+    make_wheel_activity,
+    publish,
+    unit_tree_of,
+    wheel_request,
 )
 
 NOBODY = UUID("6f1d0f0e-8a37-4d0a-9f39-0d2b2c0c4a11")
 
-
-@pytest.fixture
-def session(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Iterator[Session]:
-    """Yield a session with the date frozen in November 2026."""
-    monkeypatch.setattr(clock, "today", lambda: date(2026, 11, 23))
-    with opened(tmp_path) as session:
-        yield session
+pytestmark = pytest.mark.frozen(today=date(2026, 11, 23))
 
 
 def phases(*days: tuple[str, str]) -> list[WheelPhase]:
@@ -53,18 +43,18 @@ def phases(*days: tuple[str, str]) -> list[WheelPhase]:
 
 
 def test_replay_returns_stored_wheel(session: Session) -> None:
-    request = planning_wheel()
+    request = wheel_request()
 
-    created, new = plan_wheel(session, tree(session), request)
-    again, newer = plan_wheel(session, tree(session), request)
+    created, new = plan_wheel(session, unit_tree_of(session), request)
+    again, newer = plan_wheel(session, unit_tree_of(session), request)
 
     assert (new, newer, again.id) == (True, False, created.id)
     assert [phase["name"] for phase in created.phases] == ["Lyssna", "Valrörelse"]
     assert created.published_at is None
     with pytest.raises(Conflict):
-        plan_wheel(session, tree(session), replace(request, title="Ett annat"))
+        plan_wheel(session, unit_tree_of(session), replace(request, title="Ett annat"))
     with pytest.raises(Conflict):
-        plan_wheel(session, tree(session), replace(request, phases=PHASES[:1]))
+        plan_wheel(session, unit_tree_of(session), replace(request, phases=PHASES[:1]))
 
 
 @pytest.mark.parametrize(
@@ -96,7 +86,7 @@ def test_validation_error_names_the_invalid_field(
     session: Session, changes: dict[str, Any], field: str
 ) -> None:
     with pytest.raises(Invalid) as refused:
-        wheel(session, **changes)
+        make_wheel(session, **changes)
     assert set(refused.value.errors) == {field}
 
 
@@ -106,7 +96,7 @@ def test_phases_can_be_adjacent_or_have_gaps(session: Session) -> None:
         ("2027-01-02", "2027-02-01"),
         ("2027-06-01", "2030-12-31"),
     )
-    assert len(wheel(session, phases=phases(*days)).phases) == 3
+    assert len(make_wheel(session, phases=phases(*days)).phases) == 3
 
 
 def test_term_can_start_on_leap_day(session: Session) -> None:
@@ -115,34 +105,36 @@ def test_term_can_start_on_leap_day(session: Session) -> None:
         "ends_on": date(2032, 2, 28),
         "phases": [],
     }
-    assert wheel(session, **term).ends_on == date(2032, 2, 28)
+    assert make_wheel(session, **term).ends_on == date(2032, 2, 28)
     with pytest.raises(Invalid):
-        wheel(session, **{**term, "ends_on": date(2032, 2, 29)})
+        make_wheel(session, **{**term, "ends_on": date(2032, 2, 29)})
 
 
 def test_conference_id_must_refer_to_a_conference(session: Session) -> None:
-    conference = activity(session, unit="SE", kind="conference", open=False, closed_reason="Ombud")
+    conference = make_wheel_activity(
+        session, unit="SE", kind="conference", open=False, closed_reason="Ombud"
+    )
 
-    assert wheel(session, conference_id=conference.id).conference_id == conference.id
+    assert make_wheel(session, conference_id=conference.id).conference_id == conference.id
     with pytest.raises(Invalid):
-        wheel(session, conference_id=activity(session).id)
+        make_wheel(session, conference_id=make_wheel_activity(session).id)
 
 
 def test_list_hides_other_units_drafts_until_published(
     session: Session,
 ) -> None:
-    national, regional = wheel(session), wheel(session, unit="skane", title="Skåne")
-    entry(session, regional.id, units=["skane"])
+    national, regional = make_wheel(session), make_wheel(session, unit="skane", title="Skåne")
+    make_entry(session, regional.id, units=["skane"])
 
     def seen(unit: str, drafts_of: list[str] | None) -> set[str]:
         query = UnitPageQuery(unit=unit, limit=100, cursor=None)
-        page = list_wheels(session, tree(session), query, drafts_of)
+        page = list_wheels(session, unit_tree_of(session), query, drafts_of)
         return {each.title for each in page.items}
 
     assert seen("SE", None) == {national.title, "Skåne"}
     assert seen("skane", ["skane", "1280"]) == {"Skåne"}
     assert seen("1280", ["1280"]) == set()
-    published(session, regional.id)
+    publish(session, regional.id)
     assert seen("1280", ["1280"]) == {"Skåne"}
     assert seen("0180", ["0180"]) == set()
 

@@ -1,15 +1,12 @@
 """Tests for the workplace list and the count of workplaces reached."""
 
-from collections.abc import Iterator
 from dataclasses import replace
 from datetime import date
-from pathlib import Path
 from uuid import uuid4
 
 import pytest
 from sqlalchemy.orm import Session
 
-from infra import clock
 from infra.errors import Conflict, Invalid
 from infra.organisation.units import load_tree
 from infra.validation.query_strings import UnitPageQuery
@@ -18,17 +15,14 @@ from services.campaign.conversations.use_cases import log_conversations
 from services.campaign.conversations.void import void_conversation
 from services.campaign.workplaces.schemas import WorkplaceRequest
 from services.campaign.workplaces.use_cases import add_workplace, list_workplaces
-from tests.campaign.campaigns.sample_campaigns import TODAY, log, made_in, report, workplace
+from tests.campaign.factories.campaigns import (
+    TODAY,
+    log_todays_report,
+    make_workplace,
+    todays_report,
+)
 
-
-@pytest.fixture
-def session(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Iterator[Session]:
-    """Yield a session on a campaign database, with the date frozen at `TODAY`."""
-    monkeypatch.setattr(clock, "today", lambda: TODAY)
-    database = made_in(tmp_path)
-    with database.transaction() as session:
-        yield session
-    database.close()
+pytestmark = pytest.mark.frozen(today=TODAY)
 
 
 def test_replay_returns_stored_workplace(session: Session) -> None:
@@ -42,23 +36,23 @@ def test_replay_returns_stored_workplace(session: Session) -> None:
 
 
 def test_workplace_name_must_be_unique(session: Session) -> None:
-    workplace(session, "Hamnen")
+    make_workplace(session, "Hamnen")
 
     with pytest.raises(Conflict, match="1280 has a workplace of that name"):
-        workplace(session, "Hamnen", "0180")
+        make_workplace(session, "Hamnen", "0180")
 
 
 @pytest.mark.parametrize("unit", ["nowhere", "ssu", "0181"])
 def test_workplace_in_invalid_unit_is_rejected(session: Session, unit: str) -> None:
     with pytest.raises(Invalid) as refused:
-        workplace(session, "Hamnen", unit)
+        make_workplace(session, "Hamnen", unit)
 
     assert set(refused.value.errors) == {"unit"}
 
 
 def test_report_with_unlisted_workplace_is_rejected(session: Session) -> None:
-    workplace(session, "Hamnen")
-    reports = [report(workplace=name) for name in ("Hamnen", "Skolan", None)]
+    make_workplace(session, "Hamnen")
+    reports = [todays_report(workplace=name) for name in ("Hamnen", "Skolan", None)]
 
     outcomes = log_conversations(session, load_tree(session), reports)
 
@@ -67,34 +61,40 @@ def test_report_with_unlisted_workplace_is_rejected(session: Session) -> None:
     assert set(outcomes[1].problem.errors) == {"workplace"}
 
 
-def listed(session: Session, unit: str, limit: int = 100, cursor: str | None = None) -> list[str]:
+def workplace_names(
+    session: Session, unit: str, limit: int = 100, cursor: str | None = None
+) -> list[str]:
     """Return the workplace names from all pages of the list."""
     query = UnitPageQuery(unit=unit, limit=limit, cursor=cursor)
     page = list_workplaces(session, load_tree(session), query)
     names = [each.name for each in page.items]
-    return names if page.next is None else names + listed(session, unit, limit, page.next)
+    return names if page.next is None else names + workplace_names(session, unit, limit, page.next)
 
 
 def test_workplace_list_includes_ancestor_and_descendant_units(session: Session) -> None:
     for name, unit in (("Å", "1280"), ("Bruket", "skane"), ("Cementen", "0180"), ("Ägg", "1281")):
-        workplace(session, name, unit)
+        make_workplace(session, name, unit)
 
-    assert listed(session, "1280-rosengard") == ["Bruket", "Å"]
-    assert listed(session, "stockholms-lan") == ["Cementen"]
-    assert sorted(listed(session, "SE", limit=1)) == sorted(["Bruket", "Cementen", "Å", "Ägg"])
+    assert workplace_names(session, "1280-rosengard") == ["Bruket", "Å"]
+    assert workplace_names(session, "stockholms-lan") == ["Cementen"]
+    assert sorted(workplace_names(session, "SE", limit=1)) == sorted(
+        ["Bruket", "Cementen", "Å", "Ägg"]
+    )
 
 
 def test_reached_count_filters_by_year_and_unit_excluding_voided(
     session: Session,
 ) -> None:
     for name in ("Hamnen", "Skolan"):
-        workplace(session, name)
-    log(session, workplace="Hamnen", count=3)
-    log(session, workplace="Hamnen", unit="1280-rosengard", count=2, held_on=date(2026, 1, 1))
-    log(session, workplace="Skolan", unit="0180")
-    log(session, workplace="Skolan", held_on=date(2025, 12, 31))
-    void_conversation(session, log(session, workplace="Skolan"), "mistake")
-    log(session)
+        make_workplace(session, name)
+    log_todays_report(session, workplace="Hamnen", count=3)
+    log_todays_report(
+        session, workplace="Hamnen", unit="1280-rosengard", count=2, held_on=date(2026, 1, 1)
+    )
+    log_todays_report(session, workplace="Skolan", unit="0180")
+    log_todays_report(session, workplace="Skolan", held_on=date(2025, 12, 31))
+    void_conversation(session, log_todays_report(session, workplace="Skolan"), "mistake")
+    log_todays_report(session)
 
     def reached(unit: str, year: int) -> tuple[int, int]:
         result = workplaces_reached(session, load_tree(session), unit, year)

@@ -1,10 +1,8 @@
 """Sample data and helpers for the visit tests."""
 
-import json
 from collections.abc import Sequence
 from dataclasses import replace
 from datetime import UTC, datetime, timedelta
-from pathlib import Path
 from typing import Any
 from uuid import UUID, uuid4
 
@@ -13,8 +11,6 @@ from sqlalchemy.orm import Session
 
 from infra.database import Database
 from infra.database.idempotent_create import Outcome
-from infra.events.event import Event
-from infra.events.outbox import OutboxRow
 from infra.organisation import units
 from services.campaign.areas.households import area_summaries, get_area_summary, list_next_doors
 from services.campaign.areas.models import OUTCOMES, Area, AreaAssignment, Household
@@ -24,8 +20,7 @@ from services.campaign.areas.use_cases import create_area
 from services.campaign.visits.models import Visit
 from services.campaign.visits.schemas import VisitRequest
 from services.campaign.visits.use_cases import log_visits
-from tests.databases import copied, new_database
-from tests.servers import PostgresServer
+from tests.campaign.factories.outbox import published_events
 
 Row = dict[str, Any]
 
@@ -38,28 +33,9 @@ SQUARE = GeoPolygon(
     type="Polygon",
     coordinates=[[[13.0, 55.59], [13.02, 55.59], [13.02, 55.6], [13.0, 55.6], [13.0, 55.59]]],
 )
-UNITS: list[Row] = [
-    {"code": "SE", "kind": "party", "parent": None},
-    {"code": "skane", "kind": "district", "parent": "SE"},
-    {"code": "1280", "kind": "branch", "parent": "skane"},
-    {"code": "1281", "kind": "branch", "parent": "skane"},
-    {"code": "stockholms-lan", "kind": "district", "parent": "SE"},
-    {"code": "0180", "kind": "branch", "parent": "stockholms-lan"},
-    {"code": "0181", "kind": "branch", "parent": "stockholms-lan", "open": False},
-]
 
 
-def made(folder: Path) -> Database:
-    """Create a migrated campaign database in `folder`, with the sample units."""
-    return _ready(f"sqlite:///{folder}/campaign.db")
-
-
-def made_on_server(server: PostgresServer, name: str) -> Database:
-    """Create a campaign database on PostgreSQL, with the sample units."""
-    return _ready(copied(server, name, "campaign"))
-
-
-def area(
+def make_area_with_households(
     session: Session,
     number: int = 5,
     unit: str = "1280",
@@ -86,7 +62,9 @@ def area(
     return made.id
 
 
-def assign(session: Session, area_id: UUID, since: datetime = START, **changes: Any) -> UUID:
+def make_past_assignment(
+    session: Session, area_id: UUID, since: datetime = START, **changes: Any
+) -> UUID:
     """Add an expired one-day assignment to the area and return its id."""
     defaults: Row = {
         "id": uuid4(),
@@ -106,15 +84,15 @@ def assign(session: Session, area_id: UUID, since: datetime = START, **changes: 
     return assignment.id
 
 
-def assigned(database: Database, number: int = 5, **changes: Any) -> UUID:
+def make_assigned_area(database: Database, number: int = 5, **changes: Any) -> UUID:
     """Create an area with `number` households, assign it at `START` and return its id."""
     with database.transaction() as session:
-        area_id = area(session, number)
-        assign(session, area_id, **changes)
+        area_id = make_area_with_households(session, number)
+        make_past_assignment(session, area_id, **changes)
     return area_id
 
 
-def visit(
+def visit_request(
     area_id: UUID, household: str, outcome: str, hours: float = 1, **changes: Any
 ) -> VisitRequest:
     """Build a visit request dated `hours` after `START`."""
@@ -130,23 +108,23 @@ def visit(
     return replace(request, **changes)
 
 
-def log(session: Session, requests: Sequence[VisitRequest]) -> list[Outcome[Visit]]:
+def submit_visits(session: Session, requests: Sequence[VisitRequest]) -> list[Outcome[Visit]]:
     """Lock the areas and log the visits, as the route does."""
     areas = area_summaries(session, {each.area_id for each in requests}, lock=True)
     return log_visits(session, units.load_tree(session), areas, requests)
 
 
-def logged(database: Database, *requests: VisitRequest) -> list[Any]:
+def log_batch(database: Database, *requests: VisitRequest) -> list[Any]:
     """Log the visits as one batch and return a result for each.
 
     The result is True for a new visit, False for a replay, or the set of invalid fields.
     """
     with database.transaction() as session:
-        outcomes = log(session, requests)
+        outcomes = submit_visits(session, requests)
     return [each.created if each.problem is None else set(each.problem.errors) for each in outcomes]
 
 
-def doors(database: Database, area_id: UUID) -> dict[str, tuple[int, int, str | None]]:
+def household_states(database: Database, area_id: UUID) -> dict[str, tuple[int, int, str | None]]:
     """Map each household reference to its ordinal, latest round and latest outcome."""
     query = select(Household).where(Household.area_id == area_id).order_by(Household.ordinal)
     with database.read_only() as session:
@@ -160,19 +138,21 @@ def next_doors(database: Database, area_id: UUID, limit: int = 100) -> list[str]
         return [door.reference for door in items]
 
 
-def rounds(database: Database, area_id: UUID) -> list[tuple[int, ...]]:
+def round_totals(database: Database, area_id: UUID) -> list[tuple[int, ...]]:
     """Return (round, doors, reached, conversations) for each round."""
     with database.read_only() as session:
         items = area_progress(session, get_area_summary(session, area_id)).rounds
     return [(each.round, each.doors, each.reached, each.conversations) for each in items]
 
 
-def published(database: Database, area_id: UUID) -> list[tuple[str, int, int, int, int]]:
+def published_visit_counts(
+    database: Database, area_id: UUID
+) -> list[tuple[str, int, int, int, int]]:
     """Return the day and outcome counts of each `visits_logged` event for the area.
 
     The counts are in the order of `OUTCOMES`.
     """
-    items = [data for name, data in facts(database) if name == "visits_logged"]
+    items = [data for name, data in published_events(database) if name == "visits_logged"]
     return [
         (data["visited_on"], *(data[name] for name in OUTCOMES))
         for data in items
@@ -180,27 +160,6 @@ def published(database: Database, area_id: UUID) -> list[tuple[str, int, int, in
     ]
 
 
-def reported(database: Database) -> list[Row]:
+def published_conversations(database: Database) -> list[Row]:
     """Return the data of all `conversation_logged` events."""
-    return [data for name, data in facts(database) if name == "conversation_logged"]
-
-
-def facts(database: Database) -> list[tuple[str, Row]]:
-    """Return all outbox events as (name, data) pairs, in order."""
-    with database.read_only() as session:
-        rows = session.scalars(select(OutboxRow).order_by(OutboxRow.id)).all()
-        return [(row.name, json.loads(row.body)["data"]) for row in rows]
-
-
-def _ready(url: str) -> Database:
-    database = new_database(url, "campaign")
-    with database.transaction() as session:
-        units.copy(session, [_registered(each) for each in UNITS])
-    return database
-
-
-def _registered(unit: Row) -> Event:
-    common = {"name": unit["code"], "population": None, "open": True, "version": 1}
-    data = {**common, "valid_from": datetime(2015, 1, 1, tzinfo=UTC).date(), **unit}
-    kind = "membership.unit_registered.v1"
-    return Event(uuid4(), "membership", kind, "2026-01-01T00:00:00Z", data, 1, "one")
+    return [data for name, data in published_events(database) if name == "conversation_logged"]

@@ -1,0 +1,106 @@
+"""Fixtures for testing the campaign service.
+
+Two markers adjust them for a test file:
+
+- `sample(function)` fills the databases with that function instead of `add_sample_units`.
+- `frozen(now=instant)` or `frozen(today=day)` fixes that function of `infra.clock`.
+"""
+
+from collections.abc import Iterator
+from pathlib import Path
+from uuid import uuid4
+
+import pytest
+from sqlalchemy import text
+from sqlalchemy.orm import Session
+
+from infra import clock
+from infra.database import Database
+from infra.organisation import units
+from infra.organisation.tree import Tree
+from tests import fork_server
+from tests.campaign.factories.databases import Sample, sample_database, sqlite_database
+from tests.campaign.factories.organisation import add_sample_units
+from tests.databases import copied
+from tests.process import Running
+from tests.servers import PostgresServer
+
+
+@pytest.fixture(autouse=True)
+def frozen_clock(request: pytest.FixtureRequest, monkeypatch: pytest.MonkeyPatch) -> None:
+    if marker := request.node.get_closest_marker("frozen"):
+        for name, value in marker.kwargs.items():
+            monkeypatch.setattr(clock, name, lambda value=value: value)
+
+
+@pytest.fixture(scope="module")
+def sample(request: pytest.FixtureRequest) -> Sample:
+    """The function that fills this test file's databases."""
+    marker = request.node.get_closest_marker("sample")
+    return marker.args[0] if marker else add_sample_units
+
+
+@pytest.fixture
+def database(tmp_path: Path, sample: Sample) -> Iterator[Database]:
+    """A SQLite database with the sample data."""
+    database = sqlite_database(tmp_path, sample)
+    yield database
+    database.close()
+
+
+@pytest.fixture
+def session(database: Database) -> Iterator[Session]:
+    with database.transaction() as session:
+        yield session
+
+
+@pytest.fixture
+def tree(session: Session) -> Tree:
+    return units.load_tree(session)
+
+
+@pytest.fixture(scope="module")
+def shared_postgresql(databases: PostgresServer, sample: Sample) -> Iterator[Database]:
+    """A PostgreSQL database with the sample data, shared by a file's tests."""
+    database = sample_database(copied(databases, f"campaign_{uuid4().hex}", "campaign"), sample)
+    yield database
+    database.close()
+
+
+@pytest.fixture(scope="module")
+def empty_tables(shared_postgresql: Database) -> list[str]:
+    """The tables that neither the migration nor the sample data fills."""
+    names = text("SELECT tablename FROM pg_tables WHERE schemaname = current_schema()")
+    with shared_postgresql.read_only() as session:
+        return [
+            table
+            for table in session.scalars(names).all()
+            if not session.scalar(text(f'SELECT true FROM "{table}" LIMIT 1'))
+        ]
+
+
+@pytest.fixture
+def postgresql(shared_postgresql: Database, empty_tables: list[str]) -> Database:
+    """The file's PostgreSQL database, with the tables that started empty emptied again."""
+    with shared_postgresql.transaction() as session:
+        # DELETE is much faster than TRUNCATE on small tables. This role skips foreign key checks.
+        session.execute(text("SET LOCAL session_replication_role = replica"))
+        session.execute(text(";".join(f'DELETE FROM "{table}"' for table in empty_tables)))
+    return shared_postgresql
+
+
+@pytest.fixture(params=["database", "postgresql"], ids=["sqlite", "postgresql"])
+def any_database(request: pytest.FixtureRequest) -> Database:
+    """Runs the test once on SQLite and once on PostgreSQL."""
+    database: Database = request.getfixturevalue(request.param)
+    return database
+
+
+@pytest.fixture(scope="module")
+def campaign(tmp_path_factory: pytest.TempPathFactory, sample: Sample) -> Iterator[Running]:
+    """The campaign service in its own process. Each test file gets a fresh one."""
+    home = tmp_path_factory.mktemp("campaign")
+    sqlite_database(home, sample).close()
+    running = fork_server.start(["campaign"], home)
+    yield running
+    running.close()

@@ -1,0 +1,68 @@
+"""Sample data and helpers for the campaign tests."""
+
+from dataclasses import replace
+from datetime import date
+from typing import Any
+from uuid import UUID, uuid4
+
+from sqlalchemy.orm import Session
+
+from infra.organisation import units
+from services.campaign.campaigns.models import Campaign
+from services.campaign.campaigns.schemas import CampaignRequest
+from services.campaign.campaigns.use_cases import create_campaign
+from services.campaign.conversations.schemas import ConversationRequest
+from services.campaign.conversations.use_cases import log_conversation
+from services.campaign.workplaces.schemas import WorkplaceRequest
+from services.campaign.workplaces.use_cases import add_workplace
+from tests.campaign.factories.conversations import conversation_request
+
+Row = dict[str, Any]
+
+TODAY = date(2026, 11, 18)
+"""A Wednesday in week 2026-W47."""
+
+START = date(2026, 9, 1)
+
+
+def make_campaign(session: Session, **changes: Any) -> UUID:
+    """Create a campaign, party-wide by default, and return its id."""
+    return submit_campaign(session, **changes)[0].id
+
+
+def submit_campaign(session: Session, **changes: Any) -> tuple[Campaign, bool]:
+    """Create a campaign. Return the campaign and whether it is new."""
+    campaign, new = create_campaign(session, units.load_tree(session), campaign_request(**changes))
+    return session.get_one(Campaign, campaign.id), new
+
+
+def campaign_request(**changes: Any) -> CampaignRequest:
+    """Build a request to create a campaign."""
+    request = CampaignRequest(
+        id=uuid4(),
+        unit="SE",
+        name="Höstens samtal",
+        method="listen",
+        starts_on=START,
+        ends_on=None,
+        topics=[],
+        text=None,
+    )
+    return replace(request, **changes)
+
+
+def make_workplace(session: Session, name: str, unit: str = "1280") -> None:
+    """Add a workplace to the workplace list."""
+    request = WorkplaceRequest(id=uuid4(), unit=unit, name=name)
+    add_workplace(session, units.load_tree(session), request)
+
+
+def todays_report(**changes: Any) -> ConversationRequest:
+    """Build a report of one conversation held today."""
+    defaults = {"held_on": TODAY, "count": 1, "topics": [], "logged_by": None}
+    return conversation_request(**(defaults | changes))
+
+
+def log_todays_report(session: Session, **changes: Any) -> UUID:
+    """Log a conversation and return its id."""
+    return log_conversation(session, units.load_tree(session), todays_report(**changes))[0].id

@@ -1,0 +1,97 @@
+"""Sample data and helpers for the consultation, policy input and conference tests."""
+
+from collections.abc import Sequence
+from dataclasses import replace
+from datetime import UTC, datetime, timedelta
+from itertools import cycle
+from typing import Any
+from uuid import UUID, uuid4
+
+from sqlalchemy.orm import Session
+
+from infra.organisation import units
+from services.campaign.consultations.models import Answer, Consultation
+from services.campaign.consultations.schemas import ConsultationAnswerRequest, ConsultationRequest
+from services.campaign.consultations.use_cases import answer_consultation, plan_consultation
+from tests.campaign.factories.organisation import add_members, unit_registered
+
+Row = dict[str, Any]
+NOW = datetime(2026, 6, 1, 12, 0, tzinfo=UTC)
+HOUR = timedelta(hours=1)
+UNITS = (
+    ("SE", "party", None),
+    ("norr", "district", "SE"),
+    ("syd", "district", "SE"),
+    ("0001", "branch", "norr"),
+    ("0002", "branch", "norr"),
+    ("0003", "branch", "syd"),
+    ("0001-by", "association", "0001"),
+    ("ssu", "side_organisation", "SE"),
+)
+
+
+MEMBERS = {
+    code: [UUID(int=1000 * number + each) for each in range(1, 400)]
+    for number, (code, _, _) in enumerate(UNITS, start=1)
+}
+"""The ids of the sample members, by unit."""
+_next_members = {code: cycle(members) for code, members in MEMBERS.items()}
+
+
+def next_member(unit: str = "0001") -> UUID:
+    """Return a different sample member of the unit on each call."""
+    return next(_next_members.get(unit, _next_members["0001"]))
+
+
+def add_two_districts(session: Session) -> None:
+    """Store the districts `norr` and `syd`, with enough members to answer consultations."""
+    units.copy(session, [unit_registered(*unit) for unit in UNITS])
+    for unit, members in MEMBERS.items():
+        add_members(session, *members, unit=unit)
+
+
+def consultation_request(**changes: Any) -> ConsultationRequest:
+    """Build a party-wide consultation request, open from one hour before NOW to one after."""
+    request = ConsultationRequest(
+        id=uuid4(),
+        unit="SE",
+        question="Vad är viktigast i höst?",
+        options=["Skolan", "Vården", "Jobben"],
+        units=None,
+        opens_at=NOW - HOUR,
+        closes_at=NOW + HOUR,
+    )
+    return replace(request, **changes)
+
+
+def make_consultation(session: Session, **changes: Any) -> Consultation:
+    """Create a consultation and return its stored row."""
+    created, _ = plan_consultation(
+        session, units.load_tree(session), consultation_request(**changes)
+    )
+    return session.get_one(Consultation, created.id)
+
+
+def answer_request(
+    unit: str = "0001", member_id: UUID | None = None, **changes: Any
+) -> tuple[ConsultationAnswerRequest, UUID]:
+    """Return an answer request and a member id, by default the unit's next sample member."""
+    request = ConsultationAnswerRequest(id=uuid4(), option=0)
+    return replace(request, **changes), member_id or next_member(unit)
+
+
+def make_answer(session: Session, consultation_id: UUID, **changes: Any) -> Answer:
+    """Answer the consultation and return the stored answer."""
+    tree = units.load_tree(session)
+    created, _ = answer_consultation(session, tree, consultation_id, *answer_request(**changes))
+    return session.get_one(Answer, created.id)
+
+
+def make_answers(session: Session, consultation_id: UUID, unit: str, counts: Sequence[int]) -> None:
+    """Submit `counts[i]` answers for each option `i`, from members of the unit."""
+    tree = units.load_tree(session)
+    for option, count in enumerate(counts):
+        for _ in range(count):
+            answer_consultation(
+                session, tree, consultation_id, *answer_request(unit, option=option)
+            )

@@ -1,0 +1,35 @@
+"""Reads the events that a test has published."""
+
+import json
+from typing import Any
+
+from sqlalchemy import delete, select
+from sqlalchemy.orm import Session
+
+from infra.database import Database
+from infra.events.outbox import OutboxRow
+
+
+def published_events(
+    source: Session | Database, *names: str, skip: int = 0
+) -> list[tuple[str, dict[str, Any]]]:
+    """Return the name and data of each event after the first `skip`, filtered by any `names`."""
+    if isinstance(source, Database):
+        with source.read_only() as session:
+            return published_events(session, *names, skip=skip)
+    source.flush()
+    rows = source.scalars(select(OutboxRow).order_by(OutboxRow.id).offset(skip))
+    return [(r.name, json.loads(r.body)["data"]) for r in rows if not names or r.name in names]
+
+
+def published_names(source: Session | Database) -> list[str]:
+    return [name for name, _ in published_events(source)]
+
+
+def published_data(source: Session | Database, name: str) -> list[dict[str, Any]]:
+    return [data for _, data in published_events(source, name)]
+
+
+def clear_outbox(database: Database) -> None:
+    with database.transaction() as session:
+        session.execute(delete(OutboxRow))

@@ -1,0 +1,140 @@
+"""Sample templates, wheels, entries and activities for the wheel tests."""
+
+from dataclasses import replace
+from datetime import UTC, date, datetime, timedelta
+from typing import Any
+from uuid import UUID, uuid4
+
+from sqlalchemy.orm import Session
+
+from infra.organisation import units
+from infra.organisation.tree import Tree
+from services.campaign.activities.models import Activity
+from services.campaign.activities.use_cases import plan_activity
+from services.campaign.templates.models import Template
+from services.campaign.templates.schemas import LinkToMaterial, TemplateRequest, VersionRequest
+from services.campaign.templates.use_cases import add_template
+from services.campaign.wheel.entries import add_entry
+from services.campaign.wheel.models import Wheel, WheelEntry
+from services.campaign.wheel.schemas import (
+    AdaptationRequest,
+    EntryRequest,
+    NextWheelRequest,
+    WheelPhase,
+    WheelRequest,
+)
+from services.campaign.wheel.use_cases import plan_wheel, publish_wheel
+from tests.campaign.factories.activities import activity_request
+
+PHASES = [
+    WheelPhase(name="Lyssna", from_on=date(2027, 1, 1), to_on=date(2027, 12, 31)),
+    WheelPhase(name="Valrörelse", from_on=date(2030, 1, 1), to_on=date(2030, 9, 8)),
+]
+
+
+def unit_tree_of(session: Session) -> Tree:
+    """Return the tree of sample units."""
+    return units.load_tree(session)
+
+
+def template_request(**changes: Any) -> TemplateRequest:
+    """Build a template request."""
+    request = TemplateRequest(
+        id=uuid4(),
+        unit="SE",
+        kind="theme_meeting",
+        title="Öppet möte om skolan",
+        material="# Så gör ni\nBjud in grannarna.",
+        links=[LinkToMaterial(title="Affisch", url="https://example.se/affisch")],
+    )
+    return replace(request, **changes)
+
+
+def version_request(**changes: Any) -> VersionRequest:
+    """Build a request for a new template version."""
+    request = VersionRequest(id=uuid4(), title="Bättre", material="Text", links=[])
+    return replace(request, **changes)
+
+
+def make_template(session: Session, **changes: Any) -> Template:
+    """Create a template and return the stored row."""
+    created, _ = add_template(session, unit_tree_of(session), template_request(**changes))
+    return session.get_one(Template, created.id)
+
+
+def wheel_request(**changes: Any) -> WheelRequest:
+    """Build a request for a four-year wheel."""
+    request = WheelRequest(
+        id=uuid4(),
+        unit="SE",
+        title="Årshjul 2027 till 2030",
+        starts_on=date(2027, 1, 1),
+        ends_on=date(2030, 12, 31),
+        phases=PHASES,
+        conference_id=None,
+    )
+    return replace(request, **changes)
+
+
+def make_wheel(session: Session, **changes: Any) -> Wheel:
+    """Create a draft wheel and return the stored row."""
+    created, _ = plan_wheel(session, unit_tree_of(session), wheel_request(**changes))
+    return session.get_one(Wheel, created.id)
+
+
+def entry_request(template_id: UUID, **changes: Any) -> EntryRequest:
+    """Build a wheel entry request."""
+    request = EntryRequest(
+        id=uuid4(),
+        template_id=template_id,
+        version=None,
+        title="Temamöte i mars",
+        phase="Lyssna",
+        from_on=date(2027, 3, 1),
+        to_on=date(2027, 3, 31),
+        units=["SE"],
+        unit_kind=None,
+    )
+    return replace(request, **changes)
+
+
+def make_entry(session: Session, wheel_id: UUID, **changes: Any) -> WheelEntry:
+    """Add an entry to the wheel, with a new template unless `template_id` is given."""
+    template_id = changes.pop("template_id", None) or make_template(session).id
+    request = entry_request(template_id, **changes)
+    created, _ = add_entry(session, unit_tree_of(session), wheel_id, request)
+    return session.get_one(WheelEntry, created.id)
+
+
+def publish(session: Session, wheel_id: UUID) -> Wheel:
+    """Publish the wheel and return it."""
+    result = publish_wheel(session, wheel_id)
+    session.flush()
+    return result
+
+
+def adaptation_request(**changes: Any) -> AdaptationRequest:
+    """Build an adaptation request."""
+    request = AdaptationRequest(
+        title=None, material=None, links=None, from_on=None, to_on=None, dropped=False
+    )
+    return replace(request, **changes)
+
+
+def next_wheel_request(**changes: Any) -> NextWheelRequest:
+    """Build a request to copy a wheel to the next term."""
+    request = NextWheelRequest(id=uuid4(), title="Nästa", years=4, conference_id=None)
+    return replace(request, **changes)
+
+
+def make_wheel_activity(session: Session, status: str = "planned", **changes: Any) -> Activity:
+    """Create an activity with the given status."""
+    starts_at = changes.get("starts_at", datetime(2027, 3, 15, 17, tzinfo=UTC))
+    request = activity_request(
+        title="Skolan på torget", starts_at=starts_at, ends_at=starts_at + timedelta(hours=2)
+    )
+    result = plan_activity(session, unit_tree_of(session), replace(request, **changes))[0]
+    stored = session.get_one(Activity, result.id)
+    stored.status = status
+    session.flush()
+    return stored

@@ -150,6 +150,14 @@ def test_routes_use_only_known_scopes(api: Api) -> None:
     assert {op.scope for op in api.operations} - {None} <= set(SCOPES)
 
 
+def test_scope_matches_service_and_method(api: Api) -> None:
+    for op in api.operations:
+        area, _, right = (op.scope or "").partition(":")
+        if area in SERVICES:
+            assert area == op.service, str(op)
+            assert right != ("write" if op.method == "GET" else "read"), str(op)
+
+
 def test_token_without_required_scope_is_refused(given: Given, api: Api) -> None:
     for op in api.operations:
         if op.scope is not None:
@@ -182,12 +190,16 @@ def test_token_for_another_unit_is_refused(given: Given, api: Api, service: str)
 
 def test_list_without_unit_parameter_defaults_to_token_unit(given: Given, api: Api) -> None:
     lists = [op for op in api.operations if "unit" in op.query and "{" not in op.path]
+    assert lists
+    api.system.settle()
     for op in lists:
         if place(op) not in FROM_ANY_UNIT:
             query = {name: value for name, value in given.query(op).items() if name != "unit"}
             token = api.token(op.scope or "", given.home)
-            answer = api.send(op, given.path_values(op), None, query, token)
-            assert answer.status_code == 200, f"{op}: {answer.text}"
+            implicit = api.send(op, query=query, token=token)
+            explicit = api.send(op, query={**query, "unit": given.home}, token=token)
+            assert implicit.status_code == 200, f"{op}: {implicit.text}"
+            assert implicit.text == explicit.text, str(op)
 
 
 @pytest.mark.parametrize("service", SERVICES)

@@ -58,7 +58,9 @@ def test_containers_are_unprivileged_and_expose_no_secrets(site: Site) -> None:
     for name, service in site.config()["services"].items():
         assert service["read_only"] is True, name
         assert service["cap_drop"] == ["ALL"], name
-        assert not service["user"].startswith("0"), name
+        user_id = service["user"].partition(":")[0]
+        assert user_id.isdigit(), name
+        assert int(user_id) > 0, name
         assert "memory" in service["deploy"]["resources"]["limits"], name
         for variable, value in service.get("environment", {}).items():
             is_secret = any(word in variable for word in ("PASSWORD", "KEY", "URI", "URL", "TOKEN"))

@@ -56,10 +56,13 @@ def test_goals_export_matches_board_of_each_unit(given: Given, api: Api) -> None
 @pytest.mark.parametrize("service", SERVICES)
 def test_jsonl_feed_matches_paginated_feed(given: Given, api: Api, service: str) -> None:
     api.system.settle()
+    # A job may publish meanwhile, so the export must lie between two readings of the feed.
+    before = list(api.feed(service))
     lines = [json.loads(line) for line in exported(api, service, "/events.jsonl").splitlines()]
-    paged = list(api.feed(service))
-    assert lines == paged[: len(lines)]
+    after = list(api.feed(service))
+    assert len(lines) >= len(before)
+    assert lines == after[: len(lines)]
     if len(lines) > 1:
         place = f"after={lines[0]['position']}&epoch={lines[0]['epoch']}"
         rest = exported(api, service, f"/events.jsonl?{place}").splitlines()
-        assert json.loads(rest[0]) == lines[1]
+        assert [json.loads(line) for line in rest[: len(lines) - 1]] == lines[1:]

@@ -252,30 +252,6 @@ def test_district_token_is_limited_to_its_district(membership: Running) -> None:
     assert status("POST", f"/members/{here['id']}/leave", leaving) == 200
 
 
-@pytest.mark.parametrize(
-    ("method", "path", "scopes"),
-    [
-        ("GET", "/units", "membership:write"),
-        ("GET", "/units/SE", "campaign:read"),
-        ("GET", "/members", "membership:write"),
-        ("POST", "/members", "membership:read"),
-        ("POST", "/members/batch", "membership:read"),
-        ("POST", "/units", "membership:read"),
-        ("PATCH", "/units/1280", "membership:read"),
-        ("POST", "/units/editions", "membership:read"),
-        ("POST", f"/members/{NOBODY}/leave", "membership:read"),
-        ("POST", f"/members/{NOBODY}/transfer", "membership:read"),
-    ],
-)
-def test_every_route_requires_its_scope(
-    membership: Running, method: str, path: str, scopes: str
-) -> None:
-    without = membership.http.request(method, membership.url("membership") + path, timeout=90)
-    lacking = membership.call(method, "membership", path, {}, membership.token(scopes))
-
-    assert (without.status_code, lacking.status_code) == (401, 403)
-
-
 BAD_MEMBERS: list[tuple[str, Any]] = [
     ("id", "7"),
     ("id", 7),
@@ -471,43 +447,6 @@ def test_invalid_edition_is_rejected_entirely(membership: Running) -> None:
 
     assert [status for status, _ in refused] == [422] * 6
     assert set(refused[2][1]["errors"]) == {"units.0.name"}
-
-
-def test_batch_of_1000_is_created_and_replay_reports_existing(membership: Running) -> None:
-    items = [join_body(id=str(uuid4()), interests=["skola"], union=union()) for _ in range(1000)]
-    first = post(membership, "/members/batch", {"items": items})[1]
-    again = post(membership, "/members/batch", {"items": items})[1]
-
-    assert [row["id"] for row in first["results"]] == [item["id"] for item in items]
-    assert (first["created"], again["exists"]) == (1000, 1000)
-
-
-@pytest.mark.usefixtures("nothing_happens")
-def test_oversized_malformed_or_out_of_scope_batch_stores_nothing(membership: Running) -> None:
-    too_many = post(membership, "/members/batch", {"items": [join_body()] * 1001})
-    odd = post(membership, "/members/batch", {"items": [7, None, [], "x"]})
-    token = membership.token("membership:write", "skane")
-    outside = post(membership, "/members/batch", {"items": [join_body(unit="0114")]}, token=token)
-
-    assert too_many[0] == 422
-    assert odd[1]["rejected"] == 4
-    assert outside[1]["results"][0]["errors"].keys() == {"unit"}
-
-
-@pytest.mark.parametrize(
-    "path",
-    [
-        "/units?limit=501",
-        "/units?cursor=x",
-        "/units?kind=village",
-        "/units?x=1",
-        "/members?status=maybe",
-        "/members?limit=0",
-        "/members?cursor=WyJ4Il0",
-    ],
-)
-def test_invalid_query_is_rejected(membership: Running, path: str) -> None:
-    assert membership.call("GET", "membership", path).status_code == 422
 
 
 def test_accepted_member_survives_process_kill(tmp_path: Any) -> None:

@@ -3,10 +3,7 @@
 ADDRESS is the URL of a running board including its token, as printed by `samtal demo`.
 """
 
-import struct
 import sys
-import zlib
-from importlib import metadata
 from pathlib import Path
 
 from playwright.sync_api import Browser, ViewportSize, expect
@@ -17,12 +14,9 @@ from tests.process import PROJECT
 PICTURE = PROJECT / "docs" / "images" / "board.png"
 SIZE = ViewportSize(width=1100, height=760)
 
-NOTE = b"tEXtVersion\0"
-"""The prefix of the PNG text chunk that records the Samtal version."""
-
 
 def draw(browser: Browser, board: str, file: Path) -> None:
-    """Save a screenshot of the board in English, with the version in the PNG metadata."""
+    """Save a screenshot of the board in English."""
     context = browser.new_context(viewport=SIZE, locale="en-GB", color_scheme="light")
     page = context.new_page()
     page.goto(board)
@@ -30,12 +24,8 @@ def draw(browser: Browser, board: str, file: Path) -> None:
     expect(page.locator("#map svg path").first).to_be_visible(timeout=90_000)
     # The sparklines next to the goals load last.
     page.wait_for_load_state("networkidle", timeout=90_000)
-    png = page.screenshot(animations="disabled")
+    page.screenshot(path=file, animations="disabled")
     context.close()
-    note = NOTE + metadata.version("samtal").encode()
-    chunk = struct.pack(">I", len(note) - 4) + note + struct.pack(">I", zlib.crc32(note))
-    # Insert the version chunk before the final IEND chunk, which is 12 bytes long.
-    file.write_bytes(png[:-12] + chunk + png[-12:])
 
 
 if __name__ == "__main__":

@@ -5,11 +5,10 @@ from typing import Any
 from uuid import UUID, uuid4
 
 import pytest
-import requests
 
 from infra import clock
 from infra.database import Database
-from tests.process import Running, eventually
+from tests.process import eventually
 from tests.training.factories import EDUCATION, INTRODUCTION, deliver, joined, left
 
 TODAY = clock.today()
@@ -94,42 +93,6 @@ def test_offer_to_former_member_returns_409(call: Any, members: dict[str, UUID])
     assert call("POST", "/offers", offer)[0] == 409
 
 
-def test_other_districts_token_cannot_offer_or_read_obligations(
-    call: Any, members: dict[str, UUID]
-) -> None:
-    offer = {"member_id": str(members["bertil"]), "kind": EDUCATION, "offered_on": str(TODAY)}
-    away = {"unit": "stockholms-lan"}
-    assert call("POST", "/offers", offer, **away)[0] == 403
-    to_unit = {"unit": "skane", "kind": EDUCATION, "offered_on": str(TODAY)}
-    assert call("POST", "/offers/unit", to_unit, **away)[0] == 403
-    assert call("GET", "/obligations?unit=1280", **away)[0] == 403
-    assert call("GET", "/obligations/summary?unit=SE", **away)[0] == 403
-    status, answer = call("POST", "/offers/batch", {"items": [offer]}, **away)
-    assert (status, answer["rejected"]) == (200, 1)
-    assert list(answer["results"][0]["errors"]) == ["unit"]
-
-
-def test_routes_require_matching_scope(call: Any, members: dict[str, UUID]) -> None:
-    offer = {"member_id": str(members["bertil"]), "kind": EDUCATION, "offered_on": str(TODAY)}
-    assert call("POST", "/offers", offer, scopes="training:read")[0] == 403
-    assert call("GET", "/obligations", scopes="training:write")[0] == 403
-
-
-def test_batch_returns_one_result_per_item(call: Any, members: dict[str, UUID]) -> None:
-    good = {"member_id": str(members["cecilia"]), "kind": EDUCATION, "offered_on": str(TODAY)}
-    key = str(uuid4())
-    items = [None, {**good, "kind": "yoga"}, {**good, "id": key}, {**good, "id": key}]
-    status, answer = call("POST", "/offers/batch", {"items": items})
-    assert status == 200
-    statuses = [result["status"] for result in answer["results"]]
-    assert statuses == ["rejected", "rejected", "created", "exists"]
-    assert (answer["created"], answer["exists"], answer["rejected"]) == (1, 1, 2)
-
-
-def test_batch_over_1000_items_is_rejected(call: Any) -> None:
-    assert call("POST", "/offers/batch", {"items": [{}] * 1001})[0] == 422
-
-
 def test_unit_offer_returns_number_of_members_offered(call: Any) -> None:
     offer = {"unit": "1281", "kind": EDUCATION, "offered_on": str(TODAY), "via": "möte"}
     assert call("POST", "/offers/unit", offer) == (200, {"offered": 2})
@@ -168,23 +131,6 @@ def test_obligation_response_has_expected_fields(call: Any, members: dict[str, U
     }
     assert (item["member_id"], item["unit"]) == (str(members["north"]), "0180")
     assert (item["kind"], item["opened_on"]) == (INTRODUCTION, str(JOINED))
-
-
-@pytest.mark.parametrize(
-    ("query", "field"),
-    [
-        ("status=late", "status"),
-        ("kind=yoga", "kind"),
-        ("limit=501", "limit"),
-        ("cursor=nonsense", "cursor"),
-        ("unit=", "unit"),
-        ("member=1", "member"),
-        ("unit=SE&unit=skane", "unit"),
-    ],
-)
-def test_invalid_query_returns_field_error(call: Any, query: str, field: str) -> None:
-    status, answer = call("GET", f"/obligations?{query}")
-    assert (status, list(answer["errors"])) == (422, [field])
 
 
 def test_summary_counts_all_obligations_in_district(call: Any) -> None:
@@ -230,26 +176,6 @@ def test_course_flow_from_creation_to_completion_meets_obligation(
 def test_completion_in_unknown_session_returns_404(call: Any, members: dict[str, UUID]) -> None:
     completion_body = {"member_id": str(members["anna"]), "completed_on": str(TODAY)}
     assert call("POST", f"/sessions/{uuid4()}/completions", completion_body)[0] == 404
-
-
-@pytest.mark.parametrize(
-    ("path", "body", "field"),
-    [
-        ("/courses", {"kind": "yoga", "title": "Yoga"}, "kind"),
-        ("/courses", {"kind": "academy", "title": ""}, "title"),
-        ("/courses", {"kind": "academy", "title": "x" * 201}, "title"),
-        ("/courses", {"kind": "academy", "title": "Akademi", "unit": "9999"}, "unit"),
-        ("/courses", {"kind": "academy"}, "title"),
-    ],
-)
-def test_invalid_course_returns_field_error(call: Any, path: str, body: Answer, field: str) -> None:
-    status, answer = call("POST", path, body)
-    assert (status, list(answer["errors"])) == (422, [field])
-
-
-def test_openapi_document_lists_routes(training: Running) -> None:
-    document = requests.get(training.url("training") + "/openapi.json", timeout=90).json()
-    assert {"/offers", "/offers/unit", "/obligations/summary"} <= set(document["paths"])
 
 
 def test_withdrawing_offer_reopens_obligation(call: Any, members: dict[str, UUID]) -> None:

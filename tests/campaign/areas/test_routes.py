@@ -289,24 +289,3 @@ def test_invalid_input_returns_422_with_field_error(
     status, answer = post(campaign, f"/areas{path}", {**whole, **body})
 
     assert (status, set(answer["errors"])) == (422, {field})
-
-
-def test_unit_scoped_token_cannot_access_areas_of_other_units(campaign: Running) -> None:
-    area_id = post_area(campaign)
-    near, far = (campaign.token(READ_AND_WRITE, unit) for unit in ("skane", "1281"))
-    calls: tuple[tuple[str, str, Row | None], ...] = (
-        ("GET", f"/areas/{area_id}", None),
-        ("PATCH", f"/areas/{area_id}", {}),
-        ("POST", f"/areas/{area_id}/assignments", assignment_body()),
-        ("POST", f"/areas/{area_id}/release", {}),
-        ("POST", f"/areas/{area_id}/rounds", {"round": 2}),
-        ("POST", "/areas/hand-out", assignment_body(unit="1280")),
-        ("POST", "/areas", area_body()),
-    )
-    refused = {campaign.call(m, "campaign", path, body, far).status_code for m, path, body in calls}
-    accepted = {
-        campaign.call(m, "campaign", path, body, near).status_code for m, path, body in calls
-    }
-
-    assert refused == {403}
-    assert accepted <= {200, 201}

@@ -169,16 +169,6 @@ def test_conversation_with_invalid_campaign_or_workplace_is_refused(call: Any) -
     assert call("GET", f"/campaigns/{key}/progress")[1]["conversations"] == 0
 
 
-@pytest.mark.parametrize("target", [0, -1, 1.5, "7", True, None, 10**9 + 1])
-def test_invalid_goal_target_returns_422(call: Any, target: Any) -> None:
-    body = campaign_body()
-    call("POST", "/campaigns", body)
-
-    response = call("PUT", f"/campaigns/{body['id']}/goals/1280", {"target": target})
-
-    assert status_and_errors(response) == (422, {"target"})
-
-
 def test_workplace_name_must_be_valid_and_unique(call: Any) -> None:
     body = {"id": str(uuid4()), "unit": "1280", "name": "Hamnen"}
     first, again = (call("POST", "/workplaces", body) for _ in range(2))
@@ -250,16 +240,10 @@ def test_unknown_id_is_not_found(call: Any) -> None:
 @pytest.mark.parametrize(
     "path",
     [
-        "/campaigns?method=shouting",
-        "/campaigns?cursor=x",
         "/campaigns?unit=nowhere",
-        f"/campaigns/{NOTHING}/silent?days=0",
-        f"/campaigns/{NOTHING}/silent?days=x",
-        "/workplaces?limit=501",
         "/workplaces?unit=nowhere",
-        "/workplaces/reached?year=2014",
         "/workplaces/reached?unit=nowhere",
     ],
 )
-def test_invalid_query_is_rejected(call: Any, path: str) -> None:
+def test_unknown_unit_in_query_is_rejected(call: Any, path: str) -> None:
     assert call("GET", path)[0] == 422

@@ -186,24 +186,6 @@ def test_district_token_is_limited_to_its_district(campaign: Running) -> None:
 
 
 @pytest.mark.parametrize(
-    ("method", "path", "scope"),
-    [
-        ("GET", "/conversations.csv", "campaign:write"),
-        ("POST", f"/conversations/{NOBODY}/correct", "campaign:read"),
-        ("GET", "/topics", "campaign:write"),
-        ("POST", "/topics", "campaign:read"),
-    ],
-)
-def test_every_route_requires_its_scope(
-    campaign: Running, method: str, path: str, scope: str
-) -> None:
-    without = campaign.http.request(method, campaign.url("campaign") + path, timeout=90)
-    lacking = campaign.call(method, "campaign", path, {}, campaign.token(scope))
-
-    assert (without.status_code, lacking.status_code) == (401, 403)
-
-
-@pytest.mark.parametrize(
     "query", ["unit=nowhere", "arena=bar", "from=igår", "campaign_id=7", "limit=5", "cursor=x"]
 )
 def test_export_rejects_invalid_query(campaign: Running, query: str) -> None:

@@ -46,8 +46,20 @@ def test_free_areas_are_handed_out_in_order_until_exhausted(
     assert hand_out(database, until=NOW + DAY)[0].area_id == first
 
 
+def test_oldest_area_is_handed_out_first(
+    database: Database, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    newer = make_area(database, 0, id=UUID(int=1))
+    freeze_clock(monkeypatch, NOW - DAY)
+    older = make_area(database, 1, id=UUID(int=2))
+    freeze_clock(monkeypatch, NOW)
+
+    assert [hand_out(database)[0].area_id for _ in range(2)] == [older, newer]
+
+
 def test_untouched_area_is_handed_out_before_unfinished_area(database: Database) -> None:
-    first, second = make_area(database, 0), make_area(database, 1)
+    # Without the rule, the lower id would come first.
+    first, second = sorted(make_area(database, column) for column in range(2))
     assign(database, first)
     release(database, first, reason="unfinished")
 

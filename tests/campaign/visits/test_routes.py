@@ -279,13 +279,6 @@ def test_unknown_area_returns_404_and_foreign_area_returns_403(
     assert call(campaign, "GET", "/areas/progress?unit=nowhere")[0] == 422
 
 
-def test_every_route_requires_its_scope(campaign: Running, areas: dict[str, str]) -> None:
-    written = [("POST", "/visits", visit(areas["bad"])), ("POST", "/visits/batch", {"items": []})]
-    for method, path, body in [*ROUTES, *written, ("GET", "/areas/progress", None)]:
-        other = "campaign:read" if method == "POST" else "campaign:write"
-        assert call(campaign, method, path.format(areas["bad"]), body, scopes=other)[0] == 403
-
-
 def test_topics_are_hidden_from_responses_exports_and_events(
     campaign: Running, areas: dict[str, str]
 ) -> None:

@@ -101,6 +101,7 @@ def test_concurrent_adaptations_get_consecutive_versions(postgresql: Database) -
 def test_read_queries_work_on_postgresql(postgresql: Database) -> None:
     with postgresql.transaction() as session:
         plan, source_template = make_wheel(session), make_template(session)
+        make_template(session)  # A second template, so that the list has a next page.
         created = make_entry(session, plan.id, template_id=source_template.id)
         publish(session, plan.id)
         make_wheel_activity(session, "held", entry_id=created.id)

@@ -52,11 +52,20 @@ def test_resource_token_is_rejected_for_other_resources() -> None:
 
 def test_expired_token_is_rejected() -> None:
     tokens = Tokens(Secrets(token_key=TOKEN_KEY))
-    token = tokens.sign("kim", "campaign:read", "SE", 60)
-    tokens.caller(f"Bearer {token}")
     expired = tokens.sign("kim", "campaign:read", "SE", -1)
     with pytest.raises(Unauthorized):
         tokens.caller(f"Bearer {expired}")
+
+
+def test_cached_token_expires(monkeypatch: pytest.MonkeyPatch) -> None:
+    # The monotonic time is part of the cache key, so the second call uses the cache.
+    monkeypatch.setattr(time, "monotonic", lambda: 1000.0)
+    tokens = Tokens(Secrets(token_key=TOKEN_KEY))
+    header = f"Bearer {tokens.sign('kim', 'campaign:read', 'SE', 60)}"
+    expires = tokens.caller(header).expires
+    monkeypatch.setattr(time, "time", lambda: expires)
+    with pytest.raises(Unauthorized, match="has expired"):
+        tokens.caller(header)
 
 
 def test_token_issued_in_the_future_is_accepted() -> None:

@@ -176,26 +176,6 @@ def test_district_token_is_limited_to_its_district(
     assert status("POST", f"/members/{there['id']}/merge", {"into": here["id"]}) == 403
 
 
-@pytest.mark.parametrize(
-    ("method", "path", "scopes"),
-    [
-        ("GET", "/duplicates", "membership:write"),
-        ("POST", "/duplicates/dismiss", "membership:read"),
-        (
-            "POST",
-            "/members/5f0a6d0c-7f11-4d0e-9a51-0b9f7f0e6a54/merge",
-            "membership:read membership:personal",
-        ),
-    ],
-)
-def test_every_route_requires_its_scope(
-    membership: Running, method: str, path: str, scopes: str
-) -> None:
-    answer = membership.call(method, "membership", path, {}, membership.token(scopes))
-
-    assert answer.status_code == 403
-
-
 def test_listing_duplicates_needs_personal_scope_and_is_logged(membership: Running) -> None:
     ids = [post_person(membership, unit="1081", email="du@example.se")["id"] for _ in range(2)]
     token = membership.token("membership:read membership:write")
@@ -237,10 +217,8 @@ def accesses(membership: Running, member_id: str) -> list[Row]:
     return items
 
 
-def test_invalid_query_is_rejected(membership: Running) -> None:
-    for query in ("limit=0", "limit=501", "cursor=x", "unit=nowhere", "x=1", "cursor=WyJ4Il0"):
-        answer = membership.call("GET", "membership", f"/duplicates?{query}")
-        assert answer.status_code == 422, query
+def test_unknown_unit_in_query_is_rejected(membership: Running) -> None:
+    assert membership.call("GET", "membership", "/duplicates?unit=nowhere").status_code == 422
 
 
 def test_responses_events_and_logs_contain_no_personal_data(membership: Running) -> None:

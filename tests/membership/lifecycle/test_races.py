@@ -26,7 +26,8 @@ from services.membership.units.schemas import EditionResponse, UnitPatch
 from services.membership.units.use_cases import change_unit, load_edition, lock_tree
 from services.membership.vocabulary.schemas import WordRequest
 from services.membership.vocabulary.use_cases import add_word
-from tests.membership.concurrency import during, locked_tree
+from tests.concurrency import during
+from tests.membership.concurrency import locked_tree
 from tests.membership.factories.members import (
     edition_unit,
     join_request,

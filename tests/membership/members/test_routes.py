@@ -101,12 +101,6 @@ def test_invalid_word_returns_422_naming_field(
     assert (status, set(problem["errors"])) == (422, fields)
 
 
-def test_adding_word_requires_party_wide_token(membership: Running) -> None:
-    body = {"kind": "interest", "word": "cykling"}
-
-    assert post(membership, "/vocabulary", body, token=membership.token(unit="skane"))[0] == 403
-
-
 def test_former_member_can_rejoin(membership: Running) -> None:
     before = feed_head(membership)
     member = post_former_member(membership, unit="0114", recruited_by="m-7", interests=["skola"])
@@ -340,23 +334,3 @@ def test_district_token_is_limited_to_its_district(membership: Running, path: st
 
     assert [status(u) for u in ("", "?unit=SE", "?unit=0114", "?unit=1280")] == [200, 403, 403, 200]
     assert membership.call("GET", "membership", f"{path}?unit=nowhere").status_code == 422
-
-
-@pytest.mark.parametrize(
-    ("method", "path", "scopes"),
-    [
-        ("GET", "/vocabulary", "membership:write"),
-        ("POST", "/vocabulary", "membership:read"),
-        ("POST", f"/members/{NOBODY}/rejoin", "membership:read"),
-        ("PATCH", f"/members/{NOBODY}", "membership:read membership:personal"),
-        ("GET", "/lapsing", "membership:write"),
-        ("GET", "/retention", "membership:write"),
-    ],
-)
-def test_every_route_requires_its_scope(
-    membership: Running, method: str, path: str, scopes: str
-) -> None:
-    without = membership.http.request(method, membership.url("membership") + path, timeout=90)
-    lacking = membership.call(method, "membership", path, {}, membership.token(scopes))
-
-    assert (without.status_code, lacking.status_code) == (401, 403)

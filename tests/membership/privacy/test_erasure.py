@@ -22,7 +22,7 @@ from services.membership.members.schemas import LeaveRequest, MemberRequest, Tra
 from services.membership.personal_data.vault import Vault
 from services.membership.privacy.erasure import erase_member
 from services.membership.units.use_cases import lock_tree
-from tests.membership.concurrency import during
+from tests.concurrency import during
 from tests.membership.factories.members import (
     join_request,
     published_events,

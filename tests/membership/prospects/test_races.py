@@ -21,7 +21,8 @@ from services.membership.prospects.to_contact import list_prospects_to_contact
 from services.membership.prospects.use_cases import register_prospect
 from services.membership.segments.runs import begin_run, finish_run, segments_of_unit, store_counts
 from services.membership.segments.tally import Tally, next_members
-from tests.membership.concurrency import during, locked_tree
+from tests.concurrency import during
+from tests.membership.concurrency import locked_tree
 from tests.membership.factories.members import join_request
 from tests.membership.factories.prospects import (
     ask_request,

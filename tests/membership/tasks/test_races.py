@@ -17,7 +17,8 @@ from services.membership.members.schemas import LeaveRequest
 from services.membership.mentorships.schemas import MentorshipRequest
 from services.membership.mentorships.use_cases import start_mentorship
 from services.membership.personal_data.vault import Vault
-from tests.membership.concurrency import during, locked_tree
+from tests.concurrency import during
+from tests.membership.concurrency import locked_tree
 from tests.membership.factories.assignments import (
     assignment_request,
     create_assignment,

@@ -195,46 +195,10 @@ def test_district_token_is_limited_to_its_district(membership: Running) -> None:
 
 
 @pytest.mark.parametrize(
-    ("method", "path", "scopes"),
-    [
-        ("POST", "/assignments", "membership:read"),
-        ("POST", f"/assignments/{NOBODY}/end", "membership:read"),
-        ("GET", "/assignments", "membership:write"),
-        ("GET", "/vacancies", "membership:write"),
-        ("POST", "/mentorships", "membership:read"),
-        ("GET", "/mentorships", "membership:write"),
-        ("POST", f"/mentorships/{NOBODY}/end", "membership:read"),
-        ("POST", "/tasks", "membership:read"),
-        ("GET", "/open-tasks", "membership:write"),
-        ("PUT", f"/members/{NOBODY}/willingness", "membership:read"),
-        ("GET", "/nominations", "membership:write"),
-        ("GET", f"/members/{NOBODY}/journey", "membership:write"),
-        ("GET", "/welcome", "membership:write"),
-    ],
-)
-def test_every_route_requires_its_scope(
-    membership: Running, method: str, path: str, scopes: str
-) -> None:
-    without = membership.http.request(method, membership.url("membership") + path, timeout=90)
-    lacking = membership.call(method, "membership", path, {}, membership.token(scopes))
-
-    assert (without.status_code, lacking.status_code) == (401, 403)
-
-
-@pytest.mark.parametrize(
     "path",
     [
-        "/assignments?role=king",
-        "/assignments?open=maybe",
-        "/assignments?member_id=7",
-        "/mentorships?open=yes",
-        "/vacancies?role=mentor",
-        "/vacancies?cursor=x",
-        "/open-tasks?limit=501",
-        "/nominations?months=-1",
         "/welcome?unit=nowhere",
-        "/welcome?cursor=WyJ4Il0",
     ],
 )
-def test_invalid_query_is_rejected(membership: Running, path: str) -> None:
+def test_unknown_unit_in_query_is_rejected(membership: Running, path: str) -> None:
     assert membership.call("GET", "membership", path).status_code == 422

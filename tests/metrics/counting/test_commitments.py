@@ -12,9 +12,9 @@ from hypothesis import strategies as st
 from infra import clock
 from infra.events.rebuild import Rebuilds
 from infra.organisation.commitments import CATALOGUE, LEVEL_OF_KIND
+from tests.concurrency import during
 from tests.conftest import System
 from tests.example_counts import tried
-from tests.membership.concurrency import during
 from tests.metrics.factories import (
     DAYS,
     OF_TWO,

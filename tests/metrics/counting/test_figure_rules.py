@@ -17,9 +17,9 @@ from services.metrics.goals.board_figures import days_to_first_task
 from services.metrics.goals.reader import GoalReader
 from services.metrics.programme.period import Period
 from tests import people
+from tests.concurrency import during
 from tests.conftest import System
 from tests.example_counts import tried
-from tests.membership.concurrency import during
 from tests.metrics.factories import (
     DAYS,
     TODAY,

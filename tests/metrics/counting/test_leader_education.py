@@ -14,9 +14,9 @@ from infra.organisation import units
 from services.metrics.programme.goals import GOALS
 from services.metrics.trends.series import goal_series
 from tests import people
+from tests.concurrency import during
 from tests.conftest import System
 from tests.example_counts import tried
-from tests.membership.concurrency import during
 from tests.metrics.factories import (
     ANNA,
     BO,

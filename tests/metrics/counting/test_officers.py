@@ -11,9 +11,9 @@ from hypothesis import strategies as st
 from infra.events.rebuild import Rebuilds
 from services.metrics.counters.intervals import interval_steps
 from tests import people
+from tests.concurrency import during
 from tests.conftest import System
 from tests.example_counts import tried
-from tests.membership.concurrency import during
 from tests.metrics.factories import (
     DAYS,
     TODAY,

@@ -23,7 +23,7 @@ from services.metrics.statuses.use_cases import (
     watched_units,
 )
 from services.metrics.targets.use_cases import set_target
-from tests.membership.concurrency import during
+from tests.concurrency import during
 from tests.metrics.factories import deliver, increment, registered
 from tests.metrics.feeds import Metrics
 

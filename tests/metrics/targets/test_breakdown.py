@@ -23,7 +23,7 @@ from services.metrics.targets.breakdown import (
 )
 from services.metrics.targets.schemas import BaselineRequest, BreakDownRequest
 from services.metrics.targets.use_cases import list_changes, set_baseline, set_target
-from tests.membership.concurrency import during
+from tests.concurrency import during
 from tests.metrics.factories import increment
 
 RECRUITED = GOALS["members_recruited"]

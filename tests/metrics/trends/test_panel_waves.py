@@ -20,9 +20,9 @@ from infra.security.cell_suppression import MIN_PANEL_ANSWERS
 from services.metrics.programme.goals import GOALS
 from services.metrics.trends.panel_waves import is_more_than_noise, panel_waves, share_interval
 from services.metrics.trends.schemas import WaveResponse
+from tests.concurrency import during
 from tests.conftest import System
 from tests.example_counts import tried
-from tests.membership.concurrency import during
 from tests.metrics.factories import TODAY, board, create_metrics, fetch_goal, handler_call
 from tests.metrics.feeds import Metrics, rows
 from tests.panel import answered_wave

@@ -18,7 +18,7 @@ from services.training.courses.use_cases import require_courses
 from services.training.enrolments.use_cases import enrol_members, withdraw_enrolment
 from services.training.members.locks import lock_known_members
 from services.training.sessions.models import CourseSession
-from tests.membership.concurrency import during
+from tests.concurrency import during
 from tests.training.factories import (
     NOW,
     course,

@@ -93,7 +93,7 @@ def test_outdated_and_newer_schemas_get_different_advice(site: Site) -> None:
     current = site.server.execute(f"SELECT version_num FROM {table}", database=database)
     site.server.execute(f"DELETE FROM {table}", database=database)
     assert "missing or old. Run: samtal migrate" in says()
-    site.server.execute(f"INSERT INTO {table} VALUES ('9999')", database=database)
+    site.server.execute(f"INSERT INTO {table} VALUES ('v9_0')", database=database)
     assert "newer than this Samtal. Install that version" in says()
     site.server.execute(f"UPDATE {table} SET version_num = '{current}'", database=database)
     assert says().startswith("ok ")

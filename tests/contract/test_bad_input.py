@@ -103,7 +103,7 @@ def fault(answer: Answer, wrong: Spoiled) -> str:
     return ""
 
 
-def told(faults: list[tuple[str, str]]) -> str:
+def format_faults(faults: list[tuple[str, str]]) -> str:
     """Format the first 40 failures for an assertion message, one per line."""
     return "\n".join(f"{what}: {why}" for what, why in faults[:40]) + f"\n{len(faults)} in all"
 
@@ -132,7 +132,7 @@ def test_every_body_field_rejects_invalid_values(
             why = fault(api.send(op, path, wrong.body), wrong)
             if why:
                 faults.append((f"{op} {wrong.field}={str(wrong.value)[:60]!a}", why))
-        assert not faults, told(faults)
+        assert not faults, format_faults(faults)
     assert sent > 50
 
 
@@ -153,7 +153,7 @@ def test_every_query_parameter_rejects_invalid_values(
                 why = f"repeats what was sent: {response.text[:200]}"
             if why:
                 faults.append((f"{op}?{query[:80]!a}", why))
-        assert not faults, told(faults)
+        assert not faults, format_faults(faults)
     assert routes
 
 
@@ -175,7 +175,7 @@ def test_every_path_parameter_rejects_invalid_values(
             why = problem_of(api.send_as_it_is(op, op.path.format_map(path), body), (404, 422))
             if why:
                 faults.append((f"{op} {name}={path[name][:60]!a}", why))
-        assert not faults, told(faults)
+        assert not faults, format_faults(faults)
     assert routes
 
 

@@ -62,7 +62,7 @@ def session(database: Database) -> Iterator[Session]:
 
 
 @pytest.fixture
-def small(empty: Database) -> Database:
+def small_database(empty: Database) -> Database:
     """A database with the small unit tree and an empty outbox."""
     with empty.transaction() as session:
         load_edition(session, small_edition(), national=False)
@@ -80,7 +80,7 @@ def module_postgresql(databases: PostgresServer) -> Iterator[Database]:
 
 @pytest.fixture
 def small_postgresql(module_postgresql: Database) -> Database:
-    """Like the `small` fixture, but on PostgreSQL, for tests of race conditions."""
+    """Like `small_database`, but on PostgreSQL, for tests of race conditions."""
     with module_postgresql.transaction() as session:
         session.execute(text(f"TRUNCATE {RESET_TABLES} CASCADE"))
         session.execute(text("UPDATE counting SET run = 0, shown = 0"))
@@ -103,7 +103,7 @@ def postgresql(databases: PostgresServer) -> Iterator[Database]:
 
 
 @pytest.fixture(params=["sqlite", "postgresql"])
-def either(request: pytest.FixtureRequest) -> Database:
+def any_database(request: pytest.FixtureRequest) -> Database:
     """A database with the national unit tree, parametrized over SQLite and PostgreSQL.
 
     The PostgreSQL database may contain members from other tests.

@@ -39,7 +39,7 @@ def renew(database: Database, version: int) -> tuple[int, bool]:
         return count, bool(session.info.get(APPENDED))
 
 
-def told(database: Database) -> list[tuple[str, datetime, str, UUID]]:
+def outbox_events(database: Database) -> list[tuple[str, datetime, str, UUID]]:
     """Return the events in the outbox."""
     with database.read_only() as session:
         rows = session.scalars(select(OutboxRow).order_by(OutboxRow.body)).all()
@@ -58,7 +58,7 @@ def test_bulk_update_publishes_one_event_per_row(database: Database) -> None:
     fill(database)
 
     assert renew(database, 7) == (2, True)
-    events = told(database)
+    events = outbox_events(database)
     codes = [orjson.loads(body)["data"]["code"] for _, _, body, _ in events]
     assert sorted(codes) == ["1280", "skane"]
     assert len({event_id for *_, event_id in events}) == 2
@@ -72,7 +72,7 @@ def test_events_carry_current_correlation_and_causation_ids(database: Database) 
     with working_on(Context("the-request", "the-cause")):
         renew(database, 7)
 
-    bodies = [orjson.loads(body) for _, _, body, _ in told(database)]
+    bodies = [orjson.loads(body) for _, _, body, _ in outbox_events(database)]
     assert {(b["correlationid"], b["causationid"]) for b in bodies} == {
         ("the-request", "the-cause")
     }
@@ -82,4 +82,4 @@ def test_update_matching_no_rows_publishes_nothing(database: Database) -> None:
     fill(database)
 
     assert renew(database, 1) == (0, False)
-    assert told(database) == []
+    assert outbox_events(database) == []

@@ -105,15 +105,15 @@ def fulfilled_on(database: Database, unit: str, key: str, year: int = 2025) -> d
     ],
 )
 def test_event_fulfils_matching_commitment(
-    small: Database, unit: str, key: str, fact: Event
+    small_database: Database, unit: str, key: str, fact: Event
 ) -> None:
-    assert fulfilled_on(small, unit, key) is None
+    assert fulfilled_on(small_database, unit, key) is None
 
-    handle(small, fact)
+    handle(small_database, fact)
 
-    assert fulfilled_on(small, unit, key) == DAY
+    assert fulfilled_on(small_database, unit, key) == DAY
     following = None if CATALOGUE[key].yearly else DAY
-    assert fulfilled_on(small, unit, key, 2026) == following
+    assert fulfilled_on(small_database, unit, key, 2026) == following
 
 
 @pytest.mark.parametrize(
@@ -134,47 +134,47 @@ def test_event_fulfils_matching_commitment(
     ],
 )
 def test_non_matching_event_does_not_fulfil_commitment(
-    small: Database, unit: str, key: str, fact: Event
+    small_database: Database, unit: str, key: str, fact: Event
 ) -> None:
-    handle(small, fact)
+    handle(small_database, fact)
 
-    assert fulfilled_on(small, unit, key) is None
-
-
-def test_previous_year_goal_counts_towards_that_year(small: Database) -> None:
-    handle(small, status_changed("norr", "missed", year=2024))
-
-    assert fulfilled_on(small, "SE", "campaign.break_down") is None
-    assert fulfilled_on(small, "SE", "campaign.break_down", 2024) == date(2024, 12, 31)
+    assert fulfilled_on(small_database, unit, key) is None
 
 
-def test_voiding_all_conversations_reopens_commitment(small: Database) -> None:
+def test_previous_year_goal_counts_towards_that_year(small_database: Database) -> None:
+    handle(small_database, status_changed("norr", "missed", year=2024))
+
+    assert fulfilled_on(small_database, "SE", "campaign.break_down") is None
+    assert fulfilled_on(small_database, "SE", "campaign.break_down", 2024) == date(2024, 12, 31)
+
+
+def test_voiding_all_conversations_reopens_commitment(small_database: Database) -> None:
     handle(
-        small,
+        small_database,
         conversation_logged(),
         conversation_logged(),
         conversation_logged(day=LATER),
         conversation_logged(day=YEAR_AFTER),
         conversation_voided(),
     )
-    assert fulfilled_on(small, "0001", "campaign.run") == DAY
+    assert fulfilled_on(small_database, "0001", "campaign.run") == DAY
 
-    handle(small, conversation_voided())
-    assert fulfilled_on(small, "0001", "campaign.run") == LATER
+    handle(small_database, conversation_voided())
+    assert fulfilled_on(small_database, "0001", "campaign.run") == LATER
 
-    handle(small, conversation_voided(day=LATER))
-    assert fulfilled_on(small, "0001", "campaign.run") is None
-    assert fulfilled_on(small, "0001", "campaign.run", 2026) == YEAR_AFTER
+    handle(small_database, conversation_voided(day=LATER))
+    assert fulfilled_on(small_database, "0001", "campaign.run") is None
+    assert fulfilled_on(small_database, "0001", "campaign.run", 2026) == YEAR_AFTER
 
 
-def test_voided_course_completion_does_not_fulfil_commitment(small: Database) -> None:
+def test_voided_course_completion_does_not_fulfil_commitment(small_database: Database) -> None:
     data = {"kind": "academy", "member_id": uuid4()}
-    handle(small, fact_event("training.course_completed.v1", "SE", **data))
-    handle(small, fact_event("training.course_completion_voided.v1", "SE", **data))
-    assert fulfilled_on(small, "SE", "campaign.academy") is None
+    handle(small_database, fact_event("training.course_completed.v1", "SE", **data))
+    handle(small_database, fact_event("training.course_completion_voided.v1", "SE", **data))
+    assert fulfilled_on(small_database, "SE", "campaign.academy") is None
 
 
-def test_facts_may_arrive_in_any_order(small: Database) -> None:
+def test_facts_may_arrive_in_any_order(small_database: Database) -> None:
     orders = list(
         permutations(
             [conversation_logged, conversation_logged, conversation_voided, conversation_voided]
@@ -182,21 +182,21 @@ def test_facts_may_arrive_in_any_order(small: Database) -> None:
     )
     for number, order in enumerate(orders):
         day = DAY.replace(year=1900 + number)
-        handle(small, *(fact(day=day) for fact in order))
-        assert fulfilled_on(small, "0001", "campaign.run", day.year) is None
-        handle(small, conversation_logged(day=day))
-        assert fulfilled_on(small, "0001", "campaign.run", day.year) == day
+        handle(small_database, *(fact(day=day) for fact in order))
+        assert fulfilled_on(small_database, "0001", "campaign.run", day.year) is None
+        handle(small_database, conversation_logged(day=day))
+        assert fulfilled_on(small_database, "0001", "campaign.run", day.year) == day
 
 
-def test_manual_fulfilment_survives_voided_conversation(small: Database) -> None:
-    with small.transaction() as session:
+def test_manual_fulfilment_survives_voided_conversation(small_database: Database) -> None:
+    with small_database.transaction() as session:
         fulfil_commitment(session, load_tree(session), "0001", "campaign.run", LATER)
 
-    handle(small, conversation_logged())
-    assert fulfilled_on(small, "0001", "campaign.run") == DAY
+    handle(small_database, conversation_logged())
+    assert fulfilled_on(small_database, "0001", "campaign.run") == DAY
 
-    handle(small, conversation_voided())
-    assert fulfilled_on(small, "0001", "campaign.run") == LATER
+    handle(small_database, conversation_voided())
+    assert fulfilled_on(small_database, "0001", "campaign.run") == LATER
 
 
 @pytest.mark.parametrize(
@@ -223,19 +223,21 @@ def test_role_fulfils_commitment_while_it_is_held(
     assert fulfilled_on(database, "1280", key, 2024) == STARTED
 
 
-def test_follow_up_by_district_fulfils_weak_areas_commitment(small: Database, vault: Vault) -> None:
+def test_follow_up_by_district_fulfils_weak_areas_commitment(
+    small_database: Database, vault: Vault
+) -> None:
     request = FollowUpRequest(id=uuid4(), unit="0001", agreed_on=DAY, until=LATER, text=None)
     of_branch = replace(request, id=uuid4())
-    with small.transaction() as session:
+    with small_database.transaction() as session:
         create_follow_up(session, load_tree(session), of_branch, vault, lambda unit: unit == "0001")
-    assert fulfilled_on(small, "norr", "organise.weak_areas") is None
+    assert fulfilled_on(small_database, "norr", "organise.weak_areas") is None
 
     for _ in range(2):
-        with small.transaction() as session:
+        with small_database.transaction() as session:
             create_follow_up(session, load_tree(session), request, vault, reaches_all)
 
-    assert fulfilled_on(small, "norr", "organise.weak_areas") == DAY
-    assert fulfilled_on(small, "syd", "organise.weak_areas") is None
+    assert fulfilled_on(small_database, "norr", "organise.weak_areas") == DAY
+    assert fulfilled_on(small_database, "syd", "organise.weak_areas") is None
 
 
 def test_conversation_fulfils_commitment_until_voided(system: System) -> None:
@@ -255,10 +257,12 @@ def test_conversation_fulfils_commitment_until_voided(system: System) -> None:
     eventually(lambda: not is_fulfilled(), "the void undoes it")
 
 
-def test_repeat_conversation_on_same_day_does_not_trigger_publication(small: Database) -> None:
+def test_repeat_conversation_on_same_day_does_not_trigger_publication(
+    small_database: Database,
+) -> None:
     def wakes(each: Event) -> bool:
-        handle(small, each)
-        with small.transaction() as session:
+        handle(small_database, each)
+        with small_database.transaction() as session:
             return publish_commitments(session)
 
     assert [wakes(conversation_logged()) for _ in range(2)] == [True, False]

@@ -37,28 +37,30 @@ def count_fact(database: Database, fact: str, day: date, change: int = 1) -> Non
         count_facts(session, [("0001", fact, day)], change)
 
 
-def test_published_fulfilment_follows_earliest_remaining_fact(small: Database) -> None:
-    count_fact(small, "open_activity", DAY)
-    count_fact(small, "open_activity", LATER)
-    assert publish_changes(small) == [("fulfilled", "planning.open_activity", "2025-03-01")]
-    assert publish_changes(small) == []
+def test_published_fulfilment_follows_earliest_remaining_fact(small_database: Database) -> None:
+    count_fact(small_database, "open_activity", DAY)
+    count_fact(small_database, "open_activity", LATER)
+    assert publish_changes(small_database) == [
+        ("fulfilled", "planning.open_activity", "2025-03-01")
+    ]
+    assert publish_changes(small_database) == []
 
-    count_fact(small, "open_activity", EARLY)
-    assert publish_changes(small) == [
+    count_fact(small_database, "open_activity", EARLY)
+    assert publish_changes(small_database) == [
         ("reopened", "planning.open_activity", "2025-03-01"),
         ("fulfilled", "planning.open_activity", "2025-02-01"),
     ]
 
     for day in (EARLY, DAY, LATER):
-        count_fact(small, "open_activity", day, -1)
-    assert publish_changes(small) == [("reopened", "planning.open_activity", "2025-02-01")]
+        count_fact(small_database, "open_activity", day, -1)
+    assert publish_changes(small_database) == [("reopened", "planning.open_activity", "2025-02-01")]
 
 
-def test_only_yearly_commitments_are_published_every_year(small: Database) -> None:
+def test_only_yearly_commitments_are_published_every_year(small_database: Database) -> None:
     for year in (2024, 2025, 2026):
-        count_fact(small, "conversation", date(year, 5, 1))
+        count_fact(small_database, "conversation", date(year, 5, 1))
 
-    assert sorted(publish_changes(small)) == [
+    assert sorted(publish_changes(small_database)) == [
         ("fulfilled", "campaign.run", "2024-05-01"),
         ("fulfilled", "campaign.run", "2025-05-01"),
         ("fulfilled", "campaign.run", "2026-05-01"),
@@ -66,10 +68,10 @@ def test_only_yearly_commitments_are_published_every_year(small: Database) -> No
     ]
 
 
-def test_commitments_of_other_levels_are_not_published(small: Database) -> None:
-    count_fact(small, "activity.union_meeting", DAY)
+def test_commitments_of_other_levels_are_not_published(small_database: Database) -> None:
+    count_fact(small_database, "activity.union_meeting", DAY)
 
-    assert publish_changes(small) == [("fulfilled", "union.activity", "2025-03-01")]
+    assert publish_changes(small_database) == [("fulfilled", "union.activity", "2025-03-01")]
 
 
 def test_role_commitment_stays_fulfilled_until_last_assignment_ends(

@@ -61,10 +61,10 @@ def test_catalogue_matches_reform_programme() -> None:
     assert all(re.fullmatch(r"[a-z]+\.[a-z_]{3,40}", key) for key in CATALOGUE)
 
 
-def test_commitments_have_swedish_and_english_text(small: Database) -> None:
+def test_commitments_have_swedish_and_english_text(small_database: Database) -> None:
     texts = {
         row["key"]: (row["undertaking"], row["undertaking_sv"])
-        for row in commitments_of(small, "SE")
+        for row in commitments_of(small_database, "SE")
     }
 
     assert texts["campaign.break_down"] == ("break the goals down", "bryta ner målen")
@@ -72,27 +72,29 @@ def test_commitments_have_swedish_and_english_text(small: Database) -> None:
     assert len({each.undertaking_sv for each in CATALOGUE.values()}) == 32
 
 
-def test_commitment_is_fulfilled_and_published_once(small: Database) -> None:
-    first, again = fulfil(small, "0001", ONCE), fulfil(small, "0001", ONCE)
+def test_commitment_is_fulfilled_and_published_once(small_database: Database) -> None:
+    first, again = fulfil(small_database, "0001", ONCE), fulfil(small_database, "0001", ONCE)
 
     assert first.fulfilled_on == again.fulfilled_on == DAY
-    assert published_events(small) == [
+    assert published_events(small_database) == [
         ("commitment_fulfilled", {"unit": "0001", "key": ONCE, "fulfilled_on": "2025-03-01"})
     ]
     with pytest.raises(Conflict):
-        fulfil(small, "0001", ONCE, date(2026, 3, 1))
+        fulfil(small_database, "0001", ONCE, date(2026, 3, 1))
 
 
-def test_yearly_commitment_is_fulfilled_once_per_year(small: Database) -> None:
-    fulfil(small, "0001", YEARLY)
+def test_yearly_commitment_is_fulfilled_once_per_year(small_database: Database) -> None:
+    fulfil(small_database, "0001", YEARLY)
     with pytest.raises(Conflict):
-        fulfil(small, "0001", YEARLY, date(2025, 12, 31))
-    fulfil(small, "0001", YEARLY, date(2026, 1, 1))
-    fulfil(small, "0001", YEARLY)
+        fulfil(small_database, "0001", YEARLY, date(2025, 12, 31))
+    fulfil(small_database, "0001", YEARLY, date(2026, 1, 1))
+    fulfil(small_database, "0001", YEARLY)
 
-    days = [row(small, "0001", YEARLY, year)["fulfilled_on"] for year in (2024, 2025, 2026)]
+    days = [
+        row(small_database, "0001", YEARLY, year)["fulfilled_on"] for year in (2024, 2025, 2026)
+    ]
     assert days == [None, DAY, date(2026, 1, 1)]
-    assert len(published_events(small)) == 2
+    assert len(published_events(small_database)) == 2
 
 
 @pytest.mark.parametrize(
@@ -106,8 +108,10 @@ def test_yearly_commitment_is_fulfilled_once_per_year(small: Database) -> None:
         ("0001-by", YEARLY),
     ],
 )
-def test_unit_at_matching_level_can_fulfil_commitment(small: Database, unit: str, key: str) -> None:
-    assert fulfil(small, unit, key).unit == unit
+def test_unit_at_matching_level_can_fulfil_commitment(
+    small_database: Database, unit: str, key: str
+) -> None:
+    assert fulfil(small_database, unit, key).unit == unit
 
 
 @pytest.mark.parametrize(
@@ -123,48 +127,53 @@ def test_unit_at_matching_level_can_fulfil_commitment(small: Database, unit: str
         ("nowhere", YEARLY),
     ],
 )
-def test_unit_at_wrong_level_cannot_fulfil_commitment(small: Database, unit: str, key: str) -> None:
-    with small.transaction() as session:
+def test_unit_at_wrong_level_cannot_fulfil_commitment(
+    small_database: Database, unit: str, key: str
+) -> None:
+    with small_database.transaction() as session:
         tree = lock_tree(session)
         register_unit(session, tree, unit_request("0001-ssu", "club", "0001"))
         clear_published(session)
 
     with pytest.raises(Invalid) as refused:
-        fulfil(small, unit, key)
+        fulfil(small_database, unit, key)
 
     assert set(refused.value.errors) == {"unit"}
-    assert published_events(small) == []
+    assert published_events(small_database) == []
 
 
-def test_future_date_closed_unit_and_unknown_key_are_rejected(small: Database) -> None:
-    with small.transaction() as session:
+def test_future_date_closed_unit_and_unknown_key_are_rejected(small_database: Database) -> None:
+    with small_database.transaction() as session:
         closing = UnitPatch(on=DAY, open=False, name=None, parent=None)
         change_unit(session, lock_tree(session), "0003", closing)
 
     with pytest.raises(Invalid) as future:
-        fulfil(small, "0001", ONCE, TOMORROW)
+        fulfil(small_database, "0001", ONCE, TOMORROW)
     with pytest.raises(Invalid) as closed:
-        fulfil(small, "0003", ONCE)
+        fulfil(small_database, "0003", ONCE)
     with pytest.raises(NotFound):
-        fulfil(small, "0001", "planning.nothing")
+        fulfil(small_database, "0001", "planning.nothing")
 
     assert set(future.value.errors) == {"fulfilled_on"}
     assert set(closed.value.errors) == {"unit"}
-    assert fulfil(small, "0003", ONCE, DAY - timedelta(days=1)).unit == "0003"
+    assert fulfil(small_database, "0003", ONCE, DAY - timedelta(days=1)).unit == "0003"
 
 
-def test_list_shows_progress_of_unit_and_its_children(small: Database) -> None:
-    fulfil(small, "0001", ONCE)
-    fulfil(small, "0003", ONCE)
-    fulfil(small, "0001-by", ONCE)
-    fulfil(small, "norr", "organise.values")
+def test_list_shows_progress_of_unit_and_its_children(small_database: Database) -> None:
+    fulfil(small_database, "0001", ONCE)
+    fulfil(small_database, "0003", ONCE)
+    fulfil(small_database, "0001-by", ONCE)
+    fulfil(small_database, "norr", "organise.values")
 
     seen = {
-        unit: {name: row(small, unit, ONCE)[name] for name in ("own", "fulfilled_on", "children")}
-        | {"done": row(small, unit, ONCE)["children_fulfilled"]}
+        unit: {
+            name: row(small_database, unit, ONCE)[name]
+            for name in ("own", "fulfilled_on", "children")
+        }
+        | {"done": row(small_database, unit, ONCE)["children_fulfilled"]}
         for unit in ("norr", "syd", "0001", "0002")
     }
-    values = row(small, "SE", "organise.values")
+    values = row(small_database, "SE", "organise.values")
 
     assert seen == {
         "norr": {"own": False, "fulfilled_on": None, "children": 2, "done": 1},
@@ -173,12 +182,12 @@ def test_list_shows_progress_of_unit_and_its_children(small: Database) -> None:
         "0002": {"own": True, "fulfilled_on": None, "children": 0, "done": 0},
     }
     assert (values["own"], values["children"], values["children_fulfilled"]) == (True, 2, 1)
-    assert commitments_of(small, "ssu") == []
+    assert commitments_of(small_database, "ssu") == []
 
 
-def test_list_is_filtered_by_level_and_reform(small: Database) -> None:
+def test_list_is_filtered_by_level_and_reform(small_database: Database) -> None:
     def keys(unit: str, **changes: Any) -> set[str]:
-        return {each["key"] for each in commitments_of(small, unit, **changes)}
+        return {each["key"] for each in commitments_of(small_database, unit, **changes)}
 
     def of(*levels: str) -> set[str]:
         return {each.key for each in CATALOGUE.values() if set(levels) & set(each.levels)}
@@ -189,10 +198,10 @@ def test_list_is_filtered_by_level_and_reform(small: Database) -> None:
     assert keys("0001", reform="union") == {"union.appoint_leaders", "union.activity"}
 
 
-def test_one_time_commitment_stays_fulfilled_in_later_years(small: Database) -> None:
-    fulfil(small, "0001", ONCE)
+def test_one_time_commitment_stays_fulfilled_in_later_years(small_database: Database) -> None:
+    fulfil(small_database, "0001", ONCE)
 
-    days = [row(small, "0001", ONCE, year)["fulfilled_on"] for year in (2024, 2025, 2030)]
+    days = [row(small_database, "0001", ONCE, year)["fulfilled_on"] for year in (2024, 2025, 2030)]
 
     assert days == [None, DAY, DAY]
 

@@ -51,39 +51,41 @@ def member_counts(database: Database, unit: str) -> dict[str, tuple[int, int]]:
     }
 
 
-def test_members_are_counted_now_and_one_year_ago(small: Database, vault: Vault) -> None:
+def test_members_are_counted_now_and_one_year_ago(small_database: Database, vault: Vault) -> None:
     staying, leaving, moving, old = (
-        create_member(small, vault, unit="0001", joined_on=LONG_AGO).id for _ in range(4)
+        create_member(small_database, vault, unit="0001", joined_on=LONG_AGO).id for _ in range(4)
     )
-    create_member(small, vault, unit="0001-by", joined_on=LONG_AGO)
-    create_member(small, vault, unit="0002", joined_on=LATELY)
-    short = create_member(small, vault, unit="0002", joined_on=DURING).id
-    leave(small, leaving, DURING, "unpaid")
-    leave(small, short, LATELY, "unpaid")
-    leave(small, old, LONG_AGO + timedelta(days=9), "unpaid")
-    transfer(small, moving, "0002", DURING)
-    transfer(small, staying, "0001-by", LATELY)
+    create_member(small_database, vault, unit="0001-by", joined_on=LONG_AGO)
+    create_member(small_database, vault, unit="0002", joined_on=LATELY)
+    short = create_member(small_database, vault, unit="0002", joined_on=DURING).id
+    leave(small_database, leaving, DURING, "unpaid")
+    leave(small_database, short, LATELY, "unpaid")
+    leave(small_database, old, LONG_AGO + timedelta(days=9), "unpaid")
+    transfer(small_database, moving, "0002", DURING)
+    transfer(small_database, staying, "0001-by", LATELY)
 
-    assert member_counts(small, "norr") == {"0001": (4, 2), "0002": (0, 2)}
-    assert member_counts(small, "SE") == {"norr": (4, 4), "syd": (0, 0)}
+    assert member_counts(small_database, "norr") == {"0001": (4, 2), "0002": (0, 2)}
+    assert member_counts(small_database, "SE") == {"norr": (4, 4), "syd": (0, 0)}
 
 
-def test_count_for_last_year_includes_past_memberships(small: Database, vault: Vault) -> None:
-    back = create_member(small, vault, unit="0002", joined_on=LATELY).id
-    with small.transaction() as session:
+def test_count_for_last_year_includes_past_memberships(
+    small_database: Database, vault: Vault
+) -> None:
+    back = create_member(small_database, vault, unit="0002", joined_on=LATELY).id
+    with small_database.transaction() as session:
         before = {"joined_on": LONG_AGO, "left_on": DURING}
         session.add(past_membership(back, "0001", **before))
 
-    assert member_counts(small, "norr") == {"0001": (1, 0), "0002": (0, 1)}
+    assert member_counts(small_database, "norr") == {"0001": (1, 0), "0002": (0, 1)}
 
 
-def test_merged_member_is_not_counted(small: Database, vault: Vault) -> None:
-    twin = create_member(small, vault, unit="0001", joined_on=DURING).id
-    transfer(small, twin, "0002", LATELY)
-    with small.transaction() as session:
+def test_merged_member_is_not_counted(small_database: Database, vault: Vault) -> None:
+    twin = create_member(small_database, vault, unit="0001", joined_on=DURING).id
+    transfer(small_database, twin, "0002", LATELY)
+    with small_database.transaction() as session:
         get_row(session, Member, twin).status = "merged"
 
-    assert member_counts(small, "norr") == {"0001": (0, 0), "0002": (0, 0)}
+    assert member_counts(small_database, "norr") == {"0001": (0, 0), "0002": (0, 0)}
 
 
 def past_membership(member_id: UUID, unit: str, **days: date) -> PastMembership:
@@ -92,37 +94,41 @@ def past_membership(member_id: UUID, unit: str, **days: date) -> PastMembership:
     return PastMembership(member_id=member_id, number=1, **where, **days)
 
 
-def test_unit_is_silent_after_90_days_without_activity(small: Database, vault: Vault) -> None:
-    create_member(small, vault, unit="0001-by", joined_on=TODAY - INACTIVE_AFTER)
-    with small.transaction() as session:
+def test_unit_is_silent_after_90_days_without_activity(
+    small_database: Database, vault: Vault
+) -> None:
+    create_member(small_database, vault, unit="0001-by", joined_on=TODAY - INACTIVE_AFTER)
+    with small_database.transaction() as session:
         tree = load_tree(session)
         fulfil_commitment(session, tree, "0002", "digital.use", LATELY)
 
     now, later = (
-        needs_by_unit(small, "norr"),
-        needs_by_unit(small, "norr", TODAY + timedelta(days=1)),
+        needs_by_unit(small_database, "norr"),
+        needs_by_unit(small_database, "norr", TODAY + timedelta(days=1)),
     )
 
     assert now["0001"]["heard_on"] == TODAY - INACTIVE_AFTER
     assert now["0002"]["heard_on"] == LATELY
     assert [now[unit]["silent"] for unit in ("0001", "0002")] == [False, False]
     assert [later[unit]["silent"] for unit in ("0001", "0002")] == [True, False]
-    assert needs_by_unit(small, "SE")["syd"]["heard_on"] is None
-    assert needs_by_unit(small, "SE")["syd"]["silent"]
+    assert needs_by_unit(small_database, "SE")["syd"]["heard_on"] is None
+    assert needs_by_unit(small_database, "SE")["syd"]["silent"]
 
 
 @pytest.mark.parametrize("fact", ["conversation", "activity", "course"])
-def test_conversations_activities_and_courses_update_heard_on(small: Database, fact: str) -> None:
-    with small.transaction() as session:
+def test_conversations_activities_and_courses_update_heard_on(
+    small_database: Database, fact: str
+) -> None:
+    with small_database.transaction() as session:
         count_facts(session, [("0001-by", fact, LATELY), ("0001", fact, DURING)])
         count_facts(session, [("0002", fact, LATELY)])
         count_facts(session, [("0002", fact, LATELY)], -1)
 
-    needs = needs_by_unit(small, "norr")
+    needs = needs_by_unit(small_database, "norr")
 
     assert [needs[unit]["heard_on"] for unit in ("0001", "0002")] == [LATELY, None]
     assert [needs[unit]["silent"] for unit in ("0001", "0002")] == [False, True]
-    assert not needs_by_unit(small, "SE")["norr"]["silent"]
+    assert not needs_by_unit(small_database, "SE")["norr"]["silent"]
 
 
 def test_new_assignment_updates_heard_on(database: Database, vault: Vault) -> None:
@@ -146,24 +152,24 @@ def test_voided_assignment_does_not_update_heard_on(database: Database, vault: V
 
 
 def test_units_are_sorted_by_need_then_member_loss(
-    small: Database, vault: Vault, monkeypatch: pytest.MonkeyPatch
+    small_database: Database, vault: Vault, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    with small.transaction() as session:
+    with small_database.transaction() as session:
         for code in ("0004", "0005"):
             branch = unit_request(code, "branch", "norr", on=LONG_AGO)
             register_unit(session, lock_tree(session), branch)
     for unit, stay, go in (("0001", 3, 2), ("0002", 1, 2), ("0004", 1, 0), ("0005", 1, 0)):
         for number in range(stay + go):
-            member_id = create_member(small, vault, unit=unit, joined_on=LONG_AGO).id
+            member_id = create_member(small_database, vault, unit=unit, joined_on=LONG_AGO).id
             if number < go:
-                leave(small, member_id, LATELY, "unpaid")
-        create_member(small, vault, unit=unit, joined_on=LATELY - timedelta(days=1))
+                leave(small_database, member_id, LATELY, "unpaid")
+        create_member(small_database, vault, unit=unit, joined_on=LATELY - timedelta(days=1))
     monkeypatch.setattr(
         "services.membership.follow_ups.support_needs.vacancies_of_units",
         lambda *_: {"0005": ["welcome_officer"] * 2},
     )
 
-    needs = needs_by_unit(small, "norr")
+    needs = needs_by_unit(small_database, "norr")
 
     assert [(unit, row["need"]) for unit, row in needs.items()] == [
         ("0005", 2),
@@ -173,19 +179,19 @@ def test_units_are_sorted_by_need_then_member_loss(
     ]
 
 
-def test_list_omits_closed_units_clubs_and_side_organisations(small: Database) -> None:
-    with small.transaction() as session:
+def test_list_omits_closed_units_clubs_and_side_organisations(small_database: Database) -> None:
+    with small_database.transaction() as session:
         tree = lock_tree(session)
         register_unit(session, tree, unit_request("0001-ssu", "club", "0001"))
         closing = UnitPatch(on=LATELY, open=False, name=None, parent=None)
         change_unit(session, lock_tree(session), "0002", closing)
 
-    assert set(needs_by_unit(small, "SE")) == {"norr", "syd"}
-    assert set(needs_by_unit(small, "norr")) == {"0001"}
-    assert set(needs_by_unit(small, "0001")) == {"0001-by"}
-    assert needs_by_unit(small, "0001-by") == {}
+    assert set(needs_by_unit(small_database, "SE")) == {"norr", "syd"}
+    assert set(needs_by_unit(small_database, "norr")) == {"0001"}
+    assert set(needs_by_unit(small_database, "0001")) == {"0001-by"}
+    assert needs_by_unit(small_database, "0001-by") == {}
     with pytest.raises(Invalid):
-        needs_by_unit(small, "nowhere")
+        needs_by_unit(small_database, "nowhere")
 
 
 def test_query_count_does_not_grow_with_number_of_units(database: Database, vault: Vault) -> None:
@@ -247,16 +253,21 @@ def still_open(database: Database, *codes: str) -> list[UUID]:
         return [each.id for each in open_follow_ups(session, codes)]
 
 
-def test_follow_up_is_stored_once_with_encrypted_text(small: Database, vault: Vault) -> None:
+def test_follow_up_is_stored_once_with_encrypted_text(
+    small_database: Database, vault: Vault
+) -> None:
     request = follow_up_request()
-    first, again = add_follow_up(small, vault, request), add_follow_up(small, vault, request)
+    first, again = (
+        add_follow_up(small_database, vault, request),
+        add_follow_up(small_database, vault, request),
+    )
 
     assert (first[1], again[1]) == (True, False)
     assert asdict(decrypt_follow_up(vault, again[0])) == {**asdict(request), "ended_on": None}
     assert b"medlemsansvarig" not in bytes(again[0].text or b"")
     for change in ({"text": "Annat"}, {"text": None}, {"until": TODAY}, {"unit": "0002"}):
         with pytest.raises(Conflict):
-            add_follow_up(small, vault, replace(request, **change))
+            add_follow_up(small_database, vault, replace(request, **change))
 
 
 @pytest.mark.parametrize(
@@ -269,33 +280,33 @@ def test_follow_up_is_stored_once_with_encrypted_text(small: Database, vault: Va
     ],
 )
 def test_follow_up_with_invalid_date_or_unit_is_rejected(
-    small: Database, vault: Vault, changes: Row, field: str
+    small_database: Database, vault: Vault, changes: Row, field: str
 ) -> None:
     with pytest.raises(Invalid) as refused:
-        add_follow_up(small, vault, follow_up_request(**changes))
+        add_follow_up(small_database, vault, follow_up_request(**changes))
 
     assert set(refused.value.errors) == {field}
 
 
-def test_ended_follow_up_is_not_listed_as_open(small: Database, vault: Vault) -> None:
-    sooner, _ = add_follow_up(small, vault, follow_up_request(until=TODAY))
-    later, _ = add_follow_up(small, vault, follow_up_request())
-    other, _ = add_follow_up(small, vault, follow_up_request(unit="0003", text=None))
+def test_ended_follow_up_is_not_listed_as_open(small_database: Database, vault: Vault) -> None:
+    sooner, _ = add_follow_up(small_database, vault, follow_up_request(until=TODAY))
+    later, _ = add_follow_up(small_database, vault, follow_up_request())
+    other, _ = add_follow_up(small_database, vault, follow_up_request(unit="0003", text=None))
 
-    assert still_open(small, "0001", "0001-by") == [sooner.id, later.id]
-    end(small, sooner.id, TODAY)
-    end(small, sooner.id, TODAY)
+    assert still_open(small_database, "0001", "0001-by") == [sooner.id, later.id]
+    end(small_database, sooner.id, TODAY)
+    end(small_database, sooner.id, TODAY)
     with pytest.raises(Conflict):
-        end(small, sooner.id, LATELY)
+        end(small_database, sooner.id, LATELY)
     with pytest.raises(NotFound):
-        end(small, uuid4(), TODAY)
+        end(small_database, uuid4(), TODAY)
     for day in (TODAY + timedelta(days=1), LATELY - timedelta(days=1)):
         with pytest.raises(Invalid) as refused:
-            end(small, later.id, day)
+            end(small_database, later.id, day)
         assert set(refused.value.errors) == {"ended_on"}
 
-    assert still_open(small, "0001", "0001-by") == [later.id]
-    assert still_open(small, "0003") == [other.id]
+    assert still_open(small_database, "0001", "0001-by") == [later.id]
+    assert still_open(small_database, "0003") == [other.id]
 
 
 def body(**changes: Any) -> Row:

@@ -192,13 +192,13 @@ def test_read_outside_token_unit_is_forbidden_and_not_logged(membership: Running
     assert log_of(membership, member_id) == []
 
 
-def test_access_log_is_paged_oldest_first(either: Database, vault: Vault) -> None:
-    member = create_member(either, vault)
+def test_access_log_is_paged_oldest_first(any_database: Database, vault: Vault) -> None:
+    member = create_member(any_database, vault)
     for number in range(5):
-        note(either, member.id, who=f"reader {number}")
-    note(either, uuid4())
+        note(any_database, member.id, who=f"reader {number}")
+    note(any_database, uuid4())
 
-    with either.read_only() as session:
+    with any_database.read_only() as session:
         first = accesses_to_member(session, [member.id], replace(ALL, limit=3))
         rest = accesses_to_member(session, [member.id], replace(ALL, cursor=first.next))
 
@@ -213,16 +213,18 @@ def test_out_of_range_cursor_is_rejected(database: Database, number: int) -> Non
         accesses_to_member(session, [uuid4()], replace(ALL, cursor=cursor))
 
 
-def test_access_log_includes_entries_of_merged_members(either: Database, vault: Vault) -> None:
-    kept, mistake, older, other = (create_member(either, vault).id for _ in range(4))
-    with either.transaction() as session:
+def test_access_log_includes_entries_of_merged_members(
+    any_database: Database, vault: Vault
+) -> None:
+    kept, mistake, older, other = (create_member(any_database, vault).id for _ in range(4))
+    with any_database.transaction() as session:
         for merged, into in ((mistake, kept), (older, mistake)):
             changed = {"status": "merged", "merged_into": into}
             session.execute(update(Member).where(Member.id == merged).values(changed))
     for member_id in (kept, mistake, older, other):
-        note(either, member_id)
+        note(any_database, member_id)
 
-    with either.read_only() as session:
+    with any_database.read_only() as session:
         known = merged_ids_of(session, kept)
         page = accesses_to_member(session, known, ALL)
 
@@ -234,14 +236,14 @@ def test_access_log_includes_entries_of_merged_members(either: Database, vault: 
     "statement", ["UPDATE access_log SET who = 'nobody'", "DELETE FROM access_log"]
 )
 def test_database_rejects_update_and_delete_on_access_log(
-    either: Database, vault: Vault, statement: str
+    any_database: Database, vault: Vault, statement: str
 ) -> None:
-    member = create_member(either, vault)
-    note(either, member.id)
+    member = create_member(any_database, vault)
+    note(any_database, member.id)
 
-    _refused(either, statement)
+    _refused(any_database, statement)
 
-    with either.read_only() as session:
+    with any_database.read_only() as session:
         (kept,) = export_accesses(session, vault, member.id)
     assert (kept["who"], kept["purpose"], kept["what"]) == ("someone", WHY, "read")
 
@@ -255,12 +257,12 @@ def _refused(database: Database, statement: str) -> None:
         session.execute(text(statement))
 
 
-def test_every_access_kind_fits_in_its_column(either: Database, vault: Vault) -> None:
-    member = create_member(either, vault)
+def test_every_access_kind_fits_in_its_column(any_database: Database, vault: Vault) -> None:
+    member = create_member(any_database, vault)
     for what in ACCESS_KINDS:
-        note(either, member.id, what=what, purpose="å" * 200, who="x" * 1000)
+        note(any_database, member.id, what=what, purpose="å" * 200, who="x" * 1000)
 
-    with either.read_only() as session:
+    with any_database.read_only() as session:
         entries = export_accesses(session, vault, member.id)
     assert [row["what"] for row in entries] == list(ACCESS_KINDS)
 

@@ -76,32 +76,32 @@ def erasures(database: Database, *ids: UUID) -> list[str]:
 
 
 def test_erasure_removes_personal_data_and_keeps_statistics(
-    either: Database, vault: Vault, request_to_join: MemberRequest
+    any_database: Database, vault: Vault, request_to_join: MemberRequest
 ) -> None:
-    member_id = create_former_member(either, vault, request_to_join)
+    member_id = create_former_member(any_database, vault, request_to_join)
 
-    member, new = erase(either, member_id)
+    member, new = erase(any_database, member_id)
 
     assert new
     assert member.status == "erased"
-    row = stored_member(either, member_id)
+    row = stored_member(any_database, member_id)
     assert (row.personal, row.digest) == (b"", None)
     assert (row.interests, row.competences) == ([], [])
     assert (row.recruited_by, row.prospect_id, row.paid_until) == (None, None, None)
     assert decrypt_member(vault, row) == dict.fromkeys(PERSONAL_FIELDS)
     assert (row.unit, row.source, row.joined_on) == ("1280", "digital", date(2024, 5, 6))
     assert (row.left_on, row.leave_reason) == (date(2024, 9, 1), "own_request")
-    assert erasures(either, member_id) == [str(member_id)]
+    assert erasures(any_database, member_id) == [str(member_id)]
 
 
-def test_erasure_is_idempotent(either: Database, vault: Vault) -> None:
-    member_id = create_former_member(either, vault)
-    erase(either, member_id)
+def test_erasure_is_idempotent(any_database: Database, vault: Vault) -> None:
+    member_id = create_former_member(any_database, vault)
+    erase(any_database, member_id)
 
-    again, new = erase(either, member_id)
+    again, new = erase(any_database, member_id)
 
     assert (again.status, new) == ("erased", False)
-    assert erasures(either, member_id) == [str(member_id)]
+    assert erasures(any_database, member_id) == [str(member_id)]
 
 
 def test_current_member_cannot_be_erased(database: Database, vault: Vault) -> None:
@@ -162,17 +162,17 @@ def test_erasure_keeps_transfers_for_statistics(database: Database, vault: Vault
     assert (row.from_unit, row.to_unit) == ("1280", "0114")
 
 
-def test_erasure_also_erases_merged_members(either: Database, vault: Vault) -> None:
-    member_id, mistake, older = (create_former_member(either, vault) for _ in range(3))
-    become(either, mistake, status="merged", merged_into=member_id)
-    become(either, older, status="merged", merged_into=mistake)
+def test_erasure_also_erases_merged_members(any_database: Database, vault: Vault) -> None:
+    member_id, mistake, older = (create_former_member(any_database, vault) for _ in range(3))
+    become(any_database, mistake, status="merged", merged_into=member_id)
+    become(any_database, older, status="merged", merged_into=mistake)
 
-    erase(either, member_id)
+    erase(any_database, member_id)
 
     for merged in (mistake, older):
-        row = stored_member(either, merged)
+        row = stored_member(any_database, merged)
         assert (row.status, row.personal) == ("merged", b"")
-    assert set(erasures(either, member_id, mistake, older)) == set(
+    assert set(erasures(any_database, member_id, mistake, older)) == set(
         map(str, (member_id, mistake, older))
     )
 

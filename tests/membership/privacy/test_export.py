@@ -59,14 +59,16 @@ def exported(database: Database, vault: Vault, member_id: UUID) -> Any:
         return json.plain(export_member(session, vault, member_id))
 
 
-def test_export_includes_member_history_and_access_log(either: Database, vault: Vault) -> None:
-    member_id = create_member(either, vault, interests=["skola"], phone="+46701234567").id
-    add_past_membership(either, member_id)
-    add_transfer(either, member_id)
-    with either.transaction() as session:
+def test_export_includes_member_history_and_access_log(
+    any_database: Database, vault: Vault
+) -> None:
+    member_id = create_member(any_database, vault, interests=["skola"], phone="+46701234567").id
+    add_past_membership(any_database, member_id)
+    add_transfer(any_database, member_id)
+    with any_database.transaction() as session:
         log_access(session, who="a clerk", members=[member_id], purpose=WHY, what="read")
 
-    result = exported(either, vault, member_id)
+    result = exported(any_database, vault, member_id)
 
     member = result["member"]
     assert (member["id"], member["unit"], member["joined_unit"]) == (str(member_id), "0114", "1280")
@@ -90,32 +92,32 @@ def test_export_omits_only_binary_member_columns(database: Database, vault: Vaul
     assert set(result["member"]["personal"]) == {*PERSONAL_FIELDS, "gender"}
 
 
-def test_export_excludes_other_members_data(either: Database, vault: Vault) -> None:
+def test_export_excludes_other_members_data(any_database: Database, vault: Vault) -> None:
     member_id, other = (
-        create_member(either, vault).id,
-        create_member(either, vault, name="Någon Annan").id,
+        create_member(any_database, vault).id,
+        create_member(any_database, vault, name="Någon Annan").id,
     )
-    add_transfer(either, other)
-    add_past_membership(either, other)
+    add_transfer(any_database, other)
+    add_past_membership(any_database, other)
 
-    result = exported(either, vault, member_id)
+    result = exported(any_database, vault, member_id)
 
     assert str(other) not in str(result)
     assert "Annan" not in str(result)
     assert (result["past_memberships"], result["transfers"]) == ([], [])
 
 
-def test_export_includes_merged_members(either: Database, vault: Vault) -> None:
+def test_export_includes_merged_members(any_database: Database, vault: Vault) -> None:
     member_id, mistake = (
-        create_member(either, vault).id,
-        create_member(either, vault, email="annan@example.se").id,
+        create_member(any_database, vault).id,
+        create_member(any_database, vault, email="annan@example.se").id,
     )
-    add_transfer(either, mistake)
-    with either.transaction() as session:
+    add_transfer(any_database, mistake)
+    with any_database.transaction() as session:
         changed = {"status": "merged", "merged_into": member_id}
         session.execute(update(Member).where(Member.id == mistake).values(changed))
 
-    result = exported(either, vault, member_id)
+    result = exported(any_database, vault, member_id)
 
     (merged,) = result["merged"]
     assert merged["personal"]["email"] == "annan@example.se"

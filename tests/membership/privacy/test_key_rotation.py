@@ -71,29 +71,32 @@ def total(chunks: list[RotatedBatch], what: str) -> int:
 
 
 def test_rotation_encrypts_every_row_with_first_key(
-    either: Database, monkeypatch: pytest.MonkeyPatch
+    any_database: Database, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setattr("services.membership.privacy.key_rotation.BATCH_SIZE", 2)
-    ids = [create_member_with_key(either, OLD, f"Person {number}") for number in range(5)]
+    ids = [create_member_with_key(any_database, OLD, f"Person {number}") for number in range(5)]
 
-    list(rotate_rows(either, KEYS))
+    list(rotate_rows(any_database, KEYS))
 
-    names = [Cipher([NEW]).decrypt(sealed(either, each))["name"] for each in ids]
+    names = [Cipher([NEW]).decrypt(sealed(any_database, each))["name"] for each in ids]
     assert names == [f"Person {number}" for number in range(5)]
 
 
 def test_rotation_skips_erased_and_already_rotated_rows(
-    either: Database,
+    any_database: Database,
 ) -> None:
-    done, gone = create_member_with_key(either, NEW), create_member_with_key(either, OLD)
-    before = sealed(either, done)
-    with either.transaction() as session:
+    done, gone = (
+        create_member_with_key(any_database, NEW),
+        create_member_with_key(any_database, OLD),
+    )
+    before = sealed(any_database, done)
+    with any_database.transaction() as session:
         session.execute(update(Member).where(Member.id == gone).values(personal=b""))
 
-    list(rotate_rows(either, KEYS))
+    list(rotate_rows(any_database, KEYS))
 
-    assert sealed(either, done) == before
-    assert sealed(either, gone) == b""
+    assert sealed(any_database, done) == before
+    assert sealed(any_database, gone) == b""
 
 
 def test_rotation_reports_counts_and_is_idempotent(database: Database) -> None:
@@ -139,10 +142,10 @@ def test_rotation_does_not_change_blind_indexes(database: Database) -> None:
 
 
 @pytest.fixture
-def unused(either: Database) -> Iterator[Database]:
+def unused(any_database: Database) -> Iterator[Database]:
     """Other tests share the database on PostgreSQL, so no key stays in it."""
-    yield either
-    with either.transaction() as session:
+    yield any_database
+    with any_database.transaction() as session:
         session.execute(delete(BlindKey))
 
 

@@ -194,9 +194,14 @@ def test_member_number_alone_identifies_member_for_update(register: Register) ->
     ids=["leave", "move_and_leave", "joining_day", "return", "return_and_leave", "other_leave"],
 )
 def test_update_publishes_the_events_of_its_change(
-    either: Database, vault: Vault, before: Row, row: Row, events: list[str], state: tuple[str, ...]
+    any_database: Database,
+    vault: Vault,
+    before: Row,
+    row: Row,
+    events: list[str],
+    state: tuple[str, ...],
 ) -> None:
-    register = Register(either, vault)
+    register = Register(any_database, vault)
     number = {"member_number": uuid4().hex}
     member = register.add(person(**number))
     register.store(person(**number, **before))
@@ -290,9 +295,9 @@ def test_later_row_finds_member_created_in_same_batch(register: Register) -> Non
     ids="".join,
 )
 def test_erased_person_can_return_only_with_new_join_date(
-    either: Database, vault: Vault, key: Row
+    any_database: Database, vault: Vault, key: Row
 ) -> None:
-    register, row = Register(either, vault), person(member_number=None) | key
+    register, row = Register(any_database, vault), person(member_number=None) | key
     member = register.add(row)
     register.store({**row, "left_on": TODAY, "reason": "own_request"})
     register.erase(member)

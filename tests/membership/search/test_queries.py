@@ -40,17 +40,17 @@ def search(database: Database, vault: Vault, name: str) -> set[UUID]:
     ],
 )
 def test_search_ignores_accents_and_matches_word_starts(
-    either: Database, vault: Vault, name: str, finding: list[str], missing: list[str]
+    any_database: Database, vault: Vault, name: str, finding: list[str], missing: list[str]
 ) -> None:
     both = {
-        create_member(either, vault, name=name).id,
-        create_prospect(either, vault, name=name).id,
+        create_member(any_database, vault, name=name).id,
+        create_prospect(any_database, vault, name=name).id,
     }
 
     for typed in finding:
-        assert both <= search(either, vault, typed), typed
+        assert both <= search(any_database, vault, typed), typed
     for typed in missing:
-        assert not both & search(either, vault, typed), typed
+        assert not both & search(any_database, vault, typed), typed
 
 
 def test_reregistered_prospect_is_found_by_new_name(database: Database, vault: Vault) -> None:

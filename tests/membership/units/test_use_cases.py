@@ -111,15 +111,15 @@ def test_loading_same_edition_twice_changes_nothing(database: Database) -> None:
     assert tree_version(database) == before
 
 
-def test_later_edition_publishes_only_differences_dated_today(small: Database) -> None:
+def test_later_edition_publishes_only_differences_dated_today(small_database: Database) -> None:
     edition = small_edition()
     edition[3] = replace(edition[3], name="Nytt namn")
     edition[5] = replace(edition[5], parent="norr")
     edition.append(edition_unit("0004", "branch", "syd"))
 
-    counts = load(small, edition)
+    counts = load(small_database, edition)
 
-    facts = {data["code"]: (name, data) for name, data in published_events(small)}
+    facts = {data["code"]: (name, data) for name, data in published_events(small_database)}
     today = clock.today().isoformat()
     assert counts == EditionResponse(registered=1, changed=2, closed=0, unchanged=6)
     assert Counter(name for name, _ in facts.values()) == {"unit_changed": 2, "unit_registered": 1}
@@ -129,72 +129,76 @@ def test_later_edition_publishes_only_differences_dated_today(small: Database) -
     assert facts["0001"][1]["version"] == 2
 
 
-def test_edition_closes_omitted_branch_but_keeps_omitted_association(small: Database) -> None:
+def test_edition_closes_omitted_branch_but_keeps_omitted_association(
+    small_database: Database,
+) -> None:
     edition = [row for row in small_edition() if row.code not in ("0003", "0001-by", "ssu")]
 
-    counts = load(small, edition)
+    counts = load(small_database, edition)
 
     assert counts == EditionResponse(registered=0, changed=0, closed=1, unchanged=5)
-    assert [(name, data["code"], data["open"]) for name, data in published_events(small)] == [
-        ("unit_changed", "0003", False)
-    ]
-    assert stored_unit(small, "0001-by").open
-    assert stored_unit(small, "ssu").open
+    assert [
+        (name, data["code"], data["open"]) for name, data in published_events(small_database)
+    ] == [("unit_changed", "0003", False)]
+    assert stored_unit(small_database, "0001-by").open
+    assert stored_unit(small_database, "ssu").open
 
 
-def test_edition_reopens_closed_unit_that_it_lists(small: Database) -> None:
-    change(small, "0003", open=False)
+def test_edition_reopens_closed_unit_that_it_lists(small_database: Database) -> None:
+    change(small_database, "0003", open=False)
 
-    assert load(small, small_edition()).changed == 1
-    assert stored_unit(small, "0003").open
+    assert load(small_database, small_edition()).changed == 1
+    assert stored_unit(small_database, "0003").open
 
 
 @pytest.mark.parametrize("left_out", ["0001", "0002"])
 def test_edition_that_closes_non_empty_unit_is_rejected(
-    small: Database, vault: Vault, left_out: str
+    small_database: Database, vault: Vault, left_out: str
 ) -> None:
-    create_member(small, vault, unit="0002")
-    with small.transaction() as session:
+    create_member(small_database, vault, unit="0002")
+    with small_database.transaction() as session:
         clear_published(session)
     edition = [row for row in small_edition() if row.code not in (left_out, "0001-by")]
     edition[1] = replace(edition[1], name="Not this either")
 
     with pytest.raises(Conflict, match=r"1 members, 0|0 members, 1"):
-        load(small, edition)
+        load(small_database, edition)
 
-    assert stored_unit(small, left_out).open
-    assert stored_unit(small, "norr").version == 1
-    assert published_events(small) == []
+    assert stored_unit(small_database, left_out).open
+    assert stored_unit(small_database, "norr").version == 1
+    assert published_events(small_database) == []
 
 
-def test_edition_can_close_district_after_moving_its_branches(small: Database) -> None:
+def test_edition_can_close_district_after_moving_its_branches(small_database: Database) -> None:
     edition = [
         replace(row, parent="norr") if row.code == "0003" else row
         for row in small_edition()
         if row.code != "syd"
     ]
 
-    assert load(small, edition) == EditionResponse(registered=0, changed=1, closed=1, unchanged=6)
+    assert load(small_database, edition) == EditionResponse(
+        registered=0, changed=1, closed=1, unchanged=6
+    )
 
 
-def test_edition_cannot_change_unit_kind(small: Database) -> None:
+def test_edition_cannot_change_unit_kind(small_database: Database) -> None:
     edition = [row for row in small_edition() if row.code != "0001-by"]
     edition.append(edition_unit("0001-by", "club", "0001"))
 
     with pytest.raises(Invalid) as refused:
-        load(small, edition)
+        load(small_database, edition)
 
     assert set(refused.value.errors) == {"units.7.kind"}
 
 
-def test_registering_unit_is_idempotent(small: Database) -> None:
+def test_registering_unit_is_idempotent(small_database: Database) -> None:
     request = {"code": "0002-by", "name": "Byn", "kind": "association", "parent": "0002"}
 
-    first = create_unit(small, **request)
-    again = create_unit(small, **request)
+    first = create_unit(small_database, **request)
+    again = create_unit(small_database, **request)
 
     assert (first[1], again[1]) == (True, False)
-    assert published_events(small) == [
+    assert published_events(small_database) == [
         (
             "unit_registered",
             {
@@ -207,25 +211,25 @@ def test_registering_unit_is_idempotent(small: Database) -> None:
     ]
 
 
-def test_association_cannot_use_municipality_code(small: Database) -> None:
+def test_association_cannot_use_municipality_code(small_database: Database) -> None:
     with pytest.raises(Invalid, match="municipality"):
-        create_unit(small, code="0199", name="Byn", kind="association", parent="0002")
+        create_unit(small_database, code="0199", name="Byn", kind="association", parent="0002")
 
 
-def test_unit_registration_can_be_backdated(small: Database) -> None:
+def test_unit_registration_can_be_backdated(small_database: Database) -> None:
     request = {"code": "0002-by", "name": "Byn", "kind": "association", "parent": "0002"}
 
-    created, _ = create_unit(small, **request, on=DAY)
+    created, _ = create_unit(small_database, **request, on=DAY)
 
     assert created.valid_from == DAY
-    assert create_unit(small, **request, on=DAY)[1] is False
+    assert create_unit(small_database, **request, on=DAY)[1] is False
     with pytest.raises(Conflict):
-        create_unit(small, **request, on=DAY + timedelta(days=1))
+        create_unit(small_database, **request, on=DAY + timedelta(days=1))
 
 
-def test_registering_existing_code_conflicts(small: Database) -> None:
+def test_registering_existing_code_conflicts(small_database: Database) -> None:
     with pytest.raises(Conflict):
-        create_unit(small, code="0002", name="Other", kind="branch", parent="norr")
+        create_unit(small_database, code="0002", name="Other", kind="branch", parent="norr")
 
 
 @pytest.mark.parametrize(
@@ -240,36 +244,36 @@ def test_registering_existing_code_conflicts(small: Database) -> None:
     ],
 )
 def test_new_unit_needs_open_parent_of_right_kind(
-    small: Database, kind: str, parent: str, field: str | None
+    small_database: Database, kind: str, parent: str, field: str | None
 ) -> None:
-    change(small, "0003", open=False)
+    change(small_database, "0003", open=False)
     if field is None:
-        assert create_unit(small, code="new", name="New", kind=kind, parent=parent)[1]
+        assert create_unit(small_database, code="new", name="New", kind=kind, parent=parent)[1]
         return
 
     with pytest.raises(Invalid) as refused:
-        create_unit(small, code="new", name="New", kind=kind, parent=parent)
+        create_unit(small_database, code="new", name="New", kind=kind, parent=parent)
 
     assert set(refused.value.errors) == {field}
 
 
-def test_future_dated_registration_or_change_is_rejected(small: Database) -> None:
+def test_future_dated_registration_or_change_is_rejected(small_database: Database) -> None:
     tomorrow = clock.today() + timedelta(days=1)
 
     with pytest.raises(Invalid) as registering:
-        create_unit(small, code="n", name="N", kind="district", parent="SE", on=tomorrow)
+        create_unit(small_database, code="n", name="N", kind="district", parent="SE", on=tomorrow)
     with pytest.raises(Invalid) as changing:
-        change(small, "0001", on=tomorrow, name="N")
+        change(small_database, "0001", on=tomorrow, name="N")
 
     assert set(registering.value.errors) == set(changing.value.errors) == {"on"}
 
 
-def test_combined_rename_and_move_publish_one_event(small: Database) -> None:
-    changed, new = change(small, "0003", name="Sydby", parent="norr")
+def test_combined_rename_and_move_publish_one_event(small_database: Database) -> None:
+    changed, new = change(small_database, "0003", name="Sydby", parent="norr")
 
     assert new
     assert (changed.version, changed.valid_from) == (2, DAY)
-    assert published_events(small) == [
+    assert published_events(small_database) == [
         (
             "unit_changed",
             {
@@ -285,40 +289,48 @@ def test_combined_rename_and_move_publish_one_event(small: Database) -> None:
     ]
 
 
-def test_move_can_be_backdated_before_members_joined(small: Database, vault: Vault) -> None:
-    create_member(small, vault, unit="0003")
-    with small.transaction() as session:
+def test_move_can_be_backdated_before_members_joined(
+    small_database: Database, vault: Vault
+) -> None:
+    create_member(small_database, vault, unit="0003")
+    with small_database.transaction() as session:
         clear_published(session)
 
-    changed, _ = change(small, "0003", on=date(2020, 2, 29), parent="norr")
+    changed, _ = change(small_database, "0003", on=date(2020, 2, 29), parent="norr")
 
     assert (changed.parent, changed.valid_from) == ("norr", date(2020, 2, 29))
-    assert [data["valid_from"] for _, data in published_events(small)] == ["2020-02-29"]
+    assert [data["valid_from"] for _, data in published_events(small_database)] == ["2020-02-29"]
 
 
-def test_members_can_join_club_but_not_side_organisation(small: Database, vault: Vault) -> None:
+def test_members_can_join_club_but_not_side_organisation(
+    small_database: Database, vault: Vault
+) -> None:
     for code in set(SIDE_ORGANISATIONS) - {"ssu"}:
-        create_unit(small, code=code, name=code, kind="side_organisation", parent="SE", on=DAY)
-        create_unit(small, code=f"0003-{code}", name=code, kind="club", parent="0003", on=DAY)
+        create_unit(
+            small_database, code=code, name=code, kind="side_organisation", parent="SE", on=DAY
+        )
+        create_unit(
+            small_database, code=f"0003-{code}", name=code, kind="club", parent="0003", on=DAY
+        )
 
     for code in SIDE_ORGANISATIONS:
         with pytest.raises(Invalid):
-            create_member(small, vault, unit=code)
-    assert create_member(small, vault, unit="0003-s-kvinnor").unit == "0003-s-kvinnor"
+            create_member(small_database, vault, unit=code)
+    assert create_member(small_database, vault, unit="0003-s-kvinnor").unit == "0003-s-kvinnor"
     with pytest.raises(Conflict, match="1 members, 0 open units"):
-        change(small, "0003-s-kvinnor", open=False)
+        change(small_database, "0003-s-kvinnor", open=False)
 
 
-def test_repeating_unit_change_is_idempotent(small: Database) -> None:
-    change(small, "0003", open=False)
-    version = tree_version(small)
+def test_repeating_unit_change_is_idempotent(small_database: Database) -> None:
+    change(small_database, "0003", open=False)
+    version = tree_version(small_database)
 
-    again, new = change(small, "0003", open=False)
+    again, new = change(small_database, "0003", open=False)
 
     assert not new
     assert again.version == 2
-    assert len(published_events(small)) == 1
-    assert tree_version(small) == version
+    assert len(published_events(small_database)) == 1
+    assert tree_version(small_database) == version
 
 
 @pytest.mark.parametrize(
@@ -332,86 +344,92 @@ def test_repeating_unit_change_is_idempotent(small: Database) -> None:
         ("SE", "norr"),
     ],
 )
-def test_move_to_invalid_parent_is_rejected(small: Database, code: str, parent: str) -> None:
-    change(small, "0003", open=False)
+def test_move_to_invalid_parent_is_rejected(
+    small_database: Database, code: str, parent: str
+) -> None:
+    change(small_database, "0003", open=False)
 
     with pytest.raises(Invalid) as refused:
-        change(small, code, parent=parent)
+        change(small_database, code, parent=parent)
 
     assert set(refused.value.errors) == {"parent"}
-    assert stored_unit(small, code).version == 1
+    assert stored_unit(small_database, code).version == 1
 
 
 def test_move_backdated_before_rename_keeps_current_name(
-    small: Database,
+    small_database: Database,
 ) -> None:
-    change(small, "0003", name="Sydby")
+    change(small_database, "0003", name="Sydby")
 
-    moved, _ = change(small, "0003", on=DAY - timedelta(days=1), parent="norr")
+    moved, _ = change(small_database, "0003", on=DAY - timedelta(days=1), parent="norr")
 
     assert (moved.name, moved.parent, moved.version) == ("Sydby", "norr", 3)
     assert moved.valid_from == DAY - timedelta(days=1)
-    assert len(published_events(small)) == 2
+    assert len(published_events(small_database)) == 2
 
 
-def test_backdated_move_lasts_until_next_move_and_republishes_it(small: Database) -> None:
-    create_unit(small, code="mitt", name="Mitt", kind="district", parent="SE", on=DAY)
-    change(small, "0003", parent="norr")
-    with small.transaction() as session:
+def test_backdated_move_lasts_until_next_move_and_republishes_it(small_database: Database) -> None:
+    create_unit(small_database, code="mitt", name="Mitt", kind="district", parent="SE", on=DAY)
+    change(small_database, "0003", parent="norr")
+    with small_database.transaction() as session:
         clear_published(session)
     earlier = DAY - timedelta(days=30)
 
-    moved, _ = change(small, "0003", on=earlier, parent="mitt")
-    _, again = change(small, "0003", on=earlier, parent="mitt")
+    moved, _ = change(small_database, "0003", on=earlier, parent="mitt")
+    _, again = change(small_database, "0003", on=earlier, parent="mitt")
 
     assert (moved.parent, moved.version, again) == ("norr", 4, False)
-    versions = [(data["parent"], data["valid_from"]) for _, data in published_events(small)]
+    versions = [
+        (data["parent"], data["valid_from"]) for _, data in published_events(small_database)
+    ]
     assert versions == [("mitt", earlier.isoformat()), ("norr", DAY.isoformat())]
 
 
-def test_existing_move_can_be_backdated(small: Database) -> None:
-    change(small, "0003", parent="norr")
+def test_existing_move_can_be_backdated(small_database: Database) -> None:
+    change(small_database, "0003", parent="norr")
 
-    moved, new = change(small, "0003", on=DAY - timedelta(days=30), parent="norr")
+    moved, new = change(small_database, "0003", on=DAY - timedelta(days=30), parent="norr")
 
     assert (new, moved.parent, moved.valid_from) == (True, "norr", DAY - timedelta(days=30))
 
 
-def test_backdated_rename_takes_effect_from_latest_change(small: Database) -> None:
-    change(small, "0003", parent="norr")
+def test_backdated_rename_takes_effect_from_latest_change(small_database: Database) -> None:
+    change(small_database, "0003", parent="norr")
 
-    renamed, _ = change(small, "0003", on=DAY - timedelta(days=30), name="Sydby")
+    renamed, _ = change(small_database, "0003", on=DAY - timedelta(days=30), name="Sydby")
 
     assert (renamed.name, renamed.parent, renamed.valid_from) == ("Sydby", "norr", DAY)
 
 
-def test_change_dated_before_unit_existed_is_rejected(small: Database) -> None:
-    create_unit(small, code="0004", name="Ny", kind="branch", parent="syd", on=DAY)
+def test_change_dated_before_unit_existed_is_rejected(small_database: Database) -> None:
+    create_unit(small_database, code="0004", name="Ny", kind="branch", parent="syd", on=DAY)
 
     with pytest.raises(Invalid) as refused:
-        change(small, "0004", on=DAY - timedelta(days=1), parent="norr")
+        change(small_database, "0004", on=DAY - timedelta(days=1), parent="norr")
 
     assert set(refused.value.errors) == {"on"}
 
 
-def test_unit_with_members_or_open_children_cannot_be_closed(small: Database, vault: Vault) -> None:
+def test_unit_with_members_or_open_children_cannot_be_closed(
+    small_database: Database, vault: Vault
+) -> None:
     for _ in range(3):
-        create_member(small, vault, unit="0003")
+        create_member(small_database, vault, unit="0003")
 
     with pytest.raises(Conflict, match="3 members, 0 open units"):
-        change(small, "0003", open=False)
+        change(small_database, "0003", open=False)
     with pytest.raises(Conflict, match="0 members, 1 open units"):
-        change(small, "0001", open=False)
+        change(small_database, "0001", open=False)
 
 
-def test_empty_unit_can_be_closed(small: Database, vault: Vault) -> None:
-    member = create_member(small, vault, unit="0003")
-    with small.transaction() as session:
+def test_empty_unit_can_be_closed(small_database: Database, vault: Vault) -> None:
+    member = create_member(small_database, vault, unit="0003")
+    with small_database.transaction() as session:
         end_membership(session, member.id, LeaveRequest(left_on=DAY, reason="unpaid"))
-    change(small, "0001-by", open=False)
+    change(small_database, "0001-by", open=False)
 
-    assert change(small, "0003", open=False)[1]
-    assert change(small, "0001", open=False)[1]
+    assert change(small_database, "0003", open=False)[1]
+    assert change(small_database, "0001", open=False)[1]
 
 
 def test_party_cannot_be_closed(empty: Database) -> None:
@@ -421,32 +439,32 @@ def test_party_cannot_be_closed(empty: Database) -> None:
         change(empty, "SE", open=False)
 
 
-def test_closed_unit_cannot_be_changed(small: Database) -> None:
-    change(small, "0003", open=False)
+def test_closed_unit_cannot_be_changed(small_database: Database) -> None:
+    change(small_database, "0003", open=False)
 
     with pytest.raises(Conflict):
-        change(small, "0003", name="Sydby")
+        change(small_database, "0003", name="Sydby")
 
 
 @pytest.mark.parametrize("code", ["nowhere", "", "\x00", "\ud800", "a b", "x" * 1000])
-def test_changing_unknown_unit_raises_not_found(small: Database, code: str) -> None:
+def test_changing_unknown_unit_raises_not_found(small_database: Database, code: str) -> None:
     with pytest.raises(NotFound):
-        change(small, code, name="N")
+        change(small_database, code, name="N")
 
 
-def test_cached_tree_follows_transaction_and_rollback(small: Database) -> None:
+def test_cached_tree_follows_transaction_and_rollback(small_database: Database) -> None:
     exact = VersionCache(load_tree)
-    with small.read_only() as session:
+    with small_database.read_only() as session:
         assert exact.get(session).get("0001-x") is None
 
-    create_unit(small, code="0001-x", name="X", kind="club", parent="0001")
-    with small.transaction() as session:
+    create_unit(small_database, code="0001-x", name="X", kind="club", parent="0001")
+    with small_database.transaction() as session:
         assert exact.get(session, lock=True).within("0001-x", "norr")
         request = UnitPatch(on=DAY, name=None, parent="syd", open=None)
         change_unit(session, lock_tree(session), "0001", request)
         assert exact.get(session, lock=True).within("0001-x", "syd")
         session.rollback()
-    with small.read_only() as session:
+    with small_database.read_only() as session:
         assert exact.get(session).within("0001-x", "norr")
 
 
@@ -471,13 +489,13 @@ def test_closing_unit_ends_its_assignments(database: Database, vault: Vault) -> 
         assert get_row(session, Assignment, kept.id).ended_on is None
 
 
-def test_loading_large_edition_yields_to_other_requests(small: Database) -> None:
+def test_loading_large_edition_yields_to_other_requests(small_database: Database) -> None:
     new = [edition_unit(f"f-{n}", "association", "0001") for n in range(201)]
     renamed = [replace(each, name="Nyare") for each in new]
     with count_switches() as switches:
-        assert load(small, [*small_edition(), *new]).registered == 201
+        assert load(small_database, [*small_edition(), *new]).registered == 201
         assert switches.call_count == 2
-        assert load(small, [*small_edition(), *renamed]).changed == 201
+        assert load(small_database, [*small_edition(), *renamed]).changed == 201
         # The second load also reads the stored units in three chunks, which adds two switches.
         assert switches.call_count == 2 + 2 + 2
-    assert {stored_unit(small, each.code).name for each in new} == {"Nyare"}
+    assert {stored_unit(small_database, each.code).name for each in new} == {"Nyare"}

@@ -30,17 +30,17 @@ LISTS = (
 
 
 def test_member_lists_filter_by_interest_competence_and_mapped(
-    either: Database, vault: Vault
+    any_database: Database, vault: Vault
 ) -> None:
     recent = {"unit": "1281", "joined_on": clock.today(), "paid_until": clock.today()}
     care = seed_member(
-        either, vault, interests=["vård", "skola"], competences=["ekonomi"], **recent
+        any_database, vault, interests=["vård", "skola"], competences=["ekonomi"], **recent
     )
-    school = seed_member(either, vault, interests=["skola"], **recent)
-    unknown = seed_member(either, vault, **recent)
+    school = seed_member(any_database, vault, interests=["skola"], **recent)
+    unknown = seed_member(any_database, vault, **recent)
 
     def listed(**changes: Any) -> list[set[Any]]:
-        with either.read_only() as session:
+        with any_database.read_only() as session:
             tree = load_tree(session)
             pages = (
                 read(session, tree, request_of(query, {"unit": "1281", **changes}))

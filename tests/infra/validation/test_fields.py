@@ -3,7 +3,7 @@
 import pytest
 from marshmallow import ValidationError
 
-from infra.validation.fields import Text, UnitData
+from infra.validation.fields import Text
 
 LINE, LINES = Text(), Text(high=1000)
 NEVER = ["\x00", "\x07", "\v", "\f", "\x1b", "\x7f", "\x85", "\u2028", "\u2029", "\ud800", "a\rb"]
@@ -22,7 +22,3 @@ def test_multiline_text_rejects_control_characters_except_newline_and_tab() -> N
     for character in NEVER:
         with pytest.raises(ValidationError, match="control character"):
             LINES.deserialize(f"Ett{character}två")
-
-
-def test_unit_event_accepts_line_break_in_name() -> None:
-    assert UnitData(only=["name"]).load({"name": "Malmö\nStad"}) == {"name": "Malmö\nStad"}

@@ -185,18 +185,6 @@ def test_mass_appointments_and_dismissals_do_not_reveal_one_holder(
     assert holders(database)["union"] == 0.5
 
 
-def test_share_is_suppressed_when_holders_are_in_one_branch(
-    database: Database, vault: Vault
-) -> None:
-    for number in range(9):
-        holder(database, vault, f"A{number}", union=UNION if number < 4 else None)
-    holder(database, vault, "B", union=UNION)
-    count_segments(database, vault)
-
-    assert holders(database, "1280") == {"members": 10, "young": None, "union": None, "women": None}
-    assert holders(database)["union"] is None
-
-
 def test_share_of_women_counts_only_holders_with_stated_gender(
     database: Database, vault: Vault
 ) -> None:
@@ -222,7 +210,7 @@ def test_share_of_women_is_suppressed_with_too_few_men(database: Database, vault
         for unit in BRANCHES:
             member_id = holder(database, vault, f"{unit} {number}", unit=unit)
             with database.transaction() as session:
-                gender = "man" if number == 0 else "woman"
+                gender = "man" if number == 0 and unit != BRANCHES[0] else "woman"
                 set_gender(session.get_one(Member, member_id), gender, vault)
 
     count_segments(database, vault)

@@ -27,6 +27,12 @@ def fixed_now(monkeypatch: pytest.MonkeyPatch) -> None:
 
 
 @pytest.fixture
+def fixed_today(monkeypatch: pytest.MonkeyPatch) -> None:
+    """Fix the date at that of `NOW`. Instants still advance, so records keep their order."""
+    monkeypatch.setattr(clock, "today", NOW.date)
+
+
+@pytest.fixture
 def database(tmp_path: Path) -> Iterator[Database]:
     """A database with a few units and no members."""
     database = create_database(tmp_path)

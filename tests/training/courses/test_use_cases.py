@@ -15,7 +15,7 @@ from services.training.courses.use_cases import create_course, require_courses
 from tests.training.factories import course
 from tests.typed_requests import request_of
 
-pytestmark = pytest.mark.usefixtures("fixed_now")
+pytestmark = pytest.mark.usefixtures("fixed_today")
 
 
 def required(session: Session, dependent: Course) -> set[UUID]:

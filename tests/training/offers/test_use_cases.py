@@ -31,7 +31,7 @@ from tests.training.factories import (
 )
 from tests.typed_requests import request_of
 
-pytestmark = pytest.mark.usefixtures("fixed_now")
+pytestmark = pytest.mark.usefixtures("fixed_today")
 
 JOINED = date(2026, 1, 31)
 DUE = date(2026, 2, 28)

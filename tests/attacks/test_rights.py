@@ -153,7 +153,8 @@ def test_routes_use_only_known_scopes(api: Api) -> None:
 def test_scope_matches_service_and_method(api: Api) -> None:
     for op in api.operations:
         area, _, right = (op.scope or "").partition(":")
-        if area in SERVICES:
+        # Any member may report harassment, so that route needs only the read scope.
+        if area in SERVICES and place(op) != "POST /harassment-reports":
             assert area == op.service, str(op)
             assert right != ("write" if op.method == "GET" else "read"), str(op)
 

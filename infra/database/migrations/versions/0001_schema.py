@@ -38,8 +38,8 @@ def upgrade() -> None:
         sa.Column("first_failed_at", INSTANT, nullable=False),
         sa.Column("failed_at", INSTANT, nullable=False),
         sa.Column("retry_at", INSTANT),
-        sa.Index("ix_dead_letter_retry_at", "retry_at"),
     )
+    op.create_index("ix_dead_letter_retry_at", "dead_letter", ["retry_at"])
     op.create_table(
         "feed",
         sa.Column("position", sa.BigInteger, primary_key=True, autoincrement=False),
@@ -114,8 +114,8 @@ def upgrade() -> None:
         sa.Column("open", sa.Boolean, nullable=False),
         sa.Column("version", sa.Integer, nullable=False),
         sa.Column("valid_from", sa.Date, nullable=False),
-        sa.Index("ix_unit_parent", "parent"),
     )
+    op.create_index("ix_unit_parent", "unit", ["parent"])
 
 
 def _create_partitions() -> int | None:

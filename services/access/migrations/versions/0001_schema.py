@@ -27,9 +27,9 @@ def upgrade() -> None:
         sa.Column("consultation_id", sa.Uuid, nullable=False),
         sa.Column("member_id", sa.Uuid),
         sa.Column("created_at", INSTANT, nullable=False),
-        sa.Index("ix_consultation_link_created_at", "created_at"),
-        sa.Index("ix_consultation_link_member_id", "member_id"),
     )
+    op.create_index("ix_consultation_link_member_id", "consultation_link", ["member_id"])
+    op.create_index("ix_consultation_link_created_at", "consultation_link", ["created_at"])
     op.create_table(
         "device_session",
         sa.Column("device_id", sa.Uuid, primary_key=True),
@@ -40,10 +40,10 @@ def upgrade() -> None:
         sa.Column("opened_at", INSTANT, nullable=False),
         sa.Column("used_at", INSTANT, nullable=False),
         sa.Column("revoked_at", INSTANT),
-        sa.Index("device_session_by_digest", "digest", unique=True),
-        sa.Index("device_session_by_id", "id", unique=True),
-        sa.Index("device_session_by_link", "link_id"),
     )
+    op.create_index("device_session_by_id", "device_session", ["id"], unique=True)
+    op.create_index("device_session_by_link", "device_session", ["link_id"])
+    op.create_index("device_session_by_digest", "device_session", ["digest"], unique=True)
     op.create_table(
         "link",
         sa.Column("id", sa.Uuid, primary_key=True),
@@ -61,12 +61,12 @@ def upgrade() -> None:
         sa.Column("activity_id", sa.Uuid),
         sa.Column("creator", sa.String(64)),
         sa.Column("creator_session_id", sa.Uuid),
-        sa.Index("ix_link_assignment_id", "assignment_id"),
-        sa.Index("ix_link_creator", "creator"),
-        sa.Index("link_by_creator_session", "creator_session_id"),
-        sa.Index("link_by_digest", "digest", unique=True),
-        sa.Index("link_by_unit", "unit", "created_at", "id"),
     )
+    op.create_index("ix_link_creator", "link", ["creator"])
+    op.create_index("ix_link_assignment_id", "link", ["assignment_id"])
+    op.create_index("link_by_unit", "link", ["unit", "created_at", "id"])
+    op.create_index("link_by_digest", "link", ["digest"], unique=True)
+    op.create_index("link_by_creator_session", "link", ["creator_session_id"])
     op.create_table(
         "post",
         sa.Column("assignment_id", sa.Uuid, primary_key=True),
@@ -76,8 +76,8 @@ def upgrade() -> None:
         sa.Column("started_on", sa.Date),
         sa.Column("ended_on", sa.Date),
         sa.Column("revision", sa.Integer, nullable=False, server_default="0"),
-        sa.Index("post_by_member", "member_id"),
     )
+    op.create_index("post_by_member", "post", ["member_id"])
     op.create_table(
         "sign_in",
         sa.Column("digest", sa.LargeBinary, primary_key=True),

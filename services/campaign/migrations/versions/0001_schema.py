@@ -85,12 +85,12 @@ def upgrade() -> None:
         sa.Column("description", sa.Text),
         sa.Column("signatures", sa.Integer),
         sa.Column("campaign_id", sa.Uuid),
-        sa.Index("activity_by_day", "held_on", "id"),
-        sa.Index("activity_by_entry", "entry_id"),
-        sa.Index("activity_by_kind", "kind", "held_on", "id"),
-        sa.Index("activity_by_start", "unit", "starts_at", "id"),
-        sa.Index("activity_by_unit", "unit", "held_on", "id"),
     )
+    op.create_index("activity_by_day", "activity", ["held_on", "id"])
+    op.create_index("activity_by_unit", "activity", ["unit", "held_on", "id"])
+    op.create_index("activity_by_kind", "activity", ["kind", "held_on", "id"])
+    op.create_index("activity_by_entry", "activity", ["entry_id"])
+    op.create_index("activity_by_start", "activity", ["unit", "starts_at", "id"])
     activity_kind = op.create_table(
         "activity_kind",
         sa.Column("word", sa.String(40), primary_key=True),
@@ -116,9 +116,9 @@ def upgrade() -> None:
         sa.Column("campaign_id", sa.Uuid),
         sa.Column("entrances", sa.JSON, nullable=False, server_default="[]"),
         sa.Column("mode", sa.String(10), nullable=False, server_default="tally"),
-        sa.Index("area_by_age", "created_at", "id"),
-        sa.Index("area_by_unit", "unit", "created_at", "id"),
     )
+    op.create_index("area_by_age", "area", ["created_at", "id"])
+    op.create_index("area_by_unit", "area", ["unit", "created_at", "id"])
     op.create_table(
         "area_assignment",
         sa.Column("id", sa.Uuid, primary_key=True),
@@ -136,11 +136,21 @@ def upgrade() -> None:
         sa.Column("activity_id", sa.Uuid),
         sa.Column("sender", sa.LargeBinary),
         sa.Column("campaign_id", sa.Uuid),
-        sa.Index("area_assignment_by_area", "area_id", "assigned_at"),
-        sa.Index("area_assignment_by_assignee", "assignee"),
-        sa.Index("area_assignment_by_end", "until", **where("ended_at IS NULL")),
-        sa.Index("area_assignment_by_reminder", "remind_at", **where("ended_at IS NULL")),
-        sa.Index("area_assignment_open", "area_id", unique=True, **where("ended_at IS NULL")),
+    )
+    op.create_index("area_assignment_by_area", "area_assignment", ["area_id", "assigned_at"])
+    op.create_index("area_assignment_by_assignee", "area_assignment", ["assignee"])
+    op.create_index(
+        "area_assignment_open",
+        "area_assignment",
+        ["area_id"],
+        unique=True,
+        **where("ended_at IS NULL"),
+    )
+    op.create_index(
+        "area_assignment_by_end", "area_assignment", ["until"], **where("ended_at IS NULL")
+    )
+    op.create_index(
+        "area_assignment_by_reminder", "area_assignment", ["remind_at"], **where("ended_at IS NULL")
     )
     op.create_table(
         "area_round",
@@ -155,8 +165,8 @@ def upgrade() -> None:
         "attendance",
         sa.Column("activity_id", sa.Uuid, sa.ForeignKey("activity.id"), primary_key=True),
         sa.Column("member_id", sa.Uuid, primary_key=True),
-        sa.Index("attendance_by_member", "member_id"),
     )
+    op.create_index("attendance_by_member", "attendance", ["member_id"])
     op.create_table(
         "calendar_key",
         sa.Column("id", sa.Uuid, primary_key=True),
@@ -165,10 +175,10 @@ def upgrade() -> None:
         sa.Column("made_at", INSTANT, nullable=False),
         sa.Column("revoked_at", INSTANT),
         sa.Column("sender", sa.LargeBinary),
-        sa.Index("calendar_key_by_digest", "digest", unique=True),
-        sa.Index("calendar_key_by_time", "made_at", "id"),
-        sa.Index("calendar_key_by_unit", "unit", "made_at", "id"),
     )
+    op.create_index("calendar_key_by_digest", "calendar_key", ["digest"], unique=True)
+    op.create_index("calendar_key_by_time", "calendar_key", ["made_at", "id"])
+    op.create_index("calendar_key_by_unit", "calendar_key", ["unit", "made_at", "id"])
     op.create_table(
         "campaign",
         sa.Column("id", sa.Uuid, primary_key=True),
@@ -182,9 +192,9 @@ def upgrade() -> None:
         sa.Column("digest", sa.LargeBinary, nullable=False),
         sa.Column("sender", sa.LargeBinary),
         sa.Column("text", sa.String(2000)),
-        sa.Index("campaign_by_start", "starts_on", "id"),
-        sa.Index("campaign_by_unit", "unit", "starts_on", "id"),
     )
+    op.create_index("campaign_by_start", "campaign", ["starts_on", "id"])
+    op.create_index("campaign_by_unit", "campaign", ["unit", "starts_on", "id"])
     op.create_table(
         "campaign_goal",
         sa.Column("campaign_id", sa.Uuid, sa.ForeignKey("campaign.id"), primary_key=True),
@@ -201,8 +211,8 @@ def upgrade() -> None:
         "conference_year",
         sa.Column("year", sa.Integer, primary_key=True, autoincrement=False),
         sa.Column("activity_id", sa.Uuid, nullable=False),
-        sa.Index("conference_year_by_activity", "activity_id", unique=True),
     )
+    op.create_index("conference_year_by_activity", "conference_year", ["activity_id"], unique=True)
     op.create_table(
         "consultation",
         sa.Column("id", sa.Uuid, primary_key=True),
@@ -217,10 +227,10 @@ def upgrade() -> None:
         sa.Column("sender", sa.LargeBinary),
         sa.Column("results", sa.JSON),
         sa.Column("withdrawal_reason", sa.String(200)),
-        sa.Index("consultation_by_time", "opens_at", "id"),
-        sa.Index("consultation_to_close", "closed_at", "closes_at"),
-        sa.Index("consultation_to_open", "opened_at", "opens_at"),
     )
+    op.create_index("consultation_by_time", "consultation", ["opens_at", "id"])
+    op.create_index("consultation_to_open", "consultation", ["opened_at", "opens_at"])
+    op.create_index("consultation_to_close", "consultation", ["closed_at", "closes_at"])
     op.create_table(
         "consultation_answer",
         sa.Column("id", sa.Uuid, primary_key=True),
@@ -229,9 +239,11 @@ def upgrade() -> None:
         sa.Column("unit", sa.String(64), nullable=False),
         sa.Column("option", sa.Integer, nullable=False),
         sa.Column("answered_at", INSTANT, nullable=False),
-        sa.Index("answer_by_member", "member_id", "consultation_id", unique=True),
-        sa.Index("answer_by_unit", "consultation_id", "unit", "option"),
     )
+    op.create_index(
+        "answer_by_member", "consultation_answer", ["member_id", "consultation_id"], unique=True
+    )
+    op.create_index("answer_by_unit", "consultation_answer", ["consultation_id", "unit", "option"])
     op.create_table(
         "consultation_unit",
         sa.Column("consultation_id", sa.Uuid, sa.ForeignKey("consultation.id"), primary_key=True),
@@ -258,48 +270,55 @@ def upgrade() -> None:
         sa.Column("round", sa.Integer),
         sa.Column("door_report_id", sa.Uuid),
         sa.Column("topic_group", sa.Uuid),
-        sa.Index(
-            "conversation_at_workplace",
-            "unit",
-            "held_on",
-            "workplace",
-            "count",
-            "voided_at",
-            **where("workplace IS NOT NULL AND voided_at IS NULL"),
-        ),
-        sa.Index(
-            "conversation_by_campaign",
-            "campaign_id",
-            "unit",
-            "held_on",
-            **where("campaign_id IS NOT NULL AND voided_at IS NULL"),
-        ),
-        sa.Index("conversation_by_day", "held_on", "id"),
-        sa.Index(
-            "conversation_by_door_report", "door_report_id", **where("door_report_id IS NOT NULL")
-        ),
-        sa.Index("conversation_by_logger", "logged_by", **where("logged_by IS NOT NULL")),
-        sa.Index("conversation_by_topic_group", "topic_group", **where("topic_group IS NOT NULL")),
-        sa.Index("conversation_by_unit", "unit", "held_on", "id"),
-        sa.Index(
-            "conversation_by_volunteer", "logged_by", "held_on", **where("logged_by IS NOT NULL")
-        ),
-        sa.Index(
-            "conversation_of_campaign_at_workplace",
-            "campaign_id",
-            "unit",
-            "workplace",
-            "voided_at",
-            **where("workplace IS NOT NULL AND voided_at IS NULL"),
-        ),
+    )
+    op.create_index("conversation_by_day", "conversation", ["held_on", "id"])
+    op.create_index("conversation_by_unit", "conversation", ["unit", "held_on", "id"])
+    op.create_index(
+        "conversation_by_logger", "conversation", ["logged_by"], **where("logged_by IS NOT NULL")
+    )
+    op.create_index(
+        "conversation_by_campaign",
+        "conversation",
+        ["campaign_id", "unit", "held_on"],
+        **where("campaign_id IS NOT NULL AND voided_at IS NULL"),
+    )
+    op.create_index(
+        "conversation_at_workplace",
+        "conversation",
+        ["unit", "held_on", "workplace", "count", "voided_at"],
+        **where("workplace IS NOT NULL AND voided_at IS NULL"),
+    )
+    op.create_index(
+        "conversation_of_campaign_at_workplace",
+        "conversation",
+        ["campaign_id", "unit", "workplace", "voided_at"],
+        **where("workplace IS NOT NULL AND voided_at IS NULL"),
+    )
+    op.create_index(
+        "conversation_by_door_report",
+        "conversation",
+        ["door_report_id"],
+        **where("door_report_id IS NOT NULL"),
+    )
+    op.create_index(
+        "conversation_by_volunteer",
+        "conversation",
+        ["logged_by", "held_on"],
+        **where("logged_by IS NOT NULL"),
+    )
+    op.create_index(
+        "conversation_by_topic_group",
+        "conversation",
+        ["topic_group"],
+        **where("topic_group IS NOT NULL"),
     )
     op.create_table(
         "former_member",
         sa.Column("member_id", sa.Uuid, primary_key=True),
         sa.Column("into_id", sa.Uuid),
         sa.Column("revision", sa.Integer, nullable=False, server_default="0"),
-        sa.Index("former_member_by_other", "into_id"),
     )
+    op.create_index("former_member_by_other", "former_member", ["into_id"])
     op.create_table(
         "group_topic",
         sa.Column("topic_group", sa.Uuid, primary_key=True),
@@ -308,8 +327,8 @@ def upgrade() -> None:
         sa.Column("month", sa.Date, nullable=False),
         sa.Column("logged_on", sa.Date, nullable=False),
         sa.Column("conversations", sa.Integer, nullable=False),
-        sa.Index("group_topic_by_unit", "unit", "month"),
     )
+    op.create_index("group_topic_by_unit", "group_topic", ["unit", "month"])
     guide = op.create_table(
         "guide",
         sa.Column("word", sa.String(40), primary_key=True),
@@ -329,15 +348,15 @@ def upgrade() -> None:
         sa.Column("round", sa.Integer, nullable=False),
         sa.Column("outcome", sa.String(20)),
         sa.Column("visited_at", INSTANT),
-        sa.Index("household_by_round", "area_id", "round", "ordinal"),
-        sa.Index("household_in_order", "area_id", "ordinal", unique=True),
     )
+    op.create_index("household_in_order", "household", ["area_id", "ordinal"], unique=True)
+    op.create_index("household_by_round", "household", ["area_id", "round", "ordinal"])
     op.create_table(
         "late_report",
         sa.Column("id", BIG_KEY, primary_key=True),
         sa.Column("week", sa.Date, nullable=False),
-        sa.Index("late_report_by_week", "week"),
     )
+    op.create_index("late_report_by_week", "late_report", ["week"])
     op.create_table(
         "member_departure",
         sa.Column("member_id", sa.Uuid, primary_key=True),
@@ -359,8 +378,8 @@ def upgrade() -> None:
         sa.Column("unit", sa.String(64), primary_key=True),
         sa.Column("volunteer", sa.String(64), primary_key=True),
         sa.Column("conversations", sa.Integer, nullable=False),
-        sa.Index("participation_by_volunteer", "volunteer"),
     )
+    op.create_index("participation_by_volunteer", "participation", ["volunteer"])
     op.create_table(
         "policy_input",
         sa.Column("id", sa.Uuid, primary_key=True),
@@ -373,16 +392,16 @@ def upgrade() -> None:
         sa.Column("answer", sa.Text),
         sa.Column("answered_on", sa.Date),
         sa.Column("sender", sa.LargeBinary),
-        sa.Index("policy_input_by_time", "received_at", "id"),
-        sa.Index("policy_input_by_topic", "topic", "received_at", "id"),
-        sa.Index("policy_input_by_unit", "unit", "received_at", "id"),
     )
+    op.create_index("policy_input_by_time", "policy_input", ["received_at", "id"])
+    op.create_index("policy_input_by_unit", "policy_input", ["unit", "received_at", "id"])
+    op.create_index("policy_input_by_topic", "policy_input", ["topic", "received_at", "id"])
     op.create_table(
         "prospect_attendance",
         sa.Column("activity_id", sa.Uuid, sa.ForeignKey("activity.id"), primary_key=True),
         sa.Column("prospect_id", sa.Uuid, primary_key=True),
-        sa.Index("attendance_by_prospect", "prospect_id"),
     )
+    op.create_index("attendance_by_prospect", "prospect_attendance", ["prospect_id"])
     op.create_table(
         "signup",
         sa.Column("id", sa.Uuid, primary_key=True),
@@ -395,10 +414,10 @@ def upgrade() -> None:
         sa.Column("sender", sa.LargeBinary),
         sa.Column("public", sa.Boolean, nullable=False, server_default=sa.false()),
         sa.Column("cancelled_by_leave", sa.Boolean, nullable=False, server_default=sa.false()),
-        sa.Index("signup_by_member", "member_id"),
-        sa.Index("signup_by_number", "activity_id", "number", "id"),
-        sa.Index("signup_by_prospect", "prospect_id"),
     )
+    op.create_index("signup_by_number", "signup", ["activity_id", "number", "id"])
+    op.create_index("signup_by_member", "signup", ["member_id"])
+    op.create_index("signup_by_prospect", "signup", ["prospect_id"])
     op.create_table(
         "tally",
         sa.Column("id", sa.Uuid, primary_key=True),
@@ -413,8 +432,8 @@ def upgrade() -> None:
         sa.Column("logged_at", INSTANT, nullable=False),
         sa.Column("sender", sa.LargeBinary),
         sa.Column("voided_at", INSTANT),
-        sa.Index("tally_by_assignment", "assignment_id"),
     )
+    op.create_index("tally_by_assignment", "tally", ["assignment_id"])
     op.create_table(
         "template",
         sa.Column("id", sa.Uuid, primary_key=True),
@@ -424,10 +443,10 @@ def upgrade() -> None:
         sa.Column("created_at", INSTANT, nullable=False),
         sa.Column("shared_at", INSTANT),
         sa.Column("sender", sa.LargeBinary),
-        sa.Index("template_by_kind", "kind", "created_at", "id"),
-        sa.Index("template_by_time", "created_at", "id"),
-        sa.Index("template_by_unit", "unit", "created_at", "id"),
     )
+    op.create_index("template_by_time", "template", ["created_at", "id"])
+    op.create_index("template_by_unit", "template", ["unit", "created_at", "id"])
+    op.create_index("template_by_kind", "template", ["kind", "created_at", "id"])
     op.create_table(
         "template_review",
         sa.Column("template_id", sa.Uuid, sa.ForeignKey("template.id"), primary_key=True),
@@ -449,7 +468,9 @@ def upgrade() -> None:
         sa.Column("has_material", sa.Boolean, nullable=False),
         sa.Column("created_at", INSTANT, nullable=False),
         sa.Column("sender", sa.LargeBinary),
-        sa.Index("template_version_by_number", "template_id", "version", unique=True),
+    )
+    op.create_index(
+        "template_version_by_number", "template_version", ["template_id", "version"], unique=True
     )
     topic = op.create_table(
         "topic",
@@ -468,9 +489,9 @@ def upgrade() -> None:
         sa.Column("logged_at", INSTANT, nullable=False),
         sa.Column("sender", sa.LargeBinary),
         sa.Column("voided_at", INSTANT),
-        sa.Index("visit_by_assignment", "assignment_id"),
-        sa.Index("visit_by_household", "household_id"),
     )
+    op.create_index("visit_by_household", "visit", ["household_id"])
+    op.create_index("visit_by_assignment", "visit", ["assignment_id"])
     op.create_table(
         "volunteer_count",
         sa.Column("week", sa.Date, primary_key=True),
@@ -498,9 +519,9 @@ def upgrade() -> None:
         sa.Column("published_at", INSTANT),
         sa.Column("digest", sa.LargeBinary, nullable=False),
         sa.Column("sender", sa.LargeBinary),
-        sa.Index("wheel_by_day", "starts_on", "id"),
-        sa.Index("wheel_by_unit", "unit", "starts_on", "id"),
     )
+    op.create_index("wheel_by_day", "wheel", ["starts_on", "id"])
+    op.create_index("wheel_by_unit", "wheel", ["unit", "starts_on", "id"])
     op.create_table(
         "wheel_entry",
         sa.Column("id", sa.Uuid, primary_key=True),
@@ -516,8 +537,8 @@ def upgrade() -> None:
         sa.Column("created_at", INSTANT, nullable=False),
         sa.Column("withdrawn_at", INSTANT),
         sa.Column("sender", sa.LargeBinary),
-        sa.Index("wheel_entry_by_window", "wheel_id", "from_on", "id"),
     )
+    op.create_index("wheel_entry_by_window", "wheel_entry", ["wheel_id", "from_on", "id"])
     op.create_table(
         "wheel_adaptation",
         sa.Column("entry_id", sa.Uuid, sa.ForeignKey("wheel_entry.id"), primary_key=True),
@@ -538,8 +559,8 @@ def upgrade() -> None:
         sa.Column("name", sa.String(200), nullable=False),
         sa.Column("sender", sa.LargeBinary),
         sa.UniqueConstraint("name"),
-        sa.Index("workplace_by_unit", "unit", "name"),
     )
+    op.create_index("workplace_by_unit", "workplace", ["unit", "name"])
     op.create_table(
         "year_count",
         sa.Column("unit", sa.String(64), primary_key=True),

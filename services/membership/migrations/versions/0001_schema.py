@@ -43,8 +43,8 @@ def upgrade() -> None:
         sa.Column("who", sa.Text, nullable=False),
         sa.Column("purpose", sa.String(200), nullable=False),
         sa.Column("what", sa.String(10), nullable=False),
-        sa.Index("access_log_by_member", "member_id", "id"),
     )
+    op.create_index("access_log_by_member", "access_log", ["member_id", "id"])
     forbid_changes("access_log", "the access log is only added to")
     op.create_table(
         "member",
@@ -77,37 +77,57 @@ def upgrade() -> None:
         sa.Column("unpublished_until", sa.Date),
         sa.Column("protected", sa.Boolean, nullable=False, server_default=sa.false()),
         sa.Column("identified_by", sa.String(64)),
-        sa.Index("member_by_cohort", "joined_unit", "joined_on", "left_on", "status"),
-        sa.Index("member_by_day", "joined_on", "id"),
-        sa.Index("member_by_email_mark", "email_mark", **where("email_mark IS NOT NULL")),
-        sa.Index("member_by_leave", "left_on", **where("left_on IS NOT NULL")),
-        sa.Index(
-            "member_by_member_number_mark",
-            "member_number_mark",
-            **where("member_number_mark IS NOT NULL"),
-        ),
-        sa.Index("member_by_merge", "merged_into", **where("merged_into IS NOT NULL")),
-        sa.Index(
-            "member_by_name_birth_mark", "name_birth_mark", **where("name_birth_mark IS NOT NULL")
-        ),
-        sa.Index(
-            "member_by_name_email_mark", "name_email_mark", **where("name_email_mark IS NOT NULL")
-        ),
-        sa.Index(
-            "member_by_name_phone_mark", "name_phone_mark", **where("name_phone_mark IS NOT NULL")
-        ),
-        sa.Index(
-            "member_by_payment", "status", "paid_until", "id", **where("paid_until IS NOT NULL")
-        ),
-        sa.Index(
-            "member_by_personal_number_mark",
-            "personal_number_mark",
-            **where("personal_number_mark IS NOT NULL"),
-        ),
-        sa.Index("member_by_phone_mark", "phone_mark", **where("phone_mark IS NOT NULL")),
-        sa.Index("member_by_status", "status", "joined_on", "id"),
-        sa.Index("member_by_unit", "unit", "status"),
-        sa.Index("member_by_unit_and_day", "unit", "joined_on", "id"),
+    )
+    op.create_index("member_by_day", "member", ["joined_on", "id"])
+    op.create_index("member_by_unit", "member", ["unit", "status"])
+    op.create_index(
+        "member_by_payment",
+        "member",
+        ["status", "paid_until", "id"],
+        **where("paid_until IS NOT NULL"),
+    )
+    op.create_index("member_by_status", "member", ["status", "joined_on", "id"])
+    op.create_index("member_by_unit_and_day", "member", ["unit", "joined_on", "id"])
+    op.create_index("member_by_cohort", "member", ["joined_unit", "joined_on", "left_on", "status"])
+    op.create_index(
+        "member_by_email_mark", "member", ["email_mark"], **where("email_mark IS NOT NULL")
+    )
+    op.create_index(
+        "member_by_phone_mark", "member", ["phone_mark"], **where("phone_mark IS NOT NULL")
+    )
+    op.create_index(
+        "member_by_name_birth_mark",
+        "member",
+        ["name_birth_mark"],
+        **where("name_birth_mark IS NOT NULL"),
+    )
+    op.create_index(
+        "member_by_merge", "member", ["merged_into"], **where("merged_into IS NOT NULL")
+    )
+    op.create_index("member_by_leave", "member", ["left_on"], **where("left_on IS NOT NULL"))
+    op.create_index(
+        "member_by_personal_number_mark",
+        "member",
+        ["personal_number_mark"],
+        **where("personal_number_mark IS NOT NULL"),
+    )
+    op.create_index(
+        "member_by_member_number_mark",
+        "member",
+        ["member_number_mark"],
+        **where("member_number_mark IS NOT NULL"),
+    )
+    op.create_index(
+        "member_by_name_email_mark",
+        "member",
+        ["name_email_mark"],
+        **where("name_email_mark IS NOT NULL"),
+    )
+    op.create_index(
+        "member_by_name_phone_mark",
+        "member",
+        ["name_phone_mark"],
+        **where("name_phone_mark IS NOT NULL"),
     )
     op.create_table(
         "assignment",
@@ -132,12 +152,18 @@ def upgrade() -> None:
         sa.Column("revision", sa.Integer),
         sa.Column("voided", sa.Boolean, nullable=False, server_default=sa.false()),
         sa.Column("ended_by_leave", sa.Date),
-        sa.Index("assignment_by_day", "started_on", "id"),
-        sa.Index("assignment_by_mandate", "mandate_until", "id"),
-        sa.Index("assignment_by_member", "member_id"),
-        sa.Index("assignment_by_task", "task_id"),
-        sa.Index("assignment_by_unit", "unit", "role", "ended_on"),
-        sa.Index("assignment_of_post", "unit", "post", unique=True, **where("ended_on IS NULL")),
+    )
+    op.create_index("assignment_by_member", "assignment", ["member_id"])
+    op.create_index("assignment_by_day", "assignment", ["started_on", "id"])
+    op.create_index("assignment_by_unit", "assignment", ["unit", "role", "ended_on"])
+    op.create_index("assignment_by_task", "assignment", ["task_id"])
+    op.create_index("assignment_by_mandate", "assignment", ["mandate_until", "id"])
+    op.create_index(
+        "assignment_of_post",
+        "assignment",
+        ["unit", "post"],
+        unique=True,
+        **where("ended_on IS NULL"),
     )
     op.create_table(
         "blind_key",
@@ -173,8 +199,8 @@ def upgrade() -> None:
         sa.Column("unit", sa.String(64), nullable=False),
         sa.Column("protected", sa.Boolean, nullable=False),
         sa.Column("identified_by", sa.String(64)),
-        sa.Index("erased_index_by_mark", "mark"),
     )
+    op.create_index("erased_index_by_mark", "erased_index", ["mark"])
     op.create_table(
         "fact_change",
         sa.Column("unit", sa.String(64), primary_key=True),
@@ -204,8 +230,8 @@ def upgrade() -> None:
         sa.Column("text", sa.LargeBinary),
         sa.Column("ended_on", sa.Date),
         sa.Column("digest", sa.LargeBinary, nullable=False),
-        sa.Index("follow_up_by_unit", "unit", "ended_on"),
     )
+    op.create_index("follow_up_by_unit", "follow_up", ["unit", "ended_on"])
     op.create_table(
         "harassment_contacts",
         sa.Column("unit", sa.String(64), primary_key=True),
@@ -230,10 +256,10 @@ def upgrade() -> None:
         sa.Column("conversation_id", sa.Uuid),
         sa.Column("activity_id", sa.Uuid),
         sa.Column("signup_id", sa.Uuid),
-        sa.Index("ix_interest_key_person_mark", "person_mark"),
-        sa.Index("ix_interest_key_prospect_id", "prospect_id"),
-        sa.Index("ix_interest_key_sent_at", "sent_at"),
     )
+    op.create_index("ix_interest_key_person_mark", "interest_key", ["person_mark"])
+    op.create_index("ix_interest_key_sent_at", "interest_key", ["sent_at"])
+    op.create_index("ix_interest_key_prospect_id", "interest_key", ["prospect_id"])
     op.create_table(
         "journey",
         sa.Column("member_id", sa.Uuid, primary_key=True),
@@ -241,8 +267,8 @@ def upgrade() -> None:
         sa.Column("introduction_completed_on", sa.Date),
         sa.Column("education_completed_on", sa.Date),
         sa.Column("first_activity_on", sa.Date),
-        sa.Index("journey_by_due", "next_due_on"),
     )
+    op.create_index("journey_by_due", "journey", ["next_due_on"])
     op.create_table(
         "journey_completion",
         sa.Column("member_id", sa.Uuid, primary_key=True),
@@ -269,14 +295,14 @@ def upgrade() -> None:
         sa.Column("sender", sa.LargeBinary),
         sa.Column("withdrawn", sa.Boolean, nullable=False, server_default=sa.false()),
         sa.Column("digest", sa.LargeBinary, nullable=False),
-        sa.Index("local_task_by_unit", "unit"),
     )
+    op.create_index("local_task_by_unit", "local_task", ["unit"])
     op.create_table(
         "member_name_word",
         sa.Column("mark", sa.LargeBinary, primary_key=True),
         sa.Column("member_id", sa.Uuid, primary_key=True),
-        sa.Index("ix_member_name_word_member_id", "member_id"),
     )
+    op.create_index("ix_member_name_word_member_id", "member_name_word", ["member_id"])
     op.create_table(
         "mentorship",
         sa.Column("id", sa.Uuid, primary_key=True),
@@ -287,10 +313,16 @@ def upgrade() -> None:
         sa.Column("ended_on", sa.Date),
         sa.Column("sender", sa.LargeBinary),
         sa.Column("ended_by_leave", sa.Date),
-        sa.Index("mentorship_by_day", "started_on", "id"),
-        sa.Index("mentorship_by_mentee", "mentee_id"),
-        sa.Index("mentorship_by_mentor", "mentor_id"),
-        sa.Index("mentorship_of_mentee", "mentee_id", unique=True, **where("ended_on IS NULL")),
+    )
+    op.create_index("mentorship_by_day", "mentorship", ["started_on", "id"])
+    op.create_index("mentorship_by_mentor", "mentorship", ["mentor_id"])
+    op.create_index("mentorship_by_mentee", "mentorship", ["mentee_id"])
+    op.create_index(
+        "mentorship_of_mentee",
+        "mentorship",
+        ["mentee_id"],
+        unique=True,
+        **where("ended_on IS NULL"),
     )
     op.create_table(
         "merge_details",
@@ -298,8 +330,8 @@ def upgrade() -> None:
         sa.Column("into_id", sa.Uuid, nullable=False),
         sa.Column("merged_on", sa.Date, nullable=False),
         sa.Column("details", sa.LargeBinary, nullable=False),
-        sa.Index("ix_merge_details_into_id", "into_id"),
     )
+    op.create_index("ix_merge_details_into_id", "merge_details", ["into_id"])
     op.create_table(
         "panel_wave",
         sa.Column("id", sa.Uuid, primary_key=True),
@@ -309,9 +341,9 @@ def upgrade() -> None:
         sa.Column("sample", sa.Integer),
         sa.Column("closed_on", sa.Date),
         sa.Column("sender", sa.LargeBinary),
-        sa.Index("panel_wave_by_day", "opens_on", "id"),
-        sa.Index("panel_wave_by_end", "closed_on", "closes_on"),
     )
+    op.create_index("panel_wave_by_day", "panel_wave", ["opens_on", "id"])
+    op.create_index("panel_wave_by_end", "panel_wave", ["closed_on", "closes_on"])
     op.create_table(
         "panel_draw",
         sa.Column("wave_id", sa.Uuid, sa.ForeignKey("panel_wave.id"), primary_key=True),
@@ -323,16 +355,16 @@ def upgrade() -> None:
         "panel_drawn",
         sa.Column("wave_id", sa.Uuid, sa.ForeignKey("panel_wave.id"), primary_key=True),
         sa.Column("member_id", sa.Uuid, primary_key=True),
-        sa.Index("panel_drawn_by_member", "member_id"),
     )
+    op.create_index("panel_drawn_by_member", "panel_drawn", ["member_id"])
     op.create_table(
         "panel_invitation",
         sa.Column("token", sa.LargeBinary, primary_key=True),
         sa.Column("wave_id", sa.Uuid, sa.ForeignKey("panel_wave.id"), nullable=False),
         sa.Column("unit", sa.String(64), nullable=False),
         sa.Column("used", sa.Boolean, nullable=False),
-        sa.Index("panel_invitation_by_wave", "wave_id"),
     )
+    op.create_index("panel_invitation_by_wave", "panel_invitation", ["wave_id"])
     op.create_table(
         "panel_tally",
         sa.Column("wave_id", sa.Uuid, sa.ForeignKey("panel_wave.id"), primary_key=True),
@@ -351,10 +383,10 @@ def upgrade() -> None:
         sa.Column("left_unit", sa.String(64), nullable=False),
         sa.Column("left_on", sa.Date, nullable=False),
         sa.Column("reason", sa.String(20), nullable=False),
-        sa.Index("past_membership_by_join", "joined_on"),
-        sa.Index("past_membership_by_leave", "left_on"),
-        sa.Index("past_membership_by_unit", "unit", "joined_on", "left_on"),
     )
+    op.create_index("past_membership_by_unit", "past_membership", ["unit", "joined_on", "left_on"])
+    op.create_index("past_membership_by_join", "past_membership", ["joined_on"])
+    op.create_index("past_membership_by_leave", "past_membership", ["left_on"])
     op.create_table(
         "prospect",
         sa.Column("id", sa.Uuid, primary_key=True),
@@ -380,13 +412,13 @@ def upgrade() -> None:
         sa.Column("phone_mark", sa.LargeBinary),
         sa.Column("wish", sa.String(10)),
         sa.Column("confirmed", sa.Boolean, nullable=False, server_default=sa.false()),
-        sa.Index("prospect_by_age", "status", "heard_on", "id"),
-        sa.Index("prospect_by_day", "registered_on", "id"),
-        sa.Index("prospect_by_email_mark", "email_mark"),
-        sa.Index("prospect_by_member", "member_id"),
-        sa.Index("prospect_by_phone_mark", "phone_mark"),
-        sa.Index("prospect_by_unit", "unit", "status"),
     )
+    op.create_index("prospect_by_email_mark", "prospect", ["email_mark"])
+    op.create_index("prospect_by_phone_mark", "prospect", ["phone_mark"])
+    op.create_index("prospect_by_day", "prospect", ["registered_on", "id"])
+    op.create_index("prospect_by_unit", "prospect", ["unit", "status"])
+    op.create_index("prospect_by_age", "prospect", ["status", "heard_on", "id"])
+    op.create_index("prospect_by_member", "prospect", ["member_id"])
     op.create_table(
         "prospect_ask",
         sa.Column("id", sa.Uuid, primary_key=True),
@@ -396,15 +428,15 @@ def upgrade() -> None:
         sa.Column("by", sa.String(64), nullable=False),
         sa.Column("answer", sa.String(10)),
         sa.Column("sender", sa.LargeBinary),
-        sa.Index("ask_by_prospect", "prospect_id"),
-        sa.Index("ask_by_unit", "unit", "by"),
     )
+    op.create_index("ask_by_prospect", "prospect_ask", ["prospect_id"])
+    op.create_index("ask_by_unit", "prospect_ask", ["unit", "by"])
     op.create_table(
         "prospect_name_word",
         sa.Column("mark", sa.LargeBinary, primary_key=True),
         sa.Column("prospect_id", sa.Uuid, primary_key=True),
-        sa.Index("ix_prospect_name_word_prospect_id", "prospect_id"),
     )
+    op.create_index("ix_prospect_name_word_prospect_id", "prospect_name_word", ["prospect_id"])
     op.create_table(
         "published_commitment",
         sa.Column("unit", sa.String(64), primary_key=True),
@@ -435,9 +467,9 @@ def upgrade() -> None:
         sa.Column("from_unit", sa.String(64), nullable=False),
         sa.Column("to_unit", sa.String(64), nullable=False),
         sa.Column("on", sa.Date, nullable=False),
-        sa.Index("transfer_by_day", "on"),
-        sa.Index("transfer_once", "member_id", "to_unit", "on", unique=True),
     )
+    op.create_index("transfer_once", "transfer", ["member_id", "to_unit", "on"], unique=True)
+    op.create_index("transfer_by_day", "transfer", ["on"])
     op.create_table(
         "unit_version",
         sa.Column("unit", sa.String(64), sa.ForeignKey("unit.code"), primary_key=True),

@@ -51,9 +51,9 @@ def upgrade() -> None:
         sa.Column("ended_on", sa.Date),
         sa.Column("revision", sa.Integer, nullable=False, server_default="0"),
         sa.Column("holder_id", sa.Uuid),
-        sa.Index("ix_counted_assignment_member_id", "member_id"),
-        sa.Index("ix_counted_assignment_unit_role", "unit", "role"),
     )
+    op.create_index("ix_counted_assignment_unit_role", "counted_assignment", ["unit", "role"])
+    op.create_index("ix_counted_assignment_member_id", "counted_assignment", ["member_id"])
     op.create_table(
         "counted_commitment",
         sa.Column("unit", sa.String(64), primary_key=True),
@@ -83,8 +83,8 @@ def upgrade() -> None:
         sa.Column("member_id", sa.Uuid, nullable=False),
         sa.Column("version", sa.Integer, nullable=False),
         sa.Column("offered_on", sa.Date),
-        sa.Index("ix_counted_offer_member_id", "member_id"),
     )
+    op.create_index("ix_counted_offer_member_id", "counted_offer", ["member_id"])
     op.create_table(
         "day_counter",
         sa.Column("unit", sa.String(64), primary_key=True),
@@ -164,8 +164,8 @@ def upgrade() -> None:
         sa.Column("source", sa.String(200)),
         sa.Column("changed_by", sa.String(200), nullable=False),
         sa.Column("changed_at", INSTANT, nullable=False),
-        sa.Index("target_change_of_unit", "unit", "goal", "number"),
     )
+    op.create_index("target_change_of_unit", "target_change", ["unit", "goal", "number"])
     op.create_table(
         "told_segment",
         sa.Column("day", sa.Date, primary_key=True),

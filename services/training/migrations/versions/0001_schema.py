@@ -23,9 +23,9 @@ def upgrade() -> None:
         sa.Column("completed_on", sa.Date, nullable=False),
         sa.Column("sender", sa.LargeBinary),
         sa.Column("voided_at", INSTANT),
-        sa.Index("completion_by_member", "member_id", "course_id"),
-        sa.Index("completion_by_session", "session_id"),
     )
+    op.create_index("completion_by_session", "completion", ["session_id"])
+    op.create_index("completion_by_member", "completion", ["member_id", "course_id"])
     op.create_table(
         "course",
         sa.Column("id", sa.Uuid, primary_key=True),
@@ -37,9 +37,9 @@ def upgrade() -> None:
         sa.Column("description", sa.Text),
         sa.Column("partners", sa.JSON),
         sa.Column("always_open", sa.Boolean, nullable=False, server_default=sa.false()),
-        sa.Index("course_by_kind", "kind", "id"),
-        sa.Index("course_by_unit", "unit", "id"),
     )
+    op.create_index("course_by_unit", "course", ["unit", "id"])
+    op.create_index("course_by_kind", "course", ["kind", "id"])
     op.create_table(
         "course_requirement",
         sa.Column("course_id", sa.Uuid, sa.ForeignKey("course.id"), primary_key=True),
@@ -67,10 +67,10 @@ def upgrade() -> None:
         sa.Column("shown_grades", sa.Integer, nullable=False, server_default="0"),
         sa.Column("shown_grade_sum", sa.Integer, nullable=False, server_default="0"),
         sa.Column("address", sa.String(200)),
-        sa.Index("course_session_by_course", "course_id", "starts_on", "id"),
-        sa.Index("course_session_by_day", "starts_on", "id"),
-        sa.Index("course_session_by_unit", "unit", "starts_on", "id"),
     )
+    op.create_index("course_session_by_day", "course_session", ["starts_on", "id"])
+    op.create_index("course_session_by_unit", "course_session", ["unit", "starts_on", "id"])
+    op.create_index("course_session_by_course", "course_session", ["course_id", "starts_on", "id"])
     op.create_table(
         "double_seen",
         sa.Column("member_id", sa.Uuid, primary_key=True),
@@ -89,10 +89,10 @@ def upgrade() -> None:
         sa.Column("review_id", sa.Uuid),
         sa.Column("offer_id", sa.Uuid),
         sa.UniqueConstraint("session_id", "member_id"),
-        sa.Index("enrolment_by_member", "member_id"),
-        sa.Index("enrolment_by_number", "session_id", "number", "id"),
-        sa.Index("enrolment_by_state", "session_id", "state", "number"),
     )
+    op.create_index("enrolment_by_number", "enrolment", ["session_id", "number", "id"])
+    op.create_index("enrolment_by_state", "enrolment", ["session_id", "state", "number"])
+    op.create_index("enrolment_by_member", "enrolment", ["member_id"])
     op.create_table(
         "leave_seen",
         sa.Column("member_id", sa.Uuid, primary_key=True),
@@ -111,8 +111,8 @@ def upgrade() -> None:
         "moved_record",
         sa.Column("record_id", sa.Uuid, primary_key=True),
         sa.Column("member_id", sa.Uuid, primary_key=True),
-        sa.Index("ix_moved_record_member_id", "member_id"),
     )
+    op.create_index("ix_moved_record_member_id", "moved_record", ["member_id"])
     op.create_table(
         "obligation",
         sa.Column("id", sa.Uuid, primary_key=True),
@@ -135,17 +135,24 @@ def upgrade() -> None:
         sa.Column("remind_on", sa.Date),
         sa.Column("remind_last_on", sa.Date),
         sa.Column("revision", sa.Integer, nullable=False, server_default="0"),
-        sa.Index("obligation_by_deadline", "due_order", "id", **where("status = 'open'")),
-        sa.Index("obligation_by_due", "due_order", "id"),
-        sa.Index("obligation_by_member", "member_id"),
-        sa.Index(
-            "obligation_by_remind_last_on",
-            "remind_last_on",
-            "id",
-            **where("remind_last_on IS NOT NULL"),
-        ),
-        sa.Index("obligation_by_remind_on", "remind_on", "id", **where("remind_on IS NOT NULL")),
-        sa.Index("obligation_by_status", "status", "due_order", "id"),
+    )
+    op.create_index("obligation_by_member", "obligation", ["member_id"])
+    op.create_index("obligation_by_due", "obligation", ["due_order", "id"])
+    op.create_index("obligation_by_status", "obligation", ["status", "due_order", "id"])
+    op.create_index(
+        "obligation_by_remind_on",
+        "obligation",
+        ["remind_on", "id"],
+        **where("remind_on IS NOT NULL"),
+    )
+    op.create_index(
+        "obligation_by_remind_last_on",
+        "obligation",
+        ["remind_last_on", "id"],
+        **where("remind_last_on IS NOT NULL"),
+    )
+    op.create_index(
+        "obligation_by_deadline", "obligation", ["due_order", "id"], **where("status = 'open'")
     )
     # SQLite prefers the newest of two equally good indexes, so this one is created last.
     op.create_index(
@@ -165,8 +172,8 @@ def upgrade() -> None:
         sa.Column("recorded_at", INSTANT, nullable=False),
         sa.Column("withdrawn_at", INSTANT),
         sa.Column("sender", sa.LargeBinary),
-        sa.Index("offer_by_member", "member_id"),
     )
+    op.create_index("offer_by_member", "offer", ["member_id"])
     op.create_table(
         "participant_calendar",
         sa.Column("id", sa.Uuid, primary_key=True),
@@ -176,8 +183,8 @@ def upgrade() -> None:
         sa.Column("revoked_at", INSTANT),
         sa.Column("unit", sa.String(64), nullable=False),
         sa.Column("sender", sa.LargeBinary),
-        sa.Index("participant_calendar_by_member", "member_id"),
     )
+    op.create_index("participant_calendar_by_member", "participant_calendar", ["member_id"])
     op.create_table(
         "planned_course",
         sa.Column("year", sa.Integer, primary_key=True),
@@ -195,14 +202,14 @@ def upgrade() -> None:
         sa.Column("ended_on", sa.Date),
         sa.Column("revision", sa.Integer, nullable=False, server_default="0"),
         sa.Column("holder_id", sa.Uuid),
-        sa.Index("post_seen_by_member", "member_id"),
     )
+    op.create_index("post_seen_by_member", "post_seen", ["member_id"])
     op.create_table(
         "released_place",
         sa.Column("enrolment_id", sa.Uuid, primary_key=True),
         sa.Column("member_id", sa.Uuid, nullable=False),
-        sa.Index("ix_released_place_member_id", "member_id"),
     )
+    op.create_index("ix_released_place_member_id", "released_place", ["member_id"])
     op.create_table(
         "trainee",
         sa.Column("member_id", sa.Uuid, primary_key=True),

@@ -8,7 +8,7 @@ from uuid import UUID
 
 import orjson
 
-from infra.context import Context, working_on
+from infra.context import Context
 from infra.events.event import Fact, as_published
 from infra.events.feed_table import with_position
 from infra.events.outbox import encode
@@ -68,8 +68,8 @@ def values(field: Schema) -> list[Any]:
 
 
 def _body(fact: Fact, context: Context, omitted: Collection[str] = ()) -> bytes:
-    with working_on(context):
-        event = orjson.loads(with_position(encode(fact, EVENT_ID, INSTANT), MAX_INTEGER, EPOCH))
+    body = encode(fact, EVENT_ID, INSTANT, context)
+    event = orjson.loads(with_position(body, MAX_INTEGER, EPOCH))
     for name in omitted:
         event["data"].pop(name, None)
     return orjson.dumps(event)

@@ -29,7 +29,7 @@ TREE = Tree(
 )
 
 
-def entries_by_title(answers: dict[str, int]) -> set[str]:
+def shown_units(answers: dict[str, int]) -> set[str]:
     """Return the units whose results are shown, given the number of answers per branch."""
     totals: Counter[str] = Counter()
     for branch, count in answers.items():
@@ -50,20 +50,20 @@ def entries_by_title(answers: dict[str, int]) -> set[str]:
     ],
 )
 def test_small_unit_is_suppressed_with_next_smallest(answers: dict[str, int], units: str) -> None:
-    assert entries_by_title(answers) == set(units.split())
+    assert shown_units(answers) == set(units.split())
 
 
 @given(st.dictionaries(st.sampled_from(BRANCHES), st.integers(MIN_PEOPLE, 14)))
 @tried(50)
 def test_nothing_is_suppressed_without_small_units(answers: dict[str, int]) -> None:
-    assert entries_by_title(answers) == {unit for branch in answers for unit in TREE.path(branch)}
+    assert shown_units(answers) == {unit for branch in answers for unit in TREE.path(branch)}
 
 
 @given(st.dictionaries(st.sampled_from(BRANCHES), st.integers(1, 14)))
 @tried(200)
 def test_subtracting_results_reveals_no_small_group(answers: dict[str, int]) -> None:
     """No sum or difference separates answers that are part of exactly the same results."""
-    units = entries_by_title(answers)
+    units = shown_units(answers)
     groups: Counter[frozenset[str]] = Counter()
     for branch, count in answers.items():
         groups[frozenset(units.intersection(TREE.path(branch)))] += count

@@ -111,7 +111,8 @@ def test_sqlite_transaction_yields_only_after_its_time_slice(
     monkeypatch.setattr("infra.database.engine.time", clock)
     database = Database(f"sqlite:///{tmp_path}/long.db", "campaign")
     with closing(database), database.transaction() as session:
-        for now, yields in ((1.0, 0), (1.001, 0), (1.1, 1), (1.101, 1)):
+        # The connection's first statement yields, and starts the first slice.
+        for now, yields in ((1.0, 1), (1.001, 1), (1.1, 2), (1.101, 2)):
             clock.monotonic.return_value = now
             session.execute(text("SELECT 1"))
             assert clock.sleep.call_count == yields

@@ -140,10 +140,10 @@ def test_merging_rejoined_member_reverses_only_what_was_counted(
     actual = CountedFeed(str(tmp_path), "actual").handle(
         [*unit_events(), ("member_joined", duplicates)]
     )
-    member_goals = actual.counters()["day_counter"]
-    assert len(
-        [row for row in member_goals if row[0] == "SE" and row[1] == "recruited.digital"]
-    ) == (recruited)
+    rows = actual.counters()["day_counter"]
+    assert len([row for row in rows if row[0] == "SE" and row[1] == "recruited.digital"]) == (
+        recruited
+    )
 
     actual.handle([("member_merged", {**duplicates, "transfers": []})])
 

@@ -164,11 +164,11 @@ def test_statuses_are_not_recorded_while_counters_lag(database: Database) -> Non
     deliver(Metrics(database), registered("1001"))
     service = cast("Any", MetricsService())
     service.database, service.units = database, Units()
-    pending_changes = []
+    row_counts = []
     for current in (False, True):
         service.lag_watch = SimpleNamespace(lag=LagSummary(current=current))
         service.watch_statuses()
         with database.read_only() as session:
-            pending_changes.append(session.scalar(select(func.count()).select_from(GoalStatus)))
-    assert pending_changes[0] == 0
-    assert pending_changes[1]
+            row_counts.append(session.scalar(select(func.count()).select_from(GoalStatus)))
+    assert row_counts[0] == 0
+    assert row_counts[1]

@@ -177,9 +177,9 @@ def test_concurrent_changes_cannot_create_prerequisite_cycle(race_database: Data
         tree = units.load_tree(session)
         first, second = (course(session, tree).id for _ in range(2))
 
-    def requiring(get_obligation: UUID, other: UUID) -> Callable[[Session], None]:
+    def requiring(course_id: UUID, other: UUID) -> Callable[[Session], None]:
         def work(session: Session) -> None:
-            require_courses(session, get_row(session, Course, get_obligation, lock=True), [other])
+            require_courses(session, get_row(session, Course, course_id, lock=True), [other])
 
         return work
 

@@ -80,11 +80,7 @@ def test_concurrent_overdue_runs_share_work_without_blocking(postgresql: Databas
         ] * 2
         for each in members:
             events = published(session, INTRODUCTION)
-            ((name, fact),) = [
-                first_session
-                for first_session in events[-2:]
-                if first_session[1]["member_id"] == str(each)
-            ]
+            ((name, fact),) = [event for event in events[-2:] if event[1]["member_id"] == str(each)]
             overdue = get_obligation(session, INTRODUCTION, each).event(ObligationOverdue)
             assert name == "obligation_overdue"
             assert fact == json.plain(overdue.data())

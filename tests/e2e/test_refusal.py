@@ -158,7 +158,7 @@ def test_other_services_keep_running_when_one_refuses_to_start(site: Site) -> No
 
 def test_service_starts_once_conflicting_queue_is_deleted(site: Site) -> None:
     queue_of_another_type(site)
-    process.samtal(["run", "metrics"], site.home, site.env, ok=False)
+    assert site.start("metrics").wait(process.TIMEOUT_SECONDS) == 1
     site.channel.queue_delete(QUEUE)
     running: Running = process.start(["metrics"], site.home, site.env)
     try:

@@ -1,1 +1,4 @@
-"""Measures Samtal's requirements, beside its peers: `python -m bench` prints one table."""
+"""Benchmarks that compare Samtal with its targets and with other frameworks.
+
+Run them with `python -m bench`.
+"""

@@ -31,7 +31,7 @@ DEFAULT_PARTS = ("counting", "posting", "latency", "import", "page")
 
 
 def main(names: list[str]) -> int:
-    """Returns 1 if a part that ran missed a target."""
+    """Run the named benchmarks. Returns exit code 1 if any misses its target."""
     if unknown := set(names) - set(PARTS):
         print(f"Unknown: {', '.join(unknown)}. Choose from {', '.join(PARTS)}.", file=sys.stderr)
         return 2

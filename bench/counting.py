@@ -1,6 +1,7 @@
-"""Samtal and three other consumers count the same waiting conversations, exactly once.
+"""Compares how fast Samtal and three other consumers count queued events.
 
-The clock runs from the broker's first delivery until the last event is committed.
+Each event must be counted exactly once. Timing runs from the broker's first delivery until the last
+event is committed.
 """
 
 import subprocess
@@ -74,7 +75,10 @@ def measure(home: Path) -> Results:
 
 
 def prepare(system: System) -> None:
-    """Add a club to each branch, stop the services, and create the peers' tables and queues."""
+    """Add a club to each branch, then stop the services.
+
+    Also creates the tables and queues that the other consumers need.
+    """
     membership = system.services["membership"]
     for code, branch in CLUBS.items():
         club = {"code": code, "name": "Klubb", "kind": "club", "parent": branch}
@@ -90,7 +94,7 @@ def prepare(system: System) -> None:
 
 
 def create_events(number: int) -> list[Event]:
-    """Conversations of the last three days, as campaign publishes them."""
+    """Build `conversation_logged` events, dated within the last three days."""
     random, clubs, epoch = Random(1), list(CLUBS), str(uuid4())
     events = []
     for position in range(1, number + 1):
@@ -123,7 +127,10 @@ def create_events(number: int) -> list[Event]:
 
 
 def count(system: System, contender: Contender, events: list[Event]) -> float:
-    """Events per second, from empty counters and a full queue. Fails if a counter is wrong."""
+    """Return how many queued events the consumer counts per second.
+
+    Fails if a counter ends up wrong.
+    """
     with (
         kombu.Connection(system.broker.uri) as broker,
         closing(psycopg2.connect(system.databases.url(contender.database))) as database,
@@ -163,7 +170,10 @@ def party_total(cursor: Any) -> int:
 
 
 def wait_until(condition: Callable[[], bool]) -> float:
-    """Returns the time at which the successful check began, since a busy broker answers late."""
+    """Poll until `condition` is true, and return the start time of the last poll.
+
+    The end time would be too late, because a busy broker responds slowly.
+    """
     deadline = time.perf_counter() + TIMEOUT_SECONDS
     while (now := time.perf_counter()) < deadline:
         if condition():
@@ -173,7 +183,7 @@ def wait_until(condition: Callable[[], bool]) -> float:
 
 
 def check_counters(cursor: Any, events: list[Event]) -> None:
-    """Compare every day and year counter, at all four levels, with the events."""
+    """Fail if any daily or yearly counter differs from the totals of the events."""
     expected: Counter[tuple[str, ...]] = Counter()
     for event in events:
         data = event["data"]

@@ -1,4 +1,4 @@
-"""An election year through the whole system, posted in batches. Every unit's goals are checked."""
+"""Posts an election year's data in batches, then checks every unit's goal totals."""
 
 import re
 import time
@@ -23,7 +23,7 @@ BATCH_SIZE = 1000
 CLIENTS = 3
 
 Totals = Counter[tuple[str, str]]
-"""By goal and unit."""
+"""Totals keyed by (goal, unit)."""
 
 
 def measure(home: Path) -> Results:
@@ -46,7 +46,10 @@ def measure(home: Path) -> Results:
 
 
 def post_share(system: System, seed: int) -> Totals:
-    """Post one batch of joins and its share of the conversations; returns what they add."""
+    """Post one batch of new members and several batches of conversations.
+
+    Returns the amounts that they add to each unit's goals.
+    """
     random, today = Random(seed), clock.today()
     days = [str(today - timedelta(days=n)) for n in range(today.timetuple().tm_yday)]
     totals: Totals = Counter()

@@ -1,7 +1,7 @@
-"""The cost of an event after 16 million others, compared with its cost after 160,000.
+"""Compares the time per event with 160,000 and with 16 million events stored.
 
-SQL gives two systems their history. The clock runs from the first request until the board shows
-the last one.
+The stored events are inserted with SQL. Timing runs from the first request until the goal board
+includes the last one.
 """
 
 import time
@@ -33,13 +33,16 @@ def measure(home: Path) -> Results:
             fill(system, size)
             system.start("campaign", "metrics")
             runs[name] = partial(microseconds_per_event, system)
-        interleave(runs, 1)  # Warms up.
+        interleave(runs, 1)  # Warm-up run.
         times = interleave(runs, ROUNDS)
     return {**HISTORY_SIZES, "ratio": round(median_ratio(times["large"], times["small"]), 2)}
 
 
 def fill(system: System, conversations: int) -> None:
-    """Uses a minimal write-ahead log, which would otherwise be as large as the data."""
+    """Insert past conversations directly into the databases.
+
+    The write-ahead log is set to minimal meanwhile, or it would grow as large as the data.
+    """
     server, years = system.databases, bulk_data.Years(conversations, DISTRICT_OF, clock.today())
     server.execute("ALTER SYSTEM SET wal_level = minimal", "ALTER SYSTEM SET max_wal_senders = 0")
     server.restart()

@@ -39,7 +39,7 @@ def measure(home: Path) -> Results:
 
 
 def write_register(path: Path) -> None:
-    """Write members with all columns, spread over the branches and thirty years."""
+    """Write a CSV file of members with random branches and join dates."""
     random = Random(1)
     with path.open("w", encoding="utf-8", newline="") as file:
         writer = csv.writer(file)

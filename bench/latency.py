@@ -1,4 +1,4 @@
-"""The time from the response to a report until the goal board shows it, under load."""
+"""Measures how long a reported conversation takes to reach the goal board under load."""
 
 import time
 from collections.abc import Iterator
@@ -16,7 +16,7 @@ POLL_INTERVAL_SECONDS = 0.005
 
 
 def measure(home: Path) -> Results:
-    # The load leaves out the probed branches, so only the probes change their boards.
+    # The background load skips the probed branches, so only the probes change their totals.
     probed, loaded = cycle(BRANCHES[:20]), BRANCHES[20:]
     with (
         start_system(home, ["membership", "campaign", "metrics"]) as system,
@@ -34,7 +34,7 @@ def measure(home: Path) -> Results:
 
 
 def probe(system: System, unit: str, expected: int) -> float:
-    """Report one conversation; returns the milliseconds until the board shows it."""
+    """Report one conversation, and return the milliseconds until the goal board shows it."""
     body = new_conversation(0, [unit])
     system.services["campaign"].call("POST", "campaign", "/conversations", body).raise_for_status()
     start = time.perf_counter()

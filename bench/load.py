@@ -1,4 +1,4 @@
-"""Posts conversations over kept-alive connections, with little processor time of its own."""
+"""A lightweight load generator that posts conversations over keep-alive connections."""
 
 import asyncio
 import re
@@ -30,7 +30,7 @@ def new_conversation(number: int, units: Sequence[str] = BRANCHES) -> dict[str, 
 
 @dataclass
 class Load:
-    """Without `max_per_second`, each connection posts again as soon as it has a response."""
+    """Posts conversations for `seconds`, as fast as possible or at `max_per_second`."""
 
     port: int
     token: str
@@ -41,7 +41,7 @@ class Load:
     units: Sequence[str] = tuple(BRANCHES)
 
     def run(self) -> float:
-        """Conversations per second. Fails if one is not created."""
+        """Return the conversations posted per second. Fails if any is not created."""
         return asyncio.run(self._run())
 
     async def _run(self) -> float:

@@ -1,4 +1,4 @@
-"""The volunteer's page on a slow phone: its loading time, its response to a tap, and its size."""
+"""Measures the load time, tap latency and size of the volunteer page on a slow phone."""
 
 import gzip
 import re
@@ -27,7 +27,10 @@ USABLE = """new MutationObserver((_, observer) => {
   observer.disconnect();
   requestAnimationFrame(() => console.log(`usable ${performance.now()}`));
 }).observe(document, { childList: true, subtree: true })"""
-"""Logs when the main button is there. Playwright's own waiting slows such a page down by 0.1 s."""
+"""A script that logs the time when the main button appears.
+
+Waiting with Playwright instead would slow the page down by 0.1 s.
+"""
 
 TAP = """() => new Promise((resolve) => {
   const start = performance.now();
@@ -35,15 +38,18 @@ TAP = """() => new Promise((resolve) => {
     .observe(document.querySelector("h1"), { characterData: true, childList: true, subtree: true });
   document.querySelector(".primary").click();
 })"""
-"""Taps, and returns the milliseconds until the page confirms that the report is stored."""
+"""A script that taps the main button.
+
+It returns the milliseconds until the page confirms that the report is stored.
+"""
 
 
 def measure(home: Path) -> Results:
-    """Each time is that of the slowest visit or tap."""
+    """Return the slowest load and tap times, and the page's compressed size."""
     running = process.start(SERVICES, home)
     try:
         with browser.launched() as chromium:
-            visit(chromium, running)  # Warms up.
+            visit(chromium, running)  # Warm-up run.
             visits = [visit(chromium, running) for _ in range(VISITS)]
             taps = tap(chromium, running)
     finally:
@@ -59,7 +65,7 @@ def measure(home: Path) -> Results:
 
 
 def visit(chromium: Browser, running: Running) -> tuple[float, float]:
-    """Milliseconds until the page is usable, at a first visit and at a later one."""
+    """Return the page's load time in milliseconds, for a first visit and a repeat visit."""
     page = open_slow_page(chromium)
     first = time_usable(page, lambda: page.goto(create_link(running), wait_until="commit"))
     time_usable(page, page.locator(MAIN_BUTTON).click)
@@ -85,7 +91,7 @@ def tap(chromium: Browser, running: Running) -> list[float]:
 
 
 def open_slow_page(chromium: Browser) -> Page:
-    """A page in a new context, which has no cache, on a slow phone."""
+    """Open a page with an empty cache, throttled to emulate a slow phone."""
     page = chromium.new_context(viewport={"width": 360, "height": 640}).new_page()
     page.add_init_script(USABLE)
     devtools = page.context.new_cdp_session(page)

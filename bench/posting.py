@@ -1,4 +1,7 @@
-"""POST /conversations: campaign compared with FastAPI, and batches with single requests."""
+"""Measures the throughput of POST /conversations.
+
+Compares the campaign service with FastAPI, and batches with single requests.
+"""
 
 import socket
 import subprocess
@@ -29,7 +32,7 @@ def measure(home: Path) -> Results:
 
 
 def install_fastapi(venv: Path) -> Path:
-    """Returns the Python of a new environment with the peer's locked packages."""
+    """Install the FastAPI app's dependencies in a new virtualenv, and return its Python."""
     subprocess.run([sys.executable, "-m", "venv", venv], check=True)
     options = ("--quiet", "--disable-pip-version-check", "--only-binary=:all:", "--require-hashes")
     lock = PEERS / "requirements.lock"
@@ -45,7 +48,7 @@ def is_listening(port: int) -> bool:
 def compare(samtal_port: int, fastapi_port: int, token: str) -> Results:
     ports = {"samtal": samtal_port, "fastapi": fastapi_port}
     for port in ports.values():
-        Load(port, token, ROUND_SECONDS, connections=8).run()  # Warms up.
+        Load(port, token, ROUND_SECONDS, connections=8).run()  # Warm-up run.
     by_connections = {}
     for number in CONNECTIONS:
         runs = {name: Load(port, token, ROUND_SECONDS, number).run for name, port in ports.items()}

@@ -1,4 +1,4 @@
-"""Interleaved rounds, their statistics, and the rows of the results table."""
+"""Helpers that run benchmark rounds and format the results as table rows."""
 
 import sys
 from collections.abc import Callable, Mapping, Sequence
@@ -17,7 +17,11 @@ class Row(NamedTuple):
 
 
 def interleave(contenders: Mapping[str, Callable[[], float]], rounds: int) -> Rounds:
-    """Run the contenders in the order A B, B A, A B, so that a slow minute affects all alike."""
+    """Run each contender once per round, and return the results.
+
+    The order is reversed after each round, so that a temporary slowdown affects all contenders
+    equally.
+    """
     results: Rounds = {name: [] for name in contenders}
     for number in range(rounds):
         for name in sorted(contenders, reverse=bool(number % 2)):
@@ -27,7 +31,7 @@ def interleave(contenders: Mapping[str, Callable[[], float]], rounds: int) -> Ro
 
 
 def median_ratio(first: Sequence[float], second: Sequence[float]) -> float:
-    """The median of the ratios within each round."""
+    """Divide `first` by `second` element by element, and return the median."""
     return median(a / b for a, b in zip(first, second, strict=True))
 
 

@@ -16,7 +16,7 @@ from tests.servers import PostgresServer, RabbitServer, free_ports, postgres, ra
 
 PEERS = PROJECT / "bench/peer"
 POSTGRES_SETTINGS = {"shared_buffers": "256MB"}
-"""As in docker-compose.yml."""
+"""The same settings as in docker-compose.yml."""
 
 with ORGANISATION.open(encoding="utf-8") as file:
     DISTRICT_OF = {row["municipality_code"]: row["district_code"] for row in csv.DictReader(file)}
@@ -53,7 +53,7 @@ class System:
             service.close()
 
     def wait_for_consumers(self) -> None:
-        """Wait until all running services have handled all events of the others."""
+        """Wait until every running service has handled all published events."""
         for name in self.services:
             eventually(partial(self._is_current, name), f"{name} has no lag", 600)
 
@@ -62,13 +62,16 @@ class System:
         return all(s["behind_events"] == 0 for s in sources if s["source"] in self.services)
 
     def goal(self, key: str, unit: str = "SE") -> int:
-        """The value of a goal on the unit's board."""
+        """Return the unit's current total for the goal."""
         response = self.services["metrics"].call("GET", "metrics", f"/goals?unit={unit}")
         response.raise_for_status()
         return next(int(goal["value"]) for goal in response.json()["goals"] if goal["key"] == key)
 
     def wait_for_goal(self, key: str, unit: str, expected: int, interval_seconds: float) -> None:
-        """Poll the board until it shows `expected`. Fails if it shows more, or after 5 minutes."""
+        """Poll until the goal's total is `expected`.
+
+        Fails if the total exceeds `expected`, or after 5 minutes.
+        """
         deadline = time.monotonic() + 300
         while (value := self.goal(key, unit)) != expected:
             if value > expected or time.monotonic() > deadline:
@@ -76,7 +79,7 @@ class System:
             time.sleep(interval_seconds)
 
     def post_batch(self, service: str, path: str, items: Sequence[object]) -> None:
-        """Fails unless every item is created."""
+        """Post the items as one batch. Fails unless every item is created."""
         response = self.services[service].call("POST", service, path, {"items": items})
         if not response.ok or response.json()["created"] != len(items):
             raise AssertionError(f"{path}: {response.text[:500]}")
@@ -92,7 +95,7 @@ class System:
 
     @contextmanager
     def run_process(self, *command: str | Path) -> Iterator[None]:
-        """Run a contender during the block. Prints the end of its log if the block fails."""
+        """Run `command` during the `with` block. Prints the end of its log if the block fails."""
         env, log = {**self.env, "PEER_DATABASE_URL": self.databases.url("peer")}, self.home / "log"
         with log.open("wb") as output:
             child = subprocess.Popen(command, cwd=PROJECT, env=env, stdout=output, stderr=output)
@@ -108,7 +111,10 @@ class System:
 
 @contextmanager
 def start_system(home: Path, services: Sequence[str]) -> Iterator[System]:
-    """Start the services with the party's units. `services` must include membership."""
+    """Start the services and import the party's units.
+
+    `services` must include "membership".
+    """
     with ExitStack() as stack:
         databases = stack.enter_context(postgres(settings=POSTGRES_SETTINGS))
         databases.create_databases(SERVICES)

@@ -2455,6 +2455,8 @@ components:
           datacontenttype: application/json
           dataschema: urn:samtal:campaign.activity_attended.v1
           correlationid: 019ac0de-5a2b-7c3d-8e4f-a0b1c2d3e4f5
+          causationid: 019ac0de-4000-7aaa-8bbb-0c0d0e0f1011
+          traceparent: 00-0af7651916cd43dd8448eb211c80319c-b7ad6b7169203331-01
           data:
             activity_id: 019ac0de-5a2a-7111-9d00-2b6f3c1e7a90
             member_id: 019ac0de-5a2a-7111-9d00-2b6f3c1e7a90
@@ -2491,6 +2493,8 @@ components:
           datacontenttype: application/json
           dataschema: urn:samtal:campaign.activity_cancelled.v1
           correlationid: 019ac0de-5a2b-7c3d-8e4f-a0b1c2d3e4f5
+          causationid: 019ac0de-4000-7aaa-8bbb-0c0d0e0f1011
+          traceparent: 00-0af7651916cd43dd8448eb211c80319c-b7ad6b7169203331-01
           data:
             activity_id: 019ac0de-5a2a-7111-9d00-2b6f3c1e7a90
             unit: '1280'
@@ -2532,6 +2536,8 @@ components:
           datacontenttype: application/json
           dataschema: urn:samtal:campaign.activity_held.v1
           correlationid: 019ac0de-5a2b-7c3d-8e4f-a0b1c2d3e4f5
+          causationid: 019ac0de-4000-7aaa-8bbb-0c0d0e0f1011
+          traceparent: 00-0af7651916cd43dd8448eb211c80319c-b7ad6b7169203331-01
           data:
             activity_id: 019ac0de-5a2a-7111-9d00-2b6f3c1e7a90
             unit: '1280'
@@ -2573,6 +2579,8 @@ components:
           datacontenttype: application/json
           dataschema: urn:samtal:campaign.activity_planned.v1
           correlationid: 019ac0de-5a2b-7c3d-8e4f-a0b1c2d3e4f5
+          causationid: 019ac0de-4000-7aaa-8bbb-0c0d0e0f1011
+          traceparent: 00-0af7651916cd43dd8448eb211c80319c-b7ad6b7169203331-01
           data:
             activity_id: 019ac0de-5a2a-7111-9d00-2b6f3c1e7a90
             unit: '1280'
@@ -2588,7 +2596,7 @@ components:
     campaign.area_assigned.v1:
       name: campaign.area_assigned.v1
       title: area_assigned
-      summary: An area was assigned until `until`, or until it is released.
+      summary: An area was assigned to a volunteer.
       contentType: application/json
       payload:
         allOf:
@@ -2614,6 +2622,8 @@ components:
           datacontenttype: application/json
           dataschema: urn:samtal:campaign.area_assigned.v1
           correlationid: 019ac0de-5a2b-7c3d-8e4f-a0b1c2d3e4f5
+          causationid: 019ac0de-4000-7aaa-8bbb-0c0d0e0f1011
+          traceparent: 00-0af7651916cd43dd8448eb211c80319c-b7ad6b7169203331-01
           data:
             area_id: 019ac0de-5a2a-7111-9d00-2b6f3c1e7a90
             unit: '1280'
@@ -2626,7 +2636,7 @@ components:
     campaign.area_expiring.v1:
       name: campaign.area_expiring.v1
       title: area_expiring
-      summary: An assignment expires within 24 hours, at `until`. Published once per assignment.
+      summary: An area assignment will expire within 24 hours. Published once per assignment.
       contentType: application/json
       payload:
         allOf:
@@ -2652,6 +2662,8 @@ components:
           datacontenttype: application/json
           dataschema: urn:samtal:campaign.area_expiring.v1
           correlationid: 019ac0de-5a2b-7c3d-8e4f-a0b1c2d3e4f5
+          causationid: 019ac0de-4000-7aaa-8bbb-0c0d0e0f1011
+          traceparent: 00-0af7651916cd43dd8448eb211c80319c-b7ad6b7169203331-01
           data:
             area_id: 019ac0de-5a2a-7111-9d00-2b6f3c1e7a90
             unit: '1280'
@@ -2690,6 +2702,8 @@ components:
           datacontenttype: application/json
           dataschema: urn:samtal:campaign.area_released.v1
           correlationid: 019ac0de-5a2b-7c3d-8e4f-a0b1c2d3e4f5
+          causationid: 019ac0de-4000-7aaa-8bbb-0c0d0e0f1011
+          traceparent: 00-0af7651916cd43dd8448eb211c80319c-b7ad6b7169203331-01
           data:
             area_id: 019ac0de-5a2a-7111-9d00-2b6f3c1e7a90
             unit: '1280'
@@ -2728,6 +2742,8 @@ components:
           datacontenttype: application/json
           dataschema: urn:samtal:campaign.conference_attended.v1
           correlationid: 019ac0de-5a2b-7c3d-8e4f-a0b1c2d3e4f5
+          causationid: 019ac0de-4000-7aaa-8bbb-0c0d0e0f1011
+          traceparent: 00-0af7651916cd43dd8448eb211c80319c-b7ad6b7169203331-01
           data:
             activity_id: 019ac0de-5a2a-7111-9d00-2b6f3c1e7a90
             unit: '1280'
@@ -2763,6 +2779,8 @@ components:
           datacontenttype: application/json
           dataschema: urn:samtal:campaign.consultation_answered.v1
           correlationid: 019ac0de-5a2b-7c3d-8e4f-a0b1c2d3e4f5
+          causationid: 019ac0de-4000-7aaa-8bbb-0c0d0e0f1011
+          traceparent: 00-0af7651916cd43dd8448eb211c80319c-b7ad6b7169203331-01
           data:
             consultation_id: 019ac0de-5a2a-7111-9d00-2b6f3c1e7a90
             unit: '1280'
@@ -2797,6 +2815,8 @@ components:
           datacontenttype: application/json
           dataschema: urn:samtal:campaign.consultation_closed.v1
           correlationid: 019ac0de-5a2b-7c3d-8e4f-a0b1c2d3e4f5
+          causationid: 019ac0de-4000-7aaa-8bbb-0c0d0e0f1011
+          traceparent: 00-0af7651916cd43dd8448eb211c80319c-b7ad6b7169203331-01
           data:
             consultation_id: 019ac0de-5a2a-7111-9d00-2b6f3c1e7a90
             unit: '1280'
@@ -2836,6 +2856,8 @@ components:
           datacontenttype: application/json
           dataschema: urn:samtal:campaign.consultation_opened.v1
           correlationid: 019ac0de-5a2b-7c3d-8e4f-a0b1c2d3e4f5
+          causationid: 019ac0de-4000-7aaa-8bbb-0c0d0e0f1011
+          traceparent: 00-0af7651916cd43dd8448eb211c80319c-b7ad6b7169203331-01
           data:
             consultation_id: 019ac0de-5a2a-7111-9d00-2b6f3c1e7a90
             unit: '1280'
@@ -2870,6 +2892,8 @@ components:
           datacontenttype: application/json
           dataschema: urn:samtal:campaign.consultation_withdrawn.v1
           correlationid: 019ac0de-5a2b-7c3d-8e4f-a0b1c2d3e4f5
+          causationid: 019ac0de-4000-7aaa-8bbb-0c0d0e0f1011
+          traceparent: 00-0af7651916cd43dd8448eb211c80319c-b7ad6b7169203331-01
           data:
             consultation_id: 019ac0de-5a2a-7111-9d00-2b6f3c1e7a90
             unit: '1280'
@@ -2904,6 +2928,8 @@ components:
           datacontenttype: application/json
           dataschema: urn:samtal:campaign.conversation_logged.v1
           correlationid: 019ac0de-5a2b-7c3d-8e4f-a0b1c2d3e4f5
+          causationid: 019ac0de-4000-7aaa-8bbb-0c0d0e0f1011
+          traceparent: 00-0af7651916cd43dd8448eb211c80319c-b7ad6b7169203331-01
           data:
             conversation_id: 019ac0de-5a2a-7111-9d00-2b6f3c1e7a90
             unit: '1280'
@@ -2943,6 +2969,8 @@ components:
           datacontenttype: application/json
           dataschema: urn:samtal:campaign.conversation_voided.v1
           correlationid: 019ac0de-5a2b-7c3d-8e4f-a0b1c2d3e4f5
+          causationid: 019ac0de-4000-7aaa-8bbb-0c0d0e0f1011
+          traceparent: 00-0af7651916cd43dd8448eb211c80319c-b7ad6b7169203331-01
           data:
             conversation_id: 019ac0de-5a2a-7111-9d00-2b6f3c1e7a90
             unit: '1280'
@@ -2956,7 +2984,7 @@ components:
     campaign.policy_input_answered.v1:
       name: campaign.policy_input_answered.v1
       title: policy_input_answered
-      summary: A policy input was answered. The unit can read the answer.
+      summary: A policy proposal or opinion was answered. The submitting unit can read the answer.
       contentType: application/json
       payload:
         allOf:
@@ -2982,6 +3010,8 @@ components:
           datacontenttype: application/json
           dataschema: urn:samtal:campaign.policy_input_answered.v1
           correlationid: 019ac0de-5a2b-7c3d-8e4f-a0b1c2d3e4f5
+          causationid: 019ac0de-4000-7aaa-8bbb-0c0d0e0f1011
+          traceparent: 00-0af7651916cd43dd8448eb211c80319c-b7ad6b7169203331-01
           data:
             input_id: 019ac0de-5a2a-7111-9d00-2b6f3c1e7a90
             unit: '1280'
@@ -3019,6 +3049,8 @@ components:
           datacontenttype: application/json
           dataschema: urn:samtal:campaign.policy_input_received.v1
           correlationid: 019ac0de-5a2b-7c3d-8e4f-a0b1c2d3e4f5
+          causationid: 019ac0de-4000-7aaa-8bbb-0c0d0e0f1011
+          traceparent: 00-0af7651916cd43dd8448eb211c80319c-b7ad6b7169203331-01
           data:
             input_id: 019ac0de-5a2a-7111-9d00-2b6f3c1e7a90
             unit: '1280'
@@ -3055,6 +3087,8 @@ components:
           datacontenttype: application/json
           dataschema: urn:samtal:campaign.topic_added.v1
           correlationid: 019ac0de-5a2b-7c3d-8e4f-a0b1c2d3e4f5
+          causationid: 019ac0de-4000-7aaa-8bbb-0c0d0e0f1011
+          traceparent: 00-0af7651916cd43dd8448eb211c80319c-b7ad6b7169203331-01
           data:
             word: skola
           position: 9007199254740991
@@ -3088,6 +3122,8 @@ components:
           datacontenttype: application/json
           dataschema: urn:samtal:campaign.visits_logged.v1
           correlationid: 019ac0de-5a2b-7c3d-8e4f-a0b1c2d3e4f5
+          causationid: 019ac0de-4000-7aaa-8bbb-0c0d0e0f1011
+          traceparent: 00-0af7651916cd43dd8448eb211c80319c-b7ad6b7169203331-01
           data:
             area_id: 019ac0de-5a2a-7111-9d00-2b6f3c1e7a90
             unit: '1280'
@@ -3127,6 +3163,8 @@ components:
           datacontenttype: application/json
           dataschema: urn:samtal:campaign.visits_voided.v1
           correlationid: 019ac0de-5a2b-7c3d-8e4f-a0b1c2d3e4f5
+          causationid: 019ac0de-4000-7aaa-8bbb-0c0d0e0f1011
+          traceparent: 00-0af7651916cd43dd8448eb211c80319c-b7ad6b7169203331-01
           data:
             area_id: 019ac0de-5a2a-7111-9d00-2b6f3c1e7a90
             unit: '1280'
@@ -3166,6 +3204,8 @@ components:
           datacontenttype: application/json
           dataschema: urn:samtal:campaign.volunteers_counted.v1
           correlationid: 019ac0de-5a2b-7c3d-8e4f-a0b1c2d3e4f5
+          causationid: 019ac0de-4000-7aaa-8bbb-0c0d0e0f1011
+          traceparent: 00-0af7651916cd43dd8448eb211c80319c-b7ad6b7169203331-01
           data:
             unit: '1280'
             week: 2026-W47
@@ -3176,7 +3216,7 @@ components:
     campaign.year_counted.v1:
       name: campaign.year_counted.v1
       title: year_counted
-      summary: The number of volunteers and workplaces in a year's conversations.
+      summary: The number of distinct volunteers and workplaces in a year's conversation reports.
       contentType: application/json
       payload:
         allOf:
@@ -3202,6 +3242,8 @@ components:
           datacontenttype: application/json
           dataschema: urn:samtal:campaign.year_counted.v1
           correlationid: 019ac0de-5a2b-7c3d-8e4f-a0b1c2d3e4f5
+          causationid: 019ac0de-4000-7aaa-8bbb-0c0d0e0f1011
+          traceparent: 00-0af7651916cd43dd8448eb211c80319c-b7ad6b7169203331-01
           data:
             unit: '1280'
             year: 1900
@@ -3213,7 +3255,7 @@ components:
     membership.assignment_ended.v1:
       name: membership.assignment_ended.v1
       title: assignment_ended
-      summary: An assignment ended. `first` and `days_since_joined` repeat the start event.
+      summary: An assignment ended.
       contentType: application/json
       payload:
         allOf:
@@ -3239,6 +3281,8 @@ components:
           datacontenttype: application/json
           dataschema: urn:samtal:membership.assignment_ended.v1
           correlationid: 019ac0de-5a2b-7c3d-8e4f-a0b1c2d3e4f5
+          causationid: 019ac0de-4000-7aaa-8bbb-0c0d0e0f1011
+          traceparent: 00-0af7651916cd43dd8448eb211c80319c-b7ad6b7169203331-01
           data:
             assignment_id: 019ac0de-5a2a-7111-9d00-2b6f3c1e7a90
             member_id: 019ac0de-5a2a-7111-9d00-2b6f3c1e7a90
@@ -3254,7 +3298,7 @@ components:
     membership.assignment_started.v1:
       name: membership.assignment_started.v1
       title: assignment_started
-      summary: A member started an assignment in a unit.
+      summary: A member started an assignment (a role or a task) in a unit.
       contentType: application/json
       payload:
         allOf:
@@ -3280,6 +3324,8 @@ components:
           datacontenttype: application/json
           dataschema: urn:samtal:membership.assignment_started.v1
           correlationid: 019ac0de-5a2b-7c3d-8e4f-a0b1c2d3e4f5
+          causationid: 019ac0de-4000-7aaa-8bbb-0c0d0e0f1011
+          traceparent: 00-0af7651916cd43dd8448eb211c80319c-b7ad6b7169203331-01
           data:
             assignment_id: 019ac0de-5a2a-7111-9d00-2b6f3c1e7a90
             member_id: 019ac0de-5a2a-7111-9d00-2b6f3c1e7a90
@@ -3321,6 +3367,8 @@ components:
           datacontenttype: application/json
           dataschema: urn:samtal:membership.assignment_voided.v1
           correlationid: 019ac0de-5a2b-7c3d-8e4f-a0b1c2d3e4f5
+          causationid: 019ac0de-4000-7aaa-8bbb-0c0d0e0f1011
+          traceparent: 00-0af7651916cd43dd8448eb211c80319c-b7ad6b7169203331-01
           data:
             assignment_id: 019ac0de-5a2a-7111-9d00-2b6f3c1e7a90
             member_id: 019ac0de-5a2a-7111-9d00-2b6f3c1e7a90
@@ -3363,6 +3411,8 @@ components:
           datacontenttype: application/json
           dataschema: urn:samtal:membership.commitment_fulfilled.v1
           correlationid: 019ac0de-5a2b-7c3d-8e4f-a0b1c2d3e4f5
+          causationid: 019ac0de-4000-7aaa-8bbb-0c0d0e0f1011
+          traceparent: 00-0af7651916cd43dd8448eb211c80319c-b7ad6b7169203331-01
           data:
             unit: '1280'
             key: planning.open_activity
@@ -3372,7 +3422,7 @@ components:
     membership.commitment_reopened.v1:
       name: membership.commitment_reopened.v1
       title: commitment_reopened
-      summary: A fulfilled commitment is open again.
+      summary: A commitment that was fulfilled is unfulfilled again.
       contentType: application/json
       payload:
         allOf:
@@ -3398,6 +3448,8 @@ components:
           datacontenttype: application/json
           dataschema: urn:samtal:membership.commitment_reopened.v1
           correlationid: 019ac0de-5a2b-7c3d-8e4f-a0b1c2d3e4f5
+          causationid: 019ac0de-4000-7aaa-8bbb-0c0d0e0f1011
+          traceparent: 00-0af7651916cd43dd8448eb211c80319c-b7ad6b7169203331-01
           data:
             unit: '1280'
             key: planning.open_activity
@@ -3433,6 +3485,8 @@ components:
           datacontenttype: application/json
           dataschema: urn:samtal:membership.member_erased.v1
           correlationid: 019ac0de-5a2b-7c3d-8e4f-a0b1c2d3e4f5
+          causationid: 019ac0de-4000-7aaa-8bbb-0c0d0e0f1011
+          traceparent: 00-0af7651916cd43dd8448eb211c80319c-b7ad6b7169203331-01
           data:
             member_id: 019ac0de-5a2a-7111-9d00-2b6f3c1e7a90
           position: 9007199254740991
@@ -3440,7 +3494,7 @@ components:
     membership.member_joined.v1:
       name: membership.member_joined.v1
       title: member_joined
-      summary: A person joined the party, or rejoined it.
+      summary: A person joined or rejoined the party.
       contentType: application/json
       payload:
         allOf:
@@ -3466,6 +3520,8 @@ components:
           datacontenttype: application/json
           dataschema: urn:samtal:membership.member_joined.v1
           correlationid: 019ac0de-5a2b-7c3d-8e4f-a0b1c2d3e4f5
+          causationid: 019ac0de-4000-7aaa-8bbb-0c0d0e0f1011
+          traceparent: 00-0af7651916cd43dd8448eb211c80319c-b7ad6b7169203331-01
           data:
             member_id: 019ac0de-5a2a-7111-9d00-2b6f3c1e7a90
             unit: '1280'
@@ -3507,6 +3563,8 @@ components:
           datacontenttype: application/json
           dataschema: urn:samtal:membership.member_left.v1
           correlationid: 019ac0de-5a2b-7c3d-8e4f-a0b1c2d3e4f5
+          causationid: 019ac0de-4000-7aaa-8bbb-0c0d0e0f1011
+          traceparent: 00-0af7651916cd43dd8448eb211c80319c-b7ad6b7169203331-01
           data:
             member_id: 019ac0de-5a2a-7111-9d00-2b6f3c1e7a90
             unit: '1280'
@@ -3519,7 +3577,7 @@ components:
     membership.member_merged.v1:
       name: membership.member_merged.v1
       title: member_merged
-      summary: A duplicate member was merged into `into_id`.
+      summary: A duplicate member was merged into the member `into_id`.
       contentType: application/json
       payload:
         allOf:
@@ -3545,6 +3603,8 @@ components:
           datacontenttype: application/json
           dataschema: urn:samtal:membership.member_merged.v1
           correlationid: 019ac0de-5a2b-7c3d-8e4f-a0b1c2d3e4f5
+          causationid: 019ac0de-4000-7aaa-8bbb-0c0d0e0f1011
+          traceparent: 00-0af7651916cd43dd8448eb211c80319c-b7ad6b7169203331-01
           data:
             member_id: 019ac0de-5a2a-7111-9d00-2b6f3c1e7a90
             into_id: 019ac0de-5a2a-7111-9d00-2b6f3c1e7a90
@@ -3565,7 +3625,7 @@ components:
     membership.member_transferred.v1:
       name: membership.member_transferred.v1
       title: member_transferred
-      summary: A member moved to another unit. It counts as neither a join nor a leave.
+      summary: A member moved to another unit. This does not count as joining or leaving the party.
       contentType: application/json
       payload:
         allOf:
@@ -3591,6 +3651,8 @@ components:
           datacontenttype: application/json
           dataschema: urn:samtal:membership.member_transferred.v1
           correlationid: 019ac0de-5a2b-7c3d-8e4f-a0b1c2d3e4f5
+          causationid: 019ac0de-4000-7aaa-8bbb-0c0d0e0f1011
+          traceparent: 00-0af7651916cd43dd8448eb211c80319c-b7ad6b7169203331-01
           data:
             member_id: 019ac0de-5a2a-7111-9d00-2b6f3c1e7a90
             from_unit: '1280'
@@ -3628,6 +3690,8 @@ components:
           datacontenttype: application/json
           dataschema: urn:samtal:membership.membership_voided.v1
           correlationid: 019ac0de-5a2b-7c3d-8e4f-a0b1c2d3e4f5
+          causationid: 019ac0de-4000-7aaa-8bbb-0c0d0e0f1011
+          traceparent: 00-0af7651916cd43dd8448eb211c80319c-b7ad6b7169203331-01
           data:
             member_id: 019ac0de-5a2a-7111-9d00-2b6f3c1e7a90
             unit: '1280'
@@ -3674,6 +3738,8 @@ components:
           datacontenttype: application/json
           dataschema: urn:samtal:membership.mentorship_ended.v1
           correlationid: 019ac0de-5a2b-7c3d-8e4f-a0b1c2d3e4f5
+          causationid: 019ac0de-4000-7aaa-8bbb-0c0d0e0f1011
+          traceparent: 00-0af7651916cd43dd8448eb211c80319c-b7ad6b7169203331-01
           data:
             mentorship_id: 019ac0de-5a2a-7111-9d00-2b6f3c1e7a90
             unit: '1280'
@@ -3709,6 +3775,8 @@ components:
           datacontenttype: application/json
           dataschema: urn:samtal:membership.mentorship_started.v1
           correlationid: 019ac0de-5a2b-7c3d-8e4f-a0b1c2d3e4f5
+          causationid: 019ac0de-4000-7aaa-8bbb-0c0d0e0f1011
+          traceparent: 00-0af7651916cd43dd8448eb211c80319c-b7ad6b7169203331-01
           data:
             mentorship_id: 019ac0de-5a2a-7111-9d00-2b6f3c1e7a90
             unit: '1280'
@@ -3718,7 +3786,7 @@ components:
     membership.mentorship_voided.v1:
       name: membership.mentorship_voided.v1
       title: mentorship_voided
-      summary: A mentorship was ended on `ended_on` by mistake.
+      summary: A mentorship's end on `ended_on` was a mistake and has been undone.
       contentType: application/json
       payload:
         allOf:
@@ -3744,6 +3812,8 @@ components:
           datacontenttype: application/json
           dataschema: urn:samtal:membership.mentorship_voided.v1
           correlationid: 019ac0de-5a2b-7c3d-8e4f-a0b1c2d3e4f5
+          causationid: 019ac0de-4000-7aaa-8bbb-0c0d0e0f1011
+          traceparent: 00-0af7651916cd43dd8448eb211c80319c-b7ad6b7169203331-01
           data:
             mentorship_id: 019ac0de-5a2a-7111-9d00-2b6f3c1e7a90
             unit: '1280'
@@ -3754,7 +3824,7 @@ components:
     membership.merge_voided.v1:
       name: membership.merge_voided.v1
       title: merge_voided
-      summary: A member was merged into `into_id` by mistake. Subscribers undo the merge.
+      summary: An earlier merge of a member into `into_id` was a mistake and has been undone.
       contentType: application/json
       payload:
         allOf:
@@ -3780,6 +3850,8 @@ components:
           datacontenttype: application/json
           dataschema: urn:samtal:membership.merge_voided.v1
           correlationid: 019ac0de-5a2b-7c3d-8e4f-a0b1c2d3e4f5
+          causationid: 019ac0de-4000-7aaa-8bbb-0c0d0e0f1011
+          traceparent: 00-0af7651916cd43dd8448eb211c80319c-b7ad6b7169203331-01
           data:
             member_id: 019ac0de-5a2a-7111-9d00-2b6f3c1e7a90
             into_id: 019ac0de-5a2a-7111-9d00-2b6f3c1e7a90
@@ -3789,7 +3861,7 @@ components:
     membership.panel_answered.v1:
       name: membership.panel_answered.v1
       title: panel_answered
-      summary: A member answered the panel. The event reveals neither the member nor the day.
+      summary: A member answered the member survey. The event reveals neither the member nor the day.
       contentType: application/json
       payload:
         allOf:
@@ -3854,6 +3926,8 @@ components:
           datacontenttype: application/json
           dataschema: urn:samtal:membership.prospect_asked.v1
           correlationid: 019ac0de-5a2b-7c3d-8e4f-a0b1c2d3e4f5
+          causationid: 019ac0de-4000-7aaa-8bbb-0c0d0e0f1011
+          traceparent: 00-0af7651916cd43dd8448eb211c80319c-b7ad6b7169203331-01
           data:
             prospect_id: 019ac0de-5a2a-7111-9d00-2b6f3c1e7a90
             unit: '1280'
@@ -3889,6 +3963,8 @@ components:
           datacontenttype: application/json
           dataschema: urn:samtal:membership.prospect_registered.v1
           correlationid: 019ac0de-5a2b-7c3d-8e4f-a0b1c2d3e4f5
+          causationid: 019ac0de-4000-7aaa-8bbb-0c0d0e0f1011
+          traceparent: 00-0af7651916cd43dd8448eb211c80319c-b7ad6b7169203331-01
           data:
             prospect_id: 019ac0de-5a2a-7111-9d00-2b6f3c1e7a90
             unit: '1280'
@@ -3925,6 +4001,8 @@ components:
           datacontenttype: application/json
           dataschema: urn:samtal:membership.prospect_signed_up.v1
           correlationid: 019ac0de-5a2b-7c3d-8e4f-a0b1c2d3e4f5
+          causationid: 019ac0de-4000-7aaa-8bbb-0c0d0e0f1011
+          traceparent: 00-0af7651916cd43dd8448eb211c80319c-b7ad6b7169203331-01
           data:
             prospect_id: 019ac0de-5a2a-7111-9d00-2b6f3c1e7a90
             activity_id: 019ac0de-5a2a-7111-9d00-2b6f3c1e7a90
@@ -3960,6 +4038,8 @@ components:
           datacontenttype: application/json
           dataschema: urn:samtal:membership.prospect_signup_withdrawn.v1
           correlationid: 019ac0de-5a2b-7c3d-8e4f-a0b1c2d3e4f5
+          causationid: 019ac0de-4000-7aaa-8bbb-0c0d0e0f1011
+          traceparent: 00-0af7651916cd43dd8448eb211c80319c-b7ad6b7169203331-01
           data:
             prospect_id: 019ac0de-5a2a-7111-9d00-2b6f3c1e7a90
             activity_id: 019ac0de-5a2a-7111-9d00-2b6f3c1e7a90
@@ -3995,6 +4075,8 @@ components:
           datacontenttype: application/json
           dataschema: urn:samtal:membership.prospect_withdrawn.v1
           correlationid: 019ac0de-5a2b-7c3d-8e4f-a0b1c2d3e4f5
+          causationid: 019ac0de-4000-7aaa-8bbb-0c0d0e0f1011
+          traceparent: 00-0af7651916cd43dd8448eb211c80319c-b7ad6b7169203331-01
           data:
             prospect_id: 019ac0de-5a2a-7111-9d00-2b6f3c1e7a90
             unit: '1280'
@@ -4032,6 +4114,8 @@ components:
           datacontenttype: application/json
           dataschema: urn:samtal:membership.segment_counted.v1
           correlationid: 019ac0de-5a2b-7c3d-8e4f-a0b1c2d3e4f5
+          causationid: 019ac0de-4000-7aaa-8bbb-0c0d0e0f1011
+          traceparent: 00-0af7651916cd43dd8448eb211c80319c-b7ad6b7169203331-01
           data:
             unit: '1280'
             'on': '2026-05-01'
@@ -4068,6 +4152,8 @@ components:
           datacontenttype: application/json
           dataschema: urn:samtal:membership.unit_changed.v1
           correlationid: 019ac0de-5a2b-7c3d-8e4f-a0b1c2d3e4f5
+          causationid: 019ac0de-4000-7aaa-8bbb-0c0d0e0f1011
+          traceparent: 00-0af7651916cd43dd8448eb211c80319c-b7ad6b7169203331-01
           data:
             code: '1280'
             name: Malmö
@@ -4108,6 +4194,8 @@ components:
           datacontenttype: application/json
           dataschema: urn:samtal:membership.unit_registered.v1
           correlationid: 019ac0de-5a2b-7c3d-8e4f-a0b1c2d3e4f5
+          causationid: 019ac0de-4000-7aaa-8bbb-0c0d0e0f1011
+          traceparent: 00-0af7651916cd43dd8448eb211c80319c-b7ad6b7169203331-01
           data:
             code: '1280'
             name: Malmö
@@ -4122,7 +4210,7 @@ components:
     metrics.goal_status_changed.v1:
       name: metrics.goal_status_changed.v1
       title: goal_status_changed
-      summary: A goal of the party, a district or a branch changed its status.
+      summary: The status of a goal changed for the party, a district or a branch.
       contentType: application/json
       payload:
         allOf:
@@ -4148,6 +4236,8 @@ components:
           datacontenttype: application/json
           dataschema: urn:samtal:metrics.goal_status_changed.v1
           correlationid: 019ac0de-5a2b-7c3d-8e4f-a0b1c2d3e4f5
+          causationid: 019ac0de-4000-7aaa-8bbb-0c0d0e0f1011
+          traceparent: 00-0af7651916cd43dd8448eb211c80319c-b7ad6b7169203331-01
           data:
             goal: members_recruited
             unit: '1280'
@@ -4188,6 +4278,8 @@ components:
           datacontenttype: application/json
           dataschema: urn:samtal:metrics.target_broken_down.v1
           correlationid: 019ac0de-5a2b-7c3d-8e4f-a0b1c2d3e4f5
+          causationid: 019ac0de-4000-7aaa-8bbb-0c0d0e0f1011
+          traceparent: 00-0af7651916cd43dd8448eb211c80319c-b7ad6b7169203331-01
           data:
             goal: members_recruited
             unit: '1280'
@@ -4197,7 +4289,7 @@ components:
     training.course_completed.v1:
       name: training.course_completed.v1
       title: course_completed
-      summary: A member completed a course, for the first time in that year.
+      summary: A member completed a course. This is published once per member, course and year.
       contentType: application/json
       payload:
         allOf:
@@ -4223,6 +4315,8 @@ components:
           datacontenttype: application/json
           dataschema: urn:samtal:training.course_completed.v1
           correlationid: 019ac0de-5a2b-7c3d-8e4f-a0b1c2d3e4f5
+          causationid: 019ac0de-4000-7aaa-8bbb-0c0d0e0f1011
+          traceparent: 00-0af7651916cd43dd8448eb211c80319c-b7ad6b7169203331-01
           data:
             session_id: 019ac0de-5a2a-7111-9d00-2b6f3c1e7a90
             course_id: 019ac0de-5a2a-7111-9d00-2b6f3c1e7a90
@@ -4261,6 +4355,8 @@ components:
           datacontenttype: application/json
           dataschema: urn:samtal:training.course_completion_voided.v1
           correlationid: 019ac0de-5a2b-7c3d-8e4f-a0b1c2d3e4f5
+          causationid: 019ac0de-4000-7aaa-8bbb-0c0d0e0f1011
+          traceparent: 00-0af7651916cd43dd8448eb211c80319c-b7ad6b7169203331-01
           data:
             session_id: 019ac0de-5a2a-7111-9d00-2b6f3c1e7a90
             course_id: 019ac0de-5a2a-7111-9d00-2b6f3c1e7a90
@@ -4273,7 +4369,7 @@ components:
     training.obligation_cancelled.v1:
       name: training.obligation_cancelled.v1
       title: obligation_cancelled
-      summary: The member left, gave up their last elected post, or was merged into another member.
+      summary: A training obligation was cancelled.
       contentType: application/json
       payload:
         allOf:
@@ -4299,6 +4395,8 @@ components:
           datacontenttype: application/json
           dataschema: urn:samtal:training.obligation_cancelled.v1
           correlationid: 019ac0de-5a2b-7c3d-8e4f-a0b1c2d3e4f5
+          causationid: 019ac0de-4000-7aaa-8bbb-0c0d0e0f1011
+          traceparent: 00-0af7651916cd43dd8448eb211c80319c-b7ad6b7169203331-01
           data:
             obligation_id: 019ac0de-5a2a-7111-9d00-2b6f3c1e7a90
             member_id: 019ac0de-5a2a-7111-9d00-2b6f3c1e7a90
@@ -4315,7 +4413,7 @@ components:
     training.obligation_due_soon.v1:
       name: training.obligation_due_soon.v1
       title: obligation_due_soon
-      summary: An obligation's deadline is at most `days` days away (30 or 7).
+      summary: A reminder that a training obligation is due within `days` days (30 or 7).
       contentType: application/json
       payload:
         allOf:
@@ -4341,6 +4439,8 @@ components:
           datacontenttype: application/json
           dataschema: urn:samtal:training.obligation_due_soon.v1
           correlationid: 019ac0de-5a2b-7c3d-8e4f-a0b1c2d3e4f5
+          causationid: 019ac0de-4000-7aaa-8bbb-0c0d0e0f1011
+          traceparent: 00-0af7651916cd43dd8448eb211c80319c-b7ad6b7169203331-01
           data:
             obligation_id: 019ac0de-5a2a-7111-9d00-2b6f3c1e7a90
             member_id: 019ac0de-5a2a-7111-9d00-2b6f3c1e7a90
@@ -4384,6 +4484,8 @@ components:
           datacontenttype: application/json
           dataschema: urn:samtal:training.obligation_met.v1
           correlationid: 019ac0de-5a2b-7c3d-8e4f-a0b1c2d3e4f5
+          causationid: 019ac0de-4000-7aaa-8bbb-0c0d0e0f1011
+          traceparent: 00-0af7651916cd43dd8448eb211c80319c-b7ad6b7169203331-01
           data:
             obligation_id: 019ac0de-5a2a-7111-9d00-2b6f3c1e7a90
             member_id: 019ac0de-5a2a-7111-9d00-2b6f3c1e7a90
@@ -4400,7 +4502,7 @@ components:
     training.obligation_moved.v1:
       name: training.obligation_moved.v1
       title: obligation_moved
-      summary: An obligation's unit or opening date changed.
+      summary: The unit or opening date of a training obligation changed.
       contentType: application/json
       payload:
         allOf:
@@ -4426,6 +4528,8 @@ components:
           datacontenttype: application/json
           dataschema: urn:samtal:training.obligation_moved.v1
           correlationid: 019ac0de-5a2b-7c3d-8e4f-a0b1c2d3e4f5
+          causationid: 019ac0de-4000-7aaa-8bbb-0c0d0e0f1011
+          traceparent: 00-0af7651916cd43dd8448eb211c80319c-b7ad6b7169203331-01
           data:
             obligation_id: 019ac0de-5a2a-7111-9d00-2b6f3c1e7a90
             member_id: 019ac0de-5a2a-7111-9d00-2b6f3c1e7a90
@@ -4468,6 +4572,8 @@ components:
           datacontenttype: application/json
           dataschema: urn:samtal:training.obligation_opened.v1
           correlationid: 019ac0de-5a2b-7c3d-8e4f-a0b1c2d3e4f5
+          causationid: 019ac0de-4000-7aaa-8bbb-0c0d0e0f1011
+          traceparent: 00-0af7651916cd43dd8448eb211c80319c-b7ad6b7169203331-01
           data:
             obligation_id: 019ac0de-5a2a-7111-9d00-2b6f3c1e7a90
             member_id: 019ac0de-5a2a-7111-9d00-2b6f3c1e7a90
@@ -4484,7 +4590,7 @@ components:
     training.obligation_overdue.v1:
       name: training.obligation_overdue.v1
       title: obligation_overdue
-      summary: The deadline passed without an offer.
+      summary: The deadline passed before the member was offered the training.
       contentType: application/json
       payload:
         allOf:
@@ -4510,6 +4616,8 @@ components:
           datacontenttype: application/json
           dataschema: urn:samtal:training.obligation_overdue.v1
           correlationid: 019ac0de-5a2b-7c3d-8e4f-a0b1c2d3e4f5
+          causationid: 019ac0de-4000-7aaa-8bbb-0c0d0e0f1011
+          traceparent: 00-0af7651916cd43dd8448eb211c80319c-b7ad6b7169203331-01
           data:
             obligation_id: 019ac0de-5a2a-7111-9d00-2b6f3c1e7a90
             member_id: 019ac0de-5a2a-7111-9d00-2b6f3c1e7a90
@@ -4526,7 +4634,7 @@ components:
     training.obligation_reopened.v1:
       name: training.obligation_reopened.v1
       title: obligation_reopened
-      summary: An obligation was reopened.
+      summary: A training obligation was reopened.
       contentType: application/json
       payload:
         allOf:
@@ -4552,6 +4660,8 @@ components:
           datacontenttype: application/json
           dataschema: urn:samtal:training.obligation_reopened.v1
           correlationid: 019ac0de-5a2b-7c3d-8e4f-a0b1c2d3e4f5
+          causationid: 019ac0de-4000-7aaa-8bbb-0c0d0e0f1011
+          traceparent: 00-0af7651916cd43dd8448eb211c80319c-b7ad6b7169203331-01
           data:
             obligation_id: 019ac0de-5a2a-7111-9d00-2b6f3c1e7a90
             member_id: 019ac0de-5a2a-7111-9d00-2b6f3c1e7a90
@@ -4850,7 +4960,8 @@ components:
       - version
     campaign.area_assigned.v1:
       title: campaign.area_assigned.v1
-      description: An area was assigned until `until`, or until it is released.
+      description: An area was assigned to a volunteer. The assignment expires at `until`, unless the
+        area is released earlier.
       x-subject: area/{area_id}
       type: object
       properties:
@@ -4891,7 +5002,8 @@ components:
       - until
     campaign.area_expiring.v1:
       title: campaign.area_expiring.v1
-      description: An assignment expires within 24 hours, at `until`. Published once per assignment.
+      description: An area assignment will expire within 24 hours. Published once per assignment. `until`
+        is the expiry time.
       x-subject: area/{area_id}
       type: object
       properties:
@@ -5023,9 +5135,9 @@ components:
       - unit
     campaign.consultation_closed.v1:
       title: campaign.consultation_closed.v1
-      description: A consultation has closed. `results` covers the whole party and each district. A unit
-        with fewer than 5 answers is left out. So is the next smallest, if subtraction would reveal the
-        small one.
+      description: A consultation has closed. `results` covers the whole party and each district. Units
+        with fewer than 5 answers are left out. If subtraction would reveal such a unit's results, the
+        next smallest unit is also left out.
       x-subject: consultation/{consultation_id}
       type: object
       properties:
@@ -5218,7 +5330,7 @@ components:
       - count
     campaign.policy_input_answered.v1:
       title: campaign.policy_input_answered.v1
-      description: A policy input was answered. The unit can read the answer.
+      description: A policy proposal or opinion was answered. The submitting unit can read the answer.
       x-subject: policy_input/{input_id}
       type: object
       properties:
@@ -5406,7 +5518,7 @@ components:
       title: campaign.volunteers_counted.v1
       description: The number of volunteers who logged conversations in an ISO week. The count covers
         a unit and the units below it. It is published for the party, districts and branches after the
-        week ends, and again if late reports or voids change it.
+        week ends. It is published again if reports are later added or voided.
       x-subject: unit/{unit}
       type: object
       properties:
@@ -5439,9 +5551,9 @@ components:
       - version
     campaign.year_counted.v1:
       title: campaign.year_counted.v1
-      description: The number of volunteers and workplaces in a year's conversations. The counts cover
-        a unit and the units below it. They are published for the party, districts and branches whenever
-        a count changes.
+      description: The number of distinct volunteers and workplaces in a year's conversation reports.
+        The counts cover a unit and the units below it. They are published for the party, districts and
+        branches whenever a count changes.
       x-subject: unit/{unit}
       type: object
       properties:
@@ -5478,7 +5590,8 @@ components:
       - version
     membership.assignment_ended.v1:
       title: membership.assignment_ended.v1
-      description: An assignment ended. `first` and `days_since_joined` repeat the start event.
+      description: An assignment ended. `first` and `days_since_joined` have the same values as in the
+        start event.
       x-subject: assignment/{assignment_id}
       type: object
       properties:
@@ -5542,8 +5655,8 @@ components:
       - days_since_joined
     membership.assignment_started.v1:
       title: membership.assignment_started.v1
-      description: A member started an assignment in a unit. `first` is true for the first assignment
-        of the member. `days_since_joined` counts from the member's latest join.
+      description: A member started an assignment (a role or a task) in a unit. `first` is true for the
+        member's first assignment. `days_since_joined` counts from the member's latest join date.
       x-subject: assignment/{assignment_id}
       type: object
       properties:
@@ -5607,8 +5720,9 @@ components:
       - days_since_joined
     membership.assignment_voided.v1:
       title: membership.assignment_voided.v1
-      description: The earlier events about an assignment were wrong. Subscribers undo the start and the
-        end. If the assignment was only corrected, it is published again with this `revision`.
+      description: The earlier events about an assignment were wrong. Subscribers should undo its start
+        and end events. If the assignment was corrected rather than removed, new events with this `revision`
+        follow.
       x-subject: assignment/{assignment_id}
       type: object
       properties:
@@ -5703,10 +5817,10 @@ components:
       - fulfilled_on
     membership.commitment_reopened.v1:
       title: membership.commitment_reopened.v1
-      description: A fulfilled commitment is open again. The fact that fulfilled it was undone, or ended
-        on `reopened_on`. This event cancels one `commitment_fulfilled`. A commitment is fulfilled on
-        a day if it has more fulfilments than reopenings up to that day. A yearly commitment counts only
-        that year's events.
+      description: A commitment that was fulfilled is unfulfilled again. The event that fulfilled it was
+        undone, or the role that fulfilled it ended on `reopened_on`. This event cancels one `commitment_fulfilled`
+        event. To get the state on a given day, subtract the reopenings from the fulfilments up to that
+        day. For a yearly commitment, count only that year's events.
       x-subject: unit/{unit}
       type: object
       properties:
@@ -5745,9 +5859,9 @@ components:
       - member_id
     membership.member_joined.v1:
       title: membership.member_joined.v1
-      description: A person joined the party, or rejoined it. `rejoined` marks a former member, and `was_prospect`
-        a person who was known as a prospect. `prospect_id` names the prospect, in the first event of
-        the join only.
+      description: A person joined or rejoined the party. `rejoined` is true for a former member. `was_prospect`
+        is true if the person was a prospect before joining. `prospect_id` is omitted when a correction
+        republishes this event.
       x-subject: member/{member_id}
       type: object
       properties:
@@ -5798,8 +5912,8 @@ components:
       - rejoined
     membership.member_left.v1:
       title: membership.member_left.v1
-      description: A membership ended. `rejoined` is set when a correction republishes the leave of a
-        person who has since rejoined.
+      description: A membership ended. `rejoined` is true if a correction republished this event and the
+        person is already in a later membership.
       x-subject: member/{member_id}
       type: object
       properties:
@@ -5839,9 +5953,9 @@ components:
       - reason
     membership.member_merged.v1:
       title: membership.member_merged.v1
-      description: A duplicate member was merged into `into_id`. One event is published for each of the
-        duplicate's memberships. Subscribers undo the join in `unit` and each transfer. If `left_on` is
-        set, they also undo the leave from `left_unit`.
+      description: 'A duplicate member was merged into the member `into_id`. One event is published for
+        each of the duplicate''s membership periods. Subscribers should undo that period: joining `unit`,
+        each transfer, and leaving `left_unit` if `left_on` is set.'
       x-subject: member/{member_id}
       type: object
       properties:
@@ -5939,7 +6053,7 @@ components:
       - transfers
     membership.member_transferred.v1:
       title: membership.member_transferred.v1
-      description: A member moved to another unit. It counts as neither a join nor a leave.
+      description: A member moved to another unit. This does not count as joining or leaving the party.
       x-subject: member/{member_id}
       type: object
       properties:
@@ -5978,9 +6092,10 @@ components:
       - 'on'
     membership.membership_voided.v1:
       title: membership.membership_voided.v1
-      description: The earlier events about a membership were wrong. One event is published for each of
-        the member's memberships. Subscribers undo the join in `unit` and each transfer. If `left_on`
-        is set, they also undo the leave from `left_unit`. The corrected events follow, with this `revision`.
+      description: 'The earlier events about a membership were wrong. One event is published for each
+        of the member''s membership periods. Subscribers should undo that period: joining `unit`, each
+        transfer, and leaving `left_unit` if `left_on` is set. The corrected events follow, with this
+        `revision`.'
       x-subject: member/{member_id}
       type: object
       properties:
@@ -6127,8 +6242,8 @@ components:
       - started_on
     membership.mentorship_voided.v1:
       title: membership.mentorship_voided.v1
-      description: A mentorship was ended on `ended_on` by mistake. Subscribers undo its start and its
-        end. The mentorship is then published again in its current state.
+      description: A mentorship's end on `ended_on` was a mistake and has been undone. Subscribers should
+        undo its start and end events. New events with its current state follow.
       x-subject: mentorship/{mentorship_id}
       type: object
       properties:
@@ -6157,8 +6272,8 @@ components:
       - ended_on
     membership.merge_voided.v1:
       title: membership.merge_voided.v1
-      description: A member was merged into `into_id` by mistake. Subscribers undo the merge. The member's
-        memberships are published again, with this `revision`.
+      description: An earlier merge of a member into `into_id` was a mistake and has been undone. The
+        member's membership events are published again, with this `revision`.
       x-subject: member/{member_id}
       type: object
       properties:
@@ -6178,11 +6293,12 @@ components:
       - revision
     membership.panel_answered.v1:
       title: membership.panel_answered.v1
-      description: A member answered the panel. The event reveals neither the member nor the day. Answers
-        are published when the wave closes, in groups of at least 10 per question. `unit` is the member's
-        district. It is the party instead if the district has fewer answers, or if the member was registered
-        with a unit-scoped token. Grades range from 1 (not at all) to 5 (very much). `rewarding` is only
-        asked of members who took part in a local activity in the last 30 days.
+      description: A member answered the member survey. The event reveals neither the member nor the day.
+        Answers are published when the survey round closes, in groups of at least 10 per question. `unit`
+        is normally the member's district. It is the whole party if the district has too few answers,
+        or if the member was registered with a unit-scoped token. Grades range from 1 (not at all) to
+        5 (very much). `rewarding` is only asked of members who took part in a local activity in the last
+        30 days.
       x-subject: panel_wave/{wave_id}
       type: object
       properties:
@@ -6331,8 +6447,8 @@ components:
     membership.prospect_withdrawn.v1:
       title: membership.prospect_withdrawn.v1
       description: All of a prospect's public form requests were withdrawn or discarded as spam. The prospect
-        is no longer counted and has no sign-ups. `asked_on` is the day the prospect was first asked to
-        join.
+        is no longer counted and has no sign-ups. `asked_on` is the day the prospect was first invited
+        to join the party.
       x-subject: prospect/{prospect_id}
       type: object
       properties:
@@ -6372,8 +6488,8 @@ components:
     membership.segment_counted.v1:
       title: membership.segment_counted.v1
       description: The number of members in a segment on a given day, for a district or the party. Segments
-        ending in `_recruited` count only members who joined that year. The event is published once a
-        day. The count only changes after enough members have joined or left.
+        ending in `_recruited` count only members who joined that year. The event is published daily.
+        To protect individuals, the count is updated only after enough members have joined or left.
       x-subject: unit/{unit}
       type: object
       properties:
@@ -6530,9 +6646,9 @@ components:
       - valid_from
     metrics.goal_status_changed.v1:
       title: metrics.goal_status_changed.v1
-      description: A goal of the party, a district or a branch changed its status. Each change is published
-        once, within about a minute, even if it was caused only by time passing. For the same goal, unit
-        and year, the event with the higher version is newer.
+      description: The status of a goal changed for the party, a district or a branch. Each change is
+        published once, within about a minute. A status can also change just because time passes. Use
+        `version` to order events for the same goal, unit and year.
       x-subject: goal/{goal}/{unit}/{year}
       type: object
       properties:
@@ -6625,7 +6741,7 @@ components:
       - year
     training.course_completed.v1:
       title: training.course_completed.v1
-      description: A member completed a course, for the first time in that year.
+      description: A member completed a course. This is published once per member, course and year.
       x-subject: session/{session_id}
       type: object
       properties:
@@ -6722,7 +6838,8 @@ components:
       - completed_on
     training.obligation_cancelled.v1:
       title: training.obligation_cancelled.v1
-      description: The member left, gave up their last elected post, or was merged into another member.
+      description: A training obligation was cancelled. The member left the party, no longer holds an
+        elected post, or was merged into another member.
       x-subject: obligation/{obligation_id}
       type: object
       properties:
@@ -6781,8 +6898,8 @@ components:
       - version
     training.obligation_due_soon.v1:
       title: training.obligation_due_soon.v1
-      description: An obligation's deadline is at most `days` days away (30 or 7). Each reminder is published
-        once and does not change the obligation's state.
+      description: A reminder that a training obligation is due within `days` days (30 or 7). Each reminder
+        is published once and does not change the obligation's state.
       x-subject: obligation/{obligation_id}
       type: object
       properties:
@@ -6905,8 +7022,8 @@ components:
       - version
     training.obligation_moved.v1:
       title: training.obligation_moved.v1
-      description: An obligation's unit or opening date changed. Either the member moved to another unit,
-        or an earlier elected post was recorded.
+      description: The unit or opening date of a training obligation changed. Either the member moved
+        to another unit, or an elected post with an earlier start date was recorded.
       x-subject: obligation/{obligation_id}
       type: object
       properties:
@@ -7024,7 +7141,7 @@ components:
       - version
     training.obligation_overdue.v1:
       title: training.obligation_overdue.v1
-      description: The deadline passed without an offer.
+      description: The deadline passed before the member was offered the training.
       x-subject: obligation/{obligation_id}
       type: object
       properties:
@@ -7083,8 +7200,8 @@ components:
       - version
     training.obligation_reopened.v1:
       title: training.obligation_reopened.v1
-      description: An obligation was reopened. Either its offer was withdrawn, or the member has a new
-        elected post.
+      description: A training obligation was reopened. Either the training offer was withdrawn, or the
+        member has a new elected post.
       x-subject: obligation/{obligation_id}
       type: object
       properties:

@@ -1,1 +1,4 @@
-"""What all services build on. CONTRIBUTING.md lists the party rules that live here."""
+"""Infrastructure shared by all services.
+
+It also contains a few business rules, which CONTRIBUTING.md lists.
+"""

@@ -23,7 +23,7 @@ DEFAULT_PORTS = {
 SERVICES = tuple(DEFAULT_PORTS)
 LEVELS = ("DEBUG", "INFO", "WARNING", "ERROR")
 DEMO_FILE = "demo.json"
-"""The file that holds the state of `samtal demo`, in the embedded mode's data folder."""
+"""The name of the state file of `samtal demo`, inside the data folder."""
 
 ADDRESS = Regexp(r"[^:/\s]+:\d+$", error="Write it as host:port, such as 127.0.0.1:9001.")
 TILES_ADDRESS = re.compile(f"(?P<origin>{PROTECTED_ORIGIN})/\\S+", re.ASCII)

@@ -19,9 +19,9 @@ class Context:
 
     @property
     def sender(self) -> str | None:
-        """The token's subject and unit as `subject@unit`.
+        """The caller's identity, as `subject@unit`.
 
-        Only the same sender can replay a request.
+        A replayed request must have the same sender as the original.
         """
         return None if self.caller is None else f"{self.caller}@{self.unit}"
 

@@ -43,7 +43,7 @@ class NotAllowed(Problem):
 
 
 class Conflict(Problem):
-    """An illegal transition, a duplicate, or an id that belongs to something else."""
+    """The request conflicts with stored state, such as an id that is already in use."""
 
     status, title = 409, "Conflict"
 
@@ -72,7 +72,7 @@ class TooManyRequests(Problem):
 
 
 class Unavailable(Problem):
-    """The database is unavailable, or the service at capacity. The caller should retry."""
+    """The database is down or the service is overloaded. The caller should retry."""
 
     status, title = 503, "Try again in a moment"
 

@@ -1,7 +1,4 @@
-"""Entry point for `python -m samtal`.
-
-Lets a process start Samtal with its own interpreter.
-"""
+"""Entry point for `python -m samtal`."""
 
 from samtal.main import main
 

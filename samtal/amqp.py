@@ -1,4 +1,4 @@
-"""Connects the commands to RabbitMQ."""
+"""RabbitMQ connection helpers for the CLI commands."""
 
 import re
 from collections.abc import Iterator, Sequence

@@ -1,6 +1,6 @@
 """Renders the goal board in an 80-column terminal, with a progress bar per goal.
 
-The board is also readable without colours.
+The output is also readable without colours.
 """
 
 import json
@@ -111,8 +111,8 @@ def _cells(value: float, target: float) -> int:
 def _describe_pace(goal: Mapping[str, Any]) -> str:
     gap, parts = goal["gap"], []
     if gap is not None and goal["status"] in ("met", "missed"):
-        # Met and missed goals are compared with the target, but `gap` is the distance to the value
-        # expected by now.
+        # `gap` is measured against the value expected by now. For met and missed goals, use the
+        # distance to the target instead.
         gap = goal["target"] - goal["value"]
     if gap:
         # Counts are whole numbers.

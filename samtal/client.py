@@ -17,7 +17,10 @@ RETRY_DELAYS_SECONDS = (0.1, 0.2, 0.5, 1.0, 2.0, 4.0)
 """The delays between retries. Together they outlast a service restart."""
 
 FIRST_CONTACT_RETRIES = 2
-"""Retries for a service that has never responded. It is probably down, so fail fast."""
+"""The number of retries for a service that has never responded.
+
+It is probably down, so the limit is low.
+"""
 
 RETRIED_STATUSES = (429, 503)
 # The connect timeout and the read timeout, in seconds.

@@ -1,4 +1,4 @@
-"""The command `samtal`, with one module per subcommand."""
+"""The `samtal` command. Each subcommand has its own module."""
 
 import gc
 import sys
@@ -9,7 +9,7 @@ import click
 
 from infra.errors import ConfigError
 
-# docs/decisions/0001 accepts that eventlet only gets bug fixes.
+# eventlet is in maintenance mode. docs/decisions/0001 explains why we keep it.
 warnings.filterwarnings("ignore", message="(?s).*Eventlet is deprecated")
 
 COMMANDS = {
@@ -69,9 +69,8 @@ def cli() -> None:
 
 
 def main() -> None:
-    # Run the cycle collector less often, because reference counting frees nearly all garbage. At
-    # the default threshold of 700, it took a seventh of startup time and a third of event counting
-    # time.
+    # Run the garbage collector less often, since reference counting frees nearly everything. At the
+    # default threshold, it took 14 % of startup time and 33 % of event counting time.
     gc.set_threshold(50_000, 20, 20)
     try:
         cli(prog_name="samtal")

@@ -21,7 +21,7 @@ def command() -> None:
 @click.option("--joined-before", type=click.DateTime(["%Y-%m-%d"]), required=True)
 @click.option("--unit", default=ROOT, help="This unit and all below it.")
 def open_obligations(kind: str, joined_before: datetime, unit: str) -> None:
-    """Open the new-member training obligation for existing members.
+    """Give existing members the training obligation that new members get.
 
     The training is due a month from today. Members who already have the obligation are skipped.
     """

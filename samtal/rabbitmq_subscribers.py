@@ -27,9 +27,10 @@ class Subscriber:
 
 
 def check_creatable(management: ManagementApi, name: str, max_events: int) -> None:
-    """Raise ClickException if the name is used by a non-subscriber or the limit differs.
+    """Raise ClickException if the subscriber cannot be created or updated.
 
-    The length limit of an existing queue cannot be changed.
+    This happens if another kind of user has the name, or if the existing queue has a different
+    length limit.
     """
     _check_kind(management, name)
     existing = management.get("queues", management.vhost, name)

@@ -12,10 +12,10 @@ from infra.startup import preflight
 @click.command("run")
 @click.argument("services", nargs=-1, type=click.Choice(SERVICES))
 def command(services: tuple[str, ...]) -> None:
-    """Start all services, or only those named, in this process.
+    """Start all services, or only the named ones, in this process.
 
-    Without SAMTAL_AMQP_URI and SAMTAL_DATABASE_URL, the services run embedded: in one process, with
-    SQLite files under var/, and nothing else to install.
+    If SAMTAL_AMQP_URI and SAMTAL_DATABASE_URL are unset, the services run in embedded mode. They
+    then use SQLite files under var/ and need no broker.
 
     A service does not start if its queue or exchange exists with different arguments. The other
     services still run, and the exit status is 1.

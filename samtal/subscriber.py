@@ -103,10 +103,10 @@ def add(
     broker: str | None,
     gateway: str | None,
 ) -> None:
-    """Create a user with a queue, and print the settings for the other system.
+    """Create a RabbitMQ user and queue for an external system, and print its settings.
 
-    Run it again to add more events. A full queue drops its oldest events. They remain in the
-    feeds, which the other system can read with its token.
+    Run the command again to subscribe to more events. A full queue drops its oldest events, but the
+    external system can still read them from the feeds.
     """
     settings, management = _connect()
     password = None
@@ -178,7 +178,8 @@ def list_subscribers() -> None:
 def _revoke_tokens(settings: Config, name: str) -> None:
     """Revoke the subscriber's feed tokens in every service.
 
-    An older token may grant access to more feeds than the queue is now bound to.
+    All services are called, because an old token can cover feeds that the subscriber no longer
+    uses.
     """
     if not settings.secrets.can_sign:
         click.echo(f"If {name} has a token from another issuer, revoke it there.", err=True)

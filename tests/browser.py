@@ -15,9 +15,9 @@ HEADLESS_SHELL = "chromium-headless-shell"
 WHOLE_BROWSERS = ("chromium", "chromium-browser", "google-chrome", "google-chrome-stable")
 
 OPTIONS = ["--disable-features=WebUIOmniboxPopup,WebUIOmniboxAimPopup,PaintHolding"]
-"""These flags stop each new window from loading 700 address bar modules.
+"""Chromium flags that stop each new window from loading 700 address bar modules.
 
-That loading would distort timing measurements.
+Loading them would distort timing measurements.
 """
 
 SHIFT_DATE = """offset => {
@@ -28,7 +28,11 @@ SHIFT_DATE = """offset => {
     constructor(...parts) { super(...(parts.length ? parts : [MachineDate.now() + offset])); }
   };
 }"""
-"""Shifts only `Date`. Playwright's clock also replaces timers, and libfaketime hangs Chromium."""
+"""JavaScript that shifts the browser's `Date` by an offset.
+
+The alternatives do not fit: Playwright's clock also replaces timers, and libfaketime hangs
+Chromium.
+"""
 
 
 def _on_fixed_clock(new_page: Callable[..., Page]) -> Callable[..., Page]:
@@ -40,7 +44,7 @@ def _on_fixed_clock(new_page: Callable[..., Page]) -> Callable[..., Page]:
     return new_shifted_page
 
 
-# Patch Playwright, so that no test can open a page on another clock than the services.
+# Patch Playwright, so that every page uses the same shifted clock as the services.
 for owner in (Browser, BrowserContext):
     owner.new_page = _on_fixed_clock(owner.new_page)  # type: ignore[method-assign]
 

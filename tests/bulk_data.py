@@ -1,8 +1,7 @@
-"""Fills the campaign and metrics databases with years of conversations, using SQL.
+"""Fills the campaign and metrics databases with years of conversation reports.
 
-Reports are numbered from 0 in time order, and all their values derive from that number. The two
-databases therefore agree without exchanging events. At 4,384 reports a day, ten years hold 16
-million.
+Each report's values derive from its sequence number, so the two databases agree without exchanging
+events. At 4,384 reports a day, ten years hold 16 million reports.
 """
 
 from collections.abc import Iterable, Mapping
@@ -95,7 +94,8 @@ def fill_campaign(server: PostgresServer, name: str, years: Years) -> None:
     server.execute(
         f"UPDATE feed_head SET head = {years.count}",
         f"UPDATE published SET position = {years.count}",
-        # Mark campaign's own counts as done, or its jobs would read all reports during the tests.
+        # Mark the weekly volunteer counts as up to date. Otherwise a background job would scan all
+        # reports during the tests.
         f"UPDATE volunteer_week SET next = date_trunc('week', date '{clock.today()}')",
         "VACUUM ANALYZE conversation",
         "ANALYZE feed",
@@ -104,9 +104,9 @@ def fill_campaign(server: PostgresServer, name: str, years: Years) -> None:
 
 
 def make_room(server: PostgresServer, name: str, count: int) -> dict[str, tuple[int, int]]:
-    """Create feed partitions for `count` positions, as the sequencer would.
+    """Create enough event feed partitions to hold `count` events.
 
-    Returns the first and last position of each partition.
+    Returns the first and last feed position of each partition.
     """
     database = Database(server.url(name).replace("postgresql://", "postgresql+psycopg2://"), name)
     with database.transaction() as session:
@@ -122,10 +122,10 @@ def make_room(server: PostgresServer, name: str, count: int) -> dict[str, tuple[
 
 
 def feed(table: str, years: Years, first: int, last: int) -> str:
-    """Return SQL that fills one feed partition.
+    """Return SQL that fills one partition of the event feed.
 
-    Truncating in the same transaction avoids writing to the write-ahead log. Autovacuum is off
-    because it would run once, at any feed size, and disturb the measurement.
+    Truncating in the same transaction avoids writing to the write-ahead log. Autovacuum is disabled
+    so that it does not disturb the measurements.
     """
     return f"""
         TRUNCATE {table};
@@ -154,7 +154,7 @@ def conversations(server: PostgresServer, name: str, years: Years) -> str:
 
 
 def fill_metrics(server: PostgresServer, name: str, years: Years, epoch: str) -> None:
-    """Fill an empty metrics database with the handled marks and counters for all reports."""
+    """Fill an empty metrics database as if it had handled the events of all reports."""
     server.execute(
         marks(years.count, epoch),
         counters(years),
@@ -166,7 +166,7 @@ def fill_metrics(server: PostgresServer, name: str, years: Years, epoch: str) ->
 
 
 def marks(count: int, epoch: str) -> str:
-    """Return SQL that marks positions 1 to `count` as handled.
+    """Return SQL that marks events 1 to `count` as handled in the inbox.
 
     `count` must be a multiple of eight.
     """

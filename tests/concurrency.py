@@ -18,7 +18,7 @@ WHERE wait_event_type = 'Lock' AND datname = current_database()
 
 
 def is_waiting_for_lock(database: Database) -> bool:
-    """Return whether a transaction in this database is blocked. Other databases do not count."""
+    """Return whether any transaction in this database is waiting for a lock."""
     with database.read_only() as session:
         return bool(session.scalar(text(WAITING)))
 
@@ -26,9 +26,10 @@ def is_waiting_for_lock(database: Database) -> bool:
 def during(
     database: Database, first: Callable[[Session], Any], second: Callable[[Session], Any]
 ) -> Future[Any]:
-    """Run `first`, and commit it only once `second` is blocked waiting for it.
+    """Run `first` and `second` in two overlapping transactions.
 
-    Each runs in its own transaction. Returns the completed future of `second`.
+    The first transaction commits once the second is waiting for a lock. Returns a completed future
+    with the outcome of `second`.
     """
     begun = threading.Event()
 

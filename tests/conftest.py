@@ -1,4 +1,4 @@
-"""Shared fixtures: Samtal in both of its modes, started once per worker."""
+"""Shared fixtures that start Samtal once per worker, in embedded or real mode."""
 
 import gc
 import re
@@ -20,7 +20,8 @@ from tests.servers import PostgresServer, RabbitServer, free_ports, managed, pos
 settings.register_profile("unhurried", deadline=None, suppress_health_check=[HealthCheck.too_slow])
 settings.load_profile("unhurried")
 
-# Use the same thresholds as `samtal`. By default, garbage collection took a seventh of the time.
+# Use the same thresholds as the `samtal` command. With the defaults, garbage collection took 14 %
+# of the run time.
 gc.set_threshold(50_000, 20, 20)
 
 SHARED_SYSTEMS = {
@@ -42,17 +43,17 @@ SHARED_SYSTEMS = {
         r"|.*[\[-]embedded[\]-]"
     ),
 }
-"""Patterns for the tests that share each running system.
+"""For each running system, a pattern that matches the ids of the tests that use it.
 
-A test that is missing here still passes, but makes the run slower.
+A test that no pattern matches still passes, but slows down the run.
 """
 
 
 @pytest.hookimpl(tryfirst=True)
 def pytest_collection_modifyitems(items: list[pytest.Item]) -> None:
-    """Assign each file, and each group of tests that share a system, to a single xdist worker.
+    """Send tests that share a file or a running system to the same xdist worker.
 
-    Each system then starts only once, and its tests run in the same order every time.
+    Each system then starts only once, and the test order is stable.
     """
     for item in items:
         systems = (name for name, tests in SHARED_SYSTEMS.items() if tests.match(item.nodeid))
@@ -69,19 +70,23 @@ def broker() -> Iterator[RabbitServer]:
 @pytest.fixture(scope="session")
 def databases() -> Iterator[PostgresServer]:
     """One PostgreSQL server with a database for each service."""
-    # Tests leave hundreds of databases, and autovacuum would start a process for each every minute.
+    # The tests leave hundreds of databases behind. Autovacuum would start one process per database
+    # per minute.
     with postgres(settings={"autovacuum": "off"}) as server:
         server.create_databases(SERVICES)
         yield server
 
 
 IN_BOTH_MODES = pytest.mark.parametrize("system", ["embedded", "real"], indirect=True)
-"""Marks a test that depends on the broker or on PostgreSQL, so that `make test` runs it on both."""
+"""A marker that makes `make test` run a test in both embedded and real mode.
+
+Use it for tests that depend on RabbitMQ or PostgreSQL behaviour.
+"""
 
 
 @dataclass
 class System:
-    """All services, in one process or in one process each."""
+    """All running services, either in one shared process or in separate processes."""
 
     running: dict[str, Running]
     mode: str
@@ -123,7 +128,10 @@ def real_environment(broker: RabbitServer, databases: PostgresServer) -> dict[st
 
 
 def own_databases(server: PostgresServer, prefix: str) -> dict[str, str]:
-    """Create databases that `real` does not use; returns the environment variable for them."""
+    """Create a separate set of service databases, named with `prefix`.
+
+    Returns the environment variable that points the services to them.
+    """
     server.create_databases(f"{prefix}_{service}" for service in SERVICES)
     template = server.url_template.replace("{service}", f"{prefix}_{{service}}")
     return {"SAMTAL_DATABASE_URL": template}
@@ -162,6 +170,9 @@ def real(
 
 @pytest.fixture(params=["embedded", pytest.param("real", marks=pytest.mark.long)])
 def system(request: pytest.FixtureRequest) -> System:
-    """Samtal in each of its modes. `make test` runs only embedded mode; see IN_BOTH_MODES."""
+    """Run the test against Samtal in embedded mode and in real mode.
+
+    `make test` skips real mode unless the test is marked with IN_BOTH_MODES.
+    """
     chosen: System = request.getfixturevalue(request.param)
     return chosen

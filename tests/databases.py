@@ -23,7 +23,7 @@ def new_database(url: str, service: str) -> Database:
 
 
 def copy_empty_file(service: str, file: Path) -> None:
-    """Write a migrated SQLite database without rows."""
+    """Write an empty, migrated SQLite database to `file`."""
     shutil.copy(Path(_pattern(service).name) / "empty.db", file)
 
 
@@ -35,7 +35,10 @@ def copied(server: PostgresServer, name: str, service: str) -> str:
 
 
 def copied_for_all(server: PostgresServer, prefix: str) -> dict[str, str]:
-    """Create a migrated database for each service, and return the environment to use them."""
+    """Create a migrated database for each service.
+
+    Returns the environment variable that points the services to these databases.
+    """
     for service in SERVICES:
         copied(server, f"{prefix}_{service}", service)
     template = server.url_template.replace("{service}", f"{prefix}_{{service}}")
@@ -61,7 +64,7 @@ def _url(server: PostgresServer, name: str) -> str:
 
 @cache
 def _pattern(service: str) -> "tempfile.TemporaryDirectory[str]":
-    """Return the temporary folder with the service's SQLite template, deleted on exit."""
+    """Return the temporary folder that holds the service's template SQLite database."""
     folder = tempfile.TemporaryDirectory(prefix="samtal-empty-")
     _migrated(f"{SQLITE}{folder.name}/empty.db", service).close()
     return folder

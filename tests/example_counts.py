@@ -1,4 +1,4 @@
-"""Scales the number of property test examples. `make test` runs only an eighth."""
+"""Scales how many examples the property tests run. `make test` runs one eighth."""
 
 import os
 from collections.abc import Callable, Iterable, Iterator
@@ -13,23 +13,22 @@ Case = TypeVar("Case")
 
 
 def examples(maximum: int) -> int:
-    """Return how many of the `maximum` examples this run uses."""
+    """Return `maximum` scaled down to the number of examples for this test run."""
     return max(1, round(maximum * SHARE))
 
 
 def some(cases: Iterable[Case], mode: str = "real") -> Iterator[Case]:
-    """Return an evenly spaced sample of the cases.
+    """Return an evenly spaced sample of the cases, to keep the test run short.
 
-    `make test` uses every eighth case. `make test-all` uses every second in real mode, because
-    running all takes minutes. It uses every fourth in embedded mode, because SQLite rejects fewer
-    values than PostgreSQL.
+    `make test` uses 1 case in 8. `make test-all` uses 1 in 2 on PostgreSQL, and 1 in 4 on SQLite,
+    which rejects fewer values.
     """
     step = 2 if mode == "real" else 4
     return islice(cases, 0, None, step if SHARE == 1 else 8)
 
 
 def tried(maximum: int) -> Callable[[Any], Any]:
-    """Marks a Hypothesis test that runs up to `maximum` examples."""
+    """Return a decorator that limits a Hypothesis test to at most `maximum` examples."""
 
     def mark(function: Any) -> Any:
         limited = settings(max_examples=examples(maximum))(function)

@@ -124,9 +124,10 @@ def samtal(
     ok: bool | None = True,
     seconds: float = TIMEOUT_SECONDS,
 ) -> subprocess.CompletedProcess[str]:
-    """Run a `samtal` command, and raise AssertionError if its success differs from `ok`.
+    """Run a `samtal` command and return its exit code and output.
 
-    If `ok` is None, any exit code is accepted.
+    The command must succeed if `ok` is True, and must fail if `ok` is False. Pass None to skip the
+    check.
     """
     with tempfile.TemporaryFile() as stdout, tempfile.TemporaryFile() as stderr:
         full = process.environment(home, {}, env)
@@ -160,9 +161,10 @@ def fork(
 
 @cache
 def _loaded(kind: str) -> tuple[socket.socket, subprocess.Popen[bytes]]:
-    """Start the fork server and return its socket and process. It exits with this process.
+    """Start the fork server and return its socket and process.
 
-    There are two kinds of server, because only `samtal run` uses eventlet's monkey patching.
+    `kind` is "green" for a server with eventlet's monkey patching, or "plain". The server exits
+    when the test process does.
     """
     ours, theirs = socket.socketpair(socket.AF_UNIX, socket.SOCK_SEQPACKET)
     command = [sys.executable, "-m", "tests.fork_server", str(theirs.fileno()), kind]
@@ -189,7 +191,8 @@ def _import_all(kind: str) -> None:
     migrate = import_module("infra.database.migrate")
     for part, service in product(migrate.PARTS, SERVICES):
         migrate._revisions(part, service)
-    # Hide loaded objects from the garbage collector, so that forks keep sharing their memory.
+    # Freeze the loaded objects, so that garbage collection in a fork does not copy shared memory
+    # pages.
     gc.collect()
     gc.freeze()
 

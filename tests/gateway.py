@@ -39,7 +39,7 @@ def gateway(
         text = text.replace(f"listen {old}", f"listen 127.0.0.1:{new}")
     path, log = folder / "nginx.conf", folder / "log"
     path.write_text(text, encoding="utf-8")
-    # When started as root, nginx would switch to a user that cannot write uploads to the folder.
+    # If started as root, nginx would otherwise switch to a user that cannot write to `folder`.
     settings = "daemon off; user root;"
     # Debian keeps nginx in /usr/sbin, which is not on an ordinary user's PATH.
     nginx = shutil.which("nginx", path=clean_env()["PATH"]) or "nginx"

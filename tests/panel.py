@@ -1,4 +1,4 @@
-"""Creates an answered wave of the member panel in a system that other tests share."""
+"""Creates a member survey wave with answers in the shared test system."""
 
 import time
 from typing import Any
@@ -11,9 +11,10 @@ GRADED = ("voice_matters", "influence_local", "influence_regional", "influence_n
 
 
 def answered_wave(system: System, unit: str, members: int, **answer: object) -> str:
-    """Create an open wave in which new members of `unit` give `answer`, and return its id.
+    """Create an open survey wave with answers, and return its id.
 
-    `members` is the number of new members. All members are invited, but only the new ones answer.
+    The function registers `members` new members in `unit`, and each of them submits `answer`.
+    Existing members are invited too, but do not answer.
     """
 
     def post(path: str, body: dict[str, object]) -> Any:

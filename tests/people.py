@@ -10,7 +10,7 @@ NUMBERS = count(1)
 
 
 def somebody() -> dict[str, Any]:
-    """Return the personal fields for a join request. Each call returns a new person."""
+    """Return the personal data for registering a member. Each call returns a new person."""
     number = next(NUMBERS)
     return {
         "name": f"Åsa Öberg {number}",

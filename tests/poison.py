@@ -1,4 +1,4 @@
-"""Ways to make a handler fail: wrong data, an undecodable body, a table that refuses rows."""
+"""Helpers that make event handlers fail, using bad events or failing writes."""
 
 import json
 import sqlite3
@@ -31,7 +31,7 @@ def event(**data: Any) -> dict[str, Any]:
 
 
 def into_outbox(home: Path, envelope: dict[str, Any]) -> None:
-    """Insert an event into the outbox of campaign's SQLite database, so campaign publishes it."""
+    """Insert an event into the campaign service's SQLite outbox, ready to be published."""
     event_id = envelope["id"].replace("-", "")
     row = (event_id, LOGGED.split(".")[1], envelope["time"], json.dumps(envelope))
     with closing(sqlite3.connect(home / "campaign.db", timeout=10)) as database, database:
@@ -39,7 +39,7 @@ def into_outbox(home: Path, envelope: dict[str, Any]) -> None:
 
 
 def onto_exchange(uri: str, body: bytes) -> None:
-    """Publish directly to campaign's exchange."""
+    """Publish a raw message directly to the campaign service's exchange."""
     connection = pika.BlockingConnection(pika.URLParameters(uri))
     connection.channel().basic_publish("campaign.events", LOGGED.split(".")[1], body)
     connection.close()

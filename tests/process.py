@@ -39,7 +39,7 @@ def environment(home: Path, ports: Mapping[str, int], extra: Mapping[str, str]) 
 
 
 def answer_token(member_id: object, consultation_id: object) -> str:
-    """The token that a member gets by opening the link of a consultation."""
+    """Return the token that lets a member answer one consultation (a member poll)."""
     return Tokens(Secrets(token_key=TOKEN_KEY)).sign(
         str(member_id), "campaign:answer", "SE", 3600, ["campaign"], resource=str(consultation_id)
     )
@@ -117,7 +117,7 @@ class Running:
             eventually(lambda name=service: self._is_up(name, probe), self._failure(service))
 
     def stop(self) -> int:
-        """Send SIGTERM and wait; returns the exit code."""
+        """Send SIGTERM, wait for the process to exit and return its exit code."""
         self.process.send_signal(signal.SIGTERM)
         return self.process.wait(timeout=TIMEOUT_SECONDS)
 
@@ -152,7 +152,10 @@ def samtal(
     ok: bool = True,
     seconds: float = 120,
 ) -> subprocess.CompletedProcess[str]:
-    """Run a `samtal` command, and raise AssertionError if its success differs from `ok`."""
+    """Run a `samtal` command in a subprocess and return the result.
+
+    Asserts that the command succeeds, or that it fails if `ok` is False.
+    """
     result = subprocess.run(
         [sys.executable, "-m", "samtal", *arguments],
         env=environment(home, {}, env),
@@ -196,9 +199,9 @@ def launch(
     ports: Mapping[str, int] | None = None,
     module: Sequence[str] = ("samtal",),
 ) -> Running:
-    """Start services in one process without waiting, so that several can start in parallel.
+    """Start services in one process without waiting for them to be ready.
 
-    `module` is what follows `python -m`: the module, and any arguments before `run`.
+    `module` is the Python module to run, followed by any arguments that come before `run`.
     """
     ports = ports or dict(zip(SERVICES, free_ports(len(SERVICES)), strict=True))
     home.mkdir(parents=True, exist_ok=True)

@@ -17,7 +17,10 @@ WAITING = "SELECT count(*) FROM pg_locks WHERE relation = 'conversation'::regcla
 def unanswered(
     report: Mapping[str, Any], campaign: Running, databases: PostgresServer
 ) -> Iterator[None]:
-    """Keep a campaign request blocked on a table lock for the duration of the block."""
+    """Send a request to the campaign service and keep it blocked on a table lock.
+
+    The lock is released when the `with` block ends.
+    """
     with (
         closing(psycopg2.connect(databases.url("campaign"))) as holding,
         # The test ignores the response.

@@ -1,4 +1,4 @@
-"""Counts how often code yields control to other requests."""
+"""Counts how often long-running code pauses to let other requests run."""
 
 from collections.abc import Iterator
 from contextlib import contextmanager
@@ -7,6 +7,6 @@ from unittest.mock import Mock, patch
 
 @contextmanager
 def count_switches() -> Iterator[Mock]:
-    """Yield a mock whose `call_count` is the number of times `in_chunks` yielded control."""
+    """Yield a mock that counts how often `in_chunks` pauses to let other requests run."""
     with patch("infra.chunks.time") as time:
         yield time.sleep

@@ -1,1 +1,4 @@
-"""Other systems that do the same work, each written as its own documentation shows."""
+"""Implementations in other frameworks, for comparison with Samtal.
+
+Each follows its framework's documentation.
+"""

@@ -1,7 +1,7 @@
-"""POST /conversations as the documentation of FastAPI, SQLAlchemy, PyJWT and pydantic shows.
+"""A conventional FastAPI implementation of POST /conversations, for comparison.
 
-It checks the same fields and tokens as campaign, and stores the report and an outbox row in one
-transaction.
+It validates the same fields and tokens as the campaign service. It stores the conversation and an
+outbox row in one transaction.
 """
 
 import os
@@ -101,7 +101,7 @@ async def get_session() -> AsyncIterator[AsyncSession]:
 async def get_caller(
     credentials: Annotated[HTTPAuthorizationCredentials, Depends(bearer)],
 ) -> Caller:
-    """The caller; 401 or 403 if the token is not valid for this route."""
+    """Return the token's caller. Raises 401 for an invalid token, 403 for a missing scope."""
     try:
         claims = jwt.decode(
             credentials.credentials,

@@ -1,4 +1,4 @@
-"""The peer's tables, with the same columns and indexes as campaign's."""
+"""The FastAPI app's tables, with the same columns and indexes as the campaign service."""
 
 import json
 from datetime import UTC, date, datetime

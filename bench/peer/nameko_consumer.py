@@ -1,4 +1,4 @@
-"""Counts events as nameko's documentation shows: `@event_handler`, one transaction per event."""
+"""A conventional nameko consumer that counts each event in its own transaction."""
 
 import eventlet
 
@@ -33,7 +33,7 @@ class Counting:
     @event_handler("campaign", "conversation_logged")
     def count(self, event):
         data = event["data"]
-        # Every transaction locks from the club upwards, so none can deadlock.
+        # All transactions lock units in the same order, child before parent, to avoid deadlocks.
         units = [data["unit"]]
         while parent := parents[units[-1]]:
             units.append(parent)

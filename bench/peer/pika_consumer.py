@@ -30,7 +30,10 @@ INCREMENT = """
 
 
 def array(values):
-    """An array literal, which costs less than psycopg2's ARRAY[…]. A JSON list quotes the same."""
+    """Format the values as a PostgreSQL array literal.
+
+    This is faster than psycopg2's ARRAY[…]. JSON uses the same quoting as an array literal.
+    """
     return "{" + orjson.dumps(list(values)).decode()[1:-1] + "}"
 
 

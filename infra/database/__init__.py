@@ -1,7 +1,7 @@
-"""Database access with SQLAlchemy: SQLite in WAL mode, or PostgreSQL.
+"""Database access with SQLAlchemy, on PostgreSQL or on SQLite in WAL mode.
 
-Neither blocks the event loop for long. psycopg2 waits through eventlet, and SQLite runs one write
-transaction at a time. It yields between statements, while other writers wait.
+Neither database blocks the event loop for long. On PostgreSQL, psycopg2 waits through eventlet.
+SQLite runs one write transaction at a time, and yields to other green threads between statements.
 """
 
 from infra.database.bulk import (

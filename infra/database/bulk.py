@@ -39,7 +39,7 @@ It limits memory use, because a connection never frees the buffer of its longest
 def insert_ignore(
     session: Session, model: type[Base], rows: Sequence[Row | Base], key: str = "id"
 ) -> set[Any]:
-    """Insert the rows, ignoring duplicates, and return `key` of each inserted row.
+    """Insert the rows, ignoring duplicates. Returns the `key` values of the new rows.
 
     If two transactions insert the same primary key, the second waits for the first. Only one of
     them gets the key back.
@@ -65,19 +65,19 @@ def insert_all(session: Session, model: type[Base], rows: Sequence[Row]) -> None
 def increment_all(
     session: Session, model: type[Base], rows: Sequence[Row | Base], *columns: str
 ) -> None:
-    """Insert each row, or add its `columns` to the row with the same primary key."""
+    """Insert the rows. On a primary key conflict, add to the stored `columns` instead."""
     _upsert_all(session, model, rows, columns, add=True)
 
 
 def upsert_all(
     session: Session, model: type[Base], rows: Sequence[Row | Base], *columns: str
 ) -> None:
-    """Insert each row, or set `columns` on the row with the same primary key."""
+    """Insert the rows. On a primary key conflict, overwrite the stored `columns` instead."""
     _upsert_all(session, model, rows, columns, add=False)
 
 
 def update_all(session: Session, model: type[Base], rows: Sequence[Row], *columns: str) -> None:
-    """Set `columns` on the rows with the same primary keys, if they exist."""
+    """Update `columns` of existing rows by primary key. Missing rows are skipped."""
     if not rows:
         return
     ordered = _prepare(session, model, rows)

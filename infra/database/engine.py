@@ -29,7 +29,7 @@ BACKGROUND = "background"
 STARTED_AT = "started_at"
 """The `session.info` key for the start time of a read-only transaction.
 
-The value is from `time.monotonic()`. The transaction may not see later commits.
+The value is from `time.monotonic()`. Later commits might be invisible to the transaction.
 """
 
 MAX_TRANSACTIONS = 20
@@ -58,7 +58,7 @@ class Database:
         self.engine = _sqlite_engine(url) if url.startswith("sqlite") else _engine(url, service)
         self.is_sqlite = self.engine.dialect.name == "sqlite"
         self.commits = 0
-        """The number of transactions this process has committed, except `BACKGROUND` ones."""
+        """The number of transactions this process has committed, excluding background ones."""
         # SQLite writers queue here, because waiting on SQLite's lock blocks all green threads.
         self._semaphore = (
             FairSemaphore(1)
@@ -93,7 +93,7 @@ class Database:
             yield session
 
     def after_commit(self, key: str, callback: Callable[[], None]) -> None:
-        """Call `callback` after each commit of a transaction that has set `key` in its `info`."""
+        """Call `callback` after every commit of a session that has set `session.info[key]`."""
         self._after_commit[key].append(callback)
 
     @property
@@ -180,9 +180,9 @@ def _prepare_sqlite(connection: DBAPIConnection, _record: object) -> None:
 
 
 def _enable_wal(cursor: DBAPICursor) -> None:
-    """Enable the write-ahead log. If another process is doing the same, wait for it.
+    """Enable the write-ahead log, retrying while another process is enabling it.
 
-    This is the only statement that ignores SQLite's busy timeout.
+    The retry is needed because this pragma ignores SQLite's busy timeout.
     """
     while True:
         try:

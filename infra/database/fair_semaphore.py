@@ -27,7 +27,7 @@ class FairSemaphore:
 
     @contextmanager
     def acquire(self) -> Iterator[None]:
-        """Hold the semaphore for the block; raises sqlalchemy.exc.TimeoutError."""
+        """Hold the semaphore during the block. Raises sqlalchemy.exc.TimeoutError on timeout."""
         self._enter()
         try:
             yield

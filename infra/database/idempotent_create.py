@@ -18,10 +18,10 @@ ID_IN_USE = "The id is taken by something else."
 
 
 class Replayable(Base):
-    """Base class of rows whose create request only the original caller can replay.
+    """Base class for rows that record which caller created them.
 
-    Other callers get a conflict for the same id. `sender` is a hash of the caller. It is None if
-    the row was not created by a request.
+    Only that caller can replay the create request. Other callers get a conflict for the same id.
+    `sender` is a hash of the caller, or None if no request created the row.
     """
 
     __abstract__ = True
@@ -38,7 +38,7 @@ def _digest_of_sender(sender: str | None) -> bytes | None:
 
 
 def is_of_caller(row: object) -> bool:
-    """Whether the current caller created the row, or the row has no recorded sender."""
+    """Whether the current caller created the row. Also True if no creator is recorded."""
     sender = getattr(row, "sender", None)
     return sender is None or sender == _digest_of_sender(context.current().sender)
 
@@ -106,11 +106,11 @@ def create_one(
 ) -> tuple[Row, bool]:
     """Insert `item` idempotently, and return the stored row and whether it is new.
 
-    A new row is not attached to the session, so later changes to it are not saved.
+    `check` validates a new item. `is_replay` says whether an existing row came from the same
+    request.
 
-    `check` validates a new item, and is skipped for a replay. `is_replay` says whether the stored
-    row came from this request. Raises Conflict if a different request or a different caller has
-    used the id.
+    Raises Conflict if a different request or caller has used the id. A new row is not attached to
+    the session, so later changes to it are not saved.
     """
     model, key = type(item), cast("Any", item).id
     stored = session.get(model, key)

@@ -37,12 +37,12 @@ _lock = threading.Lock()
 
 
 def upgrade(engine: Engine, service: str) -> None:
-    """Migrate a service's database to the current schema. Several processes may do so at once.
+    """Migrate a service's database to the current schema.
 
-    While the service runs, its requests hold locks on the tables. Requests that come later wait
-    behind the migration, so it soon gives up and starts again.
+    Several processes can call this concurrently. A migration that waits for a table lock blocks new
+    requests, so it uses a short lock timeout and retries.
 
-    Raises ConfigError for a schema from before 1.0, other than the current one.
+    Raises ConfigError for an outdated pre-1.0 schema.
     """
     for attempt in range(1, MAX_ATTEMPTS + 1):
         try:

@@ -28,7 +28,7 @@ class Page(Generic[Item]):
 def page(
     session: Session, statement: Select[Item], key: Key, paging: Paging, *, ascending: bool = False
 ) -> Page[Item]:
-    """The rows of `statement` after the cursor, in descending or `ascending` order of `key`.
+    """Return the next page of `statement`, sorted by `key` (descending by default).
 
     The last column of `key` must be unique. Raises Invalid for a bad cursor.
     """

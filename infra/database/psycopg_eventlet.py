@@ -13,7 +13,7 @@ import psycopg2
 from psycopg2 import extensions
 
 SILENCE_TIMEOUT_SECONDS = 15.0
-"""How long to wait for the server to respond. Few statements take this long."""
+"""How long to wait for the database server to respond."""
 
 _timeout: ContextVar[float | None] = ContextVar("timeout", default=None)
 

@@ -1,4 +1,4 @@
-"""Queries that features of several services share."""
+"""Query helpers shared by several services."""
 
 from collections.abc import Collection
 from typing import Any, TypeVar

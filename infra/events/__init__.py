@@ -1,1 +1,1 @@
-"""Events from commit to handler: outbox, feed, relay, inbox, dead letters. No broker code."""
+"""Broker-independent event delivery: outbox, feed, relay, inbox and dead letters."""

@@ -13,9 +13,9 @@ from infra.events.event import Fact
 def update_with_events(
     session: Session, change: ReturningUpdate[Any], fact: Callable[..., Fact], **same: Any
 ) -> int:
-    """Execute `change` and publish one `fact` per returned row. Returns the row count.
+    """Run an UPDATE and publish one event per returned row. Returns the row count.
 
-    Each fact is built from the row's columns plus the keyword arguments in `same`.
+    `fact` builds each event from the row's columns and the keyword arguments in `same`.
     """
     session.flush()
     rows = session.connection().execute(change).mappings().all()

@@ -1,11 +1,11 @@
-"""Dead letters: events that a handler failed on. They are retried with backoff.
+"""Stores and schedules dead letters: events whose handler failed.
 
-Dead letters are stored in the subscriber's database. A retry can therefore apply the event, mark it
-handled and delete the letter in one transaction. After the last retry a letter is exhausted, and
-stays until an operator retries or discards it.
+Dead letters are stored in the subscriber's database, so a retry can apply the event and delete the
+letter in one transaction. After the last retry, a letter stays until an operator retries or
+discards it.
 
-This module stores and schedules the letters, and `Subscription.retry` retries them. The broker's
-consumer calls that method once a second. In embedded mode, local_bus.py calls it at each poll.
+`Subscription.retry` runs the retries. The broker consumer calls it once a second, and the embedded
+mode's local bus calls it at each poll.
 """
 
 import re
@@ -29,7 +29,7 @@ from infra.validation.fields import UNSTORABLE
 from infra.validation.query_strings import Paging
 
 RETRY_DELAYS = tuple(timedelta(seconds=s) for s in (1, 5, 30, 120, 600))
-"""The delay before each retry. After the last one the letter is exhausted."""
+"""The delay before each automatic retry."""
 
 BATCH_SIZE = 100
 """The number of letters loaded at a time. It is limited because bodies may be large."""
@@ -103,7 +103,7 @@ def store(
 
 
 def stored_among(session: Session, subscription: str, entries: Sequence[Entry]) -> set[int]:
-    """The positions of those `entries` that are dead letters."""
+    """Return the feed positions of the `entries` that are stored as dead letters."""
     query = select(DeadLetter.id).where(DeadLetter.subscription == subscription)
     # Usually there are no dead letters, so we can skip hashing the bodies.
     if not (letter_ids := set(session.scalars(query))):
@@ -155,9 +155,9 @@ def make_due(session: Session, subscription: str, selection: Selection) -> list[
 
 
 def discard(session: Session, subscription: str, selection: Selection) -> int:
-    """Delete the selected letters; returns how many.
+    """Delete the selected dead letters, and return the number deleted.
 
-    Their events are marked handled, so they are neither delivered again nor counted as lag.
+    Their events are marked as handled, so they are not redelivered or counted as lag.
     """
     query = select(DeadLetter.id).where(*_conditions(subscription, selection))
     ids = session.scalars(for_update(session, query.order_by(DeadLetter.id))).all()
@@ -233,7 +233,8 @@ def _event_of(event_type: str | None, body: bytes) -> Event | None:
 
 
 def _id_of(subscription: str, body: bytes, event_type: str | None) -> UUID:
-    # Untyped messages get a different id, so a forged copy cannot displace the real event's letter.
+    # A forged copy is stored without a type. It needs its own id, or it could displace the real
+    # event's dead letter.
     untyped = "" if event_type else "untyped"
     return uuid5(_NAMESPACE, subscription + untyped + body.hex())
 

@@ -1,4 +1,4 @@
-"""Events as CloudEvents 1.0: facts that services publish, and the events that consumers receive."""
+"""Classes for published and received events, in the CloudEvents 1.0 format."""
 
 import re
 from collections.abc import Callable, Mapping
@@ -16,11 +16,14 @@ from infra.errors import DecodeError
 CAPITAL = re.compile(r"(?<!^)(?=[A-Z])")
 
 MAX_NAME_LENGTH = 36
-"""The maximum length of a source name or an epoch. An epoch is a UUID."""
+"""The maximum length of an event's `source` and `epoch` values. A UUID just fits."""
 
 
 def routing_key(event_type: str) -> str:
-    """Return the event's name, plus a version suffix from v2 on: `unit_changed.v2`."""
+    """Return the routing key for an event type.
+
+    The key is the event name, with a suffix for versions after v1: `unit_changed.v2`.
+    """
     _, name, version = event_type.split(".")
     return name if version == "v1" else f"{name}.{version}"
 
@@ -33,7 +36,7 @@ def type_of(source: str, key: str) -> str:
 
 
 def as_published(name: str) -> str:
-    """The published name of a fact's field: `from_` is published as `from`."""
+    """Return a field's name in the event JSON: `from_` becomes `from`."""
     return name.removesuffix("_")
 
 
@@ -48,7 +51,7 @@ class Fact:
     id. Its id contains no timestamp, and its time shows only the date.
     """
 
-    # Prefixed, since a fact may have fields called source, name or version.
+    # The `event_` prefix avoids clashes with event fields called source, name or version.
     event_source: ClassVar[str]
     event_name: ClassVar[str]
     event_version: ClassVar[int] = 1
@@ -77,15 +80,15 @@ class Fact:
         return routing_key(cls.type())
 
     def data(self) -> dict[str, Any]:
-        """The fields that are not None, by their published names."""
+        """Return the event's payload, leaving out fields that are None."""
         return {as_published(n): value for n, value in vars(self).items() if value is not None}
 
 
 class Event(NamedTuple):
     """An event as a consumer receives it.
 
-    `position` is its sequence number in the producer's feed, and `epoch` is the feed's epoch at
-    that position. `body` is the raw message.
+    `position` is its sequence number in the producer's feed. `epoch` identifies the feed's
+    generation, which changes when the producer's database is restored. `body` is the raw message.
     """
 
     id: UUID
@@ -106,7 +109,7 @@ class Event(NamedTuple):
 
     @property
     def day(self) -> date:
-        """The day on which it was published."""
+        """The date on which the event was published."""
         return clock.day_of(datetime.fromisoformat(self.time))
 
 

@@ -48,7 +48,7 @@ class FastSchema:
 
 
 def make_fast(schema: Schema) -> Fields:
-    """A fast equivalent of `schema`, or `schema` itself if it has methods, such as hooks."""
+    """Wrap `schema` in a FastSchema, unless it defines hooks or other methods."""
     return FastSchema(schema) if dir(type(schema)) == dir(Data) else schema
 
 

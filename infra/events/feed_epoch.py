@@ -11,14 +11,13 @@ from infra.events.feed_table import FeedEpoch, FeedHead
 
 
 def begin_epoch(session: Session) -> str:
-    """Begin a new feed epoch after a database restore, and return it.
+    """Start a new feed epoch after a database restore, and return its id.
 
-    Events published after the backup are lost, and their positions will be reused. The epoch lets
-    consumers distinguish new events from lost ones. Restored events keep their epoch and their
-    handled marks.
+    Events published after the backup are lost, and their positions will be reused. The new epoch
+    lets consumers tell the new events from the lost ones. Restored events keep their old epoch.
 
-    The service also catches up on its sources' feeds, because the broker does not redeliver
-    acknowledged messages.
+    The service's own cursors are also marked as behind. It must reread its sources' feeds, because
+    the broker does not redeliver acknowledged messages.
     """
     head = session.scalars(for_update(session, select(FeedHead.head))).one()
     epoch = str(uuid4())

@@ -38,7 +38,7 @@ class Cursor(Base):
     names: Mapped[str] = mapped_column(Text)
 
 
-# Built once, since every read of a feed begins with it.
+# The statement is built once, because every feed read runs it.
 STORED_CURSOR = select(Cursor).where(
     Cursor.subscription == bindparam("subscription"), Cursor.source == bindparam("source")
 )
@@ -64,7 +64,7 @@ def cursor_of(session: Session, subscription: Subscription, source: str) -> Curs
 
 
 class FeedReader:
-    """Reads the feeds of a subscription's sources and passes it their events."""
+    """Reads events from the sources' feeds and passes them to a subscription."""
 
     def __init__(
         self, subscription: Subscription, feeds: Mapping[str, Feed], batch_size: int = BATCH_SIZE
@@ -75,7 +75,7 @@ class FeedReader:
         self._lock = Lock()
 
     def behind(self) -> list[str]:
-        """The sources whose feed has not been read to its head."""
+        """Return the sources whose feeds have not been read to the end."""
         return [source for source in self._subscription.sources if self._cursor(source).behind]
 
     def fall_behind(self) -> None:
@@ -100,7 +100,8 @@ class FeedReader:
                 # Positions are not comparable across epochs, so read from the start.
                 cursor.position, cursor.epoch, head = 0, page.epoch, None
                 continue
-            # Stop at the first head seen, or the loop might never end. Later events arrive live.
+            # Stop at the head position from the first page, or a busy feed would keep the loop
+            # running. Later events are delivered normally.
             head = page.head if head is None else head
             if page.entries:
                 self._subscription.process_feed(source, page.entries)

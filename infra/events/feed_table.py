@@ -40,7 +40,8 @@ class FeedRow(Base):
 class FeedHead(Base):
     """A single row that holds the feed's last position and its current epoch.
 
-    `room` is the highest position that a partition covers, or None if the feed is not partitioned.
+    `room` is the highest position that fits in the existing partitions, or None if the table is not
+    partitioned.
     """
 
     __tablename__ = "feed_head"
@@ -52,7 +53,7 @@ class FeedHead(Base):
 
 
 class FeedEpoch(Base):
-    """An epoch of the feed and its first position. A restore from a backup begins a new one."""
+    """A feed epoch and its first position. Each database restore starts a new epoch."""
 
     __tablename__ = "feed_epoch"
 
@@ -84,7 +85,7 @@ EVENTS_OF_NAMES = EVENTS.where(FEED.c.name.in_(bindparam("names", expanding=True
 
 
 class Entry(NamedTuple):
-    """An event of the feed. `name` is its routing key, and `body` the message to publish."""
+    """One event in the feed. `name` is its routing key, and `body` is the message."""
 
     position: int
     event_id: UUID
@@ -119,9 +120,9 @@ def read(
 ) -> Page:
     """Return up to `limit` events after position `after`, optionally filtered by `names`.
 
-    A filtered page may be empty before the end of the feed, because one read scans at most
-    SCAN_POSITIONS positions. With `counting`, pending events are counted too. That scans the
-    outbox, including rows deleted since the last vacuum.
+    A filtered page can be empty before the end of the feed, because one read scans at most
+    SCAN_POSITIONS positions. Set `counting` to also count the events in the outbox, which requires
+    a table scan.
     """
     epochs = session.execute(EPOCHS_HEAD_AND_PENDING if counting else EPOCHS_AND_HEAD).all()
     current = epochs[0]
@@ -148,10 +149,10 @@ def with_position(body: str, position: int, epoch: str) -> bytes:
 
 
 def in_new_epoch(session: Session, after: int, epoch: str) -> int:
-    """Return the resume position for a reader that reached `after` in `epoch`.
+    """Return the position at which a reader should resume after a possible restore.
 
-    Positions that a later epoch has reused are read again. If the epoch is unknown, the reader
-    starts from the beginning.
+    The reader last read position `after` in `epoch`. If a later epoch has reused positions, they
+    are read again. Returns 0 for an unknown epoch.
     """
     first_positions = {row.epoch: row.since for row in session.scalars(select(FeedEpoch))}
     if epoch not in first_positions:

@@ -1,7 +1,7 @@
-"""Handled marks: which events a subscription has handled, so that a duplicate has no effect.
+"""Records which events a subscription has handled, so that duplicates are ignored.
 
-Positions have no gaps, so a mark is one bit: a row holds 1,024 marks, and sixteen million events
-need 16,000 rows. Marks are never deleted, so events of any age are recognised.
+Each feed position has one bit, called a mark. A row holds 1,024 marks, so sixteen million events
+need 16,000 rows. Marks are never deleted, so duplicates of any age are detected.
 """
 
 from collections import defaultdict
@@ -21,11 +21,11 @@ Feed = tuple[str, str]
 """Identifies a feed as (source, epoch)."""
 
 Key = tuple[str, str, int]
-"""Identifies a block of handled marks as (source, epoch, block number)."""
+"""Identifies one row of the deduplication bitmap as (source, epoch, block number)."""
 
 
 class Handled(Base):
-    """A bitmap of the handled marks for 1,024 consecutive feed positions."""
+    """A bitmap that records which of 1,024 consecutive feed positions have been handled."""
 
     __tablename__ = "handled"
 
@@ -90,7 +90,7 @@ def is_marked(
 def blocks_after(
     session: Session, subscription: str, feeds: Iterable[Feed], position: int
 ) -> dict[Key, bytes]:
-    """Return the mark bitmaps of `feeds`, starting at the block that contains `position`."""
+    """Return the deduplication bitmaps of `feeds`, starting at the block of `position`."""
     query = select(Handled).where(
         Handled.subscription == subscription,
         tuple_(Handled.source, Handled.epoch).in_(feeds),
@@ -100,7 +100,7 @@ def blocks_after(
 
 
 def lock_marks(session: Session) -> None:
-    """Wait until no other transaction is marking events, and block new ones until the commit."""
+    """Lock the deduplication table against other writers until the commit."""
     if session.get_bind().dialect.name == "postgresql":
         session.execute(text("LOCK TABLE handled IN EXCLUSIVE MODE"))
 
@@ -118,9 +118,9 @@ def last_positions(session: Session, subscription: str) -> dict[Feed, int]:
 
 
 def merge_marks(session: Session, subscription: str, rows: Sequence[Handled]) -> None:
-    """Copy the handled marks in `rows` into this subscription's marks.
+    """Mark the events recorded in `rows` as handled by this subscription too.
 
-    The rows may belong to another subscription. Call `lock_marks` first.
+    The rows can come from another subscription. Call `lock_marks` first.
     """
     added = {(row.source, row.epoch, row.block): row.bits for row in rows}
     blocks = _read_blocks(session, subscription, set(added))

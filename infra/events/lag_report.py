@@ -20,9 +20,9 @@ from infra.events.unroutable import UnroutableEvents
 log = structlog.get_logger(__name__)
 
 GAP_WINDOW = 2 * inbox.BLOCK_POSITIONS
-"""How many positions before the last handled one are checked for gaps.
+"""How many positions before the last handled event are checked for unhandled ones.
 
-Gaps occur because replicas handle events in parallel.
+Replicas work in parallel, so events can be handled out of order.
 """
 
 BATCH_SIZE = 1000
@@ -62,7 +62,7 @@ class Lag:
 
 @dataclass(frozen=True)
 class LagReport:
-    """Compares the feeds of the sources with the subscription's handled marks."""
+    """Measures lag by comparing the sources' feeds with the events already handled."""
 
     subscription: Subscription
     feeds: Mapping[str, Feed]
@@ -76,9 +76,10 @@ class LagReport:
         return Lag(current, kept, set_aside, sources, returned)
 
     def seconds_behind(self, source: str) -> float:
-        """Return the age in seconds of the first unhandled event after the last handled one.
+        """Return the age in seconds of the next event waiting to be handled.
 
-        Earlier gaps are not checked, so this is cheap enough to call every few seconds.
+        The search starts after the last handled event, so it is cheap enough to run every few
+        seconds.
         """
         head = self.feeds[source].read(END_OF_FEED, 1)
         with self.subscription.database.read_only() as session:

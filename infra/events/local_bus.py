@@ -20,7 +20,7 @@ POLL_INTERVAL_SECONDS = 2.0
 """How often every feed is polled, even if its producer has not signalled new events."""
 
 BATCH_SIZE = 100
-"""Events per transaction. The batch is small because it blocks all services' requests."""
+"""Events per transaction. Kept small, because a running batch blocks all requests."""
 
 
 class Bus:
@@ -79,8 +79,8 @@ class Consumer:
         self._signal.set()
 
     def _read_feeds(self) -> None:
-        # Between polls, skip feeds with no new events. An empty read costs as much as handling an
-        # event.
+        # Between polls, read only the feeds that signalled new events. Even an empty read costs as
+        # much as handling an event.
         is_poll = time.monotonic() >= self._next_poll
         if is_poll:
             self._next_poll = time.monotonic() + POLL_INTERVAL_SECONDS

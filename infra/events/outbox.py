@@ -59,12 +59,15 @@ COUNT_WAITING = text("SELECT count(*) FROM (SELECT FROM outbox LIMIT :limit) AS 
 
 
 def append(session: Session, *facts: Fact, cause: Event | None = None) -> None:
-    """Publish `facts` if the transaction commits. `cause` is the event that triggered them."""
+    """Add events to the outbox, to be published if the transaction commits.
+
+    `cause` is the event that triggered them.
+    """
     append_all(session, [(fact, cause) for fact in facts])
 
 
 def append_all(session: Session, facts: Iterable[tuple[Fact, Event | None]]) -> None:
-    """Like `append`, but each fact has its own cause."""
+    """Like `append`, but takes (event, cause) pairs."""
     now = clock.now()
     if rows := [_row(fact, cause, now) for fact, cause in facts]:
         insert_all(session, OutboxRow, rows)
@@ -113,9 +116,9 @@ def _row(fact: Fact, cause: Event | None, now: datetime) -> dict[str, object]:
 
 
 def encode(fact: Fact, event_id: UUID, instant: datetime, origin: Context = NOTHING) -> str:
-    """Encode `fact` as CloudEvents JSON. The feed position is added later.
+    """Encode an event as CloudEvents JSON. The feed position is added later.
 
-    `origin` is the context of the request or event that caused it.
+    `origin` supplies the correlation, causation and trace ids.
     """
     correlation_id: str | None = origin.correlation_id or str(event_id)
     if fact.event_anonymous:

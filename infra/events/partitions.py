@@ -21,10 +21,10 @@ def required_room(position: int) -> int:
 
 
 def extend(session: Session | Connection, room: int, position: int) -> int:
-    """Create partitions until they cover `required_room(position)`.
+    """Create partitions up to `required_room(position)`, and return the new upper bound.
 
-    `room` is the highest position covered so far, and its new value is returned. The caller must
-    have locked the feed's head, so only one transaction creates partitions.
+    `room` is the current upper bound. The caller must lock the feed's head row, so that only one
+    transaction creates partitions.
     """
     while room < required_room(position):
         first, room = room + 1, last_of(room + 1)

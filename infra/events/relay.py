@@ -21,16 +21,15 @@ POLL_INTERVAL_SECONDS = 2.0
 """The longest wait between rounds. A commit wakes the relay earlier."""
 
 PAUSE_FACTOR = 3
-"""After a round that moved events, the relay pauses for this multiple of its duration.
+"""The relay's pause after a busy round, as a multiple of that round's duration.
 
-A busy service therefore publishes larger batches and has time for requests. An idle service
-publishes promptly.
+Under load, the pause produces larger batches and leaves time for requests.
 """
 
 MAX_PAUSE_SECONDS = 0.04
 
 SEQUENCE_LIMIT_SECONDS = 0.5
-"""Seconds after which a round publishes, even if more events wait for a position."""
+"""The longest time that a round spends assigning feed positions before it publishes."""
 
 BATCH_SIZE = 5000
 BACKOFF_SECONDS = (0.1, 0.2, 0.5, 1.0)
@@ -80,7 +79,7 @@ class Relay:
                 self._signal.wait(wait)
 
     def round(self) -> int:
-        """Assign positions to the committed events, and publish them; returns how many."""
+        """Move committed events to the feed and publish them. Returns the number moved."""
         deadline = time.monotonic() + SEQUENCE_LIMIT_SECONDS
         moved = count = self._sequence()
         while count == BATCH_SIZE:

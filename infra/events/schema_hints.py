@@ -21,7 +21,7 @@ class SchemaHint:
 
 
 def one_of(words: Sequence[str]) -> SchemaHint:
-    """An enum. It may gain values within a version, but never lose one."""
+    """Declare an enum field. Values can be added within an event version, but not removed."""
     return SchemaHint({"enum": list(words), "description": GROWING_ENUM})
 
 

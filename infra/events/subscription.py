@@ -1,8 +1,8 @@
-"""A service's subscription: handles events in batches, with exactly-once effects.
+"""Handles a service's incoming events in batches, with exactly-once effects.
 
-Each batch is one transaction, covering the handled marks and the handlers' writes. A failed batch
-is bisected until the failing event is found. That event becomes a dead letter, and the others are
-handled. Database outages propagate to the consumer, which retries the same messages.
+Each batch is one transaction, which includes both deduplication and the handlers' writes. A failed
+batch is bisected to find the failing event, which becomes a dead letter. Database outages propagate
+to the consumer, which retries the same messages.
 """
 
 import time
@@ -87,9 +87,10 @@ class Subscription:
         return {routing_key(h.type) for h in self.handlers.values() if h.source == source}
 
     def process(self, bodies: Sequence[bytes]) -> None:
-        """Handle the messages or store them as dead letters, so they can be acknowledged.
+        """Handle each message, or store it as a dead letter if it fails.
 
-        Raises one of `DATABASE_ERRORS` if nothing was written.
+        Afterwards, all the messages can be acknowledged. Raises one of `DATABASE_ERRORS` if the
+        database is unavailable.
         """
         self.handle([self.read(body) for body in bodies])
 
@@ -125,7 +126,7 @@ class Subscription:
             self._handle_or_split(events)
 
     def retry(self, letters: Sequence[UUID] | None = None) -> int:
-        """Retry these dead letters, or those that are due; returns how many."""
+        """Retry the given dead letters, or by default those that are due. Returns their count."""
         if letters is None:
             with self.database.read_only() as session:
                 letters = dead_letters.due(session, self.name)

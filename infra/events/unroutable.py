@@ -19,7 +19,7 @@ from infra.validation.schema import from_attributes
 
 
 class Returned(Base):
-    """Counts the unroutable events of one name since the broker last routed that name."""
+    """Counts consecutive unroutable events for one event name."""
 
     __tablename__ = "returned"
 

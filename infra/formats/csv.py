@@ -18,9 +18,9 @@ FORMULA = re.compile(r"(?<![\s,;|\"])([\s,;|\"]*+)([=+\-@＝＋－＠])")
 
 
 def lines(rows: Iterable[Sequence[Any]]) -> bytes:
-    """The rows as CSV. None is an empty cell, and `|` joins the items of a list.
+    """Return the rows as CSV. None becomes an empty cell, and lists are joined with `|`.
 
-    An apostrophe before a formula makes spreadsheets show it as text.
+    Formulas get a leading apostrophe, so that spreadsheets show them as text.
     """
     text = io.StringIO()
     csv.writer(text).writerows([_cell(value) for value in row] for row in rows)
@@ -36,7 +36,7 @@ def _cell(value: Any) -> Any:
 
 
 def _guard(formula: re.Match[str]) -> str:
-    """Put an apostrophe before the formula sign if a cell could begin at that point."""
+    """Prefix a formula sign with an apostrophe if it could start a spreadsheet cell."""
     before, sign = formula.groups()
     begins_cell = formula.start() == 0 or SEPARATOR.search(before)
     return f"{before}'{sign}" if begins_cell else formula.group()

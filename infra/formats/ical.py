@@ -77,7 +77,10 @@ def local(instant: datetime) -> datetime:
 
 
 def _escapable(text: str | None) -> str | None:
-    """The text with \\n for every line break: icalendar escapes no other, and parsers cut there."""
+    """Normalise all line breaks to LF.
+
+    icalendar does not escape other line breaks, and parsers would truncate the text at them.
+    """
     return text and "\n".join(text.splitlines())
 
 

@@ -59,8 +59,7 @@ class Application:
             parent = environ.get("HTTP_TRACEPARENT")
             span = tracing.start(self._service, f"{method} {endpoint.url}", "SERVER", parent)
             environ["HTTP_TRACEPARENT"] = tracing.header(span)
-        # If `environ` referenced the request, it would stay in memory until the next garbage
-        # collection.
+        # Keep the request out of `environ`. That reference cycle would delay freeing its memory.
         request = Request(environ, populate_request=False)
         about = Context(service=self._service)
         if not endpoint.anonymous:

@@ -21,7 +21,7 @@ PART_ITEMS = 200
 """The number of items stored per transaction."""
 
 VALIDATION_CHUNK_ITEMS = 50
-"""Checking the texts of one item for contact details can take three milliseconds."""
+"""Items validated before yielding to other requests. One item can take 3 ms."""
 
 
 Item = TypeVar("Item")

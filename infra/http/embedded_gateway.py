@@ -8,7 +8,7 @@ applications: dict[str, WSGIApplication] = {}
 
 
 def answer_for_all(own: WSGIApplication) -> WSGIApplication:
-    """Wrap `own` so that `/<service>/…` paths are dispatched to that service.
+    """Wrap the WSGI app `own` so that `/<service>/…` paths go to the named service.
 
     For example, `/campaign/areas` goes to `/areas` of the campaign service. All other paths go to
     `own`.

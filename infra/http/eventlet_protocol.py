@@ -1,10 +1,11 @@
 """Extends eventlet's HTTP protocol with slow-client limits and JSON error responses.
 
-The documented `eventlet.wsgi.server()` is not enough. It resets connections when it stops, runs
-requests with truncated headers, and answers malformed requests in HTML. This module therefore uses
-`Server`, `HttpProtocol`, `STATE_IDLE` and two exceptions from `eventlet.wsgi`, which are not in its
-`__all__`. No other module does. It overrides only `get_environ` and methods that `http.server`
-documents.
+The documented `eventlet.wsgi.server()` resets connections when it stops, runs requests with
+truncated headers, and answers malformed requests in HTML.
+
+To avoid that, this module uses non-public names from `eventlet.wsgi`: `Server`, `HttpProtocol`,
+`STATE_IDLE` and two exceptions. It is the only module that does so. It overrides only `get_environ`
+and methods that `http.server` documents.
 """
 
 import time
@@ -74,7 +75,7 @@ class PendingRequests:
     def add(self, connection: "Protocol") -> None:
         """Track a connection that is waiting for its next request.
 
-        If there are too many, or the oldest has timed out, the oldest is disconnected.
+        Disconnects the oldest connection if it has timed out or too many are waiting.
         """
         now = time.monotonic()
         self._since[connection] = now
@@ -186,8 +187,8 @@ class Protocol(wsgi.HttpProtocol):
         """Answer a malformed request with a problem document, and close the connection."""
         status = HTTPStatus(code)
         body = json.dumps({"type": "about:blank", "title": status.phrase, "status": status})
-        # The base class sends no headers unless a version is set, and a malformed request may lack
-        # one.
+        # The base class sends headers only if the HTTP version is set. A malformed request can lack
+        # a version.
         self.request_version = self.protocol_version
         with suppress(OSError):
             self.send_response(status)

@@ -11,7 +11,7 @@ PAGE_ROWS = 500
 """Rows read per transaction. No transaction stays open while a slow client downloads."""
 
 Read = Callable[[str | None], Page[Any]]
-"""Reads the page of rows after a cursor, or the first page for None."""
+"""A function that returns the page after a cursor. A cursor of None gives the first page."""
 
 
 def as_csv(columns: Sequence[str], read: Read) -> Raw:

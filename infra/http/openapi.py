@@ -1,4 +1,4 @@
-"""The OpenAPI document of a service, made from its routes, and the page that shows it."""
+"""Generates a service's OpenAPI document from its routes, and serves Swagger UI."""
 
 import base64
 import hashlib

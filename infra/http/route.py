@@ -54,7 +54,7 @@ class Route:
     anonymous: bool = False
     """If true, requests are not logged and their correlation headers are ignored."""
     keyed: bool = False
-    """If true, a `key` query parameter may replace the token. The method must check it."""
+    """If true, a `key` query parameter can replace the token. The method must verify the key."""
     redirected: bool = False
     """Whether another site redirects the browser to this route.
 
@@ -76,8 +76,8 @@ def route(
 ) -> Callable[[Method], Method]:
     """Expose the decorated method as an HTTP endpoint. See `Route` for the options.
 
-    The request and response classes come from the method's type hints, and `response` overrides the
-    latter. `max_body` defaults to MAX_BODY for a batch and SMALL_BODY otherwise.
+    The request and response classes come from the method's type hints. Pass `response` to override
+    the response class. `max_body` defaults to MAX_BODY for a batch and SMALL_BODY otherwise.
     """
 
     def register(function: Method) -> Method:
@@ -134,7 +134,7 @@ class HttpEntrypoint(Entrypoint):
         self.server.stop()
 
     def handle(self, request: Request, path_values: Mapping[str, Any]) -> Response:
-        """Authorise and run a request. The application turns any exception into a problem."""
+        """Authorise and run a request. `Application` turns exceptions into error responses."""
         route = self.route
         caller = None
         if route.scope is not None:

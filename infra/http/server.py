@@ -21,9 +21,9 @@ LISTEN_BACKLOG = 1024
 """The number of connections that the kernel queues until they are accepted."""
 
 MAX_REQUESTS = 500
-"""The maximum number of requests in progress.
+"""The maximum number of concurrent requests.
 
-At 1,000 requests per second, the last one waits half a second.
+At 1,000 requests per second, this limits the queueing delay to half a second.
 """
 
 MAX_BODY_MEMORY = 100_000_000
@@ -32,7 +32,7 @@ MAX_BODY_MEMORY = 100_000_000
 AT_CAPACITY = "The service is at capacity. Try again in a few seconds."
 
 KEEP_ALIVE_GRACE_SECONDS = 0.1
-"""The grace period at shutdown for requests that are already on their way."""
+"""How long shutdown waits for requests that are still arriving on open connections."""
 
 DRAIN_TIMEOUT_SECONDS = 8.0
 """How long shutdown waits for running requests. Supervisors kill after ten seconds."""

@@ -1,4 +1,7 @@
-"""Deduplicates repeated warnings: the first is logged, then one count per minute."""
+"""Deduplicates repeated warnings.
+
+The first occurrence is logged in full. Repeats are logged as a count, once a minute.
+"""
 
 import sys
 from collections.abc import MutableMapping

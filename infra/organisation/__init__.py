@@ -1,1 +1,1 @@
-"""Party rules that services share: units, posts, departures, merges, commitments and topics."""
+"""Business rules and party data that several services share."""

@@ -6,7 +6,7 @@ from collections.abc import Mapping
 def apportion(whole: int, weights: Mapping[str, int]) -> dict[str, int]:
     """Split `whole` into integers in proportion to the non-negative `weights`.
 
-    The parts add up to `whole`. Ties are rounded up in order of name. If no weight is positive, all
+    The parts add up to `whole`. Ties are broken alphabetically by key. If all weights are 0, all
     parts are 0.
     """
     total = sum(weights.values())

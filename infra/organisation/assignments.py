@@ -1,4 +1,7 @@
-"""Keeps local copies of membership's assignments. Events may arrive in any order."""
+"""Maintains local copies of the membership service's role assignments.
+
+Events can arrive in any order.
+"""
 
 from datetime import date
 
@@ -10,10 +13,10 @@ VOIDED_EVENT = "membership.assignment_voided.v1"
 
 
 class AssignmentTerm:
-    """Mixin for an assignment's start and end dates. The end event may arrive first.
+    """Mixin that adds the start and end dates of a role assignment.
 
-    `revision` counts how many times earlier events were voided. `started_on` is None until the
-    start is known, and for a voided assignment.
+    `started_on` is None until the start event arrives, and after the assignment is voided.
+    `revision` increases each time earlier events are voided.
     """
 
     started_on: Mapped[date | None]
@@ -21,7 +24,7 @@ class AssignmentTerm:
     revision: Mapped[int] = mapped_column(server_default="0")
 
     def apply(self, event: Event) -> bool:
-        """Apply a start, end or void event, unless a higher revision is already stored.
+        """Apply a start, end or void event. Events with an outdated revision are ignored.
 
         Returns True if the event set the start date.
         """

@@ -1,4 +1,4 @@
-"""The commitments of the reform programme."""
+"""The catalogue of commitments: tasks that the reform programme requires of units."""
 
 import csv
 from collections.abc import Iterator
@@ -14,7 +14,7 @@ LEVEL_OF_KIND = {
     "branch": "branch",
     "association": "branch",
 }
-"""Maps each unit kind to the level whose commitments apply to it."""
+"""Maps each unit kind to a commitment level. Associations use the branch level."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -64,7 +64,7 @@ COMMITMENTS_OF_KIND = {
 
 
 def level_of(key: str, unit_kind: str) -> str | None:
-    """Return the commitment's level for this unit kind, or None if it does not apply."""
+    """Return the unit kind's level if commitment `key` applies to it, otherwise None."""
     level = LEVEL_OF_KIND.get(unit_kind)
     return level if key in CATALOGUE and level in CATALOGUE[key].levels else None
 

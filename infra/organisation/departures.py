@@ -1,4 +1,4 @@
-"""Tracks which members have left, from join and leave events in any order."""
+"""Tracks which members have left the party. Events can arrive in any order."""
 
 from collections.abc import Collection, Sequence
 from datetime import date
@@ -13,11 +13,10 @@ from infra.events.event import Event
 
 
 class Departure:
-    """Mixin for the departures table. Only members who left or were corrected have a row.
+    """Mixin for the table of members who have left the party or had their dates corrected.
 
-    `left_on` is the latest leave date. `rejoined_after` is the latest leave date that was followed
-    by a rejoin. Both come from the events with the highest `revision`, and are `date.min` if there
-    is no such leave.
+    `left_on` is the latest leaving date. `rejoined_after` is the latest leaving date after which
+    the member rejoined. Both default to `date.min`. Only events with the highest `revision` count.
     """
 
     member_id: Mapped[UUID] = mapped_column(primary_key=True)
@@ -43,7 +42,7 @@ class _State(NamedTuple):
 
 
 class Changes(NamedTuple):
-    """The ids of members who left, rejoined, or were reinstated by a voided leave."""
+    """The ids of members who left, rejoined, or had their departure voided."""
 
     left: set[UUID]
     rejoined: set[UUID]
@@ -51,12 +50,15 @@ class Changes(NamedTuple):
 
 
 def affects_departures(event: Event) -> bool:
-    """Whether the event can change the departures table. An ordinary first join cannot."""
+    """Whether the event can change the departures table. A first registration cannot."""
     return _state_of(event) != _State()
 
 
 def store_departures(session: Session, model: Any, events: Sequence[Event]) -> Changes:
-    """Store join and leave events. The caller must hold a lock that covers their members."""
+    """Update the departures table from membership events, and return the changes.
+
+    The caller must hold a lock on the affected members.
+    """
     events = [event for event in events if affects_departures(event)]
     changes = Changes(set(), set(), set())
     if not events:

@@ -1,4 +1,4 @@
-"""Keeps local records of merged members. Events may arrive in any order."""
+"""Maintains local records of merged duplicate members. Events can arrive in any order."""
 
 from collections.abc import Collection, Mapping, Sequence
 from typing import Any, NamedTuple
@@ -14,7 +14,10 @@ VOIDED_EVENT = "membership.merge_voided.v1"
 
 
 class Merge:
-    """Mixin for a merge record. If the merge was voided, `into_id` equals `member_id`."""
+    """Mixin for a record that member `member_id` was merged into member `into_id`.
+
+    If the merge was voided, the two ids are equal.
+    """
 
     member_id: Mapped[UUID] = mapped_column(primary_key=True)
     into_id: Mapped[UUID | None]
@@ -22,7 +25,7 @@ class Merge:
 
 
 def store_merges(session: Session, model: Any, merges: Sequence[Event]) -> None:
-    """Store merge and void events. A void event has a higher revision than its merge."""
+    """Store member merges and their reversals. The event with the highest revision wins."""
     stored = rows_by_id(session, model, {merge.data["member_id"] for merge in merges})
     for merge in merges:
         member_id, revision = merge.data["member_id"], merge.data["revision"]
@@ -38,12 +41,12 @@ def store_merges(session: Session, model: Any, merges: Sequence[Event]) -> None:
 
 
 class ChainEnd(NamedTuple):
-    """Where a member's chain of merges ends."""
+    """The result of following a member's merges (A into B, B into C) to the end."""
 
     last_id: UUID
     """The last member id before the chain ends or loops."""
     cycle: Sequence[UUID] = ()
-    """The ids that form a loop, in chain order. A voided merge is a loop of one id."""
+    """The ids in the cycle, if the chain has one. A voided merge is a cycle of one id."""
     has_null_target: bool = False
     """Whether the row of `last_id` has a null `into_id`."""
 
@@ -51,8 +54,8 @@ class ChainEnd(NamedTuple):
 def follow_merges(session: Session, model: Any, members: Collection[UUID]) -> dict[UUID, ChainEnd]:
     """Follow each member's chain of merges to its end. `model` has the columns of `Merge`.
 
-    A chain can loop if a reverse merge arrives before the void of the original merge. Campaign and
-    training then pick the target of the latest merge, and metrics picks the smallest id.
+    Out-of-order events can create a cycle, which the caller must resolve. The campaign and training
+    services pick the target of the latest merge. The metrics service picks the smallest id.
     """
     query = select(model.member_id, model.into_id)
     into_ids: dict[UUID, UUID | None] = {}

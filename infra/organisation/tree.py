@@ -13,7 +13,7 @@ ROOT = "SE"
 
 @dataclass(frozen=True, slots=True)
 class Node:
-    """A unit in the tree, with the values it has had since `valid_from`."""
+    """The current state of a unit, in effect since `valid_from`."""
 
     code: str
     name: str
@@ -46,7 +46,10 @@ class Tree:
         return self._nodes.get(code)
 
     def path(self, code: str) -> tuple[str, ...]:
-        """The codes of the unit and its ancestors, up to the root or an unknown unit."""
+        """Return the unit's code followed by its ancestors' codes, nearest first.
+
+        The path ends at the root or at the first unknown unit.
+        """
         if code not in self._paths:
             path: list[str] = []
             current: str | None = code
@@ -59,7 +62,7 @@ class Tree:
         return self._paths[code]
 
     def within(self, code: str, root: str) -> bool:
-        """Whether `code` is `root` or below it."""
+        """Whether the unit `code` is `root` or one of its descendants."""
         return root in self.path(code)
 
     def children(self, code: str) -> list[str]:
@@ -87,7 +90,7 @@ class Tree:
         return node
 
     def check_active_on(self, code: str, day: date, field: str = "unit") -> None:
-        """Raise Invalid for `field` unless the unit can have activity on `day`."""
+        """Raise Invalid if the unit is unknown, closed on `day`, or a side organisation."""
         node = self.check_known(code, field)
         if node.kind == "side_organisation":
             reason = "A side organisation has no activity of its own. Name one of its units."

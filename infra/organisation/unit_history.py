@@ -13,10 +13,10 @@ class Place(NamedTuple):
 
 
 def resolve_places(versions: Iterable[Place]) -> list[Place]:
-    """Return a unit's parents in date order, given its versions in version order.
+    """Return the history of a unit's parents, sorted by date.
 
-    A later move overrides all entries from its date on. A version that keeps the same parent, such
-    as a rename, is not a move.
+    `versions` must be sorted by version number. A backdated move replaces all entries from its date
+    on. Versions that keep the same parent are ignored.
     """
     places: list[Place] = []
     for version in versions:

@@ -1,7 +1,7 @@
-"""Each service's copy of the unit tree.
+"""Maintains each service's local copy of the unit tree.
 
-Membership owns the tree. The other services copy it from `unit_registered` and `unit_changed`, so
-that they need no other service to answer a request.
+The membership service owns the tree. Other services copy it from `unit_registered` and
+`unit_changed` events, so they can answer requests without calling membership.
 """
 
 import time
@@ -18,7 +18,7 @@ from infra.events.event import Event
 from infra.organisation.tree import Node, Tree
 
 TREE_CHANGED = "tree_changed"
-"""The `session.info` key that marks a transaction that changes the unit tree."""
+"""The `session.info` key that is set when a transaction changes the unit tree."""
 
 CACHE_SECONDS = 1.0
 T = TypeVar("T")
@@ -63,12 +63,15 @@ class Units:
         self._invalidated_at = 0.0
 
     def invalidate(self) -> None:
-        """Make the next call recheck the version, after this process has changed the tree."""
+        """Force a version check on the next read. Call this after changing the tree."""
         self._checked_at = 0.0
         self._invalidated_at = time.monotonic()
 
     def tree(self, session: Session) -> Tree:
-        """The tree, at most a second old. A transaction that changes it sees its own changes."""
+        """Return the unit tree, cached for up to a second.
+
+        A transaction that has changed the tree bypasses the cache.
+        """
         if session.info.get(TREE_CHANGED):
             return load_tree(session)
         now = time.monotonic()
@@ -115,7 +118,7 @@ def load_tree(session: Session) -> Tree:
 
 
 def changed(session: Session) -> None:
-    """Increment the tree version. Other writers of the tree then wait for this commit."""
+    """Increment the tree version. This blocks other changes to the tree until the commit."""
     session.execute(update(TreeVersion).values(version=TreeVersion.version + 1))
     session.info[TREE_CHANGED] = True
 

@@ -59,7 +59,7 @@ class BufferedTransport(TCPTransport):
 
 
 class BufferedConnection(pyamqp.Connection):
-    """A connection that uses BufferedTransport, except over TLS, which buffers itself."""
+    """A connection that uses BufferedTransport. TLS connections are already buffered."""
 
     def Transport(  # noqa: N802
         self, host: str, connect_timeout: float, ssl: Any = False, *limits: Any, **more: Any

@@ -34,9 +34,8 @@ class Nodes:
     def connect(self) -> amqp.Connection:
         """Connect to the first node that responds, or raise the last node's error.
 
-        The previously used node is tried after the others, because its connection has ended. Nodes
-        known to be unreachable are tried last. A first pass uses a short timeout, and a second pass
-        the full one.
+        The previously used node and any unreachable nodes are tried last. In a cluster, all nodes
+        are tried with a short timeout before the full timeout is used.
         """
         self._tries += 1
         last_error: Exception = OSError("no broker is named")
@@ -60,11 +59,10 @@ class Nodes:
 
     @property
     def answer_timeout(self) -> float:
-        """The timeout in seconds for a response from the connected node.
+        """How many seconds to wait for a response from the connected node.
 
-        A node may accept connections while a queue's leader is frozen. In a cluster, the timeout
-        therefore starts at one second. It grows by 10 % per connection attempt until `answered` is
-        called.
+        In a cluster, the timeout starts at one second, to fail over quickly from a frozen queue
+        leader. It grows by 10 % per connection attempt until `answered` is called.
         """
         if len(self._uris) == 1 or self.have_answered:
             return SILENCE_TIMEOUT_SECONDS
@@ -91,8 +89,8 @@ def connect(
 ) -> amqp.Connection:
     """Connect to one node, with a timeout of `seconds`.
 
-    If `heartbeat` (in seconds) is set, call the connection's `heartbeat_tick` more often than that.
-    `options` are passed to py-amqp.
+    If `heartbeat` is set, the caller must call `heartbeat_tick` more often than every `heartbeat`
+    seconds. `options` are passed to py-amqp.
     """
     client = Connection(
         uri,

@@ -114,12 +114,12 @@ class Consumer:
         with time_limit(self._nodes.answer_timeout):
             is_new = not queue_exists(connection, self._queue)
         if is_new:
-            # Also mark the feeds before declaring, because after a crash the queue would no longer
-            # look new.
+            # Schedule the catch-up before declaring the queue. After a crash, the queue would exist
+            # and no catch-up would be scheduled.
             self._reader.fall_behind()
         with time_limit(DECLARE_TIMEOUT_SECONDS):
-            # Check the exchanges first. Otherwise a failure could leave an unbound queue that no
-            # longer looks new.
+            # Check the exchanges first, so that a failure cannot leave behind a queue without
+            # bindings.
             for source in self._subscription.sources:
                 expect_exchange(connection, events_of(source))
             channel = connection.channel()
@@ -137,8 +137,8 @@ class Consumer:
     def _handle_suspects(self, connection: amqp.Connection) -> None:
         """Handle suspected poison messages one at a time before batching starts.
 
-        If one crashes the process, the broker counts a redelivery for that message only. In a
-        batch, it would eventually dead-letter all of them.
+        A crash then raises the redelivery count of one message only. Otherwise the broker would
+        eventually dead-letter the whole batch.
         """
         with time_limit():
             channel = connection.channel()
@@ -182,7 +182,7 @@ class Consumer:
                 return
 
     def _retry_dead_letters(self) -> None:
-        """Retry the dead letters that are due, at most once in each interval."""
+        """Retry the dead letters that are due, at most once per DEAD_LETTER_INTERVAL_SECONDS."""
         if time.monotonic() - self._last_retry < DEAD_LETTER_INTERVAL_SECONDS:
             return
         self._last_retry = time.monotonic()

@@ -24,9 +24,10 @@ def declare_queue(channel: amqp.Channel, queue: Queue) -> None:
 
 
 def expect_exchange(connection: amqp.Connection, exchange: Exchange) -> None:
-    """Declare another service's exchange, or only check it if we lack the permission.
+    """Declare another service's exchange.
 
-    In that case, raises amqp.NotFound if the exchange does not exist.
+    Without permission to declare it, only check that it exists. Raises amqp.NotFound if it is
+    missing.
     """
     channel = connection.channel()
     try:

@@ -27,7 +27,7 @@ MESSAGES_PER_YIELD = 50
 
 
 class Published(Base):
-    """The last position that the broker has confirmed."""
+    """The feed position of the last event that the broker has confirmed."""
 
     __tablename__ = "published"
 
@@ -119,9 +119,10 @@ class ConfirmChannel:
         self._returned: list[str] = []
 
     def publish(self, entries: Sequence[Entry], timeout: float) -> list[str]:
-        """Publish, and wait for all confirms; returns the routing keys of unroutable events.
+        """Publish the entries and wait for the broker's confirms.
 
-        Raises OSError if there is no confirm for `timeout` seconds.
+        Returns the routing keys of unroutable events. Raises OSError if no confirm arrives for
+        `timeout` seconds.
         """
         self._returned = []
         for start in range(0, len(entries), MESSAGES_PER_YIELD):

@@ -1,8 +1,7 @@
 """The names and arguments of our exchanges and queues.
 
-Exchanges have no arguments, so plain nameko subscribers can declare them too. Only a subscription
-may declare its own queue. If anything else recreated a lost queue, the subscription would not
-notice the loss.
+Exchanges have no arguments, so plain nameko subscribers can declare them too. A subscription's
+queue must be declared only by that subscription, or it could not detect that the queue was lost.
 """
 
 from collections.abc import Mapping
@@ -50,7 +49,7 @@ def events_of(service: str) -> Exchange:
 def event_type_of(exchange: str, key: str) -> str | None:
     """Return the event type implied by a message's exchange and routing key.
 
-    Returns None for the default exchange, which only the operator may publish to.
+    Returns None for the default exchange, where only the operator can publish.
     """
     return type_of(exchange.removesuffix(".events"), key) if exchange else None
 
@@ -60,10 +59,10 @@ def queue_of(subscription: str) -> str:
 
 
 def dead_letter_queue_of(subscription: str) -> str:
-    """Return the name shared by a subscription's dead-letter queue and exchange.
+    """Return the name of a subscription's dead-letter queue and its exchange.
 
-    A dedicated exchange is needed because services may not publish to the default exchange, which
-    reaches every queue.
+    The queue needs its own exchange, because services have no permission to use the default
+    exchange.
     """
     return f"{queue_of(subscription)}.dead"
 
@@ -84,9 +83,10 @@ def queues(subscription: str) -> tuple[Queue, Queue]:
 
 
 def subscriber_queue(name: str, max_length: int) -> Queue:
-    """Define an external subscriber's queue. Above `max_length`, the oldest events are dropped.
+    """Define an external subscriber's queue, which holds at most `max_length` events.
 
-    Rejecting new events instead would block the producer's relay. Dropped events stay in the feed.
+    A full queue drops its oldest events, because rejecting new ones would block the producer.
+    Dropped events can still be read from the feed.
     """
     arguments = {
         "x-delivery-limit": DELIVERY_LIMIT,

@@ -32,7 +32,7 @@ RESERVED_NAMES = {*SERVICES, "rpc", "amq", "samtal", "guest"}
 
 @dataclass(frozen=True, slots=True)
 class Topics:
-    """The routing key patterns that a user may publish and bind with on one exchange."""
+    """A user's topic permissions: the routing key patterns allowed on one exchange."""
 
     exchange: str
     write: str
@@ -41,7 +41,7 @@ class Topics:
 
 @dataclass(frozen=True, slots=True)
 class User:
-    """A user, with the patterns of names that it may configure, write and read."""
+    """A RabbitMQ user with its configure, write and read permission patterns."""
 
     name: str
     configure: str
@@ -56,10 +56,10 @@ def operator() -> User:
 
 
 def service(name: str) -> User:
-    """Define a service's broker user, which owns its exchange and its queues.
+    """Define the broker user for a service.
 
-    It may also bind to the other services' exchanges. On the RPC exchange, it may only receive
-    calls to its own methods and send replies.
+    The user owns the service's exchange and queues, and can bind to other services' exchanges. On
+    the RPC exchange, it can only receive the service's calls and send replies.
     """
     queues = (queue_of(name), dead_letter_queue_of(name), f"rpc-{name}", RPC_EXCHANGE)
     others = [exchange_of(other) for other in SERVICES if other != name]
@@ -80,10 +80,7 @@ def subscriber(name: str) -> User:
 
 
 def reader(name: str) -> User:
-    """Define the broker user of an external system that may only read the queue `name`.
-
-    It cannot change the queue's length limit.
-    """
+    """Define the broker user for an external system with read-only access to queue `name`."""
     _check(name)
     return User(name, "^$", "^$", f"^{name}$")
 
@@ -99,8 +96,8 @@ def caller(name: str) -> User:
 def definitions(vhost: str, users: Sequence[User], passwords: Mapping[str, str]) -> dict[str, Any]:
     """Build the document for `rabbitmqctl import_definitions` and `load_definitions`.
 
-    It creates the users listed in `passwords`. All other users must already exist. It creates no
-    queues, but it does create the exchanges, so a subscriber can start before its producers.
+    Only users listed in `passwords` are created. The others must already exist. Exchanges are
+    included, so a subscriber can start before its producers. Queues are not included.
     """
     created = [
         {

@@ -60,7 +60,10 @@ INCLUDED_SCOPES = {
 
 @dataclass(frozen=True, slots=True)
 class LinkSession:
-    """A device's session: when it opened its access link, and when that link expires."""
+    """The sign-in session of a device that opened an access link.
+
+    `until` is the time when the link expires.
+    """
 
     id: UUID
     opened_at: datetime
@@ -77,10 +80,10 @@ class LinkSession:
 
 @dataclass(frozen=True, slots=True)
 class Caller:
-    """The holder of a token, who may act in `unit` and the units below it.
+    """An authenticated caller, with access to `unit` and its descendants.
 
-    `sources` limits the token to certain services, and `resource` limits it to one record. None
-    means no limit. `session` is set if the access service issued the token to a device.
+    If set, `sources` limits the token to certain services, and `resource` limits it to one record.
+    `session` is set for tokens that the access service issued to a device.
     """
 
     subject: str
@@ -103,11 +106,11 @@ class Caller:
             raise Forbidden("The token is for something else. Use another token.")
 
     def reaches(self, tree: Tree, unit: str) -> bool:
-        """Whether the caller may act in `unit`."""
+        """Whether the caller's token covers `unit`."""
         return self.unit == ROOT or tree.within(unit, self.unit)
 
     def must_reach(self, tree: Tree, unit: str) -> None:
-        """Raise Forbidden unless the caller may act in `unit`."""
+        """Raise Forbidden unless the caller's token covers `unit`."""
         if not self.reaches(tree, unit):
             raise Forbidden(
                 "The token does not reach the unit. Use one for it, or for a unit above."
@@ -131,7 +134,8 @@ class Tokens:
         scheme, _, token = (header or "").partition(" ")
         if scheme.lower() != "bearer" or not token:
             raise Unauthorized("Send Authorization: Bearer <token>.")
-        # The time period is part of the cache key, so tokens of a withdrawn key stop working.
+        # The cache key changes every MAX_AGE_SECONDS, so tokens signed with a withdrawn key stop
+        # working.
         caller = self._decode(token.strip(), time.monotonic() // MAX_AGE_SECONDS)
         if caller.expires <= time.time():
             raise Unauthorized("The token has expired. Use a new one.")

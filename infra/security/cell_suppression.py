@@ -1,12 +1,15 @@
-"""Small-cell suppression: statistics leave out small groups, also those that a total reveals."""
+"""Small-cell suppression: keeps small groups out of published statistics.
+
+It also hides groups whose size could be derived by subtracting from a total.
+"""
 
 from collections.abc import Callable, Iterable, Mapping
 
 MIN_PEOPLE = 5
-"""The minimum size of a group whose numbers may be published."""
+"""Statistics about groups smaller than this are suppressed."""
 
 MIN_PANEL_ANSWERS = 10
-"""The minimum number of member panel answers whose results may be published."""
+"""Survey results based on fewer member panel answers than this are suppressed."""
 
 Numbers = tuple[int, ...]
 """One unit's head count in each category, such as young members and other members."""
@@ -24,10 +27,11 @@ def subtract(whole: Numbers, parts: Iterable[Numbers]) -> Numbers:
 def parts_to_show(
     whole: Numbers, parts: Mapping[str, Numbers], is_publishable: Callable[[Numbers], bool]
 ) -> list[str]:
-    """Return the names of the parts that can be published, largest first.
+    """Return the names of the parts that are safe to publish, largest first.
 
-    A caller can subtract the published parts from the whole. More parts are therefore suppressed,
-    smallest first, until the remainder is publishable or empty. The whole must be publishable.
+    A reader could derive the suppressed total by subtracting the published parts from `whole`. If
+    that total is too small to publish, the smallest published parts are suppressed too. `whole`
+    itself must be publishable.
     """
     published = sorted(part for part, numbers in parts.items() if is_publishable(numbers))
     published.sort(key=lambda part: sum(parts[part]), reverse=True)

@@ -26,14 +26,14 @@ class Cipher:
         return data
 
     def rotate(self, encrypted: bytes) -> bytes:
-        """Re-encrypt the data with the first key, unless it already uses that key.
+        """Re-encrypt the data with the newest key, if it uses an older one.
 
         Raises InvalidToken if no key can decrypt it.
         """
         return encrypted if self.is_current(encrypted) else self._fernet.rotate(encrypted)
 
     def is_current(self, encrypted: bytes) -> bool:
-        """Whether the first key encrypted it."""
+        """Whether the data was encrypted with the newest key."""
         try:
             self._first.decrypt(encrypted)
         except InvalidToken:

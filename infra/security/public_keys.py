@@ -9,7 +9,10 @@ import structlog
 log = structlog.get_logger(__name__)
 
 ALGORITHMS: tuple[str, ...] = ("RS256", "ES256", "EdDSA")
-"""Asymmetric only: anyone who can read a symmetric key could sign tokens."""
+"""Only asymmetric algorithms are allowed.
+
+A published symmetric key would let anyone sign tokens.
+"""
 
 MAX_AGE_SECONDS = 300.0
 """How often the keys are reloaded, so that a withdrawn key stops working."""

@@ -66,9 +66,10 @@ class Secrets:
 
 
 def embedded_secrets(home: Path, configured: Secrets) -> Secrets:
-    """Return the configured keys, filling in missing ones from the file in `home`.
+    """Return the configured keys, filling in missing ones from the secrets file in `home`.
 
-    Raises ConfigError if the folder is unusable, or holds a member register whose data key is lost.
+    Raises ConfigError if the folder is unusable, or if a membership database exists without its
+    data key.
     """
     try:
         if not configured.data_keys:

@@ -37,7 +37,7 @@ OVERRIDABLE = (
     "read_gauges",
     "unit_tree",
 )
-"""The attributes of `Service` that a service's feature classes may override."""
+"""The attributes of `Service` that feature mixins are allowed to override."""
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -137,9 +137,10 @@ class Service(DeadLetters, FeedRevocationRoutes, UnitAccess):
 
     @route("GET", "/freshness", "events:read")
     def freshness(self) -> Lag:
-        """Get this service's lag behind each service whose events it handles."""
+        """Get this service's lag behind each of its event sources."""
         lag: Lag = self.subscription.lag_report().report()
-        # If this response says that an event is handled, later responses must reflect that event.
+        # Once this response reports an event as handled, no cached response from before that event
+        # can be served.
         self.invalidate_caches()
         return replace(lag, token_expires_at=self.tokens.service_token_expires_at())
 

@@ -1,4 +1,4 @@
-"""Detects name and route collisions between the feature classes of a service."""
+"""Detects name and route collisions between a service's feature mixins."""
 
 from collections.abc import Collection
 

@@ -18,7 +18,7 @@ from infra.security.auth import Caller, Tokens
 from infra.service.gauges import Gauges
 
 MAX_JOBS = 50
-"""The limit on concurrent jobs. It is higher than the number of jobs in any service."""
+"""The limit on concurrent jobs. It is high enough for all of a service's jobs to run at once."""
 
 
 class Container(ServiceContainer):
@@ -37,7 +37,7 @@ class Container(ServiceContainer):
         self._all_started = eventlet.Event()
 
     def start(self) -> None:
-        """Start all extensions. Threads and calls wait until every one of them has started."""
+        """Start all extensions. Threads and requests wait until startup is complete."""
         self._check_settings()
         super().start()
         self._all_started.send()

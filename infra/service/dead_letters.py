@@ -24,7 +24,7 @@ from infra.validation.schema import UNSET, from_attributes, provided_fields
 log = structlog.get_logger(__name__)
 
 IMMEDIATE_RETRIES = 100
-"""How many letters a request retries itself. The rest are retried in the background."""
+"""How many dead letters are retried during the request. The rest are retried in the background."""
 
 MAX_IDS = 1000
 """The maximum number of ids in one request."""
@@ -77,7 +77,10 @@ class LetterSummary:
 
 @dataclass(frozen=True, kw_only=True)
 class LetterResponse(LetterSummary):
-    """A dead letter with its original message, as text if it is UTF-8 and else as base64."""
+    """A dead letter with its original message.
+
+    The message is base64-encoded if it is not valid UTF-8.
+    """
 
     body: Annotated[str, Text(required=True)]
     body_is_base64: Annotated[bool, Flag(required=True)]

@@ -92,8 +92,8 @@ class SubscriptionProvider(DependencyProvider):
 class RebuildProvider(DependencyProvider):
     """Provides `self.rebuilds`, which rebuilds the tables of `models` from the feeds.
 
-    The feed of the service `first` is read before the others. Handlers must use only the session
-    they are given, because a rebuild runs them on another database.
+    `first` names the service whose feed is read first. Handlers must use only the database session
+    passed to them, because a rebuild runs them on another database.
     """
 
     runner = SubscriptionRunner()

@@ -1,4 +1,4 @@
-"""Revokes subscribers' tokens for the feed, in all replicas and without a restart."""
+"""Revokes subscribers' feed tokens. A revocation applies to all replicas without a restart."""
 
 from dataclasses import asdict, dataclass
 from datetime import datetime, timedelta
@@ -31,7 +31,10 @@ class FeedRevocation(Base):
 
 @dataclass(frozen=True, kw_only=True)
 class RevokedTokens:
-    """Identifies a subscriber's tokens issued before a given time, by the signer's clock."""
+    """Selects a subscriber's tokens that were issued before `issued_before`.
+
+    The time is compared with the token's `iat` claim.
+    """
 
     subscriber: Annotated[str, Text(1, 64, required=True)]
     issued_before: Annotated[datetime, Moment(required=True)]

@@ -27,7 +27,10 @@ UNKNOWN = float("nan")
 
 
 class Gauges:
-    """Refreshes the gauges for scrapes. In an outage, a scrape gets the values read so far."""
+    """Refreshes the gauges for Prometheus scrapes.
+
+    If a refresh times out, the scrape gets the values read so far.
+    """
 
     def __init__(self, about: context.Context) -> None:
         self._about = about
@@ -55,7 +58,7 @@ class Gauges:
 
 
 def read(database: Database, lag_report: LagReport, *, publishing: bool) -> None:
-    """Set the gauges that every service has; a value that cannot be read is NaN."""
+    """Update the gauges common to all services. Unavailable values are set to NaN."""
     service, subscription = database.service, lag_report.subscription.name
     telemetry.CONNECTIONS.labels(service).set(database.busy)
     telemetry.WAITING.labels(service).set(database.waiting)

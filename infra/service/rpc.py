@@ -100,12 +100,13 @@ class RpcServer(SharedExtension):
             connection.close()
 
     def _answer(self, message: amqp.Message) -> None:
-        """Run a call and send its result; drop a message that cannot be answered."""
+        """Run an RPC call and send the reply. Messages that cannot be answered are dropped."""
         if self._stopping:
             # The message stays unacknowledged, so the broker redelivers it to another replica.
             return
         reply_to = message.properties.get("reply_to")
-        # A reply to a method's routing key would be a call, which the broker forbids for services.
+        # A `reply_to` that names a service method would turn the reply into a call. The broker
+        # forbids services to make calls.
         is_method = str(reply_to).partition(".")[0] in SERVICES
         # If the connection is lost, the message stays unacknowledged and is redelivered.
         with suppress(*AMQP_ERRORS):

@@ -46,11 +46,10 @@ class SubscriptionRunner(SharedExtension):
         self._thread.wait()
 
     def lag_report(self) -> LagReport:
-        """Return a LagReport for this subscription."""
         return LagReport(self.subscription, self.feeds())
 
     def is_catching_up(self, source: str) -> bool:
-        """Whether the subscription has yet to read the feed of `source` for the first time."""
+        """Whether the subscription is still doing its initial read of the feed of `source`."""
         feeds = self.feeds()
         return source in feeds and source in FeedReader(self.subscription, feeds).behind()
 
@@ -70,11 +69,11 @@ class SubscriptionRunner(SharedExtension):
 
 
 class Subscribe(Entrypoint):
-    """Handles `event_type` (`campaign.conversation_logged.v1`) with the decorated method.
+    """Subscribes the decorated method to an event type.
 
-    The method receives a session and a list of events, whose data has been validated with `fields`.
-    Each event takes effect exactly once, because the method's writes are committed together with
-    the handled mark.
+    The method receives a database session and a list of events, validated with `fields`. Each event
+    takes effect exactly once, because the method's writes and the deduplication record commit
+    together.
     """
 
     runner = SubscriptionRunner()
@@ -87,7 +86,7 @@ class Subscribe(Entrypoint):
     def setup(self) -> None:
         if any(handler.type == self.event_type for handler in self.runner.handlers):
             raise ValueError(f"Two methods subscribe to {self.event_type}. Make them one.")
-        # Events whose handlers are the same function form one batch.
+        # Event types that share a handler method are passed to it in one batch.
         handle = self.runner.methods.setdefault(self.method_name, self.call)
         handler = Handler(self.event_type, make_fast(self.fields()), handle)
         self.runner.handlers.append(handler)

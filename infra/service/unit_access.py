@@ -39,7 +39,7 @@ class UnitAccess:
     def create(
         self, use_case: Callable[[Session, Tree, Request], tuple[Item, bool]], body: Request
     ) -> Created[Item]:
-        """Run a use case that creates something in `body.unit`."""
+        """Authorise `body.unit`, then run the create use case in a transaction."""
         with self.transaction_in(body.unit) as (session, tree):
             return Created(*use_case(session, tree, body))
 
@@ -85,13 +85,13 @@ class UnitAccess:
     def get_reachable(
         self, session: Session, model: type[Row], row_id: UUID, *, lock: bool = False
     ) -> Row:
-        """Like `get_row`, but raise Forbidden unless the caller may access the row's unit."""
+        """Like `get_row`, but raise Forbidden unless the caller's token covers the row's unit."""
         row = get_row(session, model, row_id, lock=lock)
         self.authorise_unit(session, row.unit)
         return row
 
     def authorise_unit(self, session: Session, unit: str, *, lock: bool = False) -> Tree:
-        """Check that the unit exists and the caller may access it. Returns the unit tree."""
+        """Check that the unit exists and the caller's token covers it. Returns the unit tree."""
         tree = self.unit_tree(session, lock=lock)
         self.caller.must_reach(tree, unit)
         tree.check_known(unit)
@@ -100,7 +100,7 @@ class UnitAccess:
     def unit_tree(self, session: Session, *, lock: bool = False) -> Tree:
         """Return the unit tree.
 
-        Membership, which owns the tree, overrides this so that `lock` prevents changes until the
-        commit.
+        `lock` has an effect only in the membership service, where it blocks changes to the tree
+        until the commit.
         """
         return self.units.tree(session)

@@ -1,4 +1,4 @@
-"""Keeps a service's copy of the organisation."""
+"""Event handlers that keep a service's copy of the unit tree up to date."""
 
 from sqlalchemy.orm import Session
 

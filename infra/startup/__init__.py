@@ -1,1 +1,1 @@
-"""Checks the machine and the data, then starts a process that hosts services."""
+"""Runs startup checks, then starts the services in this process."""

@@ -62,7 +62,7 @@ class Runner:
         self._stop = eventlet.Event()
         self._failed = False
         self.refusals: list[str] = []
-        """The reason for each service that the broker refused. The other services keep running."""
+        """The error messages of services that stopped on a queue or exchange conflict."""
 
     def run(self) -> int:
         """Run until SIGTERM or SIGINT, finish the work in progress, and return the exit status."""
@@ -105,7 +105,10 @@ class Runner:
             self._request_stop()
 
     def _remove(self, container: Container, reason: str) -> None:
-        """Drop a service that the broker refuses and keep running. A restart would not help."""
+        """Remove a service that has a queue or exchange conflict.
+
+        The other services keep running, because restarting the process would not fix the conflict.
+        """
         log.error("service_refused", service=container.service_name, reason=reason)
         self.refusals.append(reason)
         self._failed = True

@@ -1,4 +1,7 @@
-"""Marshmallow fields for requests and events. They refuse what the databases can't store."""
+"""Marshmallow fields for requests and events.
+
+They reject values that the databases cannot store.
+"""
 
 import re
 from collections.abc import Collection
@@ -42,7 +45,10 @@ class Data(Schema):
 
 
 class Text(fields.String):
-    """A string of `low` to `high` characters. Line breaks are allowed if `high` is over 200."""
+    """A string of `low` to `high` characters.
+
+    It must be a single line unless `high` exceeds 200.
+    """
 
     def __init__(self, low: int = 1, high: int = MAX_LINE_LENGTH, **kwargs: Any) -> None:
         self._is_line = high <= MAX_LINE_LENGTH

@@ -27,7 +27,7 @@ MAX_ERRORS = 100
 """The maximum number of invalid fields listed in an error response."""
 
 MAX_UNKNOWN_FIELDS = 10
-"""An object with more surplus fields than this is rejected without listing them."""
+"""An object with more unknown fields than this is rejected with a single error."""
 
 
 class TypedSchema(Schema):
@@ -37,7 +37,10 @@ class TypedSchema(Schema):
         unknown = RAISE
 
     def load(self, data: Any, **kwargs: Any) -> Any:
-        """Load `data`, rejecting oversized objects early because unknown fields are slow."""
+        """Load `data`, rejecting objects with far too many fields up front.
+
+        Reporting each unknown field would be slow.
+        """
         if isinstance(data, dict) and len(data) > len(self.fields) + MAX_UNKNOWN_FIELDS:
             raise ValidationError(
                 f"Has {len(data)} fields. Send only the {len(self.fields)} that are documented."
@@ -66,7 +69,10 @@ def _build_schema(cls: type[Any]) -> Schema:
 
 
 def _check_length_first(field: fields.Field[Any]) -> None:
-    """Make a field check its maximum length first, as other checks are slow on long input."""
+    """Make a field check its maximum length first.
+
+    The other checks are slow on long input.
+    """
     if isinstance(field, fields.List):
         _check_length_first(field.inner)
     kind = list if isinstance(field, fields.List) else str

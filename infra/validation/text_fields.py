@@ -18,7 +18,7 @@ class PatternText(Text):
 
 
 class Label(PatternText):
-    """A short text that may not contain an email address or a phone number."""
+    """A short text with no `@` and at most four digits, to keep out contact details."""
 
     def __init__(self, high: int = 80, **kwargs: Any) -> None:
         super().__init__(LABEL, "Leave out @, and use four digits at most.", high, **kwargs)

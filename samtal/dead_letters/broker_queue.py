@@ -1,7 +1,7 @@
-"""The command `samtal dead-letters broker`: messages that RabbitMQ itself dead-lettered.
+"""The `samtal dead-letters broker` commands, for messages that RabbitMQ dead-lettered.
 
-RabbitMQ delivered each of them 200 times, and the service always crashed or stopped before it
-acknowledged the message. The commands consume them; unacknowledged messages return to the queue.
+RabbitMQ dead-letters a message after 200 deliveries without an acknowledgement, which means that
+the service crashed or stopped each time.
 """
 
 import sys
@@ -33,7 +33,7 @@ class Message(NamedTuple):
 def command() -> None:
     """Manage messages that RabbitMQ dead-lettered after 200 deliveries.
 
-    They are in the queues campaign.subscription.dead and so on, one per service.
+    Each service has its own dead-letter queue, such as campaign.subscription.dead.
     """
 
 

@@ -1,4 +1,4 @@
-"""Activities of the branches, and the party's yearly conference."""
+"""Generates demo activities for the branches, and the party's yearly conference."""
 
 from collections import defaultdict
 from collections.abc import Iterable, Iterator

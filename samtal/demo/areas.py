@@ -1,6 +1,6 @@
-"""Door-knocking areas for the largest branches.
+"""Generates demo door-knocking areas for the largest branches.
 
-Each branch gets two assigned and visited areas and one unassigned area.
+Each branch gets three areas. Two are assigned and have visits, and one is unassigned.
 """
 
 from collections.abc import Iterator

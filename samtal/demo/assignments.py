@@ -1,4 +1,4 @@
-"""Assignments: officers, elected posts, mentors, and the first tasks of new members."""
+"""Generates demo role assignments, such as officers, mentors and volunteers."""
 
 from collections import defaultdict
 from collections.abc import Iterable, Iterator
@@ -12,10 +12,10 @@ from samtal.demo.plan import Plan
 from services.metrics.programme.goals import is_election_year
 
 OFFICER_SHARES = {"welcome_officer": 0.26, "programme_officer": 0.15, "union_leader": 0.1}
-"""For each role, the share of branches where an imported member holds it."""
+"""For each officer role, the fraction of branches that appoint an imported member."""
 
 NEW_OFFICER_SHARE = 0.15
-"""The share of the remaining branches where a new member gets the role."""
+"""Of the branches that still lack an officer, the fraction that appoint a new member."""
 
 DISTRICT_OFFICER_SHARE = 0.85
 POST_SPHERES = {"Ordförande": "party", "Kassör": "party", "Ledamot i fullmäktige": "public"}
@@ -47,7 +47,7 @@ class Assignment:
 
     @property
     def ended_on(self) -> date | None:
-        """The day on which the member leaves the unit, which ends the assignment."""
+        """The date on which the member leaves the unit, which ends the assignment."""
         return self.member.leaves_unit_on(self.unit)
 
     def fact(self) -> Fact:
@@ -155,7 +155,7 @@ def _first_tasks(plan: Plan, new: Pool) -> Iterator[Assignment]:
 
 
 def _new(plan: Plan, rng: Random, member: Member, role: str, unit: str, **post: str) -> Assignment:
-    """Return an assignment that starts 14 to 120 days after the member joined.
+    """Return an assignment that starts 14 to 120 days after the member's join date.
 
     The goal board shows the median of this delay.
     """

@@ -1,4 +1,4 @@
-"""The demo's calendar: elections, busy days, and yearly totals divided over the days."""
+"""Spreads the demo's yearly totals over the days, with peaks before elections."""
 
 import math
 from collections.abc import Callable
@@ -9,7 +9,7 @@ from services.metrics.programme.goals import is_election_year
 WEEKDAY_WEIGHTS = (1.0, 1.0, 1.0, 1.0, 0.6, 1.8, 1.4)
 CAMPAIGN_WEEKS = (9, 17, 21, 38, 46)
 ELECTION_SPAN_DAYS = 14.0
-"""Before an election, daily conversations grow by a factor of e in this many days."""
+"""The time constant, in days, of the rise in conversations before an election."""
 
 
 def election_day(year: int) -> date:

@@ -1,4 +1,4 @@
-"""The conversation campaign in the year of the first run, with a goal for each district."""
+"""Generates the demo's conversation campaign, with a goal for each district."""
 
 from collections.abc import Iterator
 from datetime import date

@@ -37,21 +37,22 @@ NOT_FOUND = 404
 )
 @click.option("--exit", "exits", is_flag=True, help="Stop after showing the goal board.")
 def command(scale: float | None, seed: int | None, exits: bool) -> None:
-    """Play demo data for last year and this year up to today, through the HTTP APIs.
+    """Load demo data for last year and this year to date, through the HTTP APIs.
 
-    If no services are running, the demo starts them in embedded mode and keeps serving. A later run
-    adds only new data. The demo then checks the party's goal board against the data it played. With
-    --exit it always checks, and checks every unit. The exit status is 1 if a number differs.
+    If no services are running, the demo starts them and keeps them running. A later run adds only
+    new data.
 
-    The demo plays in embedded mode only, and refuses a folder with real data.
+    The demo then checks the party's goal board against the loaded data. With --exit, it checks
+    every unit, even if no data was added. The exit status is 1 if a number differs.
+
+    The demo works only in embedded mode, and refuses a folder that contains real data.
     """
     settings = config.load()
     separation.check_embedded(settings)
     client = Client(settings, SCOPES)
     try:
         with _services(settings, client) as process:
-            # Import this module while the services start, because the import takes half as long as
-            # their startup.
+            # This import is slow, so run it while the services are starting.
             run = import_module("samtal.demo.run")
             if process is not None:
                 _wait_for_services(process, client, settings)
@@ -113,8 +114,8 @@ def _print_address(settings: Config, *, is_new: bool) -> None:
     metrics = f"{pages}/metrics"
     status = "Serving until Ctrl-C." if is_new else "Samtal was running already, and still is."
     click.echo(f"{status} The API is described at {metrics}/docs.")
-    # The token gives access to the board for an hour, so print it only to a terminal and never to a
-    # log.
+    # The token opens the goal board for an hour. Print it only to a terminal, so that it stays out
+    # of logs.
     fragment = ""
     if sys.stdout.isatty() and settings.secrets.can_sign:
         fragment = f"#token={sign_token(settings, 'metrics:read')}"

@@ -1,4 +1,4 @@
-"""Commitments that the party, districts and branches have fulfilled."""
+"""Generates demo data for the reform commitments that units have fulfilled."""
 
 from collections import defaultdict
 from collections.abc import Iterable, Iterator
@@ -22,7 +22,7 @@ KEYS_OF_COUNTS = {
     "local_activities": ("planning.open_activity", "planning.conference"),
     "conference_attendance": ("planning.attend_conference",),
 }
-"""For each counter, the commitments that its events fulfil automatically."""
+"""Maps each counter to the commitments that count as fulfilled when it increases."""
 
 KEY_OF_ROLE = {
     "programme_officer": "planning.programme_officer",
@@ -49,9 +49,9 @@ def generate(plan: Plan) -> Iterator[Fact]:
 def fulfilled_by_facts(
     plan: Plan, assignments: Iterable[Assignment], counts: Iterable[Count]
 ) -> Iterator[Count]:
-    """Yield counts for the commitments that are fulfilled automatically.
+    """Yield the expected counts of automatically fulfilled commitments.
 
-    Assignments, target breakdowns and the events in `counts` fulfil them.
+    They are derived from role assignments, target breakdowns and the events in `counts`.
     """
     intervals: dict[tuple[tuple[str, ...], str], list[Interval]] = defaultdict(list)
     for count in counts:

@@ -1,4 +1,4 @@
-"""Waits until the board has counted everything, then compares it with the expected numbers."""
+"""Waits for the goal board to catch up, then compares it with the expected numbers."""
 
 import time
 from collections.abc import Iterator
@@ -18,13 +18,13 @@ STALLED_SECONDS = 20.0
 """The demo stops waiting for lagging services after this long without progress."""
 
 SETTLED_SECONDS = 4.0
-"""The demo stops waiting after this long without progress if no service lags.
+"""How long to wait for a wrong total to change once no service reports any lag.
 
-This is longer than an event can wait before a service notices it.
+This exceeds the longest time that a service takes to notice a new event.
 """
 
 PANEL_TOLERANCE = 0.1
-"""The allowed error in panel shares. An interrupted run loses in-flight answers."""
+"""The allowed error in member survey results. An interrupted run can lose some answers."""
 
 SUBSCRIBERS = ("training", "membership", "metrics")
 POLL_SECONDS = 0.2
@@ -69,9 +69,9 @@ def wait_until_counted(client: Client, expected: Expected, bars: Progress) -> li
 def find_differences(
     client: Client, expected: Expected, plan: Plan, bars: Progress
 ) -> list[Difference]:
-    """Return the differences between the board and the expected numbers.
+    """Return the differences between the goal board and the expected numbers.
 
-    All units and years are compared, starting with the party.
+    All units and years are compared, starting with the whole party.
     """
     units = product((ROOT, *plan.districts), expected.years)
     comparisons = [
@@ -97,7 +97,7 @@ def _board(client: Client, expected: Expected, unit: str, year: int) -> Iterator
         if goal["key"] == "conversations":
             values |= {f"conversations, {arena}": n for arena, n in goal["split"].items()}
     for name, number in expected.board(unit, year).items():
-        # The board leaves out arenas without conversations.
+        # The goal board omits arenas that have no conversations.
         if values.get(name, 0) != number:
             yield Difference(unit, year, name, values.get(name, 0), number)
     for name, share in expected.panel(unit, year).items():

@@ -1,4 +1,4 @@
-"""Consultations: questions to the members, and their answers."""
+"""Generates demo consultations (polls of the members) and their answers."""
 
 from collections.abc import Iterable, Iterator, Mapping
 from datetime import timedelta
@@ -19,7 +19,7 @@ class Question(NamedTuple):
     text: str
     options: tuple[str, ...]
     answers: int
-    """The number of answers at full scale."""
+    """The number of answers when the demo runs at full scale."""
 
 
 def questions(plan: Plan) -> tuple[Question, ...]:
@@ -53,7 +53,8 @@ def answers(plan: Plan, members: Iterable[Member]) -> Iterator[Fact]:
     The first option is the most popular.
     """
     day = plan.imported_on
-    # Transfers are played after the answers, so members who moved are still in their old unit.
+    # Transfers are sent after the answers, so the service still has transferred members in their
+    # old branch. Leave them out.
     present = [
         each for each in members if each.is_member_on(day) and each.branch_on(day) == each.branch
     ]
@@ -72,7 +73,7 @@ def answers(plan: Plan, members: Iterable[Member]) -> Iterator[Fact]:
 def _answer(
     consultation_id: str, member_id: str, body: Mapping[str, object], client: Client
 ) -> None:
-    """Create the member's link, open it, and answer with its token."""
+    """Answer the consultation as the member, using a token from a new personal link."""
     link_request = {"consultation_id": consultation_id, "member_ids": [member_id]}
     [link] = client.post("access", "/consultation-links", link_request)["links"]
     token = client.post("access", "/consultation-links/token", {"key": link["key"]})["token"]

@@ -77,9 +77,10 @@ def generate(plan: Plan) -> Iterator[Report]:
 
 
 def _report_sizes(plan: Plan) -> Iterator[tuple[date, list[int]]]:
-    """Yield each day's report sizes, which add up to the year's conversation total.
+    """Yield each day with the conversation counts of its reports.
 
-    A day's conversations that do not fill a report carry over to the next day.
+    The counts add up to the yearly total. Conversations left over from one day carry over to the
+    next.
     """
     for year in plan.years:
         rng = plan.random(year, "sizes")

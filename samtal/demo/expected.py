@@ -44,7 +44,10 @@ class Expected:
                 self._totals[name, year, unit] += change
 
     def value(self, name: str, unit: str, year: int) -> float | None:
-        """Return the value of a goal or counter, or None for a share with a zero denominator."""
+        """Return the expected value of a goal or counter.
+
+        A percentage goal is None if its denominator is zero.
+        """
         if name not in SHARES:
             return self._total(name, unit, year)
         due = self._total(f"{SHARES[name]}.due", unit, year)
@@ -59,7 +62,10 @@ class Expected:
         return values
 
     def panel(self, unit: str, year: int) -> dict[str, float]:
-        """Return the approximate values of the panel goals, known only for the whole party."""
+        """Return the approximate values of the member survey goals.
+
+        The result is empty for any unit other than the whole party.
+        """
         if unit != ROOT or year < self._first_run_year:
             return {}
         shares = {goal: self._last_wave.share(question) for goal, question in panel.GOALS.items()}

@@ -1,4 +1,4 @@
-"""Types for demo events: the requests to send and the expected changes on the board."""
+"""Types for demo events, which pair API requests with expected goal board changes."""
 
 from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass
@@ -23,7 +23,7 @@ class Request:
 
 
 class Count(NamedTuple):
-    """A change to one number on the board, applied to a unit and its ancestors."""
+    """An expected change to one goal board counter, for a unit and its ancestors."""
 
     name: str
     on: date

@@ -1,4 +1,4 @@
-"""Members who join, move and leave, day by day."""
+"""Generates demo members, including their transfers and departures."""
 
 import random
 from collections.abc import Callable, Iterator
@@ -135,7 +135,7 @@ def _join(plan: Plan, rng: random.Random, day: date, count: int) -> Iterator[Mem
 
 
 def _paid_until(plan: Plan, joined_on: date) -> date:
-    """Return the member's first joining anniversary after the first demo run.
+    """Return the first anniversary of `joined_on` after the first demo run.
 
     This ensures that some membership fees are always about to expire.
     """
@@ -145,9 +145,9 @@ def _paid_until(plan: Plan, joined_on: date) -> date:
 
 
 def _move(plan: Plan, rng: random.Random, active: list[Member], day: date, count: int) -> None:
-    """Transfer up to `count` members who have never moved to random branches.
+    """Transfer up to `count` random members to random branches.
 
-    A member stays if the random branch is their own.
+    Each member is transferred at most once. Picking the member's own branch has no effect.
     """
     for _ in range(count):
         index = _pick(rng, active, lambda member: member.moved_on is None)

@@ -1,4 +1,4 @@
-"""Demo data for training obligations, offers and member education courses."""
+"""Generates demo data for training obligations, training offers and course sessions."""
 
 from collections import defaultdict
 from collections.abc import Iterable, Iterator
@@ -26,10 +26,10 @@ SESSION_DAY = 15
 
 @dataclass(frozen=True, slots=True)
 class Obligation:
-    """One kind of training owed to one member.
+    """One kind of training that the party must offer to one member.
 
-    `offered_on` is None until the training is offered. Leader education has no deadline and is owed
-    while the member holds `post`.
+    `offered_on` is None until the training is offered. Leader education has no deadline, and
+    applies while the member holds the elected position in `post`.
     """
 
     id: str
@@ -41,7 +41,7 @@ class Obligation:
 
     @property
     def cancelled(self) -> bool:
-        """Whether the member left before the offer."""
+        """Whether the member left the party before being offered the training."""
         return self.offered_on is None and self.member.left_on is not None
 
     @property
@@ -49,7 +49,7 @@ class Obligation:
         return self.offered_on is not None and self.offered_on <= (self.due_on or date.max)
 
     def body(self) -> dict[str, object]:
-        """Return the offer as an item for `POST /offers/batch`."""
+        """Return the training offer as an item for `POST /offers/batch`."""
         return {
             "id": self.id,
             "member_id": self.member.id,
@@ -73,7 +73,7 @@ class Obligation:
 def generate(
     plan: Plan, members: Iterable[Member], assignments: Iterable[Assignment]
 ) -> Iterator[Obligation]:
-    """Yield the training obligations of new members, imported members and elected posts."""
+    """Yield the training obligations for all members and elected officials."""
     for member in members:
         if member.imported:
             yield from _of_imported(plan, member)
@@ -92,7 +92,7 @@ def generate(
 def _of_imported(plan: Plan, member: Member) -> Iterator[Obligation]:
     """Yield an imported member's training obligations.
 
-    The introduction is owed only to members who joined shortly before the first demo run.
+    The digital introduction applies only to members who joined shortly before the first demo run.
     """
     is_new = add_months(member.joined_on, DEADLINE_MONTHS[EDUCATION]) >= plan.imported_on
     for kind in DEADLINE_MONTHS if is_new else (EDUCATION,):
@@ -103,7 +103,10 @@ def _of_imported(plan: Plan, member: Member) -> Iterator[Obligation]:
 
 
 def sessions(plan: Plan, obligations: Iterable[Obligation]) -> Iterator[Fact]:
-    """Yield the sessions up to today. Members attend in the month after their offer."""
+    """Yield the course sessions up to today.
+
+    Members attend in the month after they are offered the training.
+    """
     participants: dict[date, list[str]] = defaultdict(list)
     for obligation in obligations:
         if obligation.kind != EDUCATION or obligation.offered_on is None:
@@ -132,7 +135,7 @@ def _session_requests(plan: Plan, day: date, member_ids: list[str]) -> Iterator[
 
 
 def _draw_offer(plan: Plan, member: Member, kind: str, due_on: date) -> date | None:
-    """Return a random day for the offer, or None if the offer is never made."""
+    """Return a random date for the training offer, or None if it is never made."""
     rng = plan.random(member.id, kind)
     chance = rng.random()
     if chance < ON_TIME_SHARES[kind]:

@@ -1,4 +1,7 @@
-"""Demo data for the member panel. Two survey waves let the board show a trend."""
+"""Generates demo data for the member panel survey.
+
+There are two survey waves, so that the goal board can show a trend.
+"""
 
 from collections.abc import Iterator
 from dataclasses import dataclass
@@ -15,7 +18,7 @@ GOOD_SHARES = {
     "influence_regional": (0.33, 0.36),
     "influence_national": (0.27, 0.25),
 }
-"""For each question, the share of positive answers in the first and second wave."""
+"""For each question, the fraction of positive answers in survey waves 1 and 2."""
 
 MIN_GOOD_GRADE = 4
 GRADES = {True: (4, 4, 5), False: (1, 2, 3, 3)}
@@ -38,7 +41,7 @@ class Wave:
     answers: list[dict[str, int | None]]
 
     def share(self, question: str) -> float | None:
-        """Return the share of positive answers, or None if small-cell suppression applies."""
+        """Return the fraction of positive answers, or None if there are too few to publish."""
         answers = [answer[question] for answer in self.answers]
         grades = [grade for grade in answers if grade is not None]
         good = sum(grade is True or grade >= MIN_GOOD_GRADE for grade in grades)
@@ -48,8 +51,8 @@ class Wave:
 def generate(plan: Plan) -> list[Wave]:
     """Return the two survey waves.
 
-    Both close on the day of the first demo run, because the API rejects backdated answers. The
-    metrics service then treats the wave with the higher id as the later one.
+    Both close on the day of the first demo run, because the API rejects backdated answers. Their
+    ids are sorted, because the metrics service uses the id to break the tie.
     """
     ids = sorted(plan.id("panel wave", number) for number in (1, 2))
     names = ("Medlemspanel, omgång 1", "Medlemspanel, omgång 2")
@@ -57,7 +60,7 @@ def generate(plan: Plan) -> list[Wave]:
 
 
 def invite(client: Client, plan: Plan, wave: Wave) -> list[dict[str, object]]:
-    """Create a wave, invite members, and return the `POST /panel/answers` bodies to send."""
+    """Create a survey wave and invite members. Returns the bodies for `POST /panel/answers`."""
     body = {
         "id": wave.id,
         "name": wave.name,

@@ -1,4 +1,4 @@
-"""The demo's parameters: its date range and the programme's figures, scaled down."""
+"""The demo's parameters: its date range, scale and yearly totals."""
 
 from dataclasses import dataclass
 from datetime import date
@@ -24,7 +24,7 @@ CONVERSATIONS = 212_000
 ELECTION_YEAR_CONVERSATIONS = 1_600_000
 TARGETS = {"members_recruited": 10_000, "members_total": 100_000, "conversations": 200_000}
 BASELINES = {"members_recruited": 9_237, "members_total": 95_000, "members_left": 3_300}
-"""The `members_left` baseline is invented, because the programme gives no figure."""
+"""Baselines from the party's reform programme. The `members_left` figure is invented."""
 
 
 @dataclass(frozen=True)
@@ -47,8 +47,8 @@ class Plan:
 
     The same plan always generates the same data and ids. A later `today` only adds data.
 
-    `imported_on` is the day of the first run. Data that the API does not allow to be backdated
-    (panel answers, door visits, policy inputs) gets that date.
+    `imported_on` is the day of the first run. It is also the date of all data that cannot be
+    backdated, such as survey answers and door visits.
     """
 
     scale: float
@@ -72,7 +72,10 @@ class Plan:
         return self.scaled(ELECTION_YEAR_CONVERSATIONS if is_election_year(year) else CONVERSATIONS)
 
     def targets(self, year: int) -> dict[str, int]:
-        """Return the programme's targets, scaled. Election years have no conversation target."""
+        """Return the year's targets at the demo's scale.
+
+        Election years have no conversation target.
+        """
         return {
             key: self.scaled(figure)
             for key, figure in TARGETS.items()
@@ -100,7 +103,7 @@ class Plan:
 
     @property
     def unit_share(self) -> float:
-        """The share of units that get demo data at this scale."""
+        """The fraction of units that get demo data at this scale."""
         return min(1.0, self.scale / ALL_UNITS_SCALE)
 
     def largest(self, count: int) -> list[Branch]:

@@ -37,7 +37,7 @@ class Player:
 
     def play(self, plan: Plan) -> Story:
         try:
-            # Generate the story in the background while the first requests are sent.
+            # Generate the demo data in the background while the first requests are sent.
             story = self._pool.submit(Story, plan)
             if self._is_new(plan.today):
                 self._prepare(plan)
@@ -59,7 +59,7 @@ class Player:
         self._play_facts("Plans", chain.from_iterable(generate(plan) for generate in sources))
 
     def _play(self, story: Story) -> None:
-        """Send the parts of the story in dependency order."""
+        """Send the demo data in dependency order."""
         self._play_facts("Prospects", story.registrations)
         members = [each.body() for each in story.members if self._is_new(each.joined_on)]
         self._send_batches("Members", "membership", "/members/batch", members)
@@ -114,7 +114,7 @@ class Player:
     def _wait_for_obligations(self, expected: int) -> None:
         """Wait until the training service has created `expected` obligations.
 
-        The service rejects an offer if its obligation does not exist yet.
+        The service rejects a training offer until the matching obligation exists.
         """
         task = self._bars.add_task("Obligations", total=expected)
         opened, changed_at = -1, time.monotonic()

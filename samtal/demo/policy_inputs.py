@@ -21,7 +21,10 @@ ANSWERED_SHARE, TAKEN_UP_SHARE = 0.45, 0.3
 
 
 def generate(plan: Plan) -> Iterator[Fact]:
-    """Yield one policy input for each of the largest branches, dated the first demo run."""
+    """Yield one policy input for each of the largest branches.
+
+    All are dated the day of the first demo run.
+    """
     for number, branch in enumerate(plan.largest(BRANCHES)):
         topic, origin, text = INPUTS[number % len(INPUTS)]
         body = {
@@ -36,7 +39,7 @@ def generate(plan: Plan) -> Iterator[Fact]:
 
 
 def _play(client: Client, plan: Plan, body: dict[str, str], chance: float) -> None:
-    """Create the policy input, then answer it, take it up or leave it, based on `chance`."""
+    """Create the policy input. `chance` decides if it is answered, taken up or left open."""
     path = f"/policy-inputs/{body['id']}"
     received = client.post("campaign", "/policy-inputs", body)
     if ANSWERED_SHARE <= chance < ANSWERED_SHARE + TAKEN_UP_SHARE:

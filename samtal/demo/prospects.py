@@ -16,7 +16,7 @@ from samtal.demo.plan import Branch, Plan
 SOURCES = ("conversation", "activity")
 FORMER_PROSPECT_SHARE = 0.2
 WAITING_SINCE_DAYS = 90
-"""Prospects who have not joined date back this many days before the first demo run."""
+"""How many days before the first demo run the oldest waiting prospects registered."""
 
 WAITING_PER_DAY = 6.0
 ASKED_SHARE = 0.6
@@ -35,9 +35,9 @@ class Prospect:
     joined_on: date | None = None
 
     def fact(self, plan: Plan) -> Fact:
-        """Return the demo event that registers the prospect and records any ask to join.
+        """Return the demo event that registers the prospect and any invitation to join.
 
-        The join itself is sent with the member, which refers to the prospect.
+        If the prospect became a member, that registration is sent separately.
         """
         consent_at = f"{self.registered_on}T08:00:00Z"
         union = self.person["union"]

@@ -23,7 +23,7 @@ def check_no_real_data(settings: Config, client: Client) -> None:
     """Raise ClickException if real members, prospects or conversations are stored."""
     if settings.plays_demo:
         return
-    # The list of prospects has only those to contact. The funnel counts all.
+    # Use the funnel, because the prospect list includes only prospects waiting to be contacted.
     funnel = client.get("membership", "/funnel", unit=ROOT)
     stored = {
         "members": client.get("membership", "/members", unit=ROOT, limit=1)["items"],
@@ -40,7 +40,7 @@ def check_no_real_data(settings: Config, client: Client) -> None:
 
 
 def check_not_demo(settings: Config, client: Client) -> None:
-    """Raise ClickException if this installation holds the demo.
+    """Raise ClickException if this installation contains demo data.
 
     The message explains how to start an empty installation.
     """
@@ -56,9 +56,9 @@ def check_not_demo(settings: Config, client: Client) -> None:
 
 
 def _is_demo_running(client: Client) -> bool:
-    """Whether the demo of another folder answers at membership's address."""
+    """Whether the running membership service reports that it is a demo."""
     try:
         return bool(client.get_once("membership", "/health/ready").get("demo"))
     except (Unreachable, Refused):
-        # The import retries, and reports what is wrong.
+        # The import itself retries and reports any connection error.
         return False

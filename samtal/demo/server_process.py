@@ -33,7 +33,8 @@ def serving(settings: Config) -> Iterator[Process]:
     """Run the services for the duration of the block. A stop signal raises Stopped."""
     settings.home.mkdir(parents=True, exist_ok=True)
     with _open_log(settings.home / LOG_FILE) as log:
-        # A new session shields the process from the terminal's Ctrl-C, so it only gets our SIGTERM.
+        # Start a new process session, so that Ctrl-C reaches only the parent, which then sends
+        # SIGTERM.
         process = subprocess.Popen(
             [sys.executable, "-m", "samtal", "run"],
             stdin=subprocess.DEVNULL,

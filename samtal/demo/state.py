@@ -18,7 +18,7 @@ VERSION = 2
 class State:
     """The saved settings and progress of this installation's demo.
 
-    `imported_on` is the day of the first run. `played_until` is the last day that was played
+    `imported_on` is the day of the first run. `played_until` is the last day whose data was sent
     completely, or None.
     """
 

@@ -27,7 +27,7 @@ from samtal.demo.plan import Plan
 from samtal.demo.prospects import Prospect
 
 TRIED_BRANCH = "1280"
-"""The code of Malmö, the branch whose roles visitors can try from the start page."""
+"""The unit code of Malmö, the branch that demo visitors can sign in to."""
 
 
 def _persons(people_of_party: Iterable[Member | Prospect]) -> Iterator[Person]:
@@ -35,7 +35,7 @@ def _persons(people_of_party: Iterable[Member | Prospect]) -> Iterator[Person]:
 
 
 class Story:
-    """All demo data up to today. The same plan always generates the same story."""
+    """All demo data up to today. The same plan always generates the same data."""
 
     def __init__(self, plan: Plan) -> None:
         self.plan = plan
@@ -51,7 +51,7 @@ class Story:
         self.activities = [
             *(assignment.fact() for assignment in self.assignments),
             *commitments.generate(plan),
-            # Start the slowest facts first, so that they run in parallel with the rest.
+            # List the slowest events first, so that they run in parallel with the rest.
             *areas.generate(plan),
             *activities.conferences(plan),
             *activities.generate(plan, self.members),
@@ -68,10 +68,10 @@ class Story:
         ]
 
     def _give_numbers(self) -> None:
-        """Assign phone numbers to the members and waiting prospects of TRIED_BRANCH.
+        """Assign phone numbers to the members and prospects of TRIED_BRANCH.
 
-        The branch's welcome officer calls these people. Both lists are append-only, so each person
-        keeps the same number in later runs.
+        Visitors who sign in as the welcome officer see these numbers. Each person keeps the same
+        number in later runs.
         """
         waiting = [each for each in self.prospects if each.joined_on is None]
         people.give_numbers(_persons(waiting), people.MOBILE_NUMBERS)

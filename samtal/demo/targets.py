@@ -1,4 +1,4 @@
-"""Targets and baselines of the party, broken down to every district and branch."""
+"""Sets the demo's goal targets and baselines for the party, districts and branches."""
 
 from infra.organisation.apportion import apportion
 from infra.organisation.tree import ROOT
@@ -14,9 +14,10 @@ The first year's target is based on it.
 
 
 def set_for_party(client: Client, plan: Plan) -> list[Request]:
-    """Set the party's targets and break them down to the districts.
+    """Set the party's targets and divide them among the districts.
 
-    Returns the requests that set the remaining targets. Existing breakdowns are left unchanged.
+    Returns the requests that set the remaining targets. Targets that are already divided are left
+    unchanged.
     """
     for key, figure in BASELINES.items():
         baseline = {"value": plan.scaled(figure), "source": f"demo: at scale {plan.scale}"}

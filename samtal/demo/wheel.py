@@ -1,4 +1,7 @@
-"""Demo data for the national activity wheel: templates, entries and branch feedback."""
+"""Generates demo data for the party's yearly activity plan (the wheel).
+
+The data includes templates, plan entries and feedback from branches.
+"""
 
 from collections.abc import Iterator
 from datetime import date
@@ -41,7 +44,7 @@ def entries(plan: Plan) -> Iterator[Entry]:
 
 
 def generate(plan: Plan) -> Iterator[Fact]:
-    """Yield the events that create the templates, the wheel and its entries.
+    """Yield the demo events that create the yearly plan, its templates and its entries.
 
     Entries for later years are added on 1 January. Everything else is created on the day of the
     first demo run.
@@ -61,7 +64,7 @@ def generate(plan: Plan) -> Iterator[Fact]:
 
 
 def responses(plan: Plan) -> Iterator[Fact]:
-    """Yield the branches' adaptations of wheel entries and their template reviews."""
+    """Yield the branches' changes to yearly plan entries, and their template reviews."""
     adapted = [entry for entry in entries(plan) if entry.first.year == plan.first_year]
     for number, branch in enumerate(plan.largest(BRANCHES_ADAPTING)):
         entry = adapted[number % len(adapted)]

@@ -27,7 +27,10 @@ CONNECTION_ADVICE = (
     ("too many clients|connection slots", "All connections are in use. Raise max_connections"),
     ("permission denied", "The user has no permission. Make it the owner of the tables"),
 )
-"""Advice by error text pattern. PostgreSQL gives no error codes for failed connections."""
+"""Pairs of error message pattern and advice.
+
+PostgreSQL gives no error codes for failed connections, so the text is matched.
+"""
 
 WRITTEN_TABLES = ("outbox", "feed", "handled", "dead_letter")
 MAX_PUBLISHING_SECONDS = 30.0

@@ -23,7 +23,7 @@ class Finding(NamedTuple):
 def check(name: str, function: Callable[..., str], *arguments: object) -> Finding:
     """Run a check function and return its result as a Finding.
 
-    The function returns a status text, or raises ClickException if the check fails.
+    The function must return a status text on success, and raise ClickException on failure.
     """
     try:
         return Finding(True, name, function(*arguments))

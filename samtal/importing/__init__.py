@@ -1,1 +1,1 @@
-"""Imports units, the activity wheel, members and conversations from files."""
+"""Imports units, the yearly activity plan, members and conversations from files."""

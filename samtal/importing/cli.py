@@ -1,4 +1,4 @@
-"""The command `samtal import`: the organisation, the wheel, members, conversations, courses."""
+"""The `samtal import` commands."""
 
 import sys
 from pathlib import Path
@@ -50,7 +50,7 @@ def command() -> None:
 @file_options
 @click.option("--first", is_flag=True, help="Do nothing if there is an organisation already.")
 def units(file: Path, first: bool, **layout: Any) -> None:
-    """Load a new edition of the organisation. A file with errors changes nothing."""
+    """Load the party's units from an organisation file. A file with errors changes nothing."""
     client = _client(["membership:read", "membership:write"])
     if first and client.get("membership", "/units", limit=1)["items"]:
         click.echo("There is an organisation already. Nothing was loaded.")
@@ -66,7 +66,7 @@ def units(file: Path, first: bool, **layout: Any) -> None:
 @click.argument("file", type=EXISTING_FILE, default=wheel.STARTER)
 @click.option("--first", is_flag=True, help="Do nothing if there is a wheel already.")
 def national_wheel(file: Path, first: bool) -> None:
-    """Create the national wheel from a TOML file of templates.
+    """Create the national yearly plan (wheel) from a TOML file of activity templates.
 
     The default is the starter file that ships with Samtal.
     """
@@ -88,7 +88,7 @@ def members(unit: str | None, update: bool, **values: Any) -> None:
     """Import members, including former members with `left_on` and `reason`.
 
     Each row needs an id, a personal_number, a member_number, an email or a phone. A row that
-    differs from the register is rejected, unless you pass --update.
+    differs from the stored member is rejected, unless you pass --update.
     """
     scopes = ["membership:read", "membership:write", "membership:personal"]
     options = TableOptions(**values)
@@ -147,7 +147,7 @@ def _client(scopes: list[str]) -> Client:
 
 
 def _open(importer: Importer, name: str, options: TableOptions) -> tuple[Table, Columns]:
-    """Read the file and return its table and column mapping. Prints what is not imported."""
+    """Read the file and return its table and column mapping. Prints notes on skipped content."""
     remembered = config.load().home / f"columns-{name}.toml"
     is_header = header_test(importer.fields, chosen_columns(options.columns, remembered))
     table = read(options.file, is_header, options)

@@ -69,9 +69,9 @@ def choose_columns(
 ) -> Columns:
     """Return the column mapping for the table.
 
-    The mapping comes from `file`, or else from the saved choices, and is completed by matching
-    known headers. On a terminal, the user maps the remaining columns and confirms, and the result
-    is saved. Otherwise, unknown columns raise ClickException.
+    The mapping comes from `file` or the saved choices, plus any recognised headers. On a terminal,
+    the user is asked about the remaining columns, and the answers are saved. Without a terminal,
+    unknown columns raise ClickException.
     """
     if file is None and all(name in fields for name in table.columns if name):
         return {name: name for name in table.columns if name}
@@ -107,8 +107,8 @@ def propose_columns(headers: Sequence[str], fields: Collection[str], chosen: Col
     known = _fields_by_header(fields)
     columns = {name: chosen[name] for name in headers if name in chosen}
     guesses = {name: known[_normalise(name)] for name in headers if _normalise(name) in known}
-    # Match first and last name first. If the file has them, a "Medlem" column is unlikely to hold
-    # the name.
+    # Match the name parts before other columns. If the file has them, a "Medlem" column is unlikely
+    # to hold the name.
     for name, field in sorted(guesses.items(), key=lambda guess: guess[1] not in NAME_PARTS):
         if not any(_collide(field, other) for other in columns.values()):
             columns.setdefault(name, field)
@@ -152,7 +152,10 @@ def fields_of_row(row: Row, columns: Columns) -> dict[str, str]:
 
 
 def check_whole_name(row: Row, columns: Columns) -> None:
-    """Raises Invalid for half a name, which would replace the member's whole one."""
+    """Raise Invalid if only one of the first and last name is filled in.
+
+    Importing such a row would overwrite the member's full name.
+    """
     parts = [name for name, text in row.cells.items() if text and columns.get(name) in NAME_PARTS]
     if len(parts) == 1:
         raise invalid("name", "Fill in both the first and the last name, or use one column, name.")

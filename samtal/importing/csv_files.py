@@ -59,7 +59,7 @@ def _choose_delimiter(lines: list[str], is_header: IsHeader) -> str:
 
 
 def _check_quotes(path: Path, rows: Iterator[list[str]], delimiter: str) -> dict[int, str]:
-    """Return errors by row number for rows where stray quotes have merged several lines."""
+    """Find rows in which a stray quote has merged several lines. Returns errors by row number."""
     problems = {}
     number = 0
     try:

@@ -1,4 +1,4 @@
-"""Detects rows that duplicate an earlier person or report in the same file."""
+"""Detects duplicate people or conversation reports within an imported file."""
 
 import re
 from collections.abc import Callable, Iterator, Mapping
@@ -14,7 +14,7 @@ CONTACT_FIELDS: dict[str, Callable[[str], str]] = {
     # Parsing each number with the phone number library would double the time to read a member file.
     "phone": lambda text: NOT_NATIONAL_DIGIT.sub("", text).lstrip("0"),
 }
-"""Normalisers for the contact fields that identify a person together with the name."""
+"""Normalisers for contact fields. Rows with the same name and contact value are duplicates."""
 
 
 class FirstRow(NamedTuple):

@@ -51,9 +51,9 @@ def _is_utf8(path: Path) -> bool:
 
 
 def _choose_old_encoding(path: Path) -> str:
-    """Return the detected legacy encoding, if no other one also yields Swedish letters.
+    """Return the only legacy encoding that decodes the file to plausible Swedish text.
 
-    Otherwise raise ClickException with a sample in each encoding.
+    If the encoding is ambiguous, raises ClickException with a sample in each candidate.
     """
     words = _words_with_old_letters(path)
     sample = b"\n".join(words)

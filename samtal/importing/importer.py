@@ -15,10 +15,10 @@ from samtal.importing.summary import Summary
 from samtal.importing.tables import Row, Table
 
 MAX_BATCH_BYTES = 4_000_000
-"""Stays below the services' request size limit of five million bytes."""
+"""The batch size limit, kept below the services' request limit of 5 MB."""
 
 Result = dict[str, Any]
-"""What the service says about one row."""
+"""The service's result for one row."""
 
 Reject = Callable[[Row, str], object]
 """A callback that receives a rejected row and the reason."""
@@ -42,8 +42,8 @@ class Importer:
     ) -> None:
         """Read the accepted fields from the service's OpenAPI document.
 
-        They are the request fields of the route `fields_path` (default: `path`), plus
-        `more_fields`.
+        The fields come from the route `fields_path`, which defaults to `path`. `more_fields` adds
+        extra ones.
         """
         self._client, self._service, self._path, self._rules = client, service, path, rules
         self._body_fields = BodyFields(client.get(service, "/openapi.json"), fields_path or path)
@@ -52,9 +52,9 @@ class Importer:
         self._unchanged: set[int] = set()
         """The numbers of rows that are already stored and need not be sent again."""
         self._first_rows: dict[str, int] = {}
-        """By id, the first row that a dry run found to be about it."""
+        """Maps each record id to the first row that matched it in a dry run."""
         self._repeated: dict[int, str] = {}
-        """The error of each later row about the same id."""
+        """Errors, by row number, for rows that match the same record as an earlier row."""
 
     @property
     def fields(self) -> list[str]:
@@ -110,7 +110,7 @@ class Importer:
                 reject(item.row, problem)
 
     def _results(self, batch: list[Item], options: dict[str, bool]) -> dict[int, Result]:
-        """The result of each row that can be sent, by its number."""
+        """Send the batch's valid rows, and return the results by row number."""
         bodies = {
             item.row.number: item.body
             for item in batch
@@ -122,7 +122,11 @@ class Importer:
         return results
 
     def _find_repeated(self, results: dict[int, Result]) -> None:
-        """Only the register knows that a member number and a personal number are one person's."""
+        """Record an error for each row that matched the same member as an earlier row.
+
+        Only the service can detect this if one row has a member number and the other a personal
+        number.
+        """
         for number, result in results.items():
             if result["status"] != "rejected":
                 first = self._first_rows.setdefault(result["id"], number)

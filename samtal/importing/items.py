@@ -37,7 +37,7 @@ class RowRules:
     """Validation rules and defaults for imported rows.
 
     Each row needs a value in one of `keys`. `defaults` and `unit` fill empty cells. If `unit` is
-    set, a row may only name that unit or one of its descendants.
+    set, each row must belong to that unit or one of its descendants.
     """
 
     keys: tuple[str, ...]
@@ -48,7 +48,7 @@ class RowRules:
 
 
 class Items:
-    """Converts one table's rows to items. A second pass yields the same items."""
+    """Converts a table's rows to request items. The same table can be converted repeatedly."""
 
     def __init__(self, client: Client, body_fields: BodyFields, rules: RowRules) -> None:
         self._client, self._body_fields, self._rules = client, body_fields, rules

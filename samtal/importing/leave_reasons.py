@@ -1,4 +1,4 @@
-"""Maps the wording used in member registers to leave reasons."""
+"""Maps free-text reasons for leaving the party to the API's enum values."""
 
 import re
 
@@ -21,7 +21,7 @@ REASONS = {text: reason for reason, texts in SPELLINGS.items() for text in texts
 
 
 def leave_reason(text: str) -> str:
-    """Return the leave reason for a free-text value. Raises Invalid if it is unknown."""
+    """Return the enum value for a free-text reason for leaving. Raises Invalid if unknown."""
     words = " ".join(re.findall(r"[^\W_]+", text.casefold()))
     if words not in REASONS:
         choices = ", ".join(f"{name} ({texts.split(',')[0]})" for name, texts in SPELLINGS.items())

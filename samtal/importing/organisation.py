@@ -25,7 +25,7 @@ def columns_of(table: Table) -> Columns:
 
 
 def load(client: Client, table: Table) -> dict[str, Any]:
-    """Upload the table as a new edition of the unit tree and return the change counts."""
+    """Upload the table as the new unit tree, and return the counts of changes."""
     edition = {"national": True, "units": units_of(table)}
     return client.post("membership", "/units/editions", edition)
 

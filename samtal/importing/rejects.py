@@ -16,9 +16,9 @@ from samtal.importing.tables import Table
 
 @contextmanager
 def rejects_file(path: Path | None, table: Table) -> Iterator[Reject]:
-    """Yield a callback that writes rejected rows to `path`, or does nothing if it is None.
+    """Yield a callback that writes rejected rows to `path`.
 
-    A new file is readable only by its owner.
+    If `path` is None, the callback does nothing. A new file is readable only by its owner.
     """
     if path is None:
         yield lambda row, problem: None

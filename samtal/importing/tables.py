@@ -17,7 +17,7 @@ from samtal.importing.summary import name_rows
 from samtal.importing.workbooks import is_workbook, read_workbook
 
 MIN_KNOWN_COLUMNS = 2
-"""The number of known column names that make a row the header.
+"""How many known column names a row needs to be recognised as the header.
 
 One is not enough, because a title or data cell can contain a word such as "medlem".
 """
@@ -97,7 +97,7 @@ class Header(NamedTuple):
 
 
 def read(path: Path, is_header: IsHeader, layout: Layout | None = None) -> Table:
-    """Read the table in a file. Raises ClickException unless there is exactly one."""
+    """Read the table in a file. Raises ClickException if there is no table or more than one."""
     layout = layout or Layout()
     sheets = (
         read_workbook(path) if is_workbook(path) else [read_csv(path, layout.encoding, is_header)]
@@ -137,10 +137,10 @@ def _choose_sheet(path: Path, sheets: list[Sheet], is_header: IsHeader, layout: 
 
 
 def _find_header(sheet: Sheet, is_header: IsHeader, number: int | None) -> Header:
-    """Return the header row, which is row `number` if given.
+    """Return row `number` as the header, or detect the header if `number` is None.
 
-    Otherwise use the row with the most known column names, or else the first row with several
-    cells.
+    Detection picks the row with the most known column names. It falls back to the first row with
+    several cells.
     """
     headers = []
     for row, cells in enumerate(islice(sheet.read_rows(), number or MAX_HEADER_ROW), start=1):

@@ -28,8 +28,8 @@ CODE_WITH_NAME = re.compile(r"([0-9]{3,4}) (\D+)|(\D+) ([0-9]{3,4})")
 class UnitNames:
     """Resolves unit names and codes to unit codes.
 
-    If several units match, units whose kind is in `kinds` are preferred, and branches are preferred
-    to districts.
+    An ambiguous name resolves to a unit of one of the given `kinds` if possible. A branch takes
+    priority over a district.
     """
 
     def __init__(self, units: Iterable[Unit], kinds: Collection[str]) -> None:

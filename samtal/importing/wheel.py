@@ -1,4 +1,4 @@
-"""Creates the national activity wheel and its templates for this year and the next."""
+"""Creates the national yearly activity plan (the wheel) for this year and the next."""
 
 import time
 import tomllib
@@ -91,9 +91,9 @@ def wait_for_organisation(client: Client) -> None:
 
 
 def create(client: Client, templates: list[Template], today: date) -> int:
-    """Create and publish the wheel idempotently, and return the number of entries."""
-    # Create the templates first, so that a rejected template leaves no partial wheel for `--first`
-    # to keep.
+    """Create and publish the yearly plan, and return its number of entries. Idempotent."""
+    # Create the templates first. Otherwise a rejected template would leave a partial plan, and
+    # `--first` would skip the next import.
     template_ids = [_create_template(client, template) for template in templates]
     first, last = date(today.year, 1, 1), date(today.year + 1, 12, 31)
     wheel_id = uuid5(NAMESPACE, f"wheel {today.year}")

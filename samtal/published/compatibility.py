@@ -1,7 +1,7 @@
 """Detects breaking changes to published event schemas.
 
-A published version may only gain optional fields and enum values. A new field is optional because
-the feed keeps the events that lack it.
+The only allowed changes are new optional fields and new enum values. New fields must be optional,
+because older events in the feed lack them.
 """
 
 import json
@@ -51,7 +51,7 @@ def _compare(old: Schema, new: Schema) -> Iterator[str]:
 
 
 def _without_new_values(new: Schema, old: Schema) -> Schema:
-    """Return `new` without the enum values that `old` lacks, at any depth."""
+    """Return the `new` schema with all newly added enum values removed, at any depth."""
     reduced = dict(new)
     for key in new.keys() & old.keys():
         if isinstance(new[key], dict) and isinstance(old[key], dict):

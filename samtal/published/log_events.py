@@ -1,4 +1,4 @@
-"""Documents the log events from `log_events.csv`: each one's meaning and remedy."""
+"""Reads each log event's meaning and remedy from `log_events.csv`."""
 
 import ast
 import csv

@@ -28,7 +28,10 @@ BOUNDED_TYPES: dict[Any, tuple[str, set[str]]] = {
     int: ("integer", {"minimum"}),
     float: ("number", {"minimum"}),
 }
-"""Types that need a constraint, with their JSON type and the keywords that qualify."""
+"""Python types that need a schema constraint.
+
+Each maps to its JSON type and the constraint keywords, at least one of which is required.
+"""
 
 
 def of(fact: type[Fact]) -> Schema:

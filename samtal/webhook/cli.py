@@ -88,7 +88,7 @@ def list_webhooks() -> None:
 @click.option("--source", type=click.Choice(SERVICES), help="Only this service's feed.")
 @click.option("--after", type=click.IntRange(0, MAX_POSITION), help="Continue after this position.")
 def replay(name: str, source: str | None, after: int | None) -> None:
-    """Retry delivery now, even if it has stopped. Use --after to resend or skip events."""
+    """Restart delivery to a webhook now. Use --after to resend or skip events."""
     statement = update(FeedPosition).where(FeedPosition.webhook == name)
     if source is not None:
         statement = statement.where(FeedPosition.source == source)

@@ -23,7 +23,7 @@ from samtal.webhook.url_policy import Network
 RETRY_DELAYS_SECONDS = (5, 60, 300, 1800, 7200, 18_000, 36_000, 72_000, 86_400)
 """The retry delays, nearly three days in total.
 
-After the last retry, delivery stops until an operator replays the webhook.
+After the last retry, delivery stops until an operator runs `samtal webhook replay`.
 """
 
 PARALLEL_DELIVERIES = 20
@@ -67,7 +67,7 @@ class Deliverer:
         DEDUPLICATOR.log_repeats()
 
     def deliver(self, key: Key) -> bool:
-        """Deliver the feed's next page. Returns False if it is empty or a delivery fails."""
+        """Deliver the next page of events. Return False if there are none or one fails."""
         with self._database.read_only() as session:
             feed, webhook = session.get(FeedPosition, key), session.get(Webhook, key.webhook)
         if feed is None or webhook is None:

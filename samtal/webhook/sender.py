@@ -20,7 +20,10 @@ from samtal.webhook.url_policy import Network, UrlRefused, parse, resolve
 SECRET_PREFIX = "whsec_"  # noqa: S105
 TIMEOUT = Timeout(connect=5, read=15)
 RESPONSE_SECONDS = 15.0
-"""The total time allowed for the response headers. TIMEOUT only limits each read."""
+"""The total time to wait for the response headers.
+
+`TIMEOUT` is not enough, because it applies to each socket read separately.
+"""
 
 
 class _TimedConnection:
@@ -64,7 +67,7 @@ def send(url: str, secret: str, event: Mapping[str, Any], allowed: Collection[Ne
     except UrlRefused as error:
         raise SendFailed(str(error)) from error
     except Exception as error:
-        # The error's text may contain the URL, which may contain a secret.
+        # Leave out the error message, because it may contain a URL with a secret.
         raise SendFailed(type(error).__name__) from error
     if not 200 <= status < 300:
         raise SendFailed(f"answered {status}", gone=status == 410)

@@ -29,7 +29,7 @@ class Webhook(Base):
 
 
 class FeedPosition(Base):
-    """A webhook's position in one event feed, and the retry state of the next event."""
+    """Tracks how far a webhook has read one event feed, and when to retry a failure."""
 
     __tablename__ = "webhook_place"
 

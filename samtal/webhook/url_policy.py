@@ -18,7 +18,7 @@ class HostNotFound(UrlRefused):
 
 
 def parse(url: str, allowed: Collection[Network]) -> SplitResult:
-    """Validate and split the URL. Plain HTTP is accepted only if `allowed` has networks."""
+    """Validate and split the URL. HTTPS is required if `allowed` is empty."""
     try:
         parts = urlsplit(url)
         port = parts.port

@@ -21,7 +21,7 @@ ROLES = {
 }
 
 POSTS = ("welcome_officer", "programme_officer")
-"""Roles that require a post in the membership register, and end when the post ends."""
+"""The officer roles. A user needs a current assignment in the membership register."""
 
 
 RESPONDENT = "campaign:answer"
@@ -34,7 +34,7 @@ def require_role(caller: Caller, role: str) -> None:
 
 
 def require_scopes(caller: Caller, scopes: str) -> None:
-    """Raise Forbidden unless the caller may grant these scopes.
+    """Raise Forbidden unless the caller is allowed to grant these scopes to others.
 
     The caller's token must have every scope and be valid for all services.
     """

@@ -1,4 +1,4 @@
-"""Finds telephone numbers, e-mail addresses and personal numbers in free text."""
+"""Finds phone numbers, e-mail addresses and personal identity numbers in free text."""
 
 import re
 
@@ -10,8 +10,8 @@ REGION = "SE"
 # Matching only one character before the @ keeps the search linear in long texts.
 EMAIL = re.compile(r"[^\s@]@[^\s@]+\.[^\s@]")
 
-# The format is year, month, day and four digits, with an optional century. A coordination number
-# adds 60 to the day.
+# A Swedish identity number is a birth date and four digits, with an optional century. Coordination
+# numbers (for non-residents) add 60 to the day.
 PERSONAL_NUMBER = re.compile(
     r"(?<!\d)(?:\d\d)?(\d\d(?:0[1-9]|1[0-2])(?:[06][1-9]|[1278]\d|[39][01]))[ +-]?(\d{4})(?!\d)"
 )

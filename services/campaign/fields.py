@@ -35,7 +35,7 @@ def _check_impersonal(text: str) -> None:
 
 
 class TopicWord(Text):
-    """A topic of one or more words. Only letters are allowed, because topics are published."""
+    """A conversation topic. Topics are published, so only words made of letters are allowed."""
 
     def __init__(
         self, pattern: str = WORDS, error: str = "Write a word or a few, in letters."

@@ -13,14 +13,17 @@ SIDE_ORGANISATIONS = {
     "hbtq-s": "HBTQ+Socialdemokrater",
     "tro-och-solidaritet": "Socialdemokrater för tro och solidaritet",
 }
-"""The names by unit code. Every edition gets them, because its file does not list them."""
+"""The names of the party's affiliated organisations, by unit code.
+
+The organisation file does not list them, so they are added whenever it is loaded.
+"""
 
 Reaches = Callable[[str], bool]
-"""Whether the caller may act in a unit."""
+"""A function that returns whether the caller has access to a unit."""
 
 
 CheckReach = Callable[[str], None]
-"""Raises Forbidden if the caller may not act in the unit."""
+"""A function that raises Forbidden unless the caller has access to a unit."""
 
 
 def reaches_all(_: str) -> bool:

@@ -15,7 +15,7 @@ from services.membership.personal_data.vault import Vault, Vaults, check_key
 
 
 class VaultsProvider(DependencyProvider):
-    """Provides `self.vaults`, which opens the vault with the configured keys."""
+    """Provides `self.vaults`, which encrypts personal data with the configured keys."""
 
     def setup(self) -> None:
         self._vaults = Vaults(Cipher(self.container.settings.secrets.data_keys))
@@ -25,9 +25,9 @@ class VaultsProvider(DependencyProvider):
 
 
 class TreeProvider(DependencyProvider):
-    """Provides `self.tree`, the committed unit tree.
+    """Provides `self.tree`, a cache of the unit tree.
 
-    Membership owns the tree, so it needs no replica.
+    The membership service owns the tree, so it reads its own tables.
     """
 
     def setup(self) -> None:
@@ -48,9 +48,9 @@ class MembershipRoutesBase(Service):
         check_key(session, Cipher(settings.secrets.data_keys))
 
     def open_vault(self) -> Vault:
-        """Open the vault of personal data.
+        """Return the vault, which encrypts and decrypts personal data.
 
-        Call this outside a transaction, because the first call may start its own.
+        Call this outside a transaction, because the first call may start its own transaction.
         """
         vault: Vault = self.vaults.open(self.database, context.current().sender or "")
         return vault

@@ -78,6 +78,6 @@ def current_word(word: str) -> str:
 
 
 def text_list(load_default: Any = list) -> Items:
-    """Return a field for a list of vocabulary terms that replaces obsolete terms."""
+    """Return a field for a list of vocabulary terms. Obsolete terms are replaced on load."""
     word = Text(high=50, post_load=current_word)
     return Items(word, 20, distinct=True, load_default=load_default)

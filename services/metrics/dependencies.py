@@ -1,4 +1,4 @@
-"""Provides the counters' event lag, which is reported in responses."""
+"""Provides the event lag, which tells clients how up to date the counters are."""
 
 from contextlib import suppress
 from functools import partial

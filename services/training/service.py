@@ -25,6 +25,6 @@ class TrainingService(
     UnitHandlers,
 ):
     name = "training"
-    # Keep batches small: a join event takes ten times as long as others, and requests wait while a
-    # batch runs.
+    # Keep batches small, because requests wait while a batch runs. A `member_joined` event takes
+    # ten times as long to handle as other events.
     batch_size = 500

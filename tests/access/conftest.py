@@ -1,4 +1,4 @@
-"""Links and browsers for the tests of access."""
+"""Fixtures for the access service tests: sign-in links and simulated browsers."""
 
 from collections.abc import Callable
 from datetime import UTC, datetime, timedelta
@@ -13,7 +13,7 @@ from tests.process import session
 
 
 class Device:
-    """A browser with its cookies."""
+    """A simulated browser that keeps its own cookies."""
 
     def __init__(self, system: System) -> None:
         self.address = system.url("access")
@@ -23,7 +23,8 @@ class Device:
 
     def post(self, path: str, body: object = None, **headers: str) -> requests.Response:
         if not self.is_embedded:
-            # No gateway removes the prefix here, and the cookie is for that path with TLS.
+            # There is no gateway here to strip the /access prefix. Send the cookie by hand, because
+            # it is restricted to that path and to HTTPS.
             path = path.removeprefix("/access")
             headers["Cookie"] = "; ".join(f"{each.name}={each.value}" for each in self.http.cookies)
         url = f"{self.address}{path}"
@@ -49,7 +50,10 @@ def device(embedded: System) -> Device:
 
 @pytest.fixture
 def new_link(embedded: System) -> Callable[..., dict[str, Any]]:
-    """Creates a link for a volunteer in Malmö, with some changes."""
+    """Return a factory that creates a sign-in link for a volunteer in Malmö.
+
+    Keyword arguments override the request's fields.
+    """
 
     def create(**changes: object) -> dict[str, Any]:
         until = (datetime.now(UTC) + timedelta(hours=5)).isoformat()

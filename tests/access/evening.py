@@ -1,4 +1,4 @@
-"""An evening at the doors: many phones with bad reception, each with an area of its own."""
+"""Simulates an evening of door-knocking on many phones with unreliable connections."""
 
 from collections.abc import Iterator
 from contextlib import contextmanager
@@ -14,7 +14,7 @@ from tests.chaos.proxy import Network, Proxy
 from tests.conftest import System
 
 DOORS = 40
-"""Those of each area: five floors with eight doors."""
+"""The number of doors per area: five floors with eight doors each."""
 
 SECONDS_WITHOUT_COVERAGE = 5
 
@@ -32,11 +32,11 @@ PLAY = """async (doors) => {
   }
   window.isDone = true;
 }"""
-"""Taps what came of each door, the next one when the page has stored the last."""
+"""JavaScript that reports a random outcome for each door, one door at a time."""
 
 
 class Evening(NamedTuple):
-    """What the volunteers tapped, and what the services counted."""
+    """The totals that the volunteers entered, and the totals that the services counted."""
 
     conversations: int
     counted_conversations: int
@@ -50,7 +50,7 @@ class Phone(NamedTuple):
 
 
 def play(browser: Browser, system: System, unit: str, phones: int) -> Evening:
-    """Let each phone knock on all doors of its area, without coverage half of the time."""
+    """Report every door from each phone, while the phones are offline half of the time."""
     expect.set_options(timeout=300_000)
     for number in range(phones):
         entrance = {"label": f"Port {number + 1}", "floors": 5, "doors": 8}
@@ -76,7 +76,7 @@ def play(browser: Browser, system: System, unit: str, phones: int) -> Evening:
 
 @contextmanager
 def _phones(browser: Browser, system: System, unit: str, number: int) -> Iterator[list[Phone]]:
-    """Phones that scanned the evening's code, and have their area."""
+    """Yield `number` phones that are signed in as volunteers and each have an area."""
     until = (datetime.now(UTC) + timedelta(hours=5)).isoformat()
     link = {"role": "volunteer", "unit": unit, "until": until, "devices": number}
     key = system.call("POST", "access", "/links", link).json()["key"]
@@ -98,7 +98,7 @@ def _phones(browser: Browser, system: System, unit: str, number: int) -> Iterato
 
 
 def _fail_in_turns(phones: list[Phone]) -> None:
-    """Take the coverage of every other phone, then that of the others, until all are done."""
+    """Take the two halves of the phones offline in turn, until all phones have finished."""
     for turn in count():
         for number, phone in enumerate(phones):
             if (turn + number) % 2:

@@ -1,6 +1,6 @@
-"""Draws the pictures of the pages for the documents: `python -m tests.access.pictures ADDRESS`.
+"""Takes screenshots of the web pages for the documentation.
 
-The address is that of a demo that has just begun.
+Run `python -m tests.access.pictures ADDRESS` with the address of a freshly started demo.
 """
 
 import sys
@@ -20,11 +20,11 @@ ROLES = (
     "Leader in Skåne",
 )
 PUBLIC = ("/mot-oss/1280", "/svara#p=example")
-"""The pages of a curious person, and of a member who is asked."""
+"""The pages that need no sign-in: the public interest form and the consultation page."""
 
 
 def begin(page: Page, address: str, role: str) -> None:
-    """Open the first page of a role, as the start page offers it."""
+    """Choose a role on the demo's start page, and wait for that role's first page."""
     page.goto(address)
     page.get_by_role("button", name=role).click()
     page.wait_for_url(lambda url: not url.endswith("/"))
@@ -34,7 +34,10 @@ def begin(page: Page, address: str, role: str) -> None:
 
 
 def take(browser: Browser, address: str, shown: str) -> str:
-    """The page of a role, or at a path, on a phone, as an address of its picture."""
+    """Take a phone-sized screenshot and return it as a data URL.
+
+    `shown` is either one of ROLES or a URL path.
+    """
     context = browser.new_context(viewport=PHONE, locale="en-GB", color_scheme="light")
     page = context.new_page()
     if shown in ROLES:
@@ -49,7 +52,7 @@ def take(browser: Browser, address: str, shown: str) -> str:
 
 
 def draw(browser: Browser, address: str) -> None:
-    """Save the phones in two rows."""
+    """Combine all screenshots into one image with two rows, and save it."""
     phones = "".join(f'<img src="{take(browser, address, shown)}">' for shown in ROLES + PUBLIC)
     style = "body{margin:0;display:grid;grid-template-columns:repeat(3,320px);gap:24px;padding:24px"
     page = browser.new_page(viewport=ViewportSize(width=1056, height=1032))

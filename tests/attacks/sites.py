@@ -31,8 +31,9 @@ SUBSCRIBER = "subscriber"
 class Site:
     """An isolated installation of Samtal and its recorded output.
 
-    `running` lists the files to search before shutdown, and `stopped` those to search afterwards.
-    The `control` marker must be found in each location, to prove that the search works.
+    `running` lists the files to search for leaks before shutdown, and `stopped` lists the files to
+    search afterwards. `control` is a harmless marker that must be found in each location, to prove
+    that the search works.
     """
 
     system: System
@@ -62,7 +63,7 @@ class Site:
         return requests.request(method, url, data=body, headers=default_headers | named, timeout=60)
 
     def tell(self, *args: Any, **headers: str) -> requests.Response:
-        """Send a request and record the response, which must contain no personal data."""
+        """Send a request, and record the response so that it is checked for leaks later."""
         response = self.ask(*args, **headers)
         assert response.status_code < 500 or response.status_code == 503, response.text
         self.said += [response.text, str(response.headers)]

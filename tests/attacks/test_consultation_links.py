@@ -19,7 +19,7 @@ def test_consultation_link_token_is_refused_on_other_routes(given: Given, api: A
     token = token_of_a_link(given, consultation_id)
     for op in api.operations:
         if op.scope is not None:
-            # The path names another consultation.
+            # The generated path refers to a different consultation than the link does.
             path, body = given.unsent(op)
             assert api.send(op, path, body, given.query(op), token).status_code == 403, str(op)
 

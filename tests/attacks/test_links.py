@@ -13,7 +13,7 @@ from tests.access.conftest import Device
 from tests.conftest import IN_BOTH_MODES, System
 
 UNIT = "2417"
-"""The Norsjö branch. No other test assigns posts in it."""
+"""The Norsjö branch. No other test appoints officers there."""
 
 
 def link_request(role: str, hours: int = 1, **changes: object) -> dict[str, object]:
@@ -22,7 +22,7 @@ def link_request(role: str, hours: int = 1, **changes: object) -> dict[str, obje
 
 
 class Holder(Device):
-    """A browser that has opened a new link, and keeps its first token."""
+    """A simulated browser that creates and opens a sign-in link, then keeps its token."""
 
     def __init__(self, system: System, request: object, creator: "Holder | None" = None) -> None:
         super().__init__(system)
@@ -98,7 +98,9 @@ def test_revocation_cascades_to_paired_browsers_and_created_links(
 
 
 @IN_BOTH_MODES
-def test_officer_link_cannot_outlive_creator_access(system: System, post_id: str) -> None:
+def test_officer_link_cannot_expire_later_than_creators_access(
+    system: System, post_id: str
+) -> None:
     leader = Holder(system, link_request("leader", 1))
     request = link_request("programme_officer", 2, assignment_id=post_id)
     response = leader.call("POST", "/links", request)
@@ -108,7 +110,7 @@ def test_officer_link_cannot_outlive_creator_access(system: System, post_id: str
 
 @IN_BOTH_MODES
 @pytest.mark.parametrize("kind", ["links", "sessions"])
-def test_revoking_volunteer_keeps_leader_link_usable_on_same_phone(
+def test_leader_link_survives_volunteer_revocation_on_same_phone(
     system: System, post_id: str, kind: str
 ) -> None:
     leader = Holder(system, link_request("leader", 5, unit="SE"))
@@ -125,13 +127,13 @@ def test_revoking_volunteer_keeps_leader_link_usable_on_same_phone(
     assert leader.token()["role"] == "leader"
 
 
-def test_one_phone_cannot_exhaust_device_limit_with_codes(embedded: System) -> None:
+def test_one_phone_cannot_exhaust_device_limit_with_pairing_codes(embedded: System) -> None:
     phone = Holder(embedded, link_request("volunteer", devices=50))
     codes = [phone.post("/access/codes").json()["code"] for _ in range(3)]
     assert [Device(embedded).open(code).status_code for code in codes] == [200, 200, 409]
 
 
-def test_volunteer_token_has_report_limits_and_cannot_read_goals(embedded: System) -> None:
+def test_volunteer_cannot_read_goals_or_exceed_reporting_limits(embedded: System) -> None:
     token = Holder(embedded, link_request("volunteer")).bearer
     for path in ("/goals?unit=SE", "/targets?unit=SE"):
         assert embedded.call("GET", "metrics", path, token=token).status_code == 403

@@ -1,14 +1,12 @@
-"""Personal data leaves Samtal only in responses to callers that state a purpose.
+"""Checks that personal data appears only in responses to callers that state a purpose.
 
-The test runs every flow that handles member or prospect data, over HTTP and on the command line,
-with unique marker values. It also covers voters' comments and features that need a key. It then
-searches all output for the markers: responses, feeds, deliveries, dead letters, metrics, logs, and
-the files of the services, gateway, broker and databases.
+The test runs every flow that handles personal data or secrets, using unique marker values. It then
+searches all output for the markers: responses, events, dead letters, metrics, logs, and the files
+of the services, gateway, broker and databases.
 
-As a control, the search must find a marker that is used in a unit's code and name and as the
-request id. The control travels the same way as a leak would, in rows and messages of the same kind
-and size. Compression or page boundaries would therefore hide it too. Each person's ten markers are
-also written many times.
+To prove that the search works, it must also find a harmless control marker in every location. The
+control is stored in the same kinds of rows and messages as a leak would be, so anything that hides
+a leak, such as compression, would hide the control too.
 """
 
 import json
@@ -34,7 +32,10 @@ from tests.process import eventually
 WHY = {"X-Purpose": "Granskning"}
 LEAVING = {"left_on": "2024-09-01", "reason": "own_request"}
 OUTSIDE_DATABASES = ("RabbitMQ", "RabbitMQ, stopped", "the logs", "the gateway", "the answers")
-"""Locations that must not contain a unit's free text. Databases store it unencrypted."""
+"""Locations where submitted free text must not appear.
+
+Databases are exempt, because they store that text unencrypted.
+"""
 
 
 @pytest.fixture(params=[embedded, real], ids=["embedded", "real"])
@@ -50,7 +51,7 @@ def site(request: pytest.FixtureRequest, tmp_path: Path) -> Iterator[Site]:
 
 
 def join_in_every_way(site: Site, person: Person, other: Person) -> str:
-    """Send valid, duplicate and invalid join requests, and return the new member's id."""
+    """Send valid, duplicate and invalid registrations, and return the new member's id."""
     body = person.joining(site.unit)
     statuses = [site.tell("POST", "membership", "/members", body).status_code for _ in "12"]
     assert statuses == [201, 200]
@@ -66,13 +67,14 @@ def join_in_every_way(site: Site, person: Person, other: Person) -> str:
 
 
 def wrong_bodies(site: Site, person: Person) -> Iterator[Any]:
-    """Yield join request bodies with one invalid field each, and then malformed JSON."""
+    """Yield registration bodies with one invalid field each, followed by malformed JSON."""
     good = person.joining(site.unit)
     for name in good:
         for value in (person.name, {person.name: person.email}, [person.number], 7):
             if name not in ("name", "id") or value != person.name:
                 yield {**good, "id": str(uuid4()), name: value}
-    # Avoid single words as keys: errors echo them back, because they look like field names.
+    # Do not use one-word markers as keys. They look like field names, so error messages repeat
+    # them.
     for name in (person.name, person.email, person.number, person.number.replace("-", "")):
         yield {**good, "id": str(uuid4()), name: person.phone}
     yield {**good, "union": {"organisation": person.union}}
@@ -99,7 +101,7 @@ def send_what_is_no_request(site: Site, person: Person) -> None:
 
 
 def look_and_go(site: Site, person: Person, member_id: str) -> None:
-    """Take a member through reads, corrections, leaving and erasure."""
+    """Read and update a member, then end the membership and erase the member."""
     path = f"/members/{member_id}"
     for purpose in (person.email, person.phone, person.number, person.name * 20):
         headers = {"X-Purpose": purpose.encode().decode("latin-1")}
@@ -143,7 +145,7 @@ def ask_a_prospect(site: Site, person: Person) -> None:
 
 
 def write_texts(site: Site, person: Person, text: str) -> None:
-    """Submit free text: a voter's policy input and a unit's follow-up agreement."""
+    """Submit free text through the policy input and follow-up routes."""
     heard = {"unit": site.unit, "topic": "skola", "text": text, "from": "conversation"}
     assert site.ask("POST", "campaign", "/policy-inputs", heard).status_code == 201
     for secret in (person.phone, person.email, person.number):
@@ -180,7 +182,7 @@ def search_and_report(site: Site, person: Person, member_id: str) -> None:
 
 
 def open_links(site: Site, member_id: str) -> list[str]:
-    """Open a volunteer link and a member link. Return both keys and the session secret."""
+    """Open a volunteer link and a consultation link. Return their keys and the cookie value."""
     until = clock.rfc3339(clock.now() + timedelta(days=1))
     link = {"role": "volunteer", "unit": site.unit, "until": until}
     key = site.ask("POST", "access", "/links", link).json()["key"]
@@ -236,7 +238,7 @@ def import_and_rotate(site: Site, person: Person, folder: Path) -> None:
 
 
 def fail_in_every_way(site: Site, person: Person) -> None:
-    """Send join requests while a subscriber is failing and while the database is down."""
+    """Register members during a subscriber failure and during a database outage."""
     with site.closed_table(site.unit):
         joining = person.joining(site.unit)
         assert site.tell("POST", "membership", "/members", joining).status_code == 201

@@ -67,7 +67,7 @@ SHARED = {
 
 
 SINGLE = {"training POST /completions/batch": "training POST /sessions/{session_id}/completions"}
-"""The single-item route for each batch route whose items carry path parameters."""
+"""Maps a batch route to its single-item route, where the path cannot be derived."""
 
 
 @dataclass(frozen=True)
@@ -179,7 +179,7 @@ def references(api: Api, op: Operation, schemas: Any) -> Iterator[tuple[str, boo
 
 
 def is_overdue(given: Given) -> bool:
-    """Return whether training has marked any obligation in the home unit as overdue."""
+    """Return whether any training obligation in the test unit has been marked overdue."""
     path = f"/obligations/summary?unit={given.home}"
     return bool(given.api.system.call("GET", "training", path).json()["overdue"])
 

@@ -53,7 +53,7 @@ BY_A_TOKEN_OF_ITS_OWN = {
     "/sign-in/session",
     "/leave",
 }
-"""Routes that issue or accept an invitation, link or cookie instead of a bearer token."""
+"""Routes that use an invitation, link or cookie instead of a bearer token."""
 
 FROM_ANY_UNIT = {
     "GET /units",
@@ -150,7 +150,7 @@ def test_routes_use_only_known_scopes(api: Api) -> None:
     assert {op.scope for op in api.operations} - {None} <= set(SCOPES)
 
 
-def test_scope_matches_service_and_method(api: Api) -> None:
+def test_route_scopes_match_their_service_and_http_method(api: Api) -> None:
     for op in api.operations:
         area, _, right = (op.scope or "").partition(":")
         # Any member may report harassment, so that route needs only the read scope.
@@ -219,7 +219,7 @@ def test_units_and_goals_are_readable_from_any_unit(given: Given, api: Api) -> N
             assert answer.ok, str(op)
 
 
-def test_branch_token_cannot_list_data_of_its_district(given: Given, api: Api) -> None:
+def test_branch_token_cannot_list_district_wide_data(given: Given, api: Api) -> None:
     lists = [op for op in api.operations if "unit" in op.query and place(op) not in FROM_ANY_UNIT]
     assert lists
     for op in lists:

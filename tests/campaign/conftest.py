@@ -69,7 +69,7 @@ def shared_postgresql(databases: PostgresServer, sample: Sample) -> Iterator[Dat
 
 @pytest.fixture(scope="module")
 def empty_tables(shared_postgresql: Database) -> list[str]:
-    """The tables that neither the migration nor the sample data fills."""
+    """The names of the tables that are empty after the migrations and the sample data."""
     names = text("SELECT tablename FROM pg_tables WHERE schemaname = current_schema()")
     with shared_postgresql.read_only() as session:
         return [
@@ -81,9 +81,10 @@ def empty_tables(shared_postgresql: Database) -> list[str]:
 
 @pytest.fixture
 def postgresql(shared_postgresql: Database, empty_tables: list[str]) -> Database:
-    """The file's PostgreSQL database, with the tables that started empty emptied again."""
+    """The test file's shared PostgreSQL database, with initially empty tables cleared."""
     with shared_postgresql.transaction() as session:
-        # DELETE is much faster than TRUNCATE on small tables. This role skips foreign key checks.
+        # DELETE is much faster than TRUNCATE on small tables. The replica role turns off foreign
+        # key checks.
         session.execute(text("SET LOCAL session_replication_role = replica"))
         session.execute(text(";".join(f'DELETE FROM "{table}"' for table in empty_tables)))
     return shared_postgresql

@@ -1,7 +1,6 @@
-"""Chaos tests: under injected faults, no event may be lost or counted twice.
+"""Chaos tests: injected faults must never cause a lost or double-counted event.
 
-The tests use real processes, PostgreSQL and a three-node RabbitMQ cluster on loopback. Faults are
-injected at random times. Meanwhile, reporter threads send reports, voids, joins, leaves and
-transfers over HTTP and track the expected totals. Afterwards, every counter at every level must
-match those totals.
+The tests use real processes, PostgreSQL and a local three-node RabbitMQ cluster. Background threads
+send conversation reports and membership changes over HTTP, and track the expected totals. Faults
+are injected at random times. Afterwards, every unit's counters must match the expected totals.
 """

@@ -24,7 +24,7 @@ MUTATIONS = ("no-marks", "ack-first")
 def main() -> int:
     """Run the chaos suite, print the results, and return the exit status."""
     options = _options()
-    # This must run before a second thread starts. Child processes inherit the mounts.
+    # may_mount() must run before any other thread starts. Child processes inherit the mounts.
     can_mount = may_mount()
     if not can_mount:
         print(f"{DISK_FULL.name} is left out: this user may mount nothing here", flush=True)

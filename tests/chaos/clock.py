@@ -21,7 +21,7 @@ class Clock:
             "LD_PRELOAD": str(_library()),
             "FAKETIME_TIMESTAMP_FILE": str(self._file),
             "FAKETIME_CACHE_DURATION": "1",
-            # A real clock change does not affect monotonic time either.
+            # Keep monotonic time unchanged, as it would be after a real clock change.
             "FAKETIME_DONT_FAKE_MONOTONIC": "1",
         }
 

@@ -19,7 +19,7 @@ from samtal.main import main
 
 
 def sleep_as_before() -> None:
-    """Replace the event loop's `time.sleep` with `select`, because libfaketime breaks it."""
+    """Make the event loop sleep with `select`, because libfaketime breaks `time.sleep`."""
     poll.time.sleep = lambda seconds: poll.select.select([], [], [], seconds)
 
 
@@ -35,7 +35,7 @@ def no_marks() -> None:
 
 
 def ack_first() -> None:
-    """Inject a bug that acknowledges messages before they are counted."""
+    """Inject a bug that acknowledges messages before handling them."""
     take, acknowledge = Deliveries.take, Deliveries.acknowledge
 
     def take_and_acknowledge(self: Deliveries, limit: int, timeout: float) -> list[Message]:

@@ -35,7 +35,7 @@ class Disk:
         _mount(self.folder, REMOUNT, SIZE)
 
     def _has_shrunk(self) -> bool:
-        """Try to shrink the disk to its used size. Return False if usage grew in the meantime."""
+        """Shrink the disk to its used size. Return False if a concurrent write prevents it."""
         stats = os.statvfs(self.folder)
         try:
             _mount(self.folder, REMOUNT, (stats.f_blocks - stats.f_bfree) * stats.f_bsize)
@@ -47,7 +47,8 @@ class Disk:
 def may_mount() -> bool:
     """Give this process a private mount namespace. Return False if that is not permitted.
 
-    Call this before starting a second thread. A non-root user needs user namespaces.
+    Call this before starting any other thread. Non-root users need kernel support for user
+    namespaces.
     """
     user, group = os.getuid(), os.getgid()
     try:

@@ -12,7 +12,7 @@ from tests.servers import free_ports
 LOCALHOST = "127.0.0.1"
 CHUNK = 1 << 16
 INTRODUCTION = 1 << 13
-"""The number of initial client bytes that are recorded to identify a connection."""
+"""How many of a client's first bytes the proxy records to identify the connection."""
 
 ACK = b"\x00\x3c\x00\x50"
 """The AMQP method id of basic.ack, used for publisher confirms and consumer acks."""
@@ -21,9 +21,10 @@ Side = Literal["client", "broker"]
 
 
 class Withheld(NamedTuple):
-    """Selects the acknowledgements to withhold.
+    """A rule for which AMQP acknowledgements the proxy withholds.
 
-    It matches those sent by `side`, on connections where the client's first bytes contain `named`.
+    `side` is the sender of the acknowledgement. `named` selects the connection: it must appear in
+    the first bytes that the client sent.
     """
 
     side: Side
@@ -111,9 +112,9 @@ class Proxy:
         self._network.run(self._heal())
 
     def withhold(self, what: Withheld | None) -> None:
-        """Stall each connection permanently at its first acknowledgement that matches `what`.
+        """Stall each connection at the first AMQP acknowledgement that matches the rule.
 
-        Pass None to stop matching.
+        Stalled connections never resume. Pass None to clear the rule.
         """
         self.has_withheld, self._withheld = False, what
 
@@ -181,7 +182,7 @@ class Proxy:
 
 @contextmanager
 def withheld(proxies: Sequence[Proxy], what: Withheld) -> Iterator[None]:
-    """Withhold matching acknowledgements. The block starts once one has been withheld."""
+    """Withhold matching acknowledgements. Waits for the first one before yielding."""
     for proxy in proxies:
         proxy.withhold(what)
     try:

@@ -17,7 +17,7 @@ def line(done: Strike) -> str:
 
 
 def table(outcome: Outcome) -> str:
-    """Format the worst-case seconds for each kind of fault, then the totals and errors."""
+    """Format the results as text: the longest delays per fault, totals and errors."""
     return "\n".join([*_faults(outcome), "", *_sums(outcome), *_wrong(outcome)])
 
 

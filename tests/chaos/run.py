@@ -20,10 +20,10 @@ SETTLED = 180.0
 
 @dataclass(frozen=True)
 class Strike:
-    """Records how long one fault, or two concurrent faults, delayed events.
+    """The timings of one injected fault, or of two concurrent faults, in seconds.
 
-    The `after_*` fields are the seconds from the end of the fault until the first event was
-    published or counted.
+    `publishing` and `counting` are the longest pauses in event processing. The `after_*` fields are
+    the recovery times after the fault ended.
     """
 
     name: str
@@ -55,7 +55,7 @@ class Outcome:
 
     @property
     def lost_and_double(self) -> tuple[int, int]:
-        """The total undercount and overcount in the party-wide counters."""
+        """The numbers of lost and double-counted items in the party-wide counters."""
         return lost_and_double(self.differences)
 
     @property
@@ -65,9 +65,9 @@ class Outcome:
 
 
 def schedule(faults: Sequence[Fault], count: int, chance: Random) -> list[list[Fault]]:
-    """Return a random plan of `count` faults, with each kind about equally frequent.
+    """Return a random plan of `count` faults, using each kind about equally often.
 
-    Some steps contain two concurrent faults.
+    Each step in the plan is a list of one fault, or of two faults to inject concurrently.
     """
     bag: list[Fault] = []
     while len(bag) < count:

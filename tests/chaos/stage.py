@@ -25,7 +25,8 @@ from tests.servers import PostgresServer, RabbitServer, free_ports, postgres, ra
 from tests.servers.guard import Guard
 
 NODES = 3
-# Exclude an unresponsive node within seconds, as docs/operating/configure.md recommends.
+# Make the cluster drop an unresponsive node within seconds, as docs/operating/configure.md
+# recommends.
 CLUSTER = """\
 net_ticktime = 3
 cluster_partition_handling = pause_minority
@@ -85,7 +86,7 @@ class Stage:
         return answer.json()
 
     def board(self, unit: str, year: int) -> dict[str, Any]:
-        """Return a unit's goal board."""
+        """Return the response of GET /goals for the unit and year."""
         found: dict[str, Any] = self.get("metrics", f"/goals?unit={unit}&year={year}")
         return found
 
@@ -114,9 +115,9 @@ class Stage:
             self._ended(each)
 
     def stop(self, running: Running) -> None:
-        """Stop a process gracefully.
+        """Stop a process gracefully. Raises AssertionError on a timeout.
 
-        Raises AssertionError on a timeout, and records a complaint if the exit status is not zero.
+        A non-zero exit status is recorded in `complaints`.
         """
         name = running.services[0]
         try:
@@ -128,7 +129,7 @@ class Stage:
         self._ended(running)
 
     def mend(self) -> None:
-        """Restart any service that exited unexpectedly, and record a complaint."""
+        """Restart any service that exited unexpectedly, and record it in `complaints`."""
         with self._turn:
             for name, running in list(self.running.items()):
                 if running.process.poll() is not None:
@@ -144,11 +145,11 @@ class Stage:
         return sum(int(line.split()[1]) for line in lines.splitlines() if ".subscription" in line)
 
     def expect_letter(self, body: bytes) -> None:
-        """Record that metrics is expected to dead-letter this message body."""
+        """Record that the metrics service should dead-letter this message body."""
         self.expected_letters.add(hashlib.sha256(body).hexdigest())
 
     def letters(self) -> dict[str, str]:
-        """Return the error of each dead letter in metrics, keyed by the SHA-256 of its body."""
+        """Return the metrics service's dead letters as {SHA-256 of body: error message}."""
         lines = self.database.execute(LETTERS, database="metrics").splitlines()
         return dict(line.split(" ", 1) for line in lines if " " in line)
 
@@ -184,7 +185,7 @@ class Stage:
 
 @contextmanager
 def stage(home: Path, disk: Disk | None = None, mutation: str | None = None) -> Iterator[Stage]:
-    """Start the platform and load the reference organisation into every service.
+    """Start all services and import the sample organisation file.
 
     If `disk` is given, PostgreSQL stores its data there.
     """
@@ -201,7 +202,7 @@ def stage(home: Path, disk: Disk | None = None, mutation: str | None = None) -> 
         organisation = ["import", "units", str(process.ORGANISATION)]
         process.samtal(organisation, home, found.running["membership"].env)
         found.settle()
-        # A queue is lost for good if its node is killed before persisting it.
+        # Wait until the queues are on disk. Killing a node earlier would lose them permanently.
         found.broker.settle()
         yield found
 

@@ -1,6 +1,6 @@
-"""A short chaos run with a few faults per family, and deliberate bugs it must detect.
+"""A short chaos run, plus checks that the suite detects deliberately injected bugs.
 
-The tests share one platform and must run in order, because the bugs corrupt the counters
+The tests share one platform and must run in order, because the injected bugs corrupt the counters
 permanently.
 """
 
@@ -49,7 +49,7 @@ class Short:
         return all(is_published(self.stage.database, name) for name in ("membership", "campaign"))
 
     def mutate(self, mutation: str | None) -> None:
-        """Restart metrics with the named deliberate bug, or without one if `mutation` is None."""
+        """Restart the metrics service with the named bug injected. None means no bug."""
         self.stage.stop(self.stage.running["metrics"])
         self.stage.mutation = mutation
         self.stage.start("metrics")
@@ -83,9 +83,9 @@ def test_nothing_is_lost_or_counted_twice_under_faults(short: Short) -> None:
 
 
 def killed_while_counting(short: Short, seed: int) -> None:
-    """Kill metrics while its transaction is waiting for a lock, then restart it.
+    """Kill the metrics service while it waits for a database lock, then restart it.
 
-    Each call needs a different seed. A repeated seed would send only duplicates.
+    Use a new seed for each call, because the same seed resends the same requests.
     """
     short.stage.settle()
     counting = psycopg2.connect(short.stage.database.url("metrics"))
@@ -106,11 +106,11 @@ def test_events_in_flight_during_kill_are_counted_after_restart(short: Short) ->
     assert short.differences() == []
 
 
-def test_suite_detects_acknowledging_before_counting(short: Short) -> None:
+def test_suite_detects_events_lost_by_early_acknowledgement(short: Short) -> None:
     short.mutate("ack-first")
     lost = attempts = 0
     while lost == 0 and attempts < 5:
-        # Retry, because the lost batch may have held only events that no goal counts.
+        # Retry, because the lost batch might contain only events that affect no counter.
         attempts += 1
         killed_while_counting(short, SEED + 1 + attempts)
         eventually(lambda: short.stage.waiting() == 0, "the queues are empty")
@@ -118,7 +118,7 @@ def test_suite_detects_acknowledging_before_counting(short: Short) -> None:
     assert lost > 0
 
 
-def test_suite_detects_double_counting_without_handled_marks(short: Short) -> None:
+def test_suite_detects_double_counting_when_deduplication_is_disabled(short: Short) -> None:
     short.mutate("no-marks")
     messages.twice(short.stage, Random(SEED), PACE)
     eventually(lambda: lost_and_double(short.differences())[1] > 0, "doubles are noticed")

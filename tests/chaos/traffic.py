@@ -1,4 +1,4 @@
-"""Simulated volunteers and branches that retry each request until it succeeds."""
+"""Simulated HTTP clients that retry each request until it succeeds."""
 
 import random
 import threading
@@ -19,7 +19,7 @@ STEPS = {"one": 8, "batch": 5, "join": 4, "joins": 2, "leave": 2, "transfer": 2,
 
 
 class Reporter(threading.Thread):
-    """A thread that keeps sending random reports, voids, joins, leaves and transfers."""
+    """A thread that keeps sending random conversation reports and membership changes."""
 
     def __init__(self, urls: Mapping[str, str], token: str, truth: Truth, seed: int) -> None:
         super().__init__(daemon=True)

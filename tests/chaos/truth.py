@@ -19,7 +19,7 @@ Key = tuple[str, str, int]
 
 
 def organisation() -> dict[str, tuple[str, ...]]:
-    """Map each unit of the reference organisation to itself and its ancestors."""
+    """Map each unit code in the organisation file to (unit, parent, ..., root)."""
     above: dict[str, tuple[str, ...]] = {"SE": ("SE",)}
     with ORGANISATION.open(encoding="utf-8", newline="") as rows:
         for row in csv.DictReader(rows):
@@ -67,9 +67,10 @@ class Truth:
             self.joined += 1
 
     def leaves(self, unit: str, day: str, reason: str) -> None:
-        """Record that a member left.
+        """Record that a member left the party.
 
-        Goal boards show the total at every level, but the reasons only at district level and above.
+        The metrics service counts leavers for every unit, but their reasons only for districts and
+        the whole party.
         """
         _, district, _ = self.above[unit]
         self._happened((unit, "members", day, -1), (district, f"left.{reason}", day, 1))
@@ -110,7 +111,7 @@ class Truth:
 
 
 def measures(board: dict[str, Any], unit: str, year: int) -> dict[Key, int]:
-    """Extract the counter values from a goal board response."""
+    """Extract the counter values from a GET /goals response."""
     actual: dict[Key, int] = {}
     for goal in board["goals"]:
         if goal["key"] == "members_total":
@@ -125,6 +126,6 @@ def measures(board: dict[str, Any], unit: str, year: int) -> dict[Key, int]:
 
 
 def lost_and_double(differences: list[Difference]) -> tuple[int, int]:
-    """Return the total undercount and overcount in the party-wide counters."""
+    """Return the numbers of lost and double-counted items in the party-wide counters."""
     whole = [d.wanted - d.found for d in differences if d.key[0] == "SE"]
     return sum(n for n in whole if n > 0), -sum(n for n in whole if n < 0)

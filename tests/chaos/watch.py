@@ -12,7 +12,8 @@ from tests.servers import PostgresServer
 
 PACE = 0.05
 PUBLISHED = "SELECT position FROM published"
-# Every counted event updates a party-wide row, which changes that row's xmin.
+# Each counted event updates a party-wide counter row. PostgreSQL changes a row's xmin on every
+# update.
 COUNTED = "SELECT string_agg(xmin::text, ' ' ORDER BY measure, year) FROM year_counter"
 
 
@@ -53,12 +54,12 @@ class Watch(threading.Thread):
     def longest_gap(self, what: str, start: float, end: float) -> float:
         """Return the longest pause between `start` and `end`, in seconds.
 
-        `what` is `publishing`, which covers each producer, or `counting`.
+        `what` is either "publishing" or "counting".
         """
         return max(look.longest_gap(start, end) for look in self._looks[what])
 
     def first_after(self, what: str, start: float) -> float:
-        """Return the seconds from `start` until every watched service had made progress."""
+        """Return the seconds from `start` until the slowest watched service made progress."""
         return max(look.first_after(start) for look in self._looks[what])
 
     def _all(self) -> list["Look"]:

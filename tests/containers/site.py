@@ -1,4 +1,4 @@
-"""Samtal in containers, as an operator starts it from a clone of the project."""
+"""Runs Samtal with Docker Compose from a copy of the project, as an operator would."""
 
 import json
 import os
@@ -189,7 +189,7 @@ class Caller:
         eventually(is_logged, "the report is logged", 180)
 
     def counted(self, unit: str = BRANCH) -> int:
-        """Return the unit's conversation count from the goal board."""
+        """Return the unit's conversation count from the metrics service."""
         response = self.get(f"/metrics/goals/conversations?unit={unit}&year={YEAR}")
         response.raise_for_status()
         return int(response.json()["value"])

@@ -1,4 +1,4 @@
-"""Tests growing a single broker node into a three-node cluster, and node failures."""
+"""Tests for expanding the broker to a three-node cluster, and for node failures."""
 
 import json
 import subprocess

@@ -48,7 +48,7 @@ def test_first_start_prints_address_and_sign_in_command(site: Site) -> None:
     assert requests.get(site.url(), timeout=60).text.startswith("<!doctype html>")
 
 
-def test_compose_shows_logs_of_setup_containers_only(site: Site) -> None:
+def test_compose_up_shows_only_setup_container_logs(site: Site) -> None:
     services = site.config()["services"]
     shown = {name for name, service in services.items() if service.get("attach", True)}
     assert shown == {"migrate", "organisation"}
@@ -69,7 +69,7 @@ def test_containers_are_unprivileged_and_expose_no_secrets(site: Site) -> None:
             assert not is_secret or is_address or value.startswith("/run/secrets/"), variable
 
 
-def test_counts_stay_exact_while_every_container_crashes(site: Site, caller: Caller) -> None:
+def test_counts_stay_exact_when_each_container_crashes(site: Site, caller: Caller) -> None:
     total = caller.counted()
     for name in CRASHING:
         site.crash(name)
@@ -90,7 +90,7 @@ def test_data_survives_compose_down_and_up(site: Site, caller: Caller) -> None:
     assert "already" in site.compose("logs", "organisation")
 
 
-def test_two_replicas_count_exactly_once(site: Site, caller: Caller) -> None:
+def test_events_are_counted_once_with_two_replicas(site: Site, caller: Caller) -> None:
     site.up("--scale", "campaign=2", "--scale", "metrics=2")
     total = caller.counted()
     for _ in range(100):
@@ -175,11 +175,11 @@ def test_doctor_reports_no_problems(site: Site) -> None:
             return [line for line in str(error).splitlines() if line.startswith("not ok")]
         return []
 
-    # Right after a start, metrics may be a little behind.
+    # The metrics service may lag briefly after a start, so retry.
     eventually(lambda: not problems(), "the doctor finds nothing wrong", 180)
 
 
-def test_added_subscriber_receives_events_and_reads_feed(site: Site, caller: Caller) -> None:
+def test_new_subscriber_can_read_broker_queue_and_feed(site: Site, caller: Caller) -> None:
     broker = site.url("broker").replace("http", "amqp")
     output = site.samtal(
         *("subscriber", "add", "atlas", "--events", "campaign"),
@@ -246,7 +246,7 @@ def test_code_change_rebuilds_only_one_image_layer(site: Site) -> None:
     assert len(before - set(layers())) == 1
 
 
-def test_one_setting_enables_tls_for_gateway_and_broker(site: Site) -> None:
+def test_samtal_tls_setting_encrypts_gateway_and_broker(site: Site) -> None:
     """This test must be the last in the file, because it leaves TLS enabled."""
     (site.folder / ".env").write_text("SAMTAL_TLS=on\n", encoding="utf-8")
     site.up("--no-deps", "gateway", "rabbitmq")

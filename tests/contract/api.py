@@ -73,7 +73,7 @@ class Operation:
 
 
 class Api:
-    """The operations of a running system, and a client that can send them any request."""
+    """An HTTP client that knows all OpenAPI operations of a running system."""
 
     def __init__(self, system: System) -> None:
         self.system = system

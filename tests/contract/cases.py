@@ -43,7 +43,7 @@ class Known:
                 self._ids[_noun(case)].append(item["id"])
 
     def put_into(self, case: Case, random: Random) -> None:
-        """Insert real units and ids into half of the cases, so that some requests succeed."""
+        """Put real unit codes and ids into half of the generated requests, so some succeed."""
         if random.random() < 0.5:
             return
         ids = self._ids[_noun(case)]
@@ -56,9 +56,10 @@ class Known:
 
 
 def send_many(system: System, service: str, count: int, number: int = 0) -> Mapping[int, int]:
-    """Send `count` generated valid and invalid requests, and return the status counts.
+    """Send `count` generated requests and return the number of responses per status.
 
-    Raises any failure that schemathesis finds. `number` is the random seed.
+    The requests are a mix of valid and invalid ones. `number` is the random seed. Raises an error
+    if schemathesis finds a failure.
     """
     url, known, status_counts = system.url(service), Known(), defaultdict[int, int](int)
     headers = {"Authorization": f"Bearer {system.token()}"}

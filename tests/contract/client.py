@@ -1,6 +1,6 @@
-"""A minimal HTTP client that costs a sixth as much per call as `requests`.
+"""A minimal HTTP client, about six times faster per call than `requests`.
 
-The contract tests send tens of thousands of requests.
+Speed matters because the contract tests send tens of thousands of requests.
 """
 
 import json

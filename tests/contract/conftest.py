@@ -1,4 +1,4 @@
-"""Fixtures for testing the shared systems against their OpenAPI documents."""
+"""Fixtures for testing the running services against their OpenAPI documents."""
 
 from collections.abc import Callable, Iterator
 from contextlib import AbstractContextManager, contextmanager
@@ -21,10 +21,10 @@ TIMERS = {
     "metrics.goal_status_changed.v1",
     "training.obligation_overdue.v1",
     "training.obligation_due_soon.v1",
-    # A background job fulfils commitments shortly after the events that satisfy them.
+    # A background job publishes these two events shortly after the change that causes them.
     "membership.commitment_fulfilled.v1",
     "membership.commitment_reopened.v1",
-    # Another request may have changed a target in between.
+    # A repeated request can publish this event if another request changed the target meanwhile.
     "metrics.target_broken_down.v1",
 }
 """Event types that background jobs may publish at any time, independently of requests."""
@@ -37,7 +37,7 @@ Unchanged = Callable[[], AbstractContextManager[None]]
 
 @pytest.fixture(scope="session")
 def givens() -> Iterator[dict[str, Given]]:
-    """A cache of the shared test data for each mode, filled by the `given` fixture."""
+    """A cache of shared test data by system mode. The `given` fixture fills it."""
     by_mode: dict[str, Given] = {}
     yield by_mode
     for given in by_mode.values():
@@ -46,7 +46,7 @@ def givens() -> Iterator[dict[str, Given]]:
 
 @pytest.fixture
 def given(system: System, givens: dict[str, Given]) -> Given:
-    """The test data that all contract tests share, created once per mode."""
+    """The test data that all contract tests share, created once per system mode."""
     if system.mode not in givens:
         givens[system.mode] = Given(Api(system))
     return givens[system.mode]
@@ -54,7 +54,7 @@ def given(system: System, givens: dict[str, Given]) -> Given:
 
 @pytest.fixture
 def api(given: Given) -> Api:
-    """The operations of the running system."""
+    """The API client for the running system."""
     return given.api
 
 
@@ -70,7 +70,7 @@ def unchanged(api: Api, stored: Stored) -> Unchanged:
     """A context manager that fails if its block stores rows or publishes events."""
 
     def held() -> dict[str, Any]:
-        # Skip metrics, because it also stores the events that other services' jobs publish.
+        # Skip the metrics service, because other services' background jobs also change its tables.
         return {name: stored.of(name) for name in SERVICES if name != "metrics"}
 
     @contextmanager

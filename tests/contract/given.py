@@ -1,7 +1,7 @@
 """One valid request for each route, and the test data that those requests need.
 
-Add each new route with a body to `BODIES`, and each new path parameter to `IN_PATHS`. The tests
-fail until you do, and then cover the route automatically.
+When you add a route, add its body to `BODIES` and any new path parameter to `IN_PATHS`. The
+contract tests then cover the route automatically, and they fail if an entry is missing.
 """
 
 from collections.abc import Callable
@@ -33,9 +33,9 @@ Body = dict[str, Any]
 
 
 class Given:
-    """The shared test data: a home unit, a closed unit, members, a session and more.
+    """Creates and holds the test data that the contract tests share.
 
-    The units are created under `branch`. The yearly wheel belongs to `district`.
+    Most data belongs to `home`, a new unit under `branch`. The yearly wheel belongs to `district`.
     """
 
     def __init__(self, api: Api, branch: str = "1280", district: str = "skane") -> None:
@@ -46,7 +46,8 @@ class Given:
         self.closed = self.unit()
         path = f"/units/{self.closed}"
         self._done("PATCH", "membership", path, {"on": str(EARLIER), "open": False})
-        # Create this unit last: a service that knows it has also handled the closing above.
+        # Create this unit last. Events arrive in order, so a service that knows this unit also
+        # knows that the other one is closed.
         self.home = self.unit()
         self.campaign_id = self.campaign(unit="SE", starts_on=str(LONG_AGO))
         named = {**_workplace(self), "unit": "SE"}
@@ -56,7 +57,7 @@ class Given:
             eventually(lambda asked=asked: asked().ok, f"{op.service} knows the unit")
         self.member_id = self.member()
         self.prospect()
-        # Training marks this member's obligations as overdue within a minute.
+        # The training service marks this member's obligations as overdue within a minute.
         self.overdue_id = self.member(joined_on=str(LONG_AGO))
         self.alike = [self.member(email="familjen@example.se") for _ in range(2)]
         self.task()
@@ -101,9 +102,9 @@ class Given:
         return {name: str(values[name](self)) for name in op.in_path}
 
     def unsent(self, op: Operation) -> tuple[dict[str, str], Body | None]:
-        """Return valid path parameters and a valid body, for requests that will be refused.
+        """Return valid path parameters and a valid body, as a basis for invalid requests.
 
-        The values are cached. They stay valid because a refused request changes nothing.
+        The values are cached. Reusing them is safe because a rejected request changes nothing.
         """
         if str(op) not in self._unsent:
             body = None if op.body is None else self.body(op)
@@ -111,7 +112,7 @@ class Given:
         return self._unsent[str(op)]
 
     def query(self, op: Operation) -> dict[str, str]:
-        """Return valid query parameters for the route, for the home unit by default."""
+        """Return valid query parameters for the route. `unit` defaults to `self.home`."""
         good = {"unit": self.home, "goal": "conversations"} | QUERY_OF.get(str(op), {})
         return {name: value for name, value in good.items() if name in op.query}
 
@@ -121,7 +122,7 @@ class Given:
         return str(self._done("POST", "membership", "/units", body)["code"])
 
     def member(self, **changes: Any) -> str:
-        """Create a member of the home unit and return the member's id."""
+        """Create a member in the unit `self.home` and return the member's id."""
         body = {**_member(self), **changes}
         return str(self._done("POST", "membership", "/members", body)["id"])
 
@@ -132,14 +133,14 @@ class Given:
         return member_id
 
     def former_member(self) -> str:
-        """Create a member who has left, and return their id."""
+        """Create a member who has left the party, and return the member's id."""
         member_id = self.member()
         body = {"left_on": str(TODAY), "reason": "own_request"}
         self._done("POST", "membership", f"/members/{member_id}/leave", body)
         return member_id
 
     def former_mentee(self) -> str:
-        """Create a mentee who has left, which ends the mentorship, and return their id."""
+        """Create a mentee who then leaves the party, and return the member's id."""
         body = _mentorship(self)
         self._done("POST", "membership", "/mentorships", body)
         leaving = {"left_on": str(TODAY), "reason": "own_request"}
@@ -147,7 +148,7 @@ class Given:
         return str(body["mentee_id"])
 
     def merged_member(self) -> str:
-        """Create a member, merge them into another, and return the merged member's id."""
+        """Merge a new member into another new member, and return the first member's id."""
         member_id = self.member()
         self._done("POST", "membership", f"/members/{member_id}/merge", {"into": self.member()})
         return member_id
@@ -157,13 +158,13 @@ class Given:
         return str(self._done("POST", "membership", "/prospects", _prospect(self))["id"])
 
     def interest_key(self) -> str:
-        """Submit the public interest form and return the key that withdraws the submission."""
+        """Submit the public interest form and return the key for withdrawing the submission."""
         body = _interest(self)
         assert self.api.system.call("POST", "membership", "/interest", body).ok
         return str(body["key"])
 
     def curious_prospect(self) -> str:
-        """A new prospect from the public form, whom an officer has registered too."""
+        """Register one prospect via both the public form and the API, and return the id."""
         form = _interest(self) | {"phone": None}
         assert self.api.system.call("POST", "membership", "/interest", form).ok
         person = {name: form[name] for name in ("unit", "name", "phone", "email")}
@@ -174,7 +175,7 @@ class Given:
         return str(self._done("POST", "membership", "/tasks", _task(self))["id"])
 
     def assignment(self) -> str:
-        """Give the shared member a new elected post and return the assignment's id."""
+        """Assign an elected role to `self.member_id` and return the assignment's id."""
         return str(self._done("POST", "membership", "/assignments", _assignment(self))["id"])
 
     def mentorship(self) -> str:
@@ -182,11 +183,11 @@ class Given:
         return str(self._done("POST", "membership", "/mentorships", _mentorship(self))["id"])
 
     def wave(self) -> str:
-        """Create a panel wave that is open today and return its id."""
+        """Create an open survey round (a panel wave) and return its id."""
         return str(self._done("POST", "membership", "/panel/waves", _wave(self))["id"])
 
     def token(self, wave_id: str) -> str:
-        """Invite one member to a panel wave and return the invitation token."""
+        """Invite one member to a survey round and return the invitation token."""
         path = f"/panel/waves/{wave_id}/invitations"
         drawn = self._done("POST", "membership", path, {"seed": 1, "size": 1})
         return str(drawn["invitations"][0]["token"])
@@ -209,7 +210,7 @@ class Given:
         return str(self._done("POST", "campaign", path, _tally(self))["id"])
 
     def offer(self, **changes: Any) -> str:
-        """Create a training offer for the shared member and return its id."""
+        """Offer a training course to `self.member_id` and return the offer's id."""
         body = {**_offer(self), **changes}
         return str(self._done("POST", "training", "/offers", body)["id"])
 
@@ -218,21 +219,21 @@ class Given:
         return str(self._done("POST", "training", "/courses", _course(self))["id"])
 
     def session(self) -> str:
-        """Create a session of the shared course, held ten days ago, and return its id."""
+        """Create a course session that started ten days ago, and return its id."""
         return str(self._done("POST", "training", "/sessions", _session(self))["id"])
 
     def participant_calendar(self) -> str:
-        """Create a calendar of the shared member's sessions and return its id."""
+        """Create a calendar feed of course sessions for `self.member_id` and return its id."""
         path = f"/members/{self.member_id}/calendar"
         return str(self._done("POST", "training", path, _calendar(self))["id"])
 
     def participant(self) -> str:
-        """Enrol a new member in the shared session and return the member's id."""
+        """Enrol a new member in the shared course session and return the member's id."""
         body, path = _enrolment(self), f"/sessions/{self.session_id}/enrolments"
         return str(self._done("POST", "training", path, body)["items"][0]["member_id"])
 
     def completion(self) -> str:
-        """Complete a new course for the shared member and return the completion's id."""
+        """Record that `self.member_id` completed a new course. Return the completion's id."""
         course = {**_course(self), "required": [], "always_open": True}
         path = f"/sessions/{self._done('POST', 'training', '/courses', course)['id']}/completions"
         body = {"id": str(uuid4()), "member_id": self.member_id, "completed_on": str(TODAY)}
@@ -274,7 +275,7 @@ class Given:
         return str(self._done("POST", "campaign", path, _signup(self))["id"])
 
     def template(self) -> str:
-        """Create an unshared template and return its id."""
+        """Create a private activity template and return its id."""
         return str(self._done("POST", "campaign", "/templates", _template(self))["id"])
 
     def wheel(self) -> str:
@@ -287,7 +288,7 @@ class Given:
         return str(self._done("POST", "campaign", path, _entry(self))["id"])
 
     def calendar(self) -> str:
-        """Create a calendar subscription for the home unit and return its id."""
+        """Create a calendar feed for the unit `self.home` and return its id."""
         path = f"/units/{self.home}/calendar"
         return str(self._done("POST", "campaign", path, _calendar(self))["id"])
 
@@ -296,18 +297,18 @@ class Given:
         return self._done("POST", "access", "/links", _link(self))
 
     def key_to_answer(self) -> str:
-        """Create a consultation link for the shared member and return its key."""
+        """Create a link that lets `self.member_id` answer a consultation. Return its key."""
         links = self._done("POST", "access", "/consultation-links", _consultation_links(self))
         return str(links["links"][0]["key"])
 
     def cookie(self) -> str:
-        """Open a new link and return the session cookie."""
+        """Sign in with a new volunteer link and return the session cookie."""
         body = {"key": self.link()["key"], "id": str(uuid4())}
         response = self.api.system.call("POST", "access", "/sessions", body)
         return str(response.headers["Set-Cookie"].partition(";")[0])
 
     def device(self) -> str:
-        """Open a new link and return the id of a session in the home unit."""
+        """Sign in with a new volunteer link and return the id of a sign-in session."""
         self.cookie()
         devices = self.api.system.call("GET", "access", f"/sessions?unit={self.home}").json()
         return str(devices["items"][0]["id"])
@@ -323,7 +324,7 @@ class Given:
         return area_id
 
     def large_area(self, mode: str) -> Body:
-        """Create an area with enough doors for all tests, and return its assignment in `mode`."""
+        """Create a very large area, assign it with `mode`, and return the assignment."""
         area = {**_area(self), "households": 100_000}
         path = f"/areas/{self._done('POST', 'campaign', '/areas', area)['id']}/assignments"
         return self._done("POST", "campaign", path, {**_area_assignment(self), "mode": mode})
@@ -334,7 +335,7 @@ class Given:
         return str(self._done("POST", "campaign", "/campaigns", body)["id"])
 
     def aim(self) -> None:
-        """Set a target for the branch, so that a test can break it down."""
+        """Set a target for the branch, so that a test can divide it among the child units."""
         self._done("PUT", "metrics", f"/targets/conversations/2031/{self.branch}", {"target": 1000})
 
     def snapshot(self) -> str:
@@ -1073,7 +1074,8 @@ INSTEAD: dict[str, Any] = {
     "prospects": [str(uuid4())],
     "type": "campaign.conversation_logged.v1",
     "all": True,
-    # Not in the default body: tests reuse that body, and a prospect can join only once.
+    # The default body omits this field, because tests reuse the body and a prospect can become a
+    # member only once.
     "prospect_id": str(uuid4()),
     "task_id": str(uuid4()),
     "closed_reason": "Lokalen är liten.",
@@ -1085,14 +1087,14 @@ INSTEAD: dict[str, Any] = {
     "conversation_id": str(uuid4()),
     "label": "Kvällen",
 }
-"""Valid values for the fields that the default bodies omit.
+"""Valid values for the optional fields that the bodies in `BODIES` omit.
 
-Those fields need more setup or conflict with other fields.
+The bodies omit these fields because they need extra setup or conflict with other fields.
 """
 
 NOT_THERE = {
     *(f"{service} GET /dead-letters/{{letter_id}}" for service in SERVICES),
-    # Trial roles exist only in the demo.
+    # Signing in with a trial role works only in the demo.
     "access POST /trials/begin",
     # Signing in with a party account needs an identity provider.
     "access POST /sign-in/begin",

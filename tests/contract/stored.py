@@ -39,19 +39,19 @@ PLUMBING = {
     "volunteer_count",
     "volunteer_week",
     "year_count",
-    # A background job publishes automatically fulfilled commitments after a short delay.
+    # A background job uses these tables to mark commitments as fulfilled, after a short delay.
     "fact_change",
     "fact_count",
 }
 INSTANT = re.compile(r"\d{4}-\d{2}-\d{2} \d{2}:\d{2}:\d{2}(\.\d+)?(\+00)?")
-"""Timestamps are ignored in comparisons, because a repeated request may update them."""
+"""Matches timestamps, which comparisons ignore because a replay may update them."""
 
 TIMED = {"obligation", "consultation", "consultation_unit"}
-"""Tables whose rows are updated by timed jobs. Only their row counts are compared."""
+"""Tables that scheduled jobs update. Only their row counts are compared."""
 
 
 class Stored:
-    """The databases of one system."""
+    """Reads the service databases of a running system."""
 
     def __init__(self, system: System, server: PostgresServer | None) -> None:
         self._mode = system.mode
@@ -61,7 +61,10 @@ class Stored:
             self._open = lambda service: psycopg2.connect(server.url(service))
 
     def of(self, service: str) -> dict[str, set[str]]:
-        """Return each table's rows without timestamps, or only the count for `TIMED` tables."""
+        """Return the service's rows by table, with timestamps removed.
+
+        For tables in `TIMED`, the result holds only the row count.
+        """
         with closing(self._open(service)) as connection, closing(connection.cursor()) as cursor:
             cursor.execute(TABLES[self._mode])
             names = [name for (name,) in cursor.fetchall() if not _is_plumbing(name)]
@@ -80,5 +83,5 @@ class Stored:
 
 
 def _is_plumbing(table: str) -> bool:
-    # Also skip the feed's partitions in PostgreSQL, because timed jobs add events to them.
+    # Also skip the feed table's PostgreSQL partitions, because scheduled jobs add events to them.
     return table in PLUMBING or table.startswith("feed_")

@@ -79,7 +79,7 @@ OTHERS: dict[str, dict[str, Any]] = {
     "campaign POST /conversations/{conversation_id}/void": {"reason": "duplicate"},
     "campaign POST /conversations/{conversation_id}/correct": {"count": 4},
 }
-"""For each route, a change to the body that turns a replay into a conflict."""
+"""For each route, a body change that must cause a 409 when the request is resent."""
 
 REPEATABLE = {
     *(f"{name} POST /events/revoke" for name in SERVICES),
@@ -177,7 +177,7 @@ NOT_REPLAYED = {
     "campaign POST /units/{code}/calendar",
     "training POST /members/{member_id}/calendar",
 }
-"""Routes that are not idempotent, because they issue or consume tokens or log access."""
+"""Routes that are not idempotent: they issue tokens, consume tokens or log access."""
 
 MORE_SCOPES = {
     "access POST /links": "campaign:report",
@@ -193,11 +193,12 @@ MORE_SCOPES = {
 }
 """Extra scopes that some routes need.
 
-A link can grant only scopes that its creator has, and appointing a member to a post grants access.
+The creator of a link must have every scope that the link grants. Appointing an officer needs its
+own scope, because officer roles grant access.
 """
 
 EXCLUSIVE = {"metrics POST /rebuild"}
-"""Routes that take only an id and refuse a new id while an earlier request is running."""
+"""Routes that refuse a new request while an earlier one is still running."""
 
 
 @FORMATS.checks("date-time")
@@ -224,7 +225,7 @@ def check(op: Operation, answer: Answer) -> None:
 
 
 def ask(given: Given, op: Operation) -> Answer:
-    """Send a valid request with minimal scopes, using a district token if possible."""
+    """Send a valid request with the least privileged token that should be accepted."""
     body = None if op.body is None else given.body(op)
     unit = "SE" if place(op) in FROM_THE_ROOT else "skane"
     scopes = f"{op.scope} {MORE_SCOPES.get(str(op), '')}"
@@ -279,7 +280,7 @@ def test_list_items_match_documented_schema(given: Given, api: Api) -> None:
         response = api.send(op, query=query)
         check(op, response)
         if op.path == "/conversations/topics":
-            continue  # Today's reports count tomorrow.
+            continue  # Topics reported today are not listed until tomorrow.
         if op.path not in ("/dead-letters", "/areas/held", "/harassment-reports", "/trials"):
             assert response.json()["items"], f"{op} has something to show"
 
@@ -302,13 +303,13 @@ def test_small_pages_return_same_items_as_one_large_page(given: Given, api: Api)
         assert pieces[: len(whole)] == whole, str(op)
 
 
-def test_every_write_route_is_classified_by_replay_behaviour(api: Api) -> None:
+def test_every_write_route_has_declared_replay_behaviour(api: Api) -> None:
     writing = {str(op) for op in api.operations if op.method != "GET"}
     assert writing == set(OTHERS) | REPEATABLE | NOT_REPLAYED | EXCLUSIVE
 
 
 @pytest.mark.parametrize("name", OTHERS)
-def test_replay_returns_same_response_and_changed_body_conflicts(
+def test_same_request_is_replayed_but_changed_body_returns_409(
     given: Given, api: Api, name: str
 ) -> None:
     op = api.operation(name)
@@ -335,7 +336,8 @@ def test_repeating_idempotent_request_changes_nothing(
     given: Given, api: Api, service: str, unchanged: Unchanged
 ) -> None:
     sent_requests = []
-    # Go in reverse order, so that the replayed unit-wide offer cannot undo a withdrawal.
+    # Go in reverse order. Otherwise, replaying POST /offers/unit would recreate a withdrawn
+    # training offer.
     for op in reversed(api.of(service)):
         if str(op) in REPEATABLE and "batch" not in op.path:
             sent_requests.append(
@@ -348,7 +350,7 @@ def test_repeating_idempotent_request_changes_nothing(
 
 
 @pytest.mark.parametrize("name", [name for name in OTHERS if "{" not in name])
-def test_create_without_id_generates_one(given: Given, api: Api, name: str) -> None:
+def test_server_generates_id_when_request_omits_it(given: Given, api: Api, name: str) -> None:
     op = api.operation(name)
     body = {k: v for k, v in given.body(op).items() if k != "id"}
     if {"code", "word"} & set(body) or op.path == "/snapshots":

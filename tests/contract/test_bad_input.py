@@ -39,9 +39,9 @@ CURSORS = (
 )
 IN_QUERY = {"unit": "1280", "parent": "skane", "cursor": "x", "campaign_id": str(uuid4())}
 FREE_TEXTS = {"assignee"}
-"""Parameters that allow a percent sign, so they cannot reject invalid UTF-8.
+"""Query parameters for which invalid UTF-8 is not an error.
 
-Werkzeug leaves invalid bytes percent-encoded.
+Werkzeug leaves invalid bytes percent-encoded, and these parameters allow a percent sign.
 """
 
 NO_UUID = ("x", "%00", "%ff", "..", "{}", "0" * 32, "1" * 5000, f"{uuid4()}%0a", f"{{{uuid4()}}}")
@@ -79,7 +79,7 @@ HOSTILE = {
 
 
 def problem_of(answer: Answer, statuses: tuple[int, ...]) -> str:
-    """Check the status and format of an error response. Return the defect, or ""."""
+    """Describe what is wrong with an error response, or return "" if it is correct."""
     if answer.status_code not in statuses:
         return f"{answer.status_code} {answer.text[:200]}"
     if answer.headers["Content-Type"] != "application/problem+json":
@@ -91,7 +91,7 @@ def problem_of(answer: Answer, statuses: tuple[int, ...]) -> str:
 
 
 def fault(answer: Answer, wrong: Spoiled) -> str:
-    """Check the response to an invalid body. Return the defect, or "" if there is none."""
+    """Describe what is wrong with the response to an invalid body, or return ""."""
     problem = problem_of(answer, (422,))
     if problem:
         return problem
@@ -180,7 +180,7 @@ def test_every_path_parameter_rejects_invalid_values(
 
 
 def wrong_queries(op: Operation) -> Iterator[tuple[str, str]]:
-    """Yield (field name expected in the error, query string) for each invalid parameter."""
+    """Yield invalid query strings, as (expected error field, query string) pairs."""
     for name, schema in op.query.items():
         good = IN_QUERY.get(name) or str((schema.get("enum") or ["1"])[0])
         values = [quote(value, safe="") for value in wrong_query(schema, good)]

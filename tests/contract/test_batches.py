@@ -27,7 +27,7 @@ OTHER: dict[str, dict[str, Any]] = {
 WITHOUT_ROUTE_OF_ONE = {"training /completions"}
 """Batch routes without a matching single-item route.
 
-Completions belong to a session and are tested in tests/training/completions.
+Course completions are tested separately, in tests/training/completions.
 """
 
 
@@ -109,7 +109,7 @@ def test_empty_batch_returns_zero_counts(batch: Batch, unchanged: Unchanged) -> 
 
 
 @pytest.mark.long
-def test_batch_of_1000_items_is_ordered_and_idempotent(
+def test_batch_of_1000_items_returns_results_in_order(
     batch: Batch,
 ) -> None:
     items = [batch.item() for _ in range(1000)]
@@ -130,7 +130,7 @@ def test_non_object_items_are_rejected_individually(batch: Batch) -> None:
     assert batch.statuses(items) == expected
 
 
-def test_invalid_items_get_field_errors_while_others_are_created(
+def test_invalid_items_do_not_block_valid_items(
     batch: Batch,
 ) -> None:
     wrong = [
@@ -153,7 +153,7 @@ def test_invalid_items_get_field_errors_while_others_are_created(
             assert MARK not in str(result)
 
 
-def test_lone_surrogate_or_nul_rejects_only_that_item(batch: Batch) -> None:
+def test_item_with_unstorable_character_is_rejected_individually(batch: Batch) -> None:
     items = [batch.item() for _ in range(5)]
     items[1]["id"] = f"{MARK}\ud800"
     items[3][next(iter(OTHER[batch.name]))] = f"{MARK}\x00"

@@ -345,11 +345,12 @@ ENVELOPE: Body = {
     "data": dict,
 }
 ANONYMOUS = {"membership.panel_answered.v1"}
-"""Event types that carry no correlation, causation or trace id."""
+"""Event types that carry no correlation, causation or trace id, to stay anonymous."""
 
 TRACE = "00-0af7651916cd43dd8448eb211c80319c-b7ad6b7169203331-01"
 
-# These values appear nowhere else. They are ASCII, so no file format escapes them.
+# These values are unique, so the test can search for leaks. They are ASCII, so no file format
+# escapes them.
 PERSON: Body = {
     "name": "Qzmarkus Personsson",
     "email": "qzmarkus@example.se",
@@ -372,11 +373,11 @@ MARKS = (
     f"{RECENT}t03:14:15",
 )
 KNOWN = "qzreference"
-"""A non-secret control value, which proves that the search finds stored data."""
+"""A value that is stored unencrypted. Finding it proves that the leak search works."""
 
 
 def mismatch(found: Body, wanted: Body) -> list[str]:
-    """Return the missing, unexpected and wrongly typed fields in `found`, given `wanted`."""
+    """Compare `found` with the field specification `wanted`, and list each mismatch."""
     names = {name.rstrip("?"): kind for name, kind in wanted.items()}
     needed = {name for name in wanted if not name.endswith("?")}
     wrong = [f"{name} is missing" for name in needed - set(found)]
@@ -399,13 +400,13 @@ def is_a(value: Any, kind: Any) -> bool:
 
 @pytest.fixture(scope="module")
 def modes() -> set[str]:
-    """The modes for which the `driven` fixture has already triggered all events."""
+    """The system modes in which the `driven` fixture has already run."""
     return set()
 
 
 @pytest.fixture
 def driven(given: Given, modes: set[str]) -> Given:
-    """The shared test data, after each event-publishing action has run once."""
+    """The shared test data, after triggering each type of event once."""
     if given.api.system.mode not in modes:
         drive(given)
         modes.add(given.api.system.mode)
@@ -546,7 +547,7 @@ def handled(given: Given) -> Iterator[str]:
 
 
 def folder(top: Path) -> Iterator[bytes]:
-    """Yield the content of each file under `top`, skipping files that vanish meanwhile."""
+    """Yield the content of each file under `top`. Skip files deleted during the scan."""
     for path in sorted(top.rglob("*")):
         try:
             if path.is_file():
@@ -679,8 +680,9 @@ def test_published_event_types_match_contract_exactly(
                 positions[name] = event["position"]
         return types
 
-    # The jobs for overdue obligations and volunteer counts run once a minute. Each run counts only
-    # 52 weeks, and other tests may have reported many years of conversations.
+    # Allow a long wait. The volunteer count job runs once a minute and handles 52 weeks per run,
+    # and other tests may have added years of data. The job for overdue obligations also runs once a
+    # minute.
     with suppress(AssertionError):
         eventually(lambda: set(EVENTS) <= published(), "each type of event is in a feed", 400)
     assert published() == set(EVENTS)

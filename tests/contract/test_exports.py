@@ -40,7 +40,7 @@ def test_export_rows_match_list_items(given: Given, api: Api, noun: str) -> None
         }
 
 
-def test_goals_export_matches_board_of_each_unit(given: Given, api: Api) -> None:
+def test_goals_export_matches_goals_endpoint(given: Given, api: Api) -> None:
     lines = exported(api, "metrics", "/goals.jsonl?unit=1280&year=2026").splitlines()
     table = exported(api, "metrics", "/goals.csv?unit=1280&year=2026").splitlines()
     goals_by_unit: dict[str, dict[str, Any]] = {}
@@ -56,7 +56,7 @@ def test_goals_export_matches_board_of_each_unit(given: Given, api: Api) -> None
 @pytest.mark.parametrize("service", SERVICES)
 def test_jsonl_feed_matches_paginated_feed(given: Given, api: Api, service: str) -> None:
     api.system.settle()
-    # A job may publish meanwhile, so the export must lie between two readings of the feed.
+    # A background job may publish at any time, so read the feed both before and after the export.
     before = list(api.feed(service))
     lines = [json.loads(line) for line in exported(api, service, "/events.jsonl").splitlines()]
     after = list(api.feed(service))

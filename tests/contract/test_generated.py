@@ -12,12 +12,12 @@ from tests.contract.cases import send_many
 
 pytestmark = [pytest.mark.long, pytest.mark.timeout(3600)]
 CASES = int(os.environ.get("GENERATED_CASES", "1000"))
-"""The number of requests per service. `make chaos` raises it."""
+"""The number of generated requests per service. `make chaos` uses a higher number."""
 
 
 @pytest.fixture(scope="module")
 def target(tmp_path_factory: pytest.TempPathFactory) -> Iterator[System]:
-    """A dedicated system, because the generated requests move and close units."""
+    """A separate system for this file, because generated requests move and close units."""
     running = fork_server.start(SERVICES, tmp_path_factory.mktemp("generated"))
     yield System(dict.fromkeys(SERVICES, running), "embedded")
     running.close()

@@ -11,7 +11,7 @@ from tests.contract.api import JSON_TYPES, Operation, Schema, types
 from tests.contract.given import INSTEAD, TOMORROW
 
 MARK = "qz7-"
-"""A marker in every test string that a response must not echo."""
+"""A marker added to invalid input, to detect responses that echo the input."""
 
 MAY_BE_FUTURE = {
     "closes_at",
@@ -95,7 +95,10 @@ Path = tuple[str | int, ...]
 
 @dataclass(frozen=True)
 class Spoiled:
-    """A request body with one invalid `value`, and the `field` that the error must name."""
+    """A request body with one invalid value.
+
+    `field` is the field name that the error response must contain.
+    """
 
     body: Any
     field: str

@@ -86,7 +86,7 @@ def problems(tmp_path_factory: pytest.TempPathFactory) -> str:
 
 
 def test_documents_pass_all_checks() -> None:
-    # Findings in the code and the services' own documents are left to `make check`.
+    # Ignore findings in the source folders, because `make check` reports those.
     code = ("infra/", "samtal/", "services/")
     assert [line for line in check(PROJECT).splitlines() if not line.startswith(code)] == []
 

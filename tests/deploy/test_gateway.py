@@ -74,7 +74,8 @@ def test_concurrent_upload_limit_does_not_block_small_requests(tmp_path: Path, s
         def status(length: int) -> int:
             return requests.post(f"{url}/campaign/visits", b"x" * length, timeout=60).status_code
 
-        # Wait until the slow clients hold all 32 slots, or our upload could take one.
+        # Wait until the slow clients hold all 32 upload slots. Otherwise the next upload could get
+        # a free slot.
         eventually(lambda: len(select(clients, [], [], 0)[0]) == 8, "the other eight are refused")
         assert status(100_000) == 429
         assert status(100) == 503
@@ -93,8 +94,8 @@ def test_gateway_does_not_buffer_downloads_for_slow_clients(tmp_path: Path) -> N
             client.sendall(request)
             with service.accept()[0] as connection:
                 connection.settimeout(2)
-                # The send must block, because the client reads nothing and socket buffers are far
-                # smaller.
+                # The send must block: the client reads nothing, and the socket buffers cannot hold
+                # 100 MB.
                 with pytest.raises(TimeoutError):
                     connection.sendall(b"HTTP/1.1 200 OK\r\n\r\n" + b"x" * 100_000_000)
 

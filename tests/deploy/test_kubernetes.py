@@ -66,7 +66,7 @@ def test_broker_override_is_valid_pod_spec() -> None:
 
 
 @pytest.mark.parametrize("name", SERVICES)
-def test_service_disruption_budget_and_autoscaler_select_their_deployment(name: str) -> None:
+def test_kubernetes_selectors_match_each_service_deployment(name: str) -> None:
     labels = DEPLOYMENTS[name]["template"]["metadata"]["labels"]
     assert DEPLOYMENTS[name]["selector"]["matchLabels"] == {"app": name}
     assert labels == {"app": name, "tier": "service"}
@@ -92,7 +92,7 @@ def test_services_are_configured_as_in_compose() -> None:
         assert ours[f"SAMTAL_{name.upper()}_ADDRESS"] == f"{name}:{port}"
 
 
-def test_webhooks_run_as_single_replica_configured_like_compose() -> None:
+def test_webhooks_deployment_matches_compose_configuration() -> None:
     ours, theirs = DEPLOYMENTS["webhooks"], COMPOSE["webhooks"]
     assert (ours["replicas"], ours["strategy"]) == (1, {"type": "Recreate"})
     [container] = pod_containers("webhooks")
@@ -167,7 +167,7 @@ def test_gateway_resolves_services_through_cluster_dns(tmp_path: Path) -> None:
         assert f"http://{name}:" not in config
 
 
-def test_documented_namespace_label_grants_only_broker_access() -> None:
+def test_namespace_label_from_install_guide_allows_only_broker_port() -> None:
     operating = (PROJECT / "docs/operating/install.md").read_text(encoding="utf-8")
     [(label, value)] = re.findall(r"kubectl label namespace \w+ ([\w-]+)=(\w+)", operating)
     admitted = {"namespaceSelector": {"matchLabels": {label: value}}}
@@ -187,7 +187,7 @@ def test_each_service_has_its_own_database_and_role() -> None:
         assert (resource["name"], resource["owner"]) == (name, name)
 
 
-def test_broker_users_and_definitions_are_provided() -> None:
+def test_broker_user_and_definition_files_exist() -> None:
     assert "broker_users.json" in made_secrets()
     given = yaml.safe_load((PROJECT / "infra/deploy/rabbitmq/kustomization.yaml").read_text())
     [topology] = given["configMapGenerator"]

@@ -1,7 +1,7 @@
-"""Point-in-time recovery after losing the broker, following docs/operating/back-up.md.
+"""Tests point-in-time recovery as described in docs/operating/back-up.md.
 
-PostgreSQL is restored from a base backup and the write-ahead log, and RabbitMQ starts empty. Events
-that were unhandled at the recovery point then exist only in the feeds.
+PostgreSQL is restored from a base backup and the write-ahead log, and RabbitMQ starts empty.
+Subscribers must then fetch their unhandled events from the publishers' event feeds.
 """
 
 import json
@@ -25,9 +25,10 @@ from tests.servers.process import folder_for
 pytestmark = pytest.mark.long
 VHOST = "restore"
 PEOPLE = ("users", "vhosts", "permissions", "topic_permissions", "parameters", "policies")
-"""The broker definitions to restore.
+"""The kinds of RabbitMQ definition that the test restores.
 
-Queues are left out, because an imported queue would hide that it missed events.
+Queues are not restored. A service would treat a restored queue as complete and would not fetch the
+events that it missed.
 """
 PUBLISHERS, SUBSCRIBERS = ("membership", "campaign"), ("training", "metrics", "access")
 BRANCH, YEAR = "1280", 2025
@@ -93,7 +94,7 @@ def tell(system: System, conversations: int, member: str, unit: str) -> None:
 
 
 def boards(system: System) -> Any:
-    """Return all goals on the branch's board."""
+    """Return the test branch's goals from the metrics service."""
     return system.call("GET", "metrics", f"/goals?unit={BRANCH}&year={YEAR}").json()["goals"]
 
 
@@ -110,7 +111,7 @@ def owing(system: System) -> set[str]:
 
 
 def units(system: System) -> set[int]:
-    """Return the distinct unit counts that the services report."""
+    """Return the number of organisation units that each service knows, as a set."""
     ready = [requests.get(f"{system.url(name)}/health/ready", timeout=10) for name in SERVICES]
     return {response.json()["units"] for response in ready}
 
@@ -152,7 +153,8 @@ def as_of(moment: str, folder: Path) -> Iterator[PostgresServer]:
 def live(site: Site, server: PostgresServer, folder: Path, members: list[str]) -> tuple[str, int]:
     """Take a base backup, then write data before and after a recovery point.
 
-    Returns the recovery point, and the unit count from before the subscribers were paused.
+    Returns the recovery point's timestamp and the number of organisation units after the first
+    write.
     """
     with site.running(server) as system:
         site.samtal("import", "units", str(ORGANISATION))

@@ -1,4 +1,4 @@
-"""Tests the rolling upgrade of docs/operating/upgrade.md, with a made-up next release."""
+"""Tests the rolling upgrade in docs/operating/upgrade.md against a fake next release."""
 
 import shutil
 import subprocess
@@ -70,7 +70,7 @@ class Traffic:
                 sender.result()
 
     def switch(self, service: str, replica: Running) -> None:
-        """Send to `replica` from now on, and stop the previous one."""
+        """Route the service's requests to `replica`, and stop the previous replica."""
         with self._lock:
             previous, self._replicas[service] = self._replicas[service], replica
             sent = self.statuses.total()
@@ -86,7 +86,7 @@ class Traffic:
 
 
 def write_next_release(folder: Path) -> None:
-    """Copy the code, and add migrations that add a column to tables in use."""
+    """Copy the code to `folder` and add migrations that each add one column."""
     for package in ("infra", "samtal", "services"):
         shutil.copytree(PROJECT / package, folder / package, ignore=shutil.ignore_patterns("web"))
     for part, table in CHANGED_TABLES.items():
@@ -96,7 +96,7 @@ def write_next_release(folder: Path) -> None:
 
 
 def restart(platform: Platform, traffic: Traffic, service: str) -> None:
-    """Restart a service at its own address, while a second replica answers."""
+    """Restart a service on its usual port while a temporary replica serves the traffic."""
     traffic.switch(service, platform.replica(service))
     platform.start(service)
     traffic.switch(service, platform.running[service])
@@ -104,7 +104,7 @@ def restart(platform: Platform, traffic: Traffic, service: str) -> None:
 
 @pytest.mark.long
 @pytest.mark.timeout(600)
-def test_rolling_upgrade_fails_no_request_and_counts_exactly(tmp_path: Path) -> None:
+def test_rolling_upgrade_causes_no_failed_requests_or_miscounts(tmp_path: Path) -> None:
     write_next_release(tmp_path / "next")
     with started_platform(tmp_path / "home") as platform:
         traffic = Traffic(platform.running)

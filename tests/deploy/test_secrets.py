@@ -1,4 +1,4 @@
-"""scripts/secrets gives each service its own secrets, which grant no other access."""
+"""Tests that scripts/secrets gives each service only the credentials that it needs."""
 
 import json
 import os
@@ -62,7 +62,7 @@ def server() -> Iterator[PostgresServer]:
 
 
 def make(folder: Path) -> str:
-    # The script signs tokens, and the system's Python is not on the tests' clock.
+    # Use the tests' interpreter, because the script signs tokens and must see the same fake clock.
     command = [sys.executable, str(PROJECT / "scripts" / "secrets"), str(folder)]
     return subprocess.run(command, check=True, capture_output=True, text=True).stdout
 
@@ -100,7 +100,7 @@ def load(name: str, folder: Path, monkeypatch: pytest.MonkeyPatch) -> Config:
 
 
 def create_roles(server: PostgresServer, folder: Path) -> None:
-    """Run the generated databases.sql, as the image and docs/operating/upgrade.md do."""
+    """Create the database roles by running the generated databases.sql."""
     command = [*command_of_postgresql("psql"), "--quiet", server.url("postgres")]
     script = (folder / "databases.sql").read_bytes()
     subprocess.run(command, input=script, check=True, capture_output=True)
@@ -120,7 +120,7 @@ def opens(server: PostgresServer, url: str, database: str) -> bool:
         engine.dispose()
 
 
-def test_rerun_keeps_existing_secrets_and_private_folder_mode(folder: Path) -> None:
+def test_rerunning_script_keeps_existing_secrets(folder: Path) -> None:
     first = contents(folder)
     assert "complete" in make(folder)
     changed = {name for name, value in contents(folder).items() if first.get(name) != value}
@@ -177,7 +177,7 @@ def test_container_receives_only_keys_it_needs(
     assert secrets.can_sign == (name in WITH_SIGNING_KEY)
 
 
-def test_metrics_can_verify_but_not_sign_tokens(
+def test_metrics_service_verifies_tokens_but_cannot_sign_them(
     folder: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     signing = Tokens(load("migrate", folder, monkeypatch).secrets)
@@ -194,7 +194,7 @@ def test_metrics_can_verify_but_not_sign_tokens(
         metrics.caller(f"Bearer {forged}")
 
 
-def test_service_token_grants_events_read_for_one_year(
+def test_service_token_can_read_events_for_one_year(
     folder: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     for name in DATABASES:
@@ -204,7 +204,7 @@ def test_service_token_grants_events_read_for_one_year(
         assert 364 * 86400 < caller.expires - time.time() <= 365 * 86400
 
 
-def test_service_credentials_open_only_its_own_database(
+def test_each_service_can_connect_only_to_its_own_database(
     folder: Path, server: PostgresServer
 ) -> None:
     create_roles(server, folder)
@@ -220,7 +220,7 @@ def test_service_credentials_open_only_its_own_database(
 
 
 @pytest.mark.long
-def test_service_owns_tables_created_by_operator_migration(
+def test_service_owns_its_tables_after_operator_runs_migrations(
     folder: Path, server: PostgresServer, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     create_roles(server, folder)

@@ -18,8 +18,8 @@ from tests.servers import free_ports
 STEP = re.compile(r"```sh\n(.*?)```\n(?:\n```text\n(.*?)```\n)?", re.DOTALL)
 TUTORIAL = (PROJECT / "docs" / "tutorial.md").read_text("utf-8")
 (START, _), *STEPS = STEP.findall(TUTORIAL)
-# The tests skip this command. `make test` already ran it, and a rerun could replace the active
-# environment.
+# The tests skip this command, because `make test` has already run it. Running it again could
+# replace the virtual environment in use.
 SET_UP = "scripts/setup run\n"
 HOME = "var/tutorial"
 MARK = "--- next step ---"

@@ -30,7 +30,7 @@ class Project:
         subprocess.run(["git", "-C", self.root, *arguments], check=True)
 
     def write(self, revision: str, *operations: str, head: str = "") -> Path:
-        """Write a migration whose upgrade runs `operations` and whose downgrade drops a table."""
+        """Write a migration file whose `upgrade()` runs `operations`."""
         path = self.root / VERSIONS / f"{revision}_change.py"
         path.parent.mkdir(parents=True, exist_ok=True)
         up = "\n    ".join(operations)
@@ -91,7 +91,7 @@ def test_additive_migration_is_accepted(project: Project, operations: list[str])
     assert project.check() == ""
 
 
-def test_drop_is_allowed_once_release_no_longer_needs_table(project: Project) -> None:
+def test_table_can_be_dropped_once_released_code_is_compatible(project: Project) -> None:
     project.write("0002", 'op.drop_table("visit")', head='survived_by = "v1.0.0"')
     assert project.check() == ""
     project.write("0002", 'op.drop_table("visit")', head='survived_by = "v1.1.0"')

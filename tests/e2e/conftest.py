@@ -1,4 +1,4 @@
-"""A shared platform for tests that inject a failure and wait for recovery."""
+"""Shared fixtures for tests that inject a failure and wait for recovery."""
 
 from collections.abc import Iterator
 

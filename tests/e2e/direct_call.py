@@ -1,4 +1,4 @@
-"""Calls RPC methods from inside an embedded-mode process and prints the results."""
+"""Runs all services in one process, calls their RPC methods and prints the results."""
 
 import infra.startup.runner as runner  # noqa: I001  it patches the standard library, so it comes first
 
@@ -36,7 +36,7 @@ def eventually_goals():
         try:
             return rpc.call("metrics", "get_goals", "SE", 2026, token=token)["goals"]
         except Invalid:
-            # Metrics has not received the organisation's units yet.
+            # The metrics service has not received the organisation's units yet.
             eventlet.sleep(0.05)
 
 

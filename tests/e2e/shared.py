@@ -1,4 +1,4 @@
-"""A dedicated real-mode platform that the end-to-end tests can break."""
+"""A full deployment with RabbitMQ and PostgreSQL that end-to-end tests can break."""
 
 import json
 from collections.abc import Iterator
@@ -88,7 +88,7 @@ class Platform:
         assert self.conversations() == expected
 
     def last_event(self) -> dict[str, Any]:
-        """Return the latest event in campaign's feed."""
+        """Return the latest event that the campaign service has published."""
         head = eventually(lambda: self._events(0)["head"], "campaign has published")
         (found,) = self._events(head - 1)["items"]
         return dict(found)
@@ -97,7 +97,7 @@ class Platform:
         return self.get("campaign", f"/events?after={after}&limit=1")
 
     def offer(self, *messages: tuple[bytes, dict[str, Any]]) -> None:
-        """Publish (body, properties) pairs directly to campaign's exchange."""
+        """Publish (body, properties) pairs directly to the campaign service's exchange."""
         with closing(pika.BlockingConnection(pika.URLParameters(self.broker.uri))) as connection:
             channel = connection.channel()
             channel.confirm_delivery()
@@ -110,7 +110,7 @@ class Platform:
                 )
 
     def stranger(self, count: int) -> bytes:
-        """Return the body of a valid campaign event that belongs to an unknown feed epoch."""
+        """Return the body of a valid conversation event with a random id and feed epoch."""
         found = self.last_event()
         data = {**found["data"], "count": count}
         return json.dumps(
@@ -130,7 +130,7 @@ class Platform:
         assert response.status_code == 201, response.text
 
     def is_published(self) -> bool:
-        """Whether the broker has confirmed all of campaign's events."""
+        """Return whether the broker has confirmed all events from the campaign service."""
         return is_published(self.database)
 
     def is_current(self, service: str) -> bool:
@@ -139,7 +139,7 @@ class Platform:
         return all(source["behind_events"] == 0 for source in sources)
 
     def kept(self) -> int:
-        """Return the number of failed events stored in metrics."""
+        """Return the number of failed events that the metrics service has stored."""
         return int(self.get("metrics", "/freshness")["kept"])
 
     def close(self) -> None:

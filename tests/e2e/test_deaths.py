@@ -93,9 +93,7 @@ def consumers(platform: Platform) -> int:
 
 
 @pytest.mark.long
-def test_unresponsive_broker_blocks_no_requests_and_publishing_resumes(
-    platform: Platform, before: int
-) -> None:
+def test_requests_succeed_while_broker_is_unresponsive(platform: Platform, before: int) -> None:
     campaign = platform.running["campaign"]
     size = campaign.log.stat().st_size
     platform.to_broker.swallow()

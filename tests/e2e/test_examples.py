@@ -45,7 +45,7 @@ class Example:
             self._process.wait()
 
     def kept(self) -> dict[str, int]:
-        """Return the count of each conversation report that the example has stored, by id."""
+        """Return the example's stored reports as a map of report id to conversation count."""
         assert self._process is not None
         assert self._process.poll() is None, (self._folder / "log").read_text("utf-8")
         if self.name == "amqplib":

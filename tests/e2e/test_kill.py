@@ -1,4 +1,4 @@
-"""In embedded mode, each accepted request is counted exactly once despite SIGKILL."""
+"""In embedded mode, killing the process never loses or duplicates an accepted request."""
 
 import random
 import threading
@@ -25,7 +25,7 @@ UNITS = ("1280", "0114", "2584", "1480", "0180")
 
 
 class Reporter(threading.Thread):
-    """A thread that sends conversation reports and joins, retrying each until it succeeds."""
+    """A thread that reports conversations and registers members, retrying on failure."""
 
     def __init__(self, urls: dict[str, str], token: str, seed: int) -> None:
         super().__init__(daemon=True)

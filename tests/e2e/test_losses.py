@@ -36,7 +36,7 @@ def test_failed_commit_loses_no_event(platform: Platform, before: int) -> None:
 
 
 def fails_on(platform: Platform, when: str, kind: str, deferred: str) -> None:
-    """Add a trigger that makes inserts into `day_counter` fail, at once or on commit."""
+    """Add a trigger that makes `day_counter` inserts fail, immediately or at commit."""
     platform.database.execute(
         "CREATE FUNCTION fails() RETURNS trigger LANGUAGE plpgsql "
         f"AS $$ BEGIN RAISE EXCEPTION '{FAILS}'; END $$",
@@ -74,7 +74,9 @@ def test_unreadable_message_is_dead_lettered(platform: Platform, body: bytes) ->
     eventually(lambda: platform.kept() > had, "the body is kept")
 
 
-def test_event_published_before_queue_exists_is_counted(platform: Platform, before: int) -> None:
+def test_event_is_counted_even_if_published_before_queue_exists(
+    platform: Platform, before: int
+) -> None:
     platform.running["metrics"].stop()
     for queue in ("metrics.subscription", "metrics.subscription.dead"):
         platform.broker.ctl("delete_queue", queue)
@@ -99,7 +101,7 @@ def test_event_is_counted_once_after_lost_publisher_confirm(
 
 
 @pytest.mark.long
-def test_services_sharing_process_acknowledge_only_their_own_messages(
+def test_services_in_one_process_ack_only_their_own_messages(
     platform: Platform, before: int
 ) -> None:
     for name in ("training", "metrics"):
@@ -116,7 +118,7 @@ def test_services_sharing_process_acknowledge_only_their_own_messages(
     platform.counts(before + 8)
 
 
-def test_deleting_queue_of_running_consumer_loses_no_event(platform: Platform, before: int) -> None:
+def test_no_event_is_lost_when_active_queue_is_deleted(platform: Platform, before: int) -> None:
     platform.broker.ctl("delete_queue", "metrics.subscription")
     for _ in range(5):
         platform.report(2)

@@ -1,4 +1,4 @@
-"""During a database outage, logs stay short, scrapes work and shutdown does not hang."""
+"""Tests logging, Prometheus scrapes and shutdown during a database outage."""
 
 import json
 import time
@@ -27,7 +27,7 @@ def test_requests_refused_during_outage_do_not_flood_log(platform: Platform, bef
     assert statuses == {503}
     written = campaign.log.read_bytes()
     assert len(written[size:].splitlines()) < 10
-    # Search the whole log, because a recent outage may already have logged these events.
+    # Search the whole log, because an earlier test's outage may already have logged these events.
     log_events = {json.loads(line)["event"] for line in written.splitlines()}
     assert {"database_connection_lost", "request_answered"} <= log_events
     platform.counts(before)

@@ -156,7 +156,7 @@ def test_restricted_subscriber_user_receives_events(
         subscriber.stop()
 
 
-def test_restricted_rpc_user_gets_replies_and_cannot_crash_services(site: Site) -> None:
+def test_malformed_rpc_calls_do_not_crash_services(site: Site) -> None:
     assert answered(site)["unit"] == "1280"
     poison = Path(__file__).parent / "rpc_poison.py"
     subprocess.run([sys.executable, str(poison), site.uri(CALLER)], check=True, timeout=30)

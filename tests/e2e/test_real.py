@@ -1,4 +1,4 @@
-"""In real mode, every event is counted exactly once despite common failures."""
+"""With RabbitMQ and PostgreSQL, every event is counted once despite common failures."""
 
 import pytest
 

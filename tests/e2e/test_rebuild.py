@@ -1,4 +1,4 @@
-"""A counter rebuild gives the same values, keeps reads working and survives a kill."""
+"""Tests rebuilding the goal counters from events, including under load and crashes."""
 
 import re
 import shutil
@@ -57,7 +57,7 @@ def join(system: System, count: int) -> None:
 
 
 def boards(system: System) -> dict[str, Any]:
-    """Return the goal boards of a sample of all units."""
+    """Return the goals of an evenly spaced sample of units, keyed by unit code."""
     page: dict[str, Any] = {"next": ""}
     units: list[str] = []
     while page["next"] is not None:
@@ -131,7 +131,7 @@ def watched(system: System) -> Iterator[list[tuple[int, Any]]]:
         thread.join()
 
 
-def test_rebuild_reproduces_same_boards_and_publishes_no_events(
+def test_rebuild_reproduces_same_goal_values(
     system: System,
 ) -> None:
     load(system, 2)
@@ -150,7 +150,7 @@ def test_rebuild_reproduces_same_boards_and_publishes_no_events(
 
 
 @pytest.mark.long
-def test_rebuild_serves_reads_and_counts_concurrent_reports_once(system: System) -> None:
+def test_reports_sent_during_rebuild_are_counted_once(system: System) -> None:
     load(system, 2)
     system.settle()
     before, sent = conversations(system), 0
@@ -184,7 +184,7 @@ def test_second_rebuild_is_refused_while_first_runs(system: System) -> None:
 def mortal(
     request: pytest.FixtureRequest, tmp_path: Path
 ) -> Iterator[tuple[System, Running, dict[str, int]]]:
-    """The system, a metrics process that the test may kill, and that process's ports."""
+    """The running system, a metrics process that the test can kill, and the ports in use."""
     ports = dict(zip(SERVICES, free_ports(len(SERVICES)), strict=True))
     if request.param == "embedded":
         running = fork_server.start(SERVICES, tmp_path, ports=ports)
@@ -266,7 +266,7 @@ def test_rebuild_after_restore_drops_only_lost_events(
         copy_database(home / "campaign.db", backup)
         running = fork_server.start(SERVICES, home, ports=running.ports)
         system.running = dict.fromkeys(SERVICES, running)
-        load(system, 2)  # The restore loses these reports.
+        load(system, 2)  # The restore will lose these reports.
         system.settle()
         counted = conversations(system)
         assert counted == 3 * backed_up

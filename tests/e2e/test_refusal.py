@@ -96,7 +96,9 @@ def exchange_of_another_type(site: Site) -> str:
 @pytest.mark.parametrize(
     "wrong", [queue_of_another_type, queue_with_another_limit, exchange_of_another_type]
 )
-def test_conflicting_declaration_exits_with_actionable_message(site: Site, wrong: Any) -> None:
+def test_service_exits_with_clear_error_on_queue_or_exchange_conflict(
+    site: Site, wrong: Any
+) -> None:
     named = wrong(site)
     started = site.start("metrics")
     try:
@@ -126,8 +128,7 @@ def test_producer_refuses_exchange_of_wrong_type(site: Site) -> None:
 def is_ready(port: int) -> bool:
     """Return whether the service on this port is ready.
 
-    A closed port counts as not ready, because one service may refuse to start before the others
-    listen.
+    A connection error returns False, because the service may still be starting.
     """
     try:
         return requests.get(f"http://127.0.0.1:{port}/health/ready", timeout=5).ok

@@ -22,7 +22,7 @@ def test_poison_message_is_not_redelivered(platform: Platform, before: int) -> N
     assert platform.broker.counted("redelivered") == delivered
 
 
-def test_graceful_stop_under_load_keeps_counts_exact(platform: Platform, before: int) -> None:
+def test_counts_stay_exact_when_service_stops_under_load(platform: Platform, before: int) -> None:
     reported = 0
     for _ in range(examples(3)):
         stopping = platform.running["metrics"].process
@@ -52,8 +52,8 @@ def test_consumer_crashes_do_not_dead_letter_valid_messages(
     platform.start("metrics")
     platform.counts(before + 50)
     assert given_up(platform) == 0
-    # Redelivered messages are handled one at a time, so that a crash counts only against the
-    # message that caused it.
+    # Redelivered messages are handled one at a time, so a crash raises only the faulty message's
+    # delivery count.
     log = platform.running["metrics"].log.read_text(encoding="utf-8").splitlines()
     handled = [json.loads(line) for line in log if '"events_handled"' in line]
     assert [line["count"] for line in handled][-50:] == [1] * 50
@@ -68,7 +68,7 @@ def take_all_and_crash(platform: Platform, count: int) -> None:
 
 
 def given_up(platform: Platform) -> int:
-    """Return the number of messages in the broker's dead-letter queue for metrics."""
+    """Return the number of messages in the metrics service's dead-letter queue."""
     lines = platform.broker.ctl("list_queues", "--no-table-headers", "name", "messages")
     (dead_queue_line,) = [line for line in lines.splitlines() if line.startswith(f"{QUEUE}.dead")]
     return int(dead_queue_line.split()[1])

@@ -80,9 +80,7 @@ def test_rpc_call_without_permission_is_refused(real: System, broker: RabbitServ
     assert "unit" in answer["results"][0]["errors"]
 
 
-def test_invalid_rpc_arguments_return_errors_without_crashing_service(
-    real: System, broker: RabbitServer
-) -> None:
+def test_invalid_rpc_arguments_return_errors(real: System, broker: RabbitServer) -> None:
     token = real.token()
     *refused, good = rpc(
         broker,

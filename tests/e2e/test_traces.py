@@ -27,7 +27,7 @@ TRACE, CALLER = "4bf92f3577b34da6a3ce929d0e0e4736", "00f067aa0ba902b7"
 
 @dataclass
 class Traced:
-    """Running services that record spans, and the files they write the spans to on exit."""
+    """The running services under test and the files that receive their trace spans."""
 
     system: System
     files: list[Path]
@@ -101,7 +101,7 @@ def units(system: System, service: str) -> int:
 
 @pytest.mark.parametrize("mode", ["embedded", "real"])
 @pytest.mark.long
-def test_one_post_produces_one_trace_across_all_services(
+def test_one_request_produces_one_trace_across_all_services(
     request: pytest.FixtureRequest, mode: str
 ) -> None:
     traced: Traced = request.getfixturevalue(f"{mode}_traced")
@@ -157,7 +157,7 @@ def test_spans_are_exported_to_otlp_collector(
     assert "GET /units" in {span.name for span in spans}
 
 
-def test_tracing_without_exporter_installed_raises_config_error(
+def test_missing_trace_exporter_raises_config_error(
     monkeypatch: pytest.MonkeyPatch,
 ) -> None:
     missing = "opentelemetry.exporter.otlp.proto.http.trace_exporter"

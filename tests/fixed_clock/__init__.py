@@ -1,7 +1,7 @@
-"""A pytest plugin that starts every run at the same instant. The clock keeps ticking from there.
+"""A pytest plugin that starts each test run's clock at the same date and time.
 
-Python processes get the clock from `sitecustomize.py`, and Chromium's pages from `tests.browser`.
-All other programs keep the machine's clock.
+The clock then runs normally. Python processes get the shifted clock from `sitecustomize.py`, and
+browser pages get it from `tests.browser`. All other programs use the system clock.
 """
 
 import os
@@ -14,11 +14,11 @@ from tests.fixed_clock.sitecustomize import OFFSET_VARIABLE, shift_clock
 START = datetime(2026, 12, 26, 10, tzinfo=UTC)
 
 MACHINE_CLOCK = {OFFSET_VARIABLE: "0"}
-"""The environment variables that leave a new process on the machine's clock."""
+"""Environment variables that make a subprocess use the real system clock."""
 
 
 def pytest_load_initial_conftests() -> None:
-    """Shift the clock before any test module reads it. Workers inherit the offset."""
+    """Shift the clock before any test module is imported. Worker processes inherit the offset."""
     if OFFSET_VARIABLE not in os.environ:
         os.environ[OFFSET_VARIABLE] = str(round(START.timestamp() - time.time()))
     paths = [str(Path(__file__).parent), os.getenv("PYTHONPATH")]

@@ -9,7 +9,7 @@ OFFSET_VARIABLE = "TEST_CLOCK_OFFSET_SECONDS"
 
 
 def offset_seconds() -> int:
-    """Return the tests' time minus the machine's time."""
+    """Return the offset between the test clock and the system clock, in seconds."""
     return int(os.getenv(OFFSET_VARIABLE, "0"))
 
 

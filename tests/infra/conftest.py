@@ -11,7 +11,10 @@ from tests.infra.takes import Takes
 from tests.servers import PostgresServer
 
 PLUMBING = "campaign"
-"""The service whose migrations these tests run. Every service includes the infra tables."""
+"""The service whose migrations these tests run.
+
+Any service would do, because all have the infrastructure tables.
+"""
 
 
 @pytest.fixture(params=["sqlite", "postgresql"])

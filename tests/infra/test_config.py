@@ -1,4 +1,4 @@
-"""Tests for loading and validating settings, and for the keys of embedded mode."""
+"""Tests loading and validating settings, and generating keys in embedded mode."""
 
 import json
 import os
@@ -36,7 +36,7 @@ def nothing_set(monkeypatch: pytest.MonkeyPatch, tmp_path: Path) -> None:
     monkeypatch.setenv("SAMTAL_HOME", str(tmp_path))
 
 
-def test_default_config_is_embedded_and_creates_keys_once(
+def test_default_config_uses_embedded_mode_with_generated_keys(
     tmp_path: Path,
 ) -> None:
     first, second = config.load(), config.load()
@@ -61,8 +61,8 @@ def test_secret_can_be_read_from_a_file(monkeypatch: pytest.MonkeyPatch, tmp_pat
     (tmp_path / "key").write_text(TOKEN_KEY + "\n", encoding="utf-8")
     monkeypatch.setenv("SAMTAL_TOKEN_KEY_FILE", str(tmp_path / "key"))
     assert config.load().secrets.token_key == TOKEN_KEY
-    # An empty _FILE variable falls back to the plain one, so one service can override a shared
-    # file.
+    # An empty `_FILE` variable is ignored. This lets one service replace a shared secret file with
+    # its own value.
     monkeypatch.setenv("SAMTAL_TOKEN_KEY_FILE", "")
     monkeypatch.setenv("SAMTAL_TOKEN_KEY", TOKEN_KEY * 2)
     assert config.load().secrets.token_key == TOKEN_KEY * 2
@@ -136,7 +136,7 @@ def test_openid_client_is_loaded_from_its_settings(monkeypatch: pytest.MonkeyPat
         ("http://127.0.0.1:9000/{z}/{x}/{y}.png", "http://127.0.0.1:9000"),
     ],
 )
-def test_valid_tile_url_is_accepted_with_its_origin(address: str, origin: str) -> None:
+def test_valid_map_tile_url_is_accepted(address: str, origin: str) -> None:
     tiles = read_map_tiles(address, "© Partiet")
     assert tiles is not None
     assert (tiles.address, tiles.origin) == (address, origin)
@@ -156,7 +156,7 @@ def test_valid_tile_url_is_accepted_with_its_origin(address: str, origin: str) -
         "/{z}/{x}/{y}.png",
     ],
 )
-def test_invalid_tile_url_is_rejected_with_an_example(address: str) -> None:
+def test_error_for_invalid_map_tile_url_shows_example(address: str) -> None:
     with pytest.raises(ConfigError, match="such as https://tiles"):
         read_map_tiles(address, "© Partiet")
 

@@ -1,4 +1,4 @@
-"""Locks for membership's race tests."""
+"""Locking helpers for the membership service's race condition tests."""
 
 from sqlalchemy.orm import Session
 

@@ -1,4 +1,4 @@
-"""Fixtures for testing membership with a plain database session and no broker."""
+"""Fixtures for testing the membership service without a broker."""
 
 import shutil
 from collections.abc import Iterator
@@ -115,7 +115,10 @@ def any_database(request: pytest.FixtureRequest) -> Database:
 
 @pytest.fixture(scope="module")
 def vault() -> Vault:
-    """A vault with a new key for each test file, whose tests may share a PostgreSQL database."""
+    """An encryption vault with a new key for each test file.
+
+    Tests in one file share the key, because they can share a PostgreSQL database.
+    """
     return Vault(Cipher([Fernet.generate_key().decode()]), BlindIndex(b"a key for tests"))
 
 

@@ -1,7 +1,7 @@
-"""Checks the metrics counters against a reference model after random member changes.
+"""Compares the metrics counters with a reference model after random member changes.
 
-The model is independent of Samtal. It records each member's unit over time and recounts from
-scratch at every step.
+The model uses no production code. It tracks each member's unit over time and recounts everything
+after each step.
 """
 
 import json
@@ -63,7 +63,7 @@ from tests.membership.factories.members import edition_unit, join_request
 from tests.metrics.feeds import Metrics
 
 STEPS, RUNS, PARTS = 50, 50, 4
-"""`make test-all` runs ten thousand steps, split into parts to keep each test short."""
+"""`make test-all` runs STEPS * RUNS * PARTS steps. Each part is a separate, short test."""
 
 DAYS = 1000
 """How far back generated dates go, in days. This spans three or four calendar years."""
@@ -75,7 +75,7 @@ SERVICES = ("membership", "metrics")
 
 @dataclass
 class Membership:
-    """One period of membership in the model, with its units over time and its end."""
+    """One continuous period of membership in the reference model."""
 
     source: str
     places: list[tuple[date, str]]
@@ -92,7 +92,10 @@ class Membership:
 
 @dataclass
 class Task:
-    """An assignment in the model. `days` is the time from the join to its start."""
+    """An assignment in the reference model.
+
+    `days` is the number of days between the member's join date and `started_on`.
+    """
 
     id: UUID
     home: str
@@ -244,8 +247,7 @@ class Register(RuleBasedStateMachine):
     def transfer(self, data: st.DataObject) -> None:
         person = self.someone(data, "member")
         day, home = self.some_day(data, person.since), self.some_home(data)
-        # Skip a transfer identical to an earlier one, even from a past membership, because it would
-        # be treated as a replay.
+        # The service would treat a transfer with the same date and unit as a replay, so skip it.
         earlier_moves = [place for each in person.memberships for place in each.places[1:]]
         if home == person.last.places[-1][1] or (day, home) in earlier_moves:
             return
@@ -299,7 +301,7 @@ class Register(RuleBasedStateMachine):
                 min(each.tasks, key=lambda task: (task.started_on, task.id)).first = True
 
     def reversible_merges(self) -> list[tuple[Person, Person, list[Task]]]:
-        """Return the merges whose target has not been merged or erased since."""
+        """Return the merges that can be undone because the surviving member still exists."""
         there = [person.id for person in self.count.of_status("member", "left")]
         return [merge for merge in self.merges if merge[1].id in there]
 
@@ -369,7 +371,7 @@ class Register(RuleBasedStateMachine):
             void_leave(session, load_tree(session), member, left_on, lambda _: None)
 
     def count_days(self, person: Person) -> None:
-        """Recompute each task's days since the join, after the join date has changed."""
+        """Recompute `Task.days` for each task after the member's join date changes."""
         joined_on = person.last.places[0][0]
         for task in person.tasks:
             if task.started_on >= joined_on:
@@ -438,7 +440,7 @@ class Register(RuleBasedStateMachine):
         assert self.counted(years) == self.count.values(years, self.today)
 
     def counted(self, years: list[int]) -> Counter[tuple[str, int, str]]:
-        """Return the actual metrics counters. `members` is cumulative to each year's end."""
+        """Return the stored metrics counters. `members` is the total at the end of each year."""
         found: Counter[tuple[str, int, str]] = Counter()
         with self.databases["metrics"].read_only() as session:
             for row in session.scalars(select(YearCounter)):
@@ -454,7 +456,7 @@ class Register(RuleBasedStateMachine):
         return data.draw(st.sampled_from(self.homes))
 
     def some_day(self, data: st.DataObject, since: date) -> date:
-        """Draw a date between `since` and today, at most DAYS days ago."""
+        """Pick a random date between `since` and today, at most DAYS days ago."""
         first = max(since, self.today - timedelta(days=DAYS))
         return first + timedelta(days=data.draw(st.integers(0, (self.today - first).days)))
 

@@ -1,4 +1,4 @@
-"""Tests the member and unit HTTP routes, and that invalid input stores nothing."""
+"""Tests the HTTP routes for members and units."""
 
 import re
 from collections.abc import Iterator
@@ -25,7 +25,7 @@ ID_OR_TIME = re.compile(r"[0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12}|T\d\d:\d\d
 
 
 def join_body(**changes: Any) -> Row:
-    """Return a join request body for a different person on each call."""
+    """Return a member registration body for a different person on each call."""
     person = people.somebody()
     body = {
         "unit": "1280",
@@ -131,7 +131,9 @@ def test_unit_can_be_registered_changed_and_closed(membership: Running) -> None:
 
 
 @pytest.mark.parametrize("code", ["1280-ssu", "norra-skane"])
-def test_branch_cannot_take_codes_of_other_units(membership: Running, code: str) -> None:
+def test_branch_cannot_register_unit_code_outside_its_own_prefix(
+    membership: Running, code: str
+) -> None:
     token = membership.token("membership:write", "1281")
     body = {"code": code, "name": "Ny", "kind": "association", "parent": "1281"}
     response = membership.call("POST", "membership", "/units", body, token)
@@ -323,7 +325,7 @@ BAD_MEMBERS: list[tuple[str, Any]] = [
 
 
 @pytest.mark.usefixtures("nothing_happens")
-def test_invalid_join_field_is_named_singly_and_in_batch(membership: Running) -> None:
+def test_single_and_batch_registration_report_each_invalid_field(membership: Running) -> None:
     for field, value in BAD_MEMBERS:
         status, problem = post(membership, "/members", join_body(**{field: value}))
         assert (field, status) == (field, 422)
@@ -337,7 +339,7 @@ def test_invalid_join_field_is_named_singly_and_in_batch(membership: Running) ->
 
 
 @pytest.mark.usefixtures("nothing_happens")
-def test_missing_join_fields_are_all_named(membership: Running) -> None:
+def test_empty_registration_reports_all_missing_fields(membership: Running) -> None:
     status, problem = post(membership, "/members", {})
 
     assert status == 422
@@ -360,7 +362,7 @@ def test_missing_join_fields_are_all_named(membership: Running) -> None:
         ("transfer", {"unit": 1280, "on": "2024-09-01"}, {"unit"}),
     ],
 )
-def test_invalid_leave_or_transfer_names_the_field(
+def test_invalid_leave_or_transfer_request_returns_422(
     membership: Running, path: str, body: Row, fields: set[str]
 ) -> None:
     member = post_new_person(membership)
@@ -434,7 +436,7 @@ def test_invalid_unit_change_names_the_field(
 
 
 @pytest.mark.usefixtures("nothing_happens")
-def test_invalid_edition_is_rejected_entirely(membership: Running) -> None:
+def test_invalid_organisation_file_is_rejected_entirely(membership: Running) -> None:
     units = [asdict(unit) for unit in reference_units()]
     without = [row for row in units if row["code"] != "1280"]
     many = [{"code": f"u{number}", "name": "U", "kind": "branch"} for number in range(5001)]

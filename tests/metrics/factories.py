@@ -93,9 +93,9 @@ def board(
 
 @st.composite
 def organisations(draw: st.DrawFn, *, closing: bool = True) -> list[SampleEvent]:
-    """Generate the unit events, possibly with a move.
+    """Generate the events that register the test units and sometimes move one branch.
 
-    If `closing` is set, one unit may also be closed.
+    If `closing` is true, the events sometimes also close a branch.
     """
     events = [registered(code) for code in UNITS]
     if draw(st.booleans()):
@@ -110,7 +110,7 @@ def organisations(draw: st.DrawFn, *, closing: bool = True) -> list[SampleEvent]
 def deliver_in_batches(
     metrics: Metrics, events: Sequence[SampleEvent], duplicates: Sequence[int], batch: int
 ) -> None:
-    """Handle the events in batches, then redeliver those at the indexes in `duplicates`."""
+    """Handle the events in batches. `duplicates` lists the indexes to deliver twice."""
     entries = [publish(metrics, each) for each in events]
     entries += [entries[at] for at in duplicates]
     for start in range(0, len(entries), batch):
@@ -120,9 +120,9 @@ def deliver_in_batches(
 def expected_totals(
     events: Sequence[SampleEvent], own: Mapping[tuple[str, str], int], day: date
 ) -> dict[tuple[str, str], int]:
-    """Return the expected subtree totals on `day`, by unit and measure.
+    """Return the expected totals on `day` by unit and measure, including sub-units.
 
-    `own` holds each unit's own amounts. The amounts of units closed by `day` are dropped.
+    `own` has each unit's amounts without its sub-units. Closed units contribute nothing.
     """
     changes = [
         data
@@ -166,7 +166,7 @@ def on_postgresql(server: PostgresServer) -> Iterator[Metrics]:
 
 
 def handler_call(metrics: Metrics, event: SampleEvent) -> Callable[[Session], Any]:
-    """Publish the event and return a function that handles it in a given session."""
+    """Publish the event and return a function that handles it in a database session."""
     message = metrics.subscription.read(publish(metrics, event).body)
     assert isinstance(message, Event)
     handler = metrics.subscription.handlers[message.type]
@@ -198,13 +198,13 @@ def assignment_ended(key: UUID, unit: str, role: str, day: date) -> SampleEvent:
 
 
 def elected(key: UUID, member: UUID, unit: str, day: date) -> SampleEvent:
-    """Return an `assignment_started` event for the member's elected post."""
+    """Return an `assignment_started` event that elects the member to an office."""
     name, data = assignment_started(key, unit, "elected_post", day)
     return name, {**data, "member_id": str(member)}
 
 
 def resigned(key: UUID, member: UUID, unit: str, day: date) -> SampleEvent:
-    """Return an `assignment_ended` event for the member's elected post."""
+    """Return an `assignment_ended` event that ends the member's elected office."""
     name, data = assignment_ended(key, unit, "elected_post", day)
     return name, {**data, "member_id": str(member)}
 
@@ -216,7 +216,7 @@ def merged(member: UUID, into: UUID) -> SampleEvent:
 
 
 def leader_split(metrics: Metrics, unit: str) -> dict[str, int]:
-    """Return the number of post holders (`due`) and how many had an offer (`on_time`)."""
+    """Return the counts of elected officers (`due`) and of those offered training (`on_time`)."""
     return board(metrics, unit)["leader_education_offered"].split
 
 

@@ -21,7 +21,7 @@ from services.metrics.service import MetricsService
 
 
 class MemoryFeed:
-    """An in-memory event feed. Each read first calls `before_read` with its position."""
+    """An in-memory event feed. Tests can set `before_read` to run code before each read."""
 
     def __init__(self, source: str) -> None:
         self.source = source
@@ -84,7 +84,7 @@ class Metrics:
         return Plan(self.subscription, self.feeds, REBUILT_TABLES)
 
     def failing_once(self, event_type: str, error: Exception) -> Handler:
-        """Replace an event type's handler with one that raises `error`. Returns the original."""
+        """Make the handler for `event_type` raise `error`, and return the original handler."""
         before = self.subscription.handlers[event_type]
 
         def fail(_session: Session, _events: list[Event]) -> None:
@@ -104,9 +104,10 @@ def subscriptions(service: MetricsService) -> Iterable[tuple[Handle, Subscribe]]
 
 
 def rows(database: Database, *models: type[Base]) -> dict[str, list[tuple[Any, ...]]]:
-    """Return the sorted rows of each table, by default all counters and handled marks.
+    """Return the sorted rows of each model's table.
 
-    Rows of zeros are omitted, because their presence depends on how events were batched.
+    The default is all counter tables and the inbox deduplication table. Rows with zero values are
+    omitted, because they depend on how events were batched.
     """
     rows_by_table = {}
     with database.read_only() as session:

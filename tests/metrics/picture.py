@@ -16,7 +16,7 @@ SIZE = ViewportSize(width=1100, height=760)
 
 
 def draw(browser: Browser, board: str, file: Path) -> None:
-    """Save a screenshot of the board in English."""
+    """Save a screenshot of the goal board in English."""
     context = browser.new_context(viewport=SIZE, locale="en-GB", color_scheme="light")
     page = context.new_page()
     page.goto(board)

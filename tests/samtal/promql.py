@@ -10,7 +10,7 @@ EXTERNAL_LABELS = {
     "process_resident_memory_bytes": set(),
     "process_cpu_seconds_total": set(),
 }
-"""Metrics of Prometheus and its client library that the alerts and dashboards use."""
+"""The labels of the built-in Prometheus metrics that our alerts and dashboards use."""
 
 ADDED_LABELS = {"instance", "job", "le"}
 SELECTOR = re.compile(r"\b(samtal_\w+|process_\w+|up)\b(?:\{([^}]*)\})?")

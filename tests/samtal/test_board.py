@@ -75,7 +75,7 @@ def test_met_and_missed_goals_show_gap_to_target(change: dict[str, Any], ending:
 
 
 @pytest.mark.parametrize(("status", "shown"), [("behind", "30 / over 30"), ("met", "30 / 30")])
-def test_unmet_goal_equal_to_target_is_labelled_over(status: str, shown: str) -> None:
+def test_board_shows_when_target_must_be_exceeded(status: str, shown: str) -> None:
     goal = {**GOAL, "value": 30, "target": 30, "status": status}
     assert shown in "".join(printed(80, [goal]))
 
@@ -114,7 +114,7 @@ def test_csv_output_matches_api_response(running: Running) -> None:
     assert (recruited["target"], recruited["local_target"]) == ("10000", "")
 
 
-def test_non_terminal_output_has_no_colours_or_watch_mode(running: Running) -> None:
+def test_colours_and_watch_mode_require_terminal(running: Running) -> None:
     assert "\x1b" not in samtal(running, "goals").stdout
     assert "needs a terminal" in samtal(running, "goals", "--watch", ok=False).stderr
 

@@ -29,9 +29,9 @@ class Answering(BaseHTTPRequestHandler):
 
 
 class Metrics:
-    """A fake metrics service that records the client's retry delays instead of sleeping.
+    """A fake metrics service that records the client's retry delays.
 
-    The service starts after `back_after` delays.
+    The service comes online after the client has waited `back_after` times.
     """
 
     def __init__(self, port: int) -> None:
@@ -69,13 +69,13 @@ def client(metrics: Metrics) -> Client:
     return Client(config.load(), ["metrics:read"])
 
 
-def test_never_reached_service_fails_fast(client: Client, metrics: Metrics) -> None:
+def test_client_fails_fast_if_service_was_never_reachable(client: Client, metrics: Metrics) -> None:
     with pytest.raises(Unreachable, match="Start it with: samtal run metrics"):
         client.get("metrics", "/goals")
     assert sum(metrics.slept) < 0.5
 
 
-def test_previously_reached_service_is_retried(client: Client, metrics: Metrics) -> None:
+def test_client_retries_if_service_was_reachable_before(client: Client, metrics: Metrics) -> None:
     with metrics.up():
         client.get("metrics", "/goals")
     metrics.back_after = 4

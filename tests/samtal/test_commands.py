@@ -56,7 +56,7 @@ def test_invitation_works_until_revoked(running: Running) -> None:
     assert state() == "Malmö revoked"
 
 
-def test_consultation_links_cover_all_members_except_protected_identities(running: Running) -> None:
+def test_consultation_links_skip_members_with_protected_identity(running: Running) -> None:
     common = {"unit": "0126", "joined_on": "2026-01-02", "source": "digital"}
     for changes in (
         {"name": "Åsa Öberg", "email": "asa@example.se"},
@@ -116,9 +116,7 @@ def test_help_lists_all_commands_without_importing_them(tmp_path: Path) -> None:
     assert "samtal.doctor" not in result.stderr
 
 
-def test_conversation_import_reports_rejects_and_is_idempotent(
-    running: Running, tmp_path: Path
-) -> None:
+def test_conversation_import_is_idempotent(running: Running, tmp_path: Path) -> None:
     rows = [f"{uuid4()};0114;door;2026-03-0{n % 9 + 1};2;vård|skola" for n in range(1500)]
     rows[700] = f"{uuid4()};0114;door;2026-02-30;2;"
     rows[1200] = "=1;0114;door;2026-03-01;two;"

@@ -23,9 +23,9 @@ def logs(system: System) -> list[str]:
 
 
 def register_club(system: System) -> tuple[str, str]:
-    """Register a new club and return its code and the request id.
+    """Register a club, which publishes an event that all services handle.
 
-    The resulting event reaches all services.
+    Returns the club's code and the request id.
     """
     code = f"1280-{uuid4().hex[:8]}"
     body = {"code": code, "name": "Klubb", "kind": "club", "parent": "1280"}

@@ -34,7 +34,7 @@ def opened(running: Running, *more: str, ok: bool = True) -> str:
     return result.stdout + result.stderr
 
 
-def test_introduction_is_opened_once_for_existing_members(running: Running) -> None:
+def test_existing_members_get_introduction_obligation_only_once(running: Running) -> None:
     body = {"unit": "1280", "kind": "digital_introduction", "joined_before": "2021-01-01"}
     two = running.call("POST", "training", "/obligations/open", {**body, "most": 2})
 

@@ -79,7 +79,7 @@ def people(home: Path, count: int) -> list[dict[str, Any]]:
 
 
 def killed_half_way(home: Path) -> None:
-    """Start `samtal rotate-keys` and kill it once it has re-encrypted the first member."""
+    """Start `samtal rotate-keys` and kill it after the first member is re-encrypted."""
     with closing(sqlite3.connect(home / "membership.db", timeout=90)) as database:
         first = "SELECT personal FROM member ORDER BY id LIMIT 1"
         before = database.execute(first).fetchone()

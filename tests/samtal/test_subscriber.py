@@ -103,7 +103,7 @@ def test_subscriber_can_only_consume_its_own_queue(operator: Operator) -> None:
                 getattr(channel, method)(**arguments)
 
 
-def test_full_queue_drops_oldest_events_without_blocking_publisher(
+def test_full_queue_drops_oldest_events(
     operator: Operator,
 ) -> None:
     settings = operator.add(
@@ -114,7 +114,7 @@ def test_full_queue_drops_oldest_events_without_blocking_publisher(
     assert taken(settings["AMQP_URI"], "sleeper", 3) == [b"2", b"3", b"4"]
 
 
-def test_adding_subscriber_again_binds_more_events_and_keeps_password(operator: Operator) -> None:
+def test_adding_existing_subscriber_extends_its_subscriptions(operator: Operator) -> None:
     settings = operator.add("beacon")
     again = operator.says("add", "beacon", "--events", "campaign.area_assigned")
     assert again.stdout == ""
@@ -129,7 +129,7 @@ def test_adding_subscriber_again_binds_more_events_and_keeps_password(operator: 
     assert "has another limit" in result
 
 
-def test_broker_and_gateway_options_set_printed_addresses(operator: Operator, real: System) -> None:
+def test_broker_and_gateway_options_override_printed_urls(operator: Operator, real: System) -> None:
     ours = operator.add("delta")
     assert ours["CAMPAIGN_URL"] == real.url("campaign")
     outside = ["--broker", "amqps://broker.example", "--gateway", "https://samtal.example/"]
@@ -150,7 +150,7 @@ def test_feed_token_is_limited_to_subscribed_services(operator: Operator) -> Non
         Tokens(secrets, "membership").caller(header)
 
 
-def test_add_refuses_overlong_ttl_and_revoked_name(operator: Operator) -> None:
+def test_add_refuses_too_long_ttl_or_revoked_name(operator: Operator) -> None:
     add = ("add", "flare", "--events", LOGGED)
     assert "at most 366d" in operator.says(*add, "--ttl", "367d", ok=False).stderr
     revoked = operator.says(*add, ok=False, SAMTAL_REVOKED_SUBJECTS="ember, flare")
@@ -160,7 +160,7 @@ def test_add_refuses_overlong_ttl_and_revoked_name(operator: Operator) -> None:
 @pytest.mark.parametrize(
     "system", [pytest.param("embedded", marks=pytest.mark.long), "real"], indirect=True
 )
-def test_token_is_revoked_when_replaced_or_subscriber_is_removed(
+def test_replaced_or_removed_subscriber_token_stops_working(
     operator: Operator, system: System, broker: RabbitServer, tmp_path: Path
 ) -> None:
     def status(settings: dict[str, str], path: str = "/events?limit=1") -> int:
@@ -176,9 +176,7 @@ def test_token_is_revoked_when_replaced_or_subscriber_is_removed(
     assert (status(operator.add(name)), status(second)) == (200, 401)
 
 
-def test_remove_revokes_legacy_token_for_unsubscribed_feeds_too(
-    operator: Operator, real: System
-) -> None:
+def test_removing_subscriber_revokes_token_for_all_feeds(operator: Operator, real: System) -> None:
     operator.add("iris")
     token = real.token("events:read", subject="iris")
     assert real.call("GET", "membership", "/events?limit=1", token=token).status_code == 200

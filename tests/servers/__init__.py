@@ -1,10 +1,10 @@
-"""Real servers for the tests: PostgreSQL, and RabbitMQ as one node or a cluster.
+"""Starts real PostgreSQL and RabbitMQ servers for the tests.
 
-Each listens only on 127.0.0.1, on its own ports, and stores everything in one folder. It touches no
-other server on the machine. It is removed when its `with` block ends. If the test process dies, a
-guard process removes it.
+Each server listens on its own ports on 127.0.0.1 and keeps its data in one folder, so other servers
+on the machine are unaffected. A server is removed when its `with` block ends. If the test process
+dies, a guard process cleans up instead.
 
-Works as root and as an ordinary user, on Linux. Needs what `scripts/servers-install` installs.
+Requires Linux and the packages from `scripts/servers-install`. Root access is optional.
 """
 
 from tests.servers.postgres import PostgresServer, postgres

@@ -1,7 +1,7 @@
-"""Removes the server processes and temporary folders of a test process that died.
+"""Cleans up server processes and temporary folders if the test process dies.
 
-The guard runs this file as a process in its own session. It reads the processes and folders from
-its standard input, and removes the remaining ones when that pipe closes.
+This file runs as a separate guard process. The test process lists its servers and folders on the
+guard's stdin. When that pipe closes, the guard removes any that are left.
 """
 
 import os
@@ -29,7 +29,10 @@ def parents() -> dict[int, int]:
 
 
 def tree(root: int) -> list[int]:
-    """Return the ids of a process and its descendants, root first, or [] if it exited."""
+    """Return the id of process `root`, followed by the ids of its descendants.
+
+    Returns an empty list if the process has exited.
+    """
     parent_of = parents()
     members = [root] if root in parent_of else []
     for member in members:
@@ -61,13 +64,13 @@ def kill(pids: list[int]) -> None:
 
 
 def kill_tree(root: int) -> None:
-    # Freeze the root first, so that it starts no child after its children are listed.
+    # Suspend the root process first, so that it cannot start new children during the kill.
     send(tree(root)[:1], signal.SIGSTOP)
     kill(tree(root))
 
 
 def discard_tree(root: int, how: signal.Signals) -> None:
-    """Send the signal `how` to a process, then kill it and its descendants if they remain."""
+    """Send the signal `how` to process `root`, then kill any of its tree that is left."""
     pids = tree(root)
     if how != signal.SIGKILL:
         send(pids[:1], how)

@@ -1,8 +1,8 @@
-"""Runs servers from the Compose files' images instead of the local installations.
+"""Runs the test servers from the Docker Compose images instead of local installations.
 
-The SERVERS variable names the folder where `scripts/current-servers` put the images. Their programs
-see the image's file system, but share this machine's processes, network and temporary folders. This
-requires root.
+The SERVERS environment variable names the folder where `scripts/current-servers` put the images.
+The servers use the image's file system, but share this machine's processes, network and temporary
+folders. Root access is required.
 """
 
 import os

@@ -20,14 +20,15 @@ from tests.servers.process import (
 )
 
 SUPERUSER = "samtal"
-# Commits are flushed as in production, since tests kill the server and count what is left.
+# Keep fsync on, as in production, because tests kill the server and check which commits survived.
 SETTINGS = {
     "listen_addresses": LOCALHOST,
     "fsync": "on",
     "synchronous_commit": "on",
     "max_connections": 200,
     "shared_buffers": "32MB",
-    # Use the data folder, because a killed server would leak system shared memory.
+    # Keep shared memory in files in the data folder. A killed server would otherwise leak system
+    # shared memory.
     "dynamic_shared_memory_type": "mmap",
     # Disable Unix sockets: their paths must be under 108 characters, which a temporary folder can
     # exceed.
@@ -100,12 +101,12 @@ class PostgresServer(Process):
         self.execute(*(f'CREATE DATABASE "{name}"' for name in names))
 
     def execute(self, *statements: str, database: str = "postgres") -> str:
-        """Run each statement in its own transaction; returns psql's unaligned output."""
+        """Run each statement in its own transaction, and return psql's plain output."""
         commands = [part for statement in statements for part in ("-c", statement)]
         return self._run("psql", "-XAtq", "-v", "ON_ERROR_STOP=1", self.url(database), *commands)
 
     def back_up(self, folder: Path) -> None:
-        """Copy the running server to `folder`, where another PostgresServer can start from it."""
+        """Copy the running server's data to `folder`, for starting a second server."""
         where = ["-h", LOCALHOST, "-p", str(self.port), "-U", SUPERUSER]
         self._run("pg_basebackup", *where, "-D", str(folder / "data"), "--checkpoint=fast")
 
@@ -137,12 +138,10 @@ class PostgresServer(Process):
 def postgres(
     folder: Path | None = None, settings: Mapping[str, str] | None = None
 ) -> Iterator[PostgresServer]:
-    """Run a server in `folder`, or in a temporary folder that is removed afterwards.
+    """Run a PostgreSQL server in `folder`, or in a temporary folder.
 
-    `settings` overrides SETTINGS.
-
-    When tests run as root, the postgres user needs access to every parent of `folder`. That user
-    cannot access pytest's temporary folders.
+    `settings` overrides SETTINGS. When tests run as root, the postgres user must be able to access
+    `folder` and its parents, so pytest's temporary folders will not work.
     """
     with folder_for("postgres", folder) as place:
         server = PostgresServer(place, settings or {})

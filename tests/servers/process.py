@@ -28,7 +28,7 @@ class ServerFailed(Exception):
 def wait_until(
     true: Callable[[], bool], *, timeout: float = TIMEOUT_SECONDS, what: str = ""
 ) -> None:
-    """Return as soon as `true()`; raise TimeoutError after `timeout` seconds."""
+    """Wait until `true()` returns True. Raises TimeoutError after `timeout` seconds."""
     deadline = time.monotonic() + timeout
     while not true():
         if time.monotonic() > deadline:
@@ -37,11 +37,12 @@ def wait_until(
 
 
 def free_ports(count: int) -> list[int]:
-    """Return `count` unused ports below the ephemeral range.
+    """Return `count` unused ports.
 
-    In the ephemeral range, a client that reconnects to a stopped server may connect to itself. Each
-    port is left in TIME_WAIT, so no other call returns it for a minute. Servers can still listen on
-    it, because they set SO_REUSEADDR.
+    The ports are below the ephemeral range, where a reconnecting client could connect to itself.
+
+    Each port is left in TIME_WAIT, which stops other calls from returning it for a minute. Servers
+    can still bind it with SO_REUSEADDR.
     """
     free: list[int] = []
     for port in random.sample(range(12_000, 32_000), 2_000):
@@ -157,7 +158,7 @@ class Process:
             self._reap()
 
     def discard(self) -> None:
-        """Stop the server after the tests, in the fastest way that leaves nothing behind."""
+        """Stop the server as quickly as possible without leaking resources."""
         if self._popen is not None:
             discard_tree(self.pid, self._discard)
             self._reap()

@@ -69,7 +69,7 @@ def speaks_amqp(port: int) -> bool:
 class RabbitNode(Process):
     """A RabbitMQ node.
 
-    Confirmed messages survive `kill` only if their queue was declared before the last `settle`.
+    Call `settle` between declaring a queue and calling `kill`, or the queue's messages can be lost.
     """
 
     def __init__(
@@ -118,8 +118,8 @@ class RabbitNode(Process):
     def settle(self) -> None:
         """Flush the quorum queue metadata to disk, so that existing queues survive a kill.
 
-        RabbitMQ persists a new queue up to half a second late. If the node is killed before that,
-        the queue restarts with an empty member, never elects a leader, and hangs.
+        RabbitMQ takes up to half a second to persist a new queue. If the node is killed in that
+        time, the queue hangs after the restart.
         """
         self.ctl("eval", "dets:sync(ra_directory_reverse).")
 
@@ -140,10 +140,10 @@ class RabbitNode(Process):
 
 
 class RabbitServer:
-    """All nodes of a broker. `uri` and `ctl` use `nodes[0]`."""
+    """A RabbitMQ broker with one or more nodes. `uri` and `ctl` use the first node."""
 
     api = ""
-    """The URL of the management API, including credentials. Only `managed` sets it."""
+    """The management API's URL, with credentials. Empty unless `managed()` started the broker."""
 
     def __init__(
         self, folder: Path, count: int, config: str, plugins: Sequence[str], advanced: str
@@ -151,8 +151,8 @@ class RabbitServer:
         cookie = folder / ".erlang.cookie"
         cookie.write_text("SAMTALTESTS")
         cookie.chmod(0o400)
-        # Run a private epmd, because the default one would outlive the tests or be shared with
-        # others.
+        # Run a private Erlang port mapper (epmd). The default one is shared across the machine and
+        # would outlive the tests.
         mapper_port, *ports = free_ports(1 + 2 * count)
         self.mapper = Process(
             "epmd",
@@ -201,7 +201,7 @@ class RabbitServer:
                 node.settle()
 
     def start(self) -> None:
-        """Start all nodes in parallel, because each may wait for the node that stopped last."""
+        """Start all nodes in parallel, because a restarting node can wait for its peers."""
         for node in self.nodes:
             node.launch()
         for node in self.nodes:

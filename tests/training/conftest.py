@@ -82,7 +82,7 @@ def postgresql(databases: PostgresServer) -> Iterator[Database]:
 
 @pytest.fixture(scope="module")
 def training(home: Path, module_database: Database) -> Iterator[Running]:
-    """The running service. A module fills `module_database` first, in an autouse fixture."""
+    """The running training service. Add test data to `module_database` before it starts."""
     module_database.close()
     running = fork_server.start(["training"], home)
     yield running

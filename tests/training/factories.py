@@ -1,4 +1,4 @@
-"""Factories for membership events, courses and sessions, and readers of the results."""
+"""Helpers that create test data for the training service and read the results."""
 
 from collections.abc import Callable, Iterator, Sequence
 from datetime import UTC, date, datetime, timedelta
@@ -111,7 +111,7 @@ def erased(member_id: UUID = MEMBER) -> Event:
 
 
 def transferred(on: date, to_unit: str, member_id: UUID = MEMBER, *, number: int = 1) -> Event:
-    """Build a transfer event. A higher `number` makes it later within the same day."""
+    """Build a member transfer event. `number` orders transfers on the same day."""
     data = {"member_id": member_id, "to_unit": to_unit, "on": on}
     event_id = UUID(int=(number << 64) + member_id.int % 2**64)
     return membership_event("member_transferred", data, event_id=event_id)
@@ -164,7 +164,7 @@ HANDLERS: list[tuple[Callable[[Session, list[Event]], None], tuple[str, ...]]] =
 def offer_training(
     session: Session, on: date, kind: str = EDUCATION, member_id: UUID = MEMBER
 ) -> UUID:
-    """Record an offer, and return its id."""
+    """Record that the member was offered training, and return the offer's id."""
     fields = {"id": uuid4(), "member_id": member_id, "kind": kind, "offered_on": on, "via": None}
     offer, _ = record_offer(session, lambda unit: True, request_of(OfferRequest, fields))
     return offer.id
@@ -177,7 +177,7 @@ def obligation_statuses(session: Session, member_id: UUID = MEMBER) -> dict[str,
 
 
 def get_obligation(session: Session, kind: str, member_id: UUID = MEMBER) -> Obligation:
-    """Return the member's only obligation of this kind."""
+    """Return the member's training obligation of this kind. There must be exactly one."""
     query = select(Obligation).where(Obligation.member_id == member_id, Obligation.kind == kind)
     return session.scalars(query).one()
 
@@ -189,7 +189,7 @@ def envelopes(session: Session) -> Iterator[dict[str, Any]]:
 
 
 def published(session: Session, kind: str | None = None) -> list[tuple[str, dict[str, Any]]]:
-    """Return (name, data) for each event in the outbox, optionally filtered by kind."""
+    """Return (name, data) for each event in the outbox, optionally for one training kind."""
     return [
         (envelope["type"].split(".")[1], envelope["data"])
         for envelope in envelopes(session)
@@ -227,7 +227,7 @@ def people(number: int) -> list[UUID]:
 
 
 def join(session: Session, *members: UUID) -> None:
-    """Deliver a join event dated `LONG_AGO` for each member."""
+    """Deliver a `member_joined` event dated `LONG_AGO` for each member."""
     deliver(session, [joined(LONG_AGO, each) for each in members])
 
 
@@ -262,19 +262,19 @@ def plan(session: Session, tree: Tree, course: Course, **changes: Any) -> Course
 def plan_day(
     session: Session, tree: Tree, course: Course, day: date, **changes: Any
 ) -> CourseSession:
-    """Plan a session that has a date but no start or end time."""
+    """Plan a course session that has a date but no start or end time."""
     return plan(session, tree, course, starts_on=day, starts_at=None, ends_at=None, **changes)
 
 
 def enrol(session: Session, course_session: CourseSession, *members: UUID) -> list[str]:
-    """Enrol members as the route does, and return their enrolment states."""
+    """Enrol the members in a course session, and return their enrolment states."""
     current_ids = lock_known_members(session, members)
     enrolments = enrol_members(session, course_session, [current_ids[each] for each in members])
     return [each.state for each in enrolments]
 
 
 def enrolment_states(session: Session, course_session: CourseSession) -> dict[UUID | None, str]:
-    """Return each member's enrolment state in a session, in enrolment order."""
+    """Return each member's enrolment state in the course session, in enrolment order."""
     query = (
         select(Enrolment)
         .where(Enrolment.session_id == course_session.id)
@@ -305,5 +305,5 @@ def completions(session: Session) -> Iterator[tuple[UUID, UUID]]:
 
 
 def revised(event: Event, revision: int = 1, **changes: Any) -> Event:
-    """Return the event as republished after a correction, with a new id and revision."""
+    """Return a corrected copy of the event, with a new id and the given revision."""
     return event._replace(id=uuid4(), data={**event.data, **changes, "revision": revision})

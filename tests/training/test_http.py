@@ -41,9 +41,7 @@ def _members_in_units(module_database: Database, members: dict[str, UUID]) -> No
         deliver(session, [imported])
 
 
-def test_offer_creation_is_idempotent_and_rejects_different_values(
-    call: Any, members: dict[str, UUID]
-) -> None:
+def test_training_offer_creation_is_idempotent(call: Any, members: dict[str, UUID]) -> None:
     offer = {
         "id": str(uuid4()),
         "member_id": str(members["anna"]),
@@ -93,7 +91,7 @@ def test_offer_to_former_member_returns_409(call: Any, members: dict[str, UUID])
     assert call("POST", "/offers", offer)[0] == 409
 
 
-def test_unit_offer_returns_number_of_members_offered(call: Any) -> None:
+def test_bulk_training_offer_returns_member_count(call: Any) -> None:
     offer = {"unit": "1281", "kind": EDUCATION, "offered_on": str(TODAY), "via": "möte"}
     assert call("POST", "/offers/unit", offer) == (200, {"offered": 2})
     assert call("POST", "/offers/unit", offer) == (200, {"offered": 0})
@@ -142,9 +140,7 @@ def test_summary_counts_all_obligations_in_district(call: Any) -> None:
     assert counted == 12
 
 
-def test_course_flow_from_creation_to_completion_meets_obligation(
-    call: Any, members: dict[str, UUID]
-) -> None:
+def test_completing_course_fulfils_obligation(call: Any, members: dict[str, UUID]) -> None:
     course = {"id": str(uuid4()), "kind": INTRODUCTION, "title": "Välkommen"}
     status, created = call("POST", "/courses", course)
     assert (status, created["unit"]) == (201, "SE")
@@ -198,7 +194,7 @@ def test_withdrawing_offer_reopens_obligation(call: Any, members: dict[str, UUID
     assert offer["member_id"] in {each["member_id"] for each in owed}
 
 
-def test_party_summaries_list_each_district(call: Any) -> None:
+def test_party_summary_is_broken_down_by_district(call: Any) -> None:
     status, answer = call("GET", "/obligations/summaries?unit=SE")
     assert status == 200
     assert [part["unit"] for part in answer["items"]] == ["skane", "stockholms-lan"]
@@ -206,7 +202,7 @@ def test_party_summaries_list_each_district(call: Any) -> None:
     assert call("GET", "/obligations/summaries?unit=9999")[0] == 422
 
 
-def test_open_introductions_checks_unit_scope_and_input(call: Any) -> None:
+def test_opening_introduction_obligations_requires_access_to_unit(call: Any) -> None:
     body = {"unit": "stockholms-lan", "kind": INTRODUCTION, "joined_before": str(LONG_AGO)}
     assert call("POST", "/obligations/open", body, unit="skane")[0] == 403
     assert call("POST", "/obligations/open", {**body, "unit": "skane"}) == (200, {"opened": 0})

@@ -12,15 +12,16 @@ INSTANT = sa.DateTime(timezone=True)
 
 
 def draft_revision(file: str) -> str:
-    """A revision id that changes with the file, so that a database of an older draft is refused.
+    """Return a revision id derived from the hash of the migration file.
 
-    Release 1.0 replaces it by a fixed id, such as `v1_0`.
+    Editing the file changes the id, so databases built from an earlier draft are rejected. Release
+    1.0 will use a fixed id, such as `v1_0`.
     """
     return "draft_" + hashlib.sha256(Path(file).read_bytes()).hexdigest()[:12]
 
 
 def where(condition: str) -> dict[str, Any]:
-    """The options of a partial index, for both databases."""
+    """Return the keyword arguments for a partial index on PostgreSQL and SQLite."""
     return {"postgresql_where": sa.text(condition), "sqlite_where": sa.text(condition)}
 
 

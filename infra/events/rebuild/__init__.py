@@ -1,4 +1,4 @@
-"""Rebuilds a subscription's tables from the feeds, while it keeps handling events."""
+"""Rebuilds a service's tables by replaying the feeds, without stopping the service."""
 
 from infra.events.rebuild.rebuilds import Rebuilds
 

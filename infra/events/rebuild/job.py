@@ -1,8 +1,7 @@
-"""One rebuild: replays all feed events into a shadow database, then swaps the tables.
+"""Replays all feed events into a shadow database, then swaps in the rebuilt tables.
 
-The shadow database has its own handled marks. Before the swap, the rebuild blocks live batches and
-catches up on every event that was handled live. It then replaces the live tables and merges the
-marks in one transaction.
+Before the swap, the job pauses live event handling and catches up with it. One transaction then
+replaces the live tables and merges the two databases' deduplication records.
 """
 
 import time
@@ -34,7 +33,7 @@ BATCH_PAUSE_SECONDS = 0.02
 
 BACKOFF_SECONDS = (0.5, 1.0, 2.0, 4.0, 8.0, 15.0, 30.0)
 MAX_ROUNDS = 20
-"""The maximum number of catch-up rounds before live batches are blocked for the swap."""
+"""The maximum number of catch-up rounds before live handling is paused for the swap."""
 
 END_OF_FEED = 2**53 - 1
 
@@ -74,7 +73,7 @@ class Plan:
 
 
 class RebuildJob:
-    """Runs one rebuild. It calls `check` periodically, which raises to cancel the job."""
+    """Runs one rebuild. The `check` callback can cancel the job by raising an exception."""
 
     def __init__(self, rebuild_id: UUID, plan: Plan, check: Callable[[], None]) -> None:
         self._id = rebuild_id
@@ -168,7 +167,7 @@ class RebuildJob:
             model.finish(rebuild, "done")
 
     def _check_dead_letters(self, session: Session, shadow: ShadowDatabase) -> None:
-        """Raise RebuildFailed if an event that was handled live failed during the rebuild."""
+        """Raise RebuildFailed if replaying failed for an event that the live service handled."""
         with shadow.database.read_only() as rebuilt:
             letters = rebuilt.scalars(select(DeadLetter).execution_options(yield_per=BATCH_SIZE))
             for batch in letters.partitions():

@@ -33,7 +33,7 @@ class Rebuild(Base):
 
 
 def begin(session: Session, rebuild_id: UUID) -> Rebuild:
-    """Insert a running rebuild, and mark any others still listed as running as failed.
+    """Record a new running rebuild. Earlier unfinished rebuilds are marked as failed.
 
     The caller must hold the rebuild lock.
     """

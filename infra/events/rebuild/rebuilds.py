@@ -34,7 +34,7 @@ class Rebuilds:
         self._thread: Any = None
 
     def begin(self, rebuild_id: UUID) -> tuple[Rebuild, bool]:
-        """Start a rebuild, and return it with a flag that says whether it is new.
+        """Start a rebuild and return `(rebuild, is_new)`.
 
         The call is idempotent for the same id. Raises Conflict if another rebuild is running in any
         process.

@@ -1,6 +1,6 @@
-"""An empty copy of a live database to rebuild tables in.
+"""An empty copy of a live database, in which tables are rebuilt.
 
-On PostgreSQL it is a schema of the same database, on SQLite a file in the same folder.
+On PostgreSQL it is a schema in the same database. On SQLite it is a file in the same folder.
 """
 
 from collections.abc import Iterator, Sequence
@@ -28,7 +28,7 @@ class ShadowDatabase:
         self.database = Database(self._url(), live.service)
 
     def create(self) -> None:
-        """Create and migrate the shadow database, after dropping any left by killed processes."""
+        """Create and migrate the shadow database. Leftovers from earlier rebuilds are dropped."""
         self._drop_all(PREFIX)
         if not self._live.is_sqlite:
             with self._live.engine.begin() as connection:
@@ -42,7 +42,7 @@ class ShadowDatabase:
             self._drop_all(self._name)
 
     def replace_live_tables(self, session: Session, models: Sequence[type[Base]]) -> None:
-        """Make the live tables of `models` equal to the rebuilt ones, writing only what differs.
+        """Copy the rebuilt tables of `models` over the live ones, writing only changed rows.
 
         `session` is a transaction on the live database.
         """

@@ -14,9 +14,10 @@ class ConsultationLinkRoutes(Service):
     ) -> schemas.ConsultationLinksResponse:
         """Create a personal consultation link for each listed member.
 
-        Anyone who has a link can answer for its member. The caller also needs a party-wide token
-        with `campaign:answer`, which only the operator has. The keys are returned only in this
-        response. Repeating the request creates new links.
+        Anyone with a link can answer on that member's behalf. The caller therefore also needs a
+        party-wide token with `campaign:answer`, which only the operator has.
+
+        The keys are returned only in this response. Repeating the request creates new links.
         """
         require_scopes(self.caller, RESPONDENT)
         if self.caller.unit != ROOT:
@@ -27,7 +28,7 @@ class ConsultationLinkRoutes(Service):
 
     @route("POST", "/consultation-links/token", None)
     def issue_answer_token(self, body: schemas.KeyRequest) -> schemas.AnswerTokenResponse:
-        """Exchange a consultation link's key for a token for its member.
+        """Exchange a consultation link's key for a token that lets the member answer.
 
         The link stays valid, and no cookie is set.
         """

@@ -18,14 +18,15 @@ REFUSALS = {
 
 
 class Link(Replayable):
-    """A link that grants a role in a unit, for a limited time and number of devices.
+    """An invitation link that grants a role in a unit, with an expiry and a device limit.
 
-    Only the hash of its key is stored. `opened` counts the devices that have used it. An officer's
-    link works only while the officer holds the post in `assignment_id`. Volunteers get the areas of
-    the activity in `activity_id`.
+    Only the hash of the link's key is stored. `opened` counts the devices that have used the link.
 
-    `creator` is the subject of the token that created the link. `creator_session_id` is that
-    token's device session, if it had one.
+    `assignment_id` ties an officer's link to their officer post, and the link stops working when
+    the post ends. `activity_id` gives volunteers access to that activity's areas.
+
+    `creator` is the subject of the token that created the link. `creator_session_id` is the
+    creator's device session, if any.
     """
 
     __tablename__ = "link"
@@ -50,7 +51,7 @@ class Link(Replayable):
 
     @property
     def is_revoked(self) -> bool:
-        """Whether the link was revoked or its officer no longer holds the post."""
+        """Whether the link was revoked, or the officer post that it is tied to has ended."""
         has_lost_post = self.assignment_id is not None and not (self.post and self.post.is_held)
         return self.revoked_at is not None or has_lost_post
 

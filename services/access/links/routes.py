@@ -24,7 +24,7 @@ class LinkRoutes(Service):
             )
         require_role(self.caller, body.role)
         if body.assignment_id is not None:
-            # This needs an extra scope because the caller could use the link to impersonate the
+            # Require an extra scope, because the caller could use the link to impersonate the
             # officer.
             self.caller.require("membership:appoint")
         with self.transaction_in(body.unit) as (session, tree):
@@ -45,10 +45,10 @@ class LinkRoutes(Service):
 
     @route("POST", "/links/<uuid:link_id>/revoke", "access:invite")
     def revoke_link(self, link_id: UUID, body: schemas.RevokeRequest) -> schemas.LinkResponse:
-        """Revoke a link, the devices that used it, and the links those devices created.
+        """Revoke a link and sign out the devices that used it.
 
-        Volunteer links created by those devices expire instead, so that queued reports can still be
-        sent.
+        Officer links created from those devices are also revoked. Volunteer links created from them
+        only expire, so that volunteers can still send queued reports.
         """
         with self.database.transaction() as session:
             check_caller(session, self.caller)

@@ -13,12 +13,14 @@ MAX_DEVICES = 500
 
 @dataclass(frozen=True, kw_only=True)
 class LinkRequest:
-    """A request for a link that grants a role in a unit, limited in time and devices.
+    """A request to create a link that grants a role in a unit.
 
-    Volunteer links last at most 90 days, and other links at most a year. An officer's link names
-    their post in `assignment_id`. It ends when that post ends or the creator's link ends.
+    Volunteer links last at most 90 days, and other links at most a year.
 
-    Volunteers get the areas of the activity in `activity_id`. The `label` is a note for the people
+    An officer link needs the officer's role assignment in `assignment_id`. The link stops working
+    when that assignment ends or the creator's own link ends.
+
+    `activity_id` gives volunteers access to that activity's areas. `label` is a note for the people
     who manage links.
     """
 

@@ -61,9 +61,9 @@ def create_link(
 
 
 def new_request(role: str, unit: str, until: datetime, post: UUID | None = None) -> LinkRequest:
-    """Build a request for a single-device link that the access service creates itself.
+    """Build a request for a single-device link, for the access service's own use.
 
-    `post` is the id of the assignment that the link is tied to, if any.
+    `post` is the id of the officer's role assignment, if any.
     """
     return LinkRequest(
         id=new_id(),
@@ -78,9 +78,9 @@ def new_request(role: str, unit: str, until: datetime, post: UUID | None = None)
 
 
 def _check_post(session: Session, request: LinkRequest) -> None:
-    """Check that an officer's link names a matching current post, and other links none.
+    """Check that an officer link refers to a current officer post with its role and unit.
 
-    The end of the post is what ends an officer's access.
+    This makes the access end when the post ends. Other links must not refer to a post.
     """
     if request.role not in POSTS:
         if request.assignment_id is not None:
@@ -92,16 +92,16 @@ def _check_post(session: Session, request: LinkRequest) -> None:
 
 
 def revoke_link(session: Session, link: Link) -> None:
-    """Revoke a link, and close the links that its devices created."""
+    """Revoke a link, and close all links that were created from devices using it."""
     link.revoked_at = link.revoked_at or clock.now()
     close_created_links(session, DeviceSession.link_id == link.id)
 
 
 def close_created_links(session: Session, is_creator: ColumnElement[bool]) -> None:
-    """Recursively close the links created by the sessions that match `is_creator`.
+    """Recursively close the links created by device sessions that match `is_creator`.
 
-    Officer links are revoked. Volunteer links expire instead, so that the phones can still send
-    queued reports.
+    Officer links are revoked. Volunteer links only expire, so that volunteers can still send queued
+    reports.
     """
     is_created = Link.creator_session_id.in_(select(DeviceSession.id).where(is_creator))
     now = clock.now()
@@ -115,8 +115,8 @@ def close_created_links(session: Session, is_creator: ColumnElement[bool]) -> No
 def gives_access() -> ColumnElement[bool]:
     """Return the SQL condition for links that still grant access.
 
-    The link must not be expired or revoked. For an officer's link, the officer must still hold the
-    post.
+    The link must not be expired or revoked. If it is tied to an officer post, that post must not
+    have ended.
     """
     has_post = exists().where(
         Post.assignment_id == Link.assignment_id,

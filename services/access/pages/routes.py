@@ -24,7 +24,7 @@ POLICY = (
 FILES = files.read(Path(__file__).resolve().parent.parent / "web", POLICY)
 WORKER = "doors/worker.js"
 UNIT_CODE = re.compile("[A-Za-z0-9-]{1,64}")
-"""Only the code's format is checked.
+"""The format of a unit code. The route does not check that the unit exists.
 
 For an unknown unit, the page asks the visitor to choose a municipality.
 """
@@ -111,19 +111,19 @@ class PageRoutes(Service):
 
     @route("GET", "/mot-oss", None)
     def curious_page(self) -> Raw:
-        """The public page for prospects. It first asks the visitor to choose a unit."""
+        """The public page for prospective members. It first asks them to choose a unit."""
         return CURIOUS
 
     @route("GET", "/mot-oss/<unit>", None)
     def curious_page_of_unit(self, unit: str) -> Raw:
-        """The public page for prospects, with the unit already chosen."""
+        """The public page for prospective members, with the unit already chosen."""
         if not UNIT_CODE.fullmatch(unit):
             raise NotFound("No unit has such a code. Choose your municipality at /mot-oss.")
         return CURIOUS
 
     @route("GET", "/svara", None)
     def answer_page(self) -> Raw:
-        """The page where members answer a consultation or the panel."""
+        """The page where members answer a consultation or the member survey."""
         return ANSWER
 
     @route("GET", "/branches", None)

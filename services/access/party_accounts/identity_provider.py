@@ -29,15 +29,15 @@ TIMEOUT_SECONDS = 10.0
 
 MAX_RESPONSE_BYTES = 500_000
 MAX_CALLERS = 20
-"""The limit on concurrent calls to the provider.
+"""The maximum number of concurrent calls to the provider.
 
-It stops a slow provider from blocking the service.
+Without a limit, a slow provider could block the whole service.
 """
 
 CLOCK_LEEWAY_SECONDS = 300
 """The allowed clock skew between the provider and this service.
 
-It can be generous because the nonce prevents replays.
+A large value is safe, because the nonce prevents replay attacks.
 """
 
 _callers = Semaphore(MAX_CALLERS)

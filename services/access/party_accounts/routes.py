@@ -23,7 +23,7 @@ log = structlog.get_logger("access")
 class PartyAccountRoutes(Service):
     @route("GET", "/sign-in", None)
     def read_sign_in(self, headers: BrowserHeaders) -> schemas.SignInResponse:
-        """Show whether party account sign-in is available, and the signed-in user's posts."""
+        """Show whether party account sign-in is available, and list the user's officer posts."""
         if self.settings.openid_client is None:
             return schemas.SignInResponse(address=None, posts=[])
         with self.database.read_only() as session:
@@ -49,8 +49,8 @@ class PartyAccountRoutes(Service):
             raise Unavailable("The provider of party accounts does not answer.") from error
         with self.database.transaction() as session:
             use_cases.store(session, sign_in)
-        # The cookie cannot be SameSite=Strict, because the browser returns from the provider's
-        # site.
+        # Use SameSite=Lax, because the browser would not send a Strict cookie on the redirect from
+        # the provider.
         cookie = set_cookie(
             self.settings, COOKIE, secret, sign_in.expires_at, path=COOKIE_PATH, samesite="Lax"
         )
@@ -69,7 +69,7 @@ class PartyAccountRoutes(Service):
 
     @route("POST", "/sign-in/session", None, response=SessionResponse)
     def begin_post(self, headers: BrowserHeaders, body: schemas.PostRequest) -> Raw:
-        """Start a 12-hour session for one of the user's posts, and set the session cookie."""
+        """Start a 12-hour session in one of the user's officer roles, and set its cookie."""
         headers.check_site()
         self._provider()
         with self.database.transaction() as session:
@@ -92,11 +92,12 @@ class PartyAccountRoutes(Service):
         secret: str | None,
         parameters: Mapping[str, str],
     ) -> None:
-        """Ask the provider for the user's identity, and store it on the sign-in.
+        """Fetch the user's identity from the provider, and save it in the `SignIn` row.
 
-        No transaction is open during the call to the provider.
+        No database transaction is open during the call to the provider.
         """
-        # Not every provider returns the state with an error.
+        # Check this before the OAuth state, because some providers omit the state from error
+        # responses.
         if parameters.get("error") == "access_denied":
             raise SignInFailed("cancelled")
         with self.database.transaction() as session:

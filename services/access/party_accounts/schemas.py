@@ -9,7 +9,7 @@ from infra.validation.schema import ListOf
 
 @dataclass(frozen=True, kw_only=True)
 class PostResponse:
-    """A post that the signed-in user can start a session for."""
+    """An officer role that the signed-in user holds and can choose for the session."""
 
     assignment_id: Annotated[UUID, Id()]
     role: Annotated[str, Text()]
@@ -19,9 +19,10 @@ class PostResponse:
 
 @dataclass(frozen=True, kw_only=True)
 class SignInResponse:
-    """The site `address` for party account sign-in, or null if it is not configured.
+    """The status of party account sign-in.
 
-    `posts` lists the posts of the user who has just signed in.
+    `address` is the site's URL, or null if this sign-in method is not configured. `posts` lists the
+    officer roles of the user who has just signed in.
     """
 
     address: Annotated[str | None, Text(allow_none=True)]
@@ -37,7 +38,7 @@ class ProviderResponse:
 
 @dataclass(frozen=True, kw_only=True)
 class PostRequest:
-    """The post to start a session for, and the random `id` that identifies the device."""
+    """The officer role chosen for the session, and a random `id` for the device."""
 
     assignment_id: Annotated[UUID, Id(required=True)]
     id: Annotated[UUID, Id(required=True)]

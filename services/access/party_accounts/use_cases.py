@@ -60,9 +60,9 @@ def use_state(session: Session, secret: str | None, state: str | None) -> SignIn
 def identify(
     session: Session, client: OpenIdClient, secret: str | None, claims: Mapping[str, Any]
 ) -> None:
-    """Store the member id from the provider's claims on the sign-in.
+    """Save the member id from the provider's claims in the `SignIn` row.
 
-    Raises SignInFailed unless the claims identify a member who holds a post.
+    Raises SignInFailed unless the claims identify a member who is currently an officer.
     """
     sign_in = _find(session, secret)
     if sign_in is None:
@@ -76,7 +76,7 @@ def identify(
 
 
 def list_posts(session: Session, secret: str | None) -> Sequence[Post]:
-    """Return the current posts of the member signed in with this cookie, if any."""
+    """Return the signed-in member's current officer posts, or an empty list."""
     sign_in = _find(session, secret)
     return _held_posts(session, sign_in.member_id) if sign_in and sign_in.member_id else []
 
@@ -84,7 +84,10 @@ def list_posts(session: Session, secret: str | None) -> Sequence[Post]:
 def begin_session(
     session: Session, tree: Tree, secret: str | None, request: PostRequest
 ) -> tuple[DeviceSession, Link, str]:
-    """Start a session for the chosen post by creating and opening a 12-hour link."""
+    """Start a 12-hour device session in the officer role that the user chose.
+
+    The session is based on a new access link, which is created and opened here.
+    """
     posts = {post.assignment_id: post for post in list_posts(session, secret)}
     post = posts.get(request.assignment_id)
     if post is None:
@@ -98,7 +101,7 @@ def begin_session(
 
 
 def _delete_ended(session: Session, creator: str) -> None:
-    """Delete the expired links from this member's earlier sign-ins, with their sessions."""
+    """Delete the expired links and device sessions left by a member's earlier sign-ins."""
     is_ended = (
         (Link.creator == creator) & Link.assignment_id.is_not(None) & (Link.until <= clock.now())
     )
@@ -121,8 +124,8 @@ def _find(session: Session, secret: str | None, *, lock: bool = False) -> SignIn
 def withdraw_members(session: Session, member_ids: Collection[UUID]) -> None:
     """Revoke the links and delete the sign-ins of merged or erased members.
 
-    Access does not carry over in a merge, because the target member may have left or belong to
-    another unit.
+    A merge does not transfer access, because the surviving member may have left the party or belong
+    to another unit.
     """
     session.execute(delete(SignIn).where(SignIn.member_id.in_(member_ids)))
     posts = select(Post.assignment_id).where(Post.member_id.in_(member_ids))

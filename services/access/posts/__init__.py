@@ -1,1 +1,1 @@
-"""Tracks the holders of posts that grant access, using membership events."""
+"""Tracks which members hold officer posts, using events from the membership service."""

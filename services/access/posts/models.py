@@ -8,7 +8,7 @@ from infra.organisation.assignments import AssignmentTerm
 
 
 class Post(AssignmentTerm, Base):
-    """A post from the membership register that grants access to the web pages."""
+    """A member's officer role, copied from the membership service. It grants web access."""
 
     __tablename__ = "post"
 

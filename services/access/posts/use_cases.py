@@ -28,6 +28,6 @@ def follow_posts(session: Session, events: Sequence[Event]) -> None:
 
 
 def reassign_posts(session: Session, member_id: UUID, into_id: UUID) -> None:
-    """Move a merged member's posts to the target member, as the membership service does."""
+    """Move a merged member's officer posts to the surviving member, `into_id`."""
     of_member = update(Post).where(Post.member_id == member_id)
     session.execute(of_member.values(member_id=into_id))

@@ -1,1 +1,1 @@
-"""Sessions of browsers, and the short-lived tokens with which they call the other services."""
+"""Browser sessions, and the short-lived tokens that browsers use to call the services."""

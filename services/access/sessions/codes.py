@@ -1,7 +1,7 @@
 """Short codes that a user types to continue a session on another device.
 
-The codes expire after ten minutes because they are short. With 10^12 possible codes, guessing 1,000
-times a second for ten minutes has about a one in two million chance.
+Codes expire after ten minutes to prevent guessing. There are 10^12 possible codes, so an attacker
+making 1,000 guesses per second has about a one in two million chance.
 """
 
 import secrets

@@ -8,11 +8,12 @@ from infra.database import Base, Instant
 
 
 class DeviceSession(Base):
-    """The session of a device that opened a link.
+    """The sign-in session of a device that opened an access link.
 
-    The role, unit and expiry come from the link. The device chooses its `device_id`, which is never
-    disclosed. `subject` identifies the device in tokens, and is either random or the officer's
-    member id. Only the hash of the cookie is stored.
+    The role, unit and expiry come from the link. Only the hash of the session cookie is stored.
+
+    `device_id` is chosen by the device and never shown to others. `subject` is the token subject:
+    the member id for an officer, otherwise a random id.
     """
 
     __tablename__ = "device_session"

@@ -93,7 +93,10 @@ class SessionRoutes(Service):
 
     @route("POST", "/sessions/<uuid:session_id>/revoke", "access:invite")
     def revoke_session(self, session_id: UUID, body: schemas.EmptyRequest) -> schemas.EmptyRequest:
-        """Revoke a device's access, including the browsers it added and links it created."""
+        """Revoke a device's access.
+
+        This also signs out the browsers that used its codes, and closes the links that it created.
+        """
         with self.database.transaction() as session:
             use_cases.check_caller(session, self.caller)
             query = select(DeviceSession).where(DeviceSession.id == session_id)

@@ -60,7 +60,8 @@ class SessionResponse:
 class TokenResponse(SessionResponse):
     """A ten-minute token and the server's current time.
 
-    If the session has `ended`, the token is only for sending reports made before the end.
+    If `ended` is true, the session has expired. The token can then only send reports made before it
+    expired.
     """
 
     token: Annotated[str, Text(high=8000)]

@@ -28,7 +28,7 @@ MAX_IDLE = timedelta(days=7)
 """The idle timeout after which an officer needs a new link or code."""
 
 MAX_BROWSERS = 3
-"""The maximum number of browsers that can share one device's access through codes."""
+"""The maximum number of browsers that can share one session by using codes."""
 
 SESSIONS = select(DeviceSession, Link).join(Link, Link.id == DeviceSession.link_id)
 WITHDRAWN = "The access of this device was withdrawn. Ask for a new link."
@@ -82,8 +82,8 @@ def _check_browsers(session: Session, link: Link, subject: str) -> None:
 def _subject_of(session: Session, link: Link, device_id: UUID) -> str:
     """Return the token subject for a device that opens this link.
 
-    For an officer, it is the member id. Other devices get a random id, which they keep across
-    links.
+    The subject is the member id for an officer link. Otherwise it is a random id, which is reused
+    if the device opens another link.
     """
     if link.assignment_id is not None:
         return str(session.get_one(Post, link.assignment_id).member_id)
@@ -130,8 +130,8 @@ def get_session(session: Session, secret: str | None) -> tuple[DeviceSession, Li
 def check_caller(session: Session, caller: Caller, *, lock: bool = False) -> None:
     """Raise Forbidden if the caller's device session has expired or been revoked.
 
-    With `lock`, a concurrent revocation waits for this transaction, so it also sees the links that
-    the caller creates.
+    Pass `lock=True` when creating a link. A concurrent revocation then waits for the commit, and
+    closes the new link too.
     """
     if caller.session is None:
         return
@@ -171,10 +171,11 @@ def list_devices(session: Session, tree: Tree, query: DevicesQuery) -> Page[Devi
 
 
 def revoke_device(session: Session, device: DeviceSession, link: Link) -> None:
-    """Revoke a device's access, including the browsers it added and links it created.
+    """Revoke a device's access.
 
-    The device's own link stops accepting new devices. Otherwise the user could open it again under
-    a new device id.
+    This also signs out the browsers that used its codes, and closes the links that it created.
+
+    `link` stops accepting new devices, so that the user cannot reopen it with a new device id.
     """
     is_same = (DeviceSession.link_id == link.id) & (DeviceSession.subject == device.subject)
     browsers = update(DeviceSession).where(is_same, DeviceSession.revoked_at.is_(None))

@@ -34,8 +34,8 @@ class ProspectAttendance(Base):
 def record_attendance(session: Session, activity: Activity, request: AttendanceRequest) -> None:
     """Record attendees and the guest count, and mark the activity as held.
 
-    The caller must have locked the activity. Attendees are added to the earlier ones, but the guest
-    count is replaced.
+    The caller must have locked the activity. Repeated calls add attendees but replace the guest
+    count.
     """
     if request.signatures is not None:
         if activity.kind != "petition":
@@ -83,7 +83,7 @@ def erase_attendance(session: Session, member_ids: Collection[UUID]) -> None:
 
 
 def reassign_attendance(session: Session, member_id: UUID, into_id: UUID) -> None:
-    """Move a merged member's attendance to the target member.
+    """Move a merged member's attendance to the surviving member, `into_id`.
 
     If both attended the same activity, they now count as one attendee.
     """

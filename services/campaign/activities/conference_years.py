@@ -18,10 +18,10 @@ class ConferenceYear(Base):
 
 
 def reserve_conference_year(session: Session, activity_id: UUID, held_on: date | None) -> None:
-    """Reserve the year of `held_on` for a conference, and release its previous year.
+    """Reserve the year of `held_on` for a conference, replacing any earlier reservation.
 
-    If `held_on` is None, only release the previous year. Raises Conflict if another conference has
-    that year.
+    If `held_on` is None, the reservation is removed. Raises Conflict if another conference has
+    reserved that year.
     """
     query = select(ConferenceYear.year).where(ConferenceYear.activity_id == activity_id)
     reserved_year = session.scalar(query)

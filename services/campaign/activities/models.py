@@ -28,10 +28,10 @@ class Activity(Replayable):
 
     `held_on` is the start date in Stockholm, unless the attendance report gives another date.
     `members` and `guests` count attendees, and `signatures` counts the signatures on a petition.
-    `entry_id` links the activity to a wheel entry.
+    `entry_id` links the activity to an entry in the yearly plan.
 
-    `areas` lists the areas to hand out at a door-knocking activity. Their visits count towards the
-    campaign `campaign_id`.
+    `areas` lists the areas to assign to volunteers at a door-knocking activity. Visits in those
+    areas count towards the campaign `campaign_id`.
 
     `version` increases with each change. `grade`, `worked` and `improve` hold the unit's
     evaluation. `digest` is a hash of the create request, used to detect replays.
@@ -117,13 +117,13 @@ class ActivityKind(Base):
 class Signup(Replayable):
     """A member's or prospect's sign-up for an activity.
 
-    `number` is its position in the sign-up order, starting at 1.
+    `number` is the position in the sign-up order, starting at 1.
 
-    `remote` participants in a hybrid activity do not count towards the limit. `public` sign-ups do
-    not count either, because they are unauthenticated and must not fill an activity.
+    The activity's participant limit ignores `remote` sign-ups for hybrid activities. It also
+    ignores `public` sign-ups, so that anonymous visitors cannot fill an activity.
 
-    When a member is erased, the sign-up is kept without the member id. A sign-up that is
-    `cancelled_by_leave` is restored if the leave is voided.
+    Erasing a member clears `member_id` but keeps the row. `cancelled_by_leave` means that the
+    member left the party. The sign-up is restored if that departure is voided.
     """
 
     __tablename__ = "signup"
@@ -139,5 +139,5 @@ class Signup(Replayable):
     cancelled_by_leave: Mapped[bool] = mapped_column(server_default=false())
 
     def needs_place(self, mode: str) -> bool:
-        """Return whether a place is needed. Remote sign-ups to hybrid activities need none."""
+        """Return whether the sign-up takes a seat. Remote sign-ups to hybrid activities do not."""
         return mode != "hybrid" or not self.remote

@@ -204,7 +204,7 @@ class ActivityRoutes(Service):
     def cancel_signup(
         self, activity_id: UUID, signup_id: UUID, body: signup_schemas.SignupCancelRequest
     ) -> Signup:
-        """Cancel a sign-up. The place goes to the first person on the waiting list."""
+        """Cancel a sign-up. The seat goes to the first person on the waiting list."""
         with self.database.transaction() as session:
             activity = queries.get_activity(session, activity_id, lock=True)
             signup = get_signup(session, activity, signup_id)
@@ -216,7 +216,7 @@ class ActivityRoutes(Service):
     ) -> None:
         """Raise Forbidden unless the token covers the activity's unit.
 
-        For an open activity, a token that covers the member's unit is enough.
+        If the activity is open to the public, a token for the member's unit is also accepted.
         """
         tree = self.unit_tree(session)
         if activity.open and not self.caller.reaches(tree, activity.unit) and member_id is not None:

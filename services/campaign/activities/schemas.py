@@ -70,7 +70,9 @@ class Areas(Items):
 
 @dataclass(frozen=True, kw_only=True)
 class ActivityRequest:
-    """An activity is open to all unless it is a decision meeting or has a `closed_reason`.
+    """A request to plan an activity.
+
+    Activities are open to the public, except decision meetings and those with a `closed_reason`.
 
     Sign-ups beyond `limit` go on a waiting list. For a hybrid activity, the limit applies only to
     in-person participants.
@@ -130,10 +132,10 @@ class Organiser:
 
 @dataclass(frozen=True, kw_only=True)
 class OpenActivity:
-    """The public details of an open activity. Participants get its link when they sign up.
+    """The public details of an open activity. The meeting link is only given on sign-up.
 
-    `organiser` is the unit that organises the activity. It is null for the queried unit and the
-    units below it.
+    `organiser` is the unit that organises the activity. It is null if that is the queried unit or a
+    unit below it.
     """
 
     id: Annotated[UUID, Id()]
@@ -191,10 +193,11 @@ class ActivityCancelRequest:
 
 @dataclass(frozen=True, kw_only=True)
 class AttendanceRequest:
-    """`members` and `prospects` are added to the attendees already recorded.
+    """The attendance to record for an activity.
 
-    `guests` replaces the previous guest count and includes the prospects. `signatures` is the
-    number of people who signed a petition.
+    `members` and `prospects` are added to the attendees already recorded. `guests` replaces the
+    previous guest count and includes the prospects. `signatures` is the number of people who signed
+    a petition.
     """
 
     members: Annotated[list[UUID], Items(Id(), MAX_MEMBERS, load_default=list)]

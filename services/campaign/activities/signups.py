@@ -92,7 +92,10 @@ def sign_up_prospect(
 
 
 def withdraw_public_signup(session: Session, activity_id: UUID, signup_id: UUID) -> None:
-    """Cancel a public sign-up, even if its sign-up event has not arrived yet."""
+    """Cancel a sign-up made on the public page.
+
+    This also works if the withdrawal event arrives before the sign-up event.
+    """
     if session.get(Activity, activity_id) is None:
         return
     activity = get_activity(session, activity_id, lock=True)
@@ -130,7 +133,7 @@ def _active_signups(activity: Activity) -> Select[Signup]:
 
 
 def _free_places(session: Session, activity: Activity) -> int | None:
-    """Return the number of free places, or None if the activity has no limit."""
+    """Return the number of free seats, or None if the activity has no limit."""
     if activity.limit is None:
         return None
     signed_up = select(func.count()).where(
@@ -149,7 +152,7 @@ def get_signup(session: Session, activity: Activity, signup_id: UUID) -> Signup:
 
 
 def cancel_signup(session: Session, activity: Activity, signup_id: UUID) -> Signup:
-    """Cancel a sign-up and give its place to the first person on the waiting list.
+    """Cancel a sign-up and give its seat to the first person on the waiting list.
 
     The caller must have locked the activity.
     """
@@ -162,7 +165,7 @@ def cancel_signup(session: Session, activity: Activity, signup_id: UUID) -> Sign
 
 
 def fill_free_places(session: Session, activity: Activity) -> None:
-    """Fill free places from the waiting list, in sign-up order.
+    """Fill free seats from the waiting list, in sign-up order.
 
     The caller must have locked the activity.
     """

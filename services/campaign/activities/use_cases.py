@@ -45,7 +45,7 @@ PUBLISHED_FIELDS = {"mode", "open", "held_on"}
 
 
 def plan_activity(session: Session, tree: Tree, request: ActivityRequest) -> tuple[Activity, bool]:
-    """Plan an activity. It is open to all by default, except decision meetings."""
+    """Plan an activity. Activities other than decision meetings are public by default."""
     activity = Activity(**_columns(request), status="planned", members=0, guests=0, version=1)
     if request.open is None:
         activity.open = request.kind != "decision_meeting"

@@ -41,9 +41,10 @@ def assign_area(
     activity_id: UUID | None = None,
     campaign_id: UUID | None = None,
 ) -> tuple[AreaAssignment, bool]:
-    """Assign a locked area. Raise Conflict if another assignment is active.
+    """Assign an area to a volunteer. Raises Conflict if the area is already assigned.
 
-    `campaign_id` is the activity's campaign, which takes precedence over the area's.
+    The caller must have locked the area. If `campaign_id` is given, it overrides the area's own
+    campaign.
     """
     assigned_at = (request.assigned_at or clock.now()).astimezone(UTC)
     assignment = AreaAssignment(
@@ -200,7 +201,7 @@ def release_areas_of(session: Session, member_ids: Collection[UUID]) -> None:
 
 
 def erase_assignees(session: Session, member_ids: Collection[UUID]) -> None:
-    """Release these members' areas and remove their ids from all assignments."""
+    """Release the members' areas, and remove the member ids from all area assignments."""
     release_areas_of(session, member_ids)
     of_members = update(AreaAssignment).where(_of_members(member_ids))
     session.execute(of_members.values(assignee=ERASED_ASSIGNEE))

@@ -31,7 +31,7 @@ def door_references(entrances: Sequence[Entrance]) -> list[str]:
 
 
 def count_households(entrances: Sequence[Entrance], households: int | None) -> int:
-    """Return the requested number of households, or the number of doors by default."""
+    """Return `households`, or the number of doors in the entrances if it is None."""
     doors = sum(entrance.floors * entrance.doors for entrance in entrances)
     if doors > MAX_HOUSEHOLDS:
         message = f"Have {doors:,} doors. Create several areas of at most {MAX_HOUSEHOLDS:,}."

@@ -24,14 +24,20 @@ class AssignmentFact(CampaignFact):
 
 @dataclass(frozen=True)
 class AreaAssigned(AssignmentFact, subject="area/{area_id}"):
-    """An area was assigned until `until`, or until it is released."""
+    """An area was assigned to a volunteer.
+
+    The assignment expires at `until`, unless the area is released earlier.
+    """
 
     until: datetime
 
 
 @dataclass(frozen=True)
 class AreaExpiring(AssignmentFact, subject="area/{area_id}"):
-    """An assignment expires within 24 hours, at `until`. Published once per assignment."""
+    """An area assignment will expire within 24 hours. Published once per assignment.
+
+    `until` is the expiry time.
+    """
 
     until: datetime
 

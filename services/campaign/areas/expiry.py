@@ -1,7 +1,7 @@
-"""Ends expired assignments and publishes reminders before they expire.
+"""Ends expired area assignments, and publishes reminders before they expire.
 
-An area is free as soon as `until` passes (see `queries.is_active`). The job runs slightly later,
-and only records and publishes the expiry.
+An area becomes free as soon as its assignment's `until` time passes (see `queries.is_active`). The
+expiry job runs slightly later, and only records and publishes the expiry.
 """
 
 from datetime import datetime

@@ -63,7 +63,10 @@ class DoorsResponse:
 
 @dataclass(frozen=True, kw_only=True)
 class RoundResponse:
-    """The progress of one round. `share` is the fraction of households visited (0 to 1)."""
+    """The progress of one door-knocking round.
+
+    `share` is the fraction of households visited, from 0 to 1.
+    """
 
     round: Annotated[int, Count(1)]
     doors: Annotated[int, Count()]

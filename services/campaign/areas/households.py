@@ -132,8 +132,8 @@ def list_next_doors(session: Session, area: AreaSummary, limit: int) -> list[Row
 # Cached, because building a statement takes as long as running it.
 @cache
 def _not_visited(current_round: int) -> CompoundSelect[Any]:
-    # Use one subquery per earlier round, so that each reads the index in order, even in a large
-    # area.
+    # Use one subquery per earlier round. Each subquery can then read the index in order, which is
+    # fast even in a large area.
     rounds = [_last_visited_in(literal(number)).subquery() for number in range(current_round)]
     households = union_all(*(select(each) for each in rounds))
     return households.order_by("ordinal").limit(bindparam("limit"))

@@ -4,7 +4,7 @@ from infra.service.job import job
 from services.campaign.areas import expiry
 
 BATCH_SIZE = 500
-"""Maximum assignments updated per transaction. Requests have to wait for the row locks."""
+"""The number of assignments per transaction. A small batch holds row locks briefly."""
 
 
 class AreaAssignmentJobs(Service):

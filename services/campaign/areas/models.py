@@ -23,9 +23,9 @@ MAX_ROUNDS = 100
 MAX_DURATION = timedelta(days=90)
 MAX_BACKDATING = timedelta(days=7)
 REMINDER_BEFORE = timedelta(hours=24)
-"""How long before expiry the reminder is sent.
+"""How long before an assignment expires its reminder is sent.
 
-Shorter assignments get their reminder immediately.
+If the assignment is shorter than this, the reminder is sent immediately.
 """
 
 MIN_REMINDED_DURATION = timedelta(hours=1)
@@ -38,15 +38,16 @@ OUTCOMES = ("no_answer", "declined", RETURN_LATER, "conversation")
 
 
 class Area(Replayable):
-    """A door-knocking area of a unit, with its household count and current round.
+    """A door-knocking area of a unit.
 
-    Rounds start at 1. `polygon` is GeoJSON, and `west`, `south`, `east` and `north` are its
-    bounding box in degrees. If the area has no shape, `polygon` is empty and the bounding box lies
-    outside Sweden.
+    `round` is the current door-knocking round, starting at 1. `mode` sets whether volunteers report
+    each door or only totals. Visits count towards the campaign `campaign_id`.
 
-    The `exclusive` areas of a unit cannot overlap each other. Visits count towards the campaign
-    `campaign_id`. `mode` sets how volunteers report. `digest` is a hash of the create request, used
-    to detect replays.
+    `polygon` is GeoJSON, and `west`, `south`, `east` and `north` are its bounding box in degrees.
+    An area without a shape has an empty `polygon` and a bounding box outside Sweden. The
+    `exclusive` areas of a unit cannot overlap each other.
+
+    `digest` is a hash of the create request, used to detect replays.
     """
 
     __tablename__ = "area"

@@ -19,10 +19,12 @@ COUNTS = ("doors", "reached", "conversations")
 
 
 class AreaRound(Base):
-    """The counts for one round: doors knocked on, doors answered, and conversations.
+    """The totals of one round in an area: doors knocked on, doors answered, conversations.
 
-    A tally does not identify doors, so it counts every knock as a door. `outcomes_deleted` means
-    that the per-door outcomes have been deleted, and the round accepts no more visits.
+    When volunteers report only totals, a door that is knocked on twice counts twice.
+
+    `outcomes_deleted` means that the per-door outcomes have been deleted. The round then accepts no
+    more visits.
     """
 
     __tablename__ = "area_round"

@@ -49,7 +49,8 @@ class AreaRoutes(Service):
     def change_area(self, area_id: UUID, body: schemas.AreaChange) -> schemas.AreaResponse:
         """Change the name, the polygon, the doors or the campaign of an area."""
         with self.database.transaction() as session:
-            # Lock the unit before the area, as the hand-out route does, to avoid a deadlock.
+            # Lock the unit before the area. The route that hands out areas uses the same order,
+            # which prevents deadlocks.
             use_cases.lock_unit(session, self.get_reachable(session, Area, area_id).unit)
             area = self.get_reachable(session, Area, area_id, lock=True)
             use_cases.change_area(session, self.units.tree(session), area, body)
@@ -57,7 +58,7 @@ class AreaRoutes(Service):
 
     @route("POST", "/areas/<uuid:area_id>/rounds", "campaign:write")
     def begin_round(self, area_id: UUID, body: schemas.RoundRequest) -> schemas.AreaResponse:
-        """Begin the next round of an unassigned area."""
+        """Begin the next door-knocking round in an area. The area must be unassigned."""
         with self.database.transaction() as session:
             area = self.get_reachable(session, Area, area_id, lock=True)
             use_cases.begin_round(session, area, body.round)

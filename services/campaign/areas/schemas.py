@@ -64,7 +64,10 @@ class Entrance:
 
 
 class Entrances(Items):
-    """Each door becomes a household: `2.3.1` is entrance 2 of the list, floor 3, door 1."""
+    """A list of building entrances. Each door becomes a household.
+
+    For example, household `2.3.1` is entrance 2, floor 3, door 1.
+    """
 
     def __init__(self) -> None:
         super().__init__(nested(Entrance), MAX_ENTRANCES, load_default=list)
@@ -95,7 +98,7 @@ class AreaRequest:
 
 @dataclass(frozen=True, kw_only=True)
 class AreaChange:
-    """A new campaign or mode takes effect from the next assignment.
+    """Changes to an area. A new campaign or mode takes effect from the next assignment.
 
     Entrance labels can be changed at any time. Floors and doors can be changed only while the area
     is unassigned and has no visits.
@@ -111,9 +114,10 @@ class AreaChange:
 
 @dataclass(frozen=True, kw_only=True)
 class AreaAssignmentRequest:
-    """`assigned_at` defaults to now and can be backdated by up to seven days.
+    """A request to assign an area to a volunteer.
 
-    `mode` defaults to the area's mode.
+    `assigned_at` defaults to now and can be backdated by up to seven days. `mode` defaults to the
+    area's mode.
     """
 
     id: Annotated[UUID, NewId()]
@@ -138,7 +142,10 @@ class AreaAssignmentResponse(AreaAssignmentRequest):
 
 @dataclass(frozen=True, kw_only=True)
 class ReleaseRequest:
-    """Without `assignment_id`, the area's latest assignment is released."""
+    """A request to end an area assignment early.
+
+    `assignment_id` defaults to the area's latest assignment.
+    """
 
     assignment_id: Annotated[UUID | None, Id(load_default=None)]
     reason: Annotated[str | None, Word(*RELEASE_REASONS, load_default=None)]

@@ -57,7 +57,7 @@ def create_area(session: Session, tree: Tree, request: AreaRequest) -> tuple[Are
 
 
 def _check_mode(mode: str, entrances: Sequence[object]) -> None:
-    """Refuse `visits` mode without entrances, as phones would have no doors to report."""
+    """Reject `visits` mode for an area without entrances, since it has no doors to report."""
     if mode == "visits" and not entrances:
         raise invalid("mode", "The area has no entrances. Create it with them, or use `tally`.")
 
@@ -101,7 +101,7 @@ def _check_overlap(session: Session, area: Area, polygon: Polygon) -> None:
 
 
 def lock_unit(session: Session, unit: str) -> None:
-    """Lock the unit's row, to serialise the creation and hand-out of its areas."""
+    """Lock the unit's row, so that its areas are created and handed out one at a time."""
     session.execute(for_update(session, select(Unit.code).where(Unit.code == unit)))
 
 

@@ -33,9 +33,9 @@ class CalendarKey(Replayable):
 def create_key(
     session: Session, tree: Tree, unit: str, key_id: UUID
 ) -> tuple[CalendarKey, str | None]:
-    """Create a calendar key and return its row and the plaintext key.
+    """Create a calendar key, and return its row and the plaintext key.
 
-    On a replay the plaintext is None, because only the hash is stored.
+    If the request is repeated, the plaintext key is None, because only its hash is stored.
     """
     tree.check_active_on(unit, clock.today(), "code")
     key = new_key()

@@ -13,14 +13,14 @@ from services.campaign.wheel.models import Wheel, WheelAdaptation, WheelEntry
 
 HISTORY_DAYS = 365
 MAX_ENTRIES = 500
-"""The limit on wheel entries in a calendar, and separately on activities.
+"""A calendar shows at most this many yearly plan entries, and this many activities.
 
-The latest ones are kept.
+The oldest are left out.
 """
 
 
 def calendar_entries(session: Session, tree: Tree, unit: str) -> tuple[Occasion, ...]:
-    """Return the unit's calendar: its wheel entries, followed by its open activities.
+    """Return the unit's yearly plan entries, followed by its public activities.
 
     Entries and activities of the unit's ancestors are included.
     """
@@ -47,7 +47,7 @@ def _wheel_entries(session: Session, tree: Tree, unit: str, since: date) -> Iter
 
 
 def _omission(uid: str, what: str, day: date) -> Occasion:
-    """Build a placeholder entry that says that older entries were left out."""
+    """Build a calendar entry telling the reader that older entries were left out."""
     title = f"Kalendern är full: {what} före denna dag visas inte"
     return Occasion(f"{day}-{uid}", title, day, day + timedelta(days=1), 0, False, None)
 

@@ -25,7 +25,10 @@ class CalendarKeyResponse(CalendarKeyRequest):
 
 @dataclass(frozen=True, kw_only=True)
 class CalendarKeyMade(CalendarKeyResponse):
-    """`address` is the calendar URL, including the key. It is null if the request is a replay."""
+    """A new calendar key. `address` is the calendar URL, including the key.
+
+    `address` is null if the request repeats an earlier one.
+    """
 
     address: Annotated[str | None, Text(high=500, allow_none=True)]
 

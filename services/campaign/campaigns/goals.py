@@ -14,7 +14,7 @@ from services.campaign.campaigns.schemas import CampaignGoalResponse
 
 
 class CampaignGoal(Base):
-    """A unit's target number of conversations in a campaign, including its descendants."""
+    """A campaign's target number of conversations for a unit and its descendants."""
 
     __tablename__ = "campaign_goal"
 

@@ -16,7 +16,7 @@ MAX_TEXT_LENGTH = 2000
 
 
 class Campaign(Replayable):
-    """A period in which a unit and its descendants aim to have voter conversations.
+    """A campaign in which a unit and its descendants talk to voters.
 
     `ends_on` is the planned last day, and `ended_on` is the actual one. If `topics` is set, the
     campaign's conversations are limited to those topics. `text` is shown to door-knocking

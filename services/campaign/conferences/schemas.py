@@ -24,7 +24,10 @@ class ConferenceAttendanceReply(ConferenceRequest):
 
 @dataclass(frozen=True, kw_only=True)
 class ConferenceReply:
-    """`wheels` lists the ids of the wheels that refer to this conference."""
+    """A year's conference, with the units that were present and absent.
+
+    `wheels` lists the ids of the yearly plans that refer to the conference.
+    """
 
     year: Annotated[int, Count()]
     activity_id: Annotated[UUID, Id()]

@@ -44,8 +44,8 @@ def attend_conference(
         if tree.check_known(unit, field).kind not in INVITED_KINDS:
             raise invalid(field, "The unit is not a branch or a district.")
         tree.check_active_on(unit, activity.held_on, field)
-    # A held conference cannot be changed, so branches and districts may not mark it as held before
-    # it ends.
+    # Only a party-wide token can mark the conference as held before it ends, because a held
+    # conference can no longer be edited.
     if (by_party or activity.ends_at <= clock.now()) and activity.hold(None):
         publish_activity(session, activity)
     rows = [{"activity_id": activity_id, "unit": unit} for unit in units]

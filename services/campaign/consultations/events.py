@@ -55,8 +55,8 @@ class OptionCount:
 class ConsultationClosed(CampaignFact, subject="consultation/{consultation_id}"):
     """A consultation has closed. `results` covers the whole party and each district.
 
-    A unit with fewer than 5 answers is left out. So is the next smallest, if subtraction would
-    reveal the small one.
+    Units with fewer than 5 answers are left out. If subtraction would reveal such a unit's results,
+    the next smallest unit is also left out.
     """
 
     consultation_id: UUID

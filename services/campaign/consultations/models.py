@@ -13,18 +13,20 @@ from infra.organisation.tree import Tree
 MAX_DURATION = timedelta(days=366)
 
 Results = dict[str, list[int | None]]
-"""Maps each unit with answers to a list: its total, then its count per option.
+"""Maps a unit code to [total answers, count for option 0, count for option 1, ...].
 
-The counts of a suppressed unit are None.
+The option counts are None if small-cell suppression hides the unit's results.
 """
 
 
 class Consultation(Replayable):
-    """A question that `unit` puts to the members of `units` and their descendants.
+    """A multiple-choice question to members.
 
-    The consultation is open from `opens_at` to `closes_at`. Shortly after each of these times, a
-    job publishes an event and sets `opened_at` or `closed_at`. On closing, the job also stores the
-    `results`, which never change afterwards.
+    `unit` asks the question. Members of `units` and their descendants can answer from `opens_at` to
+    `closes_at`.
+
+    A background job publishes the opening and closing events, and sets `opened_at` and `closed_at`.
+    It also stores the final `results` on closing.
 
     A withdrawn consultation has a `withdrawal_reason` and no results.
     """
@@ -53,7 +55,7 @@ class Consultation(Replayable):
         return "open" if self.opens_at <= now else "planned"
 
     def withdraw(self, reason: str) -> bool:
-        """Withdraw the consultation. Return False if already withdrawn for the same reason."""
+        """Withdraw the consultation. Return False if this repeats an earlier withdrawal."""
         if self.status == "closed":
             raise Conflict("The consultation is closed. Its results are published.")
         if self.withdrawal_reason not in (None, reason):

@@ -38,7 +38,10 @@ def list_consultations(
 
 
 def final_results(session: Session, tree: Tree, consultation: Consultation) -> Results:
-    """Compute the results to store on closing. A suppressed unit has only its total."""
+    """Compute the results to store when the consultation closes.
+
+    Units hidden by small-cell suppression get a total but no counts per option.
+    """
     counts = _count_answers(session, tree, consultation)
     answers = {unit: sum(of_unit) for unit, of_unit in counts.items()}
     shown = units_to_show(tree, answers)
@@ -52,7 +55,7 @@ def final_results(session: Session, tree: Tree, consultation: Consultation) -> R
 def show_results(
     session: Session, tree: Tree, consultation: Consultation, unit: str
 ) -> ResultsReply:
-    """Return the results for a unit's subtree and for each consulted child unit.
+    """Return the results for a unit, with a breakdown by the child units that were asked.
 
     Until the consultation closes, only the total numbers of answers are shown.
     """

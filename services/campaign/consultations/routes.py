@@ -55,7 +55,10 @@ class ConsultationRoutes(Service):
 
     @route("GET", "/consultations/<uuid:consultation_id>/question", "campaign:answer")
     def show_question(self, consultation_id: UUID) -> schemas.QuestionReply:
-        """Show the question and any published results to a member, using their link's token."""
+        """Show a member the question and any published results.
+
+        Requires the token from the member's personal link.
+        """
         member_id = self._member_with_link()
         with self.database.read_only() as session:
             consultation = self._get_consultation(session, consultation_id)
@@ -80,7 +83,10 @@ class ConsultationRoutes(Service):
 
     @route("GET", "/consultations/<uuid:consultation_id>/results", "campaign:read")
     def show_results(self, consultation_id: UUID, query: UnitQuery) -> schemas.ResultsReply:
-        """Show the results for a unit and its direct children, with small units suppressed."""
+        """Show the results for a unit and its direct children.
+
+        Results are hidden for units with too few answers.
+        """
         return self._results(consultation_id, query.unit)
 
     @route("GET", "/consultations/<uuid:consultation_id>/results.csv", "campaign:read")

@@ -45,7 +45,7 @@ def _close_one(session: Session, tree: Tree, now: datetime) -> bool:
     if consultation is None:
         return False
     consultation.results = final_results(session, tree, consultation)
-    # A consultation that closed before results were stored has already published this event.
+    # Publish the event only once. An older consultation can be closed but have no stored results.
     if consultation.closed_at is None:
         consultation.closed_at = now
         outbox.append(session, _closed_event(tree, consultation, consultation.results))

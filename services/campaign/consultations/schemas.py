@@ -20,7 +20,10 @@ MAX_REASON_LENGTH = 200
 
 @dataclass(frozen=True, kw_only=True)
 class ConsultationRequest:
-    """Without `units`, all members of `unit` are asked."""
+    """A request to plan a consultation, which is a multiple-choice question to members.
+
+    `units` selects the units whose members are asked. It defaults to `unit`.
+    """
 
     id: Annotated[UUID, NewId()]
     unit: Annotated[str, Code(required=True)]
@@ -38,7 +41,10 @@ class ConsultationRequest:
 
 @dataclass(frozen=True, kw_only=True)
 class WithdrawConsultationRequest:
-    """`reason` is visible to everyone who can read the consultation."""
+    """A request to withdraw a consultation.
+
+    `reason` is visible to everyone who can read the consultation.
+    """
 
     reason: Annotated[str, ImpersonalText(high=MAX_REASON_LENGTH, required=True)]
 
@@ -90,10 +96,11 @@ class ConsultationsQuery(UnitPageQuery):
 
 @dataclass(frozen=True, kw_only=True)
 class UnitResult:
-    """`counts` holds the number of answers for each option.
+    """One unit's results. `counts` holds the number of answers for each option.
 
-    All counts are null until the consultation closes. They stay null in a unit with fewer than 5
-    answers, and in the next smallest if subtraction would reveal the small one.
+    The counts are null until the consultation closes. They stay null for units with fewer than 5
+    answers. If subtraction would reveal such a unit's counts, the next smallest unit's counts are
+    also null.
     """
 
     unit: Annotated[str, Code()]

@@ -1,4 +1,4 @@
-"""Decides which units' results are shown, so that none reveals how a few members answered."""
+"""Small-cell suppression for consultation results, to keep members' answers private."""
 
 from collections.abc import Mapping
 
@@ -7,10 +7,12 @@ from infra.security.cell_suppression import MIN_PEOPLE
 
 
 def units_to_show(tree: Tree, answers: Mapping[str, int]) -> set[str]:
-    """Return the units in which at least MIN_PEOPLE answered, however they voted.
+    """Return the units that have enough answers (MIN_PEOPLE) to show their results.
 
-    `answers` includes each unit's descendants. A caller can subtract the units below a unit from
-    its result. If that leaves a small group, the next smallest unit is suppressed too.
+    `answers` maps each unit to its number of answers, including descendants.
+
+    A reader could subtract the child units' results from their parent's. If that would expose a
+    small group, the smallest visible child is suppressed too.
     """
     large = {unit for unit, count in answers.items() if count >= MIN_PEOPLE}
     shown = set()

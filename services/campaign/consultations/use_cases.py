@@ -94,10 +94,10 @@ def answer_consultation(
     request: ConsultationAnswerRequest,
     member_id: UUID,
 ) -> tuple[Answer, bool]:
-    """Store a member's answer, counted in their current unit. Each member answers once.
+    """Store a member's answer under their current unit. A member can answer only once.
 
-    The stored id is derived from the request id and the caller. This stops another caller from
-    replaying the request to learn how the member answered.
+    The answer's id is derived from both the request id and the caller. Another caller therefore
+    cannot replay the request to learn the answer.
     """
     consultation = _lock_open(session, consultation_id)
     current_id = resolve_known_members(session, {"member_id": member_id})[member_id]
@@ -108,8 +108,8 @@ def answer_consultation(
         id=uuid5(request.id, context.current().sender or ""),
         consultation_id=consultation_id,
         member_id=current_id,
-        # After a merge, the target member's join event may not have arrived yet. Fall back to the
-        # merged member's unit.
+        # After a merge, the surviving member's unit may still be unknown. Fall back to the merged
+        # member's unit.
         unit=units.get(current_id) or units.get(member_id, ROOT),
         option=request.option,
         answered_at=clock.now(),
@@ -126,7 +126,7 @@ def answer_consultation(
 
 
 def _lock_open(session: Session, consultation_id: UUID) -> Consultation:
-    """Return the consultation under a shared lock, so it cannot close before the commit."""
+    """Return the consultation with a shared lock, which stops it from closing concurrently."""
     consultation = get_row(session, Consultation, consultation_id)
     if consultation.status == "open" and consultation.opened_at is None:
         # ConsultationOpened must be published before the first answer, even if the job is late.
@@ -158,10 +158,10 @@ def erase_respondents(session: Session, member_ids: Collection[UUID]) -> None:
 
 
 def reassign_answers(session: Session, member_id: UUID, into_id: UUID) -> None:
-    """Move a merged member's answers to the target member.
+    """Move a merged member's answers to the surviving member, `into_id`.
 
-    If both answered the same consultation, the merged member's answer is deleted. If that
-    consultation is closed, its results are already published, so the answer is anonymised instead.
+    If both answered the same open consultation, the merged member's answer is deleted. In a closed
+    consultation it is anonymised instead, because the results are already published.
     """
     is_theirs = Answer.member_id == member_id
     answered = select(Answer.consultation_id).where(is_theirs)

@@ -18,11 +18,12 @@ from services.campaign.conversations.models import Conversation
 def list_inactive_branches(
     session: Session, tree: Tree, campaign: Campaign, unit: str, days: int
 ) -> list[SilentResponse]:
-    """Return the open branches under a unit with no conversation in the last `days` days.
+    """Return a unit's branches that had no conversation in the last `days` days.
 
-    The longest inactive branch comes first. Inactivity is counted from the last conversation, or
-    from the campaign's start if there was none. For an ended campaign, counting stops at its last
-    day.
+    Closed branches are left out. The branch that has been inactive longest comes first.
+
+    Inactivity runs from the last conversation, or the campaign's start, until today or the
+    campaign's end.
     """
     check_unit_in_campaign(tree, campaign, unit)
     today = min(clock.today(), campaign.last_day or date.max)

@@ -45,7 +45,7 @@ class ConversationCountRoutes(Service):
 
     @route("GET", "/workplaces/reached", "campaign:read")
     def count_workplaces(self, query: schemas.ReachedQuery) -> schemas.ReachedResponse:
-        """Count the workplaces that a unit and the units below it reached in a year."""
+        """Count the workplaces where a unit and its sub-units had conversations in a year."""
         year = query.year or clock.today().year
         with self.read_only_in(query.unit) as (session, tree):
             return workplaces_reached(session, tree, query.unit, year)

@@ -39,7 +39,10 @@ class TopicMonthReply:
 
 @dataclass(frozen=True, kw_only=True)
 class CampaignChildResponse:
-    """`share` is `conversations` divided by `target`. It can exceed 1."""
+    """One unit's progress towards its campaign target.
+
+    `share` is `conversations` divided by `target`, and can exceed 1.
+    """
 
     unit: Annotated[str, Code()]
     name: Annotated[str, Text()]
@@ -63,7 +66,10 @@ class SilentQuery(UnitQuery):
 
 @dataclass(frozen=True, kw_only=True)
 class SilentResponse:
-    """`since` is the day of the last conversation, or null if there was none."""
+    """A branch with no recent conversations in a campaign.
+
+    `since` is the date of its last conversation, or null if there was none.
+    """
 
     unit: Annotated[str, Code()]
     name: Annotated[str, Text()]

@@ -19,8 +19,8 @@ def list_topic_months(session: Session, tree: Tree, query: TopicMonthsQuery) -> 
 
     Rows are sorted by topic. Reports logged or voided today take effect tomorrow.
 
-    A group of reports counts until all of them are voided. Subtracting a single visit would reveal
-    that household's topics.
+    Reports are counted in groups, and a group is subtracted only when all its reports are voided.
+    Subtracting a single visit would reveal that household's topics.
     """
     today = clock.today()
     midnight = datetime.combine(today, time(), clock.STOCKHOLM).astimezone(UTC)

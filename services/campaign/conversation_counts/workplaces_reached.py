@@ -9,7 +9,7 @@ from services.campaign.conversations.models import Conversation
 
 
 def workplaces_reached(session: Session, tree: Tree, unit: str, year: int) -> ReachedResponse:
-    """Count the workplaces reached in a year by a unit and the units below it."""
+    """Count the workplaces where a unit and its sub-units had conversations in a year."""
     query = select(Conversation.workplace, func.sum(Conversation.count)).where(
         # Filter on the unit even for the whole party, so that the query uses the index.
         Conversation.unit.in_(tree.subtree(unit)),

@@ -17,17 +17,17 @@ REQUEST_FIELDS = ("unit", "arena", "held_on", "count", "campaign_id", "topics", 
 
 
 class Conversation(Replayable):
-    """A report of `count` conversations in one unit on one day. It never identifies the voters.
+    """A report of `count` conversations with anonymous voters, in one unit on one day.
 
     `logged_by` is an opaque reference to the volunteer. `logger_changed` is set if a merge or an
     erasure changed that reference. `corrects` is the id of the voided report that this one
     replaces.
 
-    If the report came from a visit or a tally, `door_report_id` is that visit or tally. The report
-    then counts towards `round` of the area `area_id`.
+    For door-knocking, `door_report_id` is the visit or tally that created the report. `area_id` and
+    `round` give its area and round.
 
-    `topics` is stored only to recognise replays. It is never shown, and is empty for reports from
-    an area. Topics are counted in `TopicCount`, under `topic_group`.
+    `topics` is stored only to detect replays. It is never shown, and is empty for reports from an
+    area. Topics are counted in `TopicCount`, under `topic_group`.
     """
 
     __tablename__ = "conversation"
@@ -57,8 +57,8 @@ class Conversation(Replayable):
 
     def is_replay(self, report: object) -> bool:
         """Return whether `report` is a replay of the request that created this row."""
-        # After a merge or an erasure, the phone still sends the old `logged_by`, so it is not
-        # compared.
+        # Ignore `logged_by` if a merge or an erasure changed it, because the phone still sends the
+        # old value.
         names = REQUEST_FIELDS if self.logger_changed else (*REQUEST_FIELDS, "logged_by")
         return all(getattr(self, name) == getattr(report, name) for name in names)
 
@@ -95,8 +95,8 @@ class Participation(Base):
 class TopicCount(Base):
     """The number of conversations about one topic in a group of reports.
 
-    Reports form a group if they have the same assignment, day and arrival day. Grouping hides which
-    household raised which topic. Each report without an area is its own group.
+    Reports are grouped by area assignment, conversation date and logging date. Grouping hides which
+    household raised which topic. A report without an area forms its own group.
     """
 
     __tablename__ = "group_topic"

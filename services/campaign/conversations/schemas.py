@@ -41,7 +41,7 @@ class ConversationRequest(ConversationFields):
 
 @dataclass(frozen=True, kw_only=True)
 class DoorConversations(ConversationRequest):
-    """A report created from a visit or a tally. Clients cannot set the extra fields."""
+    """A conversation report that the server builds from a door visit or a tally."""
 
     area_id: UUID
     round: int

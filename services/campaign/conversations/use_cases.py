@@ -149,10 +149,12 @@ class _ReportBatch:
 def _changed_references(
     session: Session, references: Collection[str | None]
 ) -> dict[str | None, str | None]:
-    """Map each reference to a merged member to the current id, or to None if erased.
+    """Return replacements for volunteer references to merged or erased members.
 
-    A phone may send an outdated reference long after the change. Merges and erasures are blocked
-    until the commit.
+    A merged member maps to their current id, and an erased member to None. Phones can keep sending
+    an outdated id for a long time.
+
+    Merges and erasures are blocked until this transaction commits.
     """
     ids = {each: UUID(each) for each in references if each and MEMBER_ID.fullmatch(each)}
     if not ids:

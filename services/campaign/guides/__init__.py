@@ -1,1 +1,1 @@
-"""Texts that explain roles, campaign methods and the digital introduction."""
+"""Guides that explain roles, campaign methods and the online introduction for members."""

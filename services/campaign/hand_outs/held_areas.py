@@ -16,16 +16,19 @@ from services.campaign.hand_outs.schemas import HeldAreaResponse, HeldCampaign
 from services.campaign.topics.models import Topic
 
 MAX_DOORS = 200
-"""Maximum doors listed for an area in tally mode.
+"""The maximum number of doors listed for an area where only totals are reported.
 
-It is more than a volunteer visits in one evening.
+No volunteer visits this many in one evening.
 """
 
 
 def list_held_areas(
     session: Session, tree: Tree, unit: str, assignee: str
 ) -> list[HeldAreaResponse]:
-    """Return the assignee's current areas in the unit's subtree, last assigned first."""
+    """Return the areas currently assigned to a volunteer, most recently assigned first.
+
+    Only areas in `unit` and its descendants are included.
+    """
     query = (
         select(AreaAssignment, Area.name, Area.households, Area.entrances)
         .join(Area, Area.id == AreaAssignment.area_id)

@@ -1,4 +1,4 @@
-"""Hands out the next free area of a unit, or of a door-knocking activity."""
+"""Assigns the next free area of a unit or a door-knocking activity to a volunteer."""
 
 from uuid import UUID
 
@@ -60,9 +60,10 @@ def _check_replay(stored: AreaAssignment, request: HandOutRequest) -> None:
 def _lock_next_area(
     session: Session, is_eligible: ColumnElement[bool], request: HandOutRequest
 ) -> Area:
-    """Lock and return the next free area. Raise Conflict if there is none.
+    """Lock and return the next free area. Raises Conflict if there is none.
 
-    Areas in earlier rounds come first, then areas not yet assigned in their round, then the oldest.
+    The area with the lowest round number is chosen. Ties go to areas not yet assigned in that
+    round, and then to the oldest area.
     """
     in_round = exists().where(AreaAssignment.area_id == Area.id, AreaAssignment.round == Area.round)
     is_done = in_round.where(AreaAssignment.release_reason == "done")

@@ -34,10 +34,10 @@ class HandOutRequest(AreaAssignmentRequest):
 
 @dataclass(frozen=True, kw_only=True)
 class TakeBackRequest:
-    """Selects the areas to take back from an assignee, in a unit and all units below it.
+    """A request to release a volunteer's areas in a unit and all units below it.
 
-    With `done_since`, areas that the assignee released as done since that time are reopened, so
-    they can be handed out again.
+    If `done_since` is set, areas that the volunteer marked as done after that time become available
+    again.
     """
 
     unit: Annotated[str, Code(required=True)]
@@ -47,9 +47,10 @@ class TakeBackRequest:
 
 @dataclass(frozen=True, kw_only=True)
 class TakeBackResponse:
-    """`released` counts the released areas.
+    """The result of taking back a volunteer's areas.
 
-    `reopened` counts the areas that are no longer marked as done.
+    `released` counts the released areas. `reopened` counts the areas that are no longer marked as
+    done.
     """
 
     released: Annotated[int, Count()]
@@ -89,6 +90,6 @@ class HeldAreaResponse:
 
 @dataclass(frozen=True, kw_only=True)
 class HeldAreasQuery:
-    """`assignee` defaults to the token's subject."""
+    """Selects the volunteer whose areas are listed. The default is the token's subject."""
 
     assignee: Annotated[str | None, ImpersonalText(high=64, load_default=None)]

@@ -1,4 +1,4 @@
-"""Takes back all of a volunteer's areas, such as when a phone's access is revoked."""
+"""Releases all of a volunteer's areas, for example after their access is revoked."""
 
 from datetime import UTC
 

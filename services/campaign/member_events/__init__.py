@@ -1,1 +1,1 @@
-"""Applies joins, leaves, erasures and merges to every feature that refers to a member."""
+"""Updates campaign data when a member joins, leaves, is erased or is merged."""

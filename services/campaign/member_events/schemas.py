@@ -10,7 +10,10 @@ class WithdrawnData(Data):
 
 
 class VoidedMergeData(Data):
-    """Event data for one member. Only events with the member's highest revision apply."""
+    """Event data about one member.
+
+    An event is ignored once another event about the member has a higher `revision`.
+    """
 
     member_id = Id(required=True)
     revision = Count(load_default=0)

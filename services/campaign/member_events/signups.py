@@ -24,9 +24,10 @@ def release_signups(session: Session, member_ids: Collection[UUID]) -> None:
 
 
 def restore_signups(session: Session, member_ids: Collection[UUID]) -> None:
-    """Undo `release_signups` after a leave is voided.
+    """Restore the sign-ups that were cancelled when these members left the party.
 
-    If the activity has filled up in the meantime, the member joins the waiting list.
+    This runs when a departure is voided. If an activity has filled up in the meantime, the member
+    goes on the waiting list.
     """
     is_released = Signup.member_id.in_(member_ids) & Signup.cancelled_by_leave
     for activity, signups in _lock_upcoming(session, is_released):
@@ -52,7 +53,7 @@ def erase_signups(session: Session, member_ids: Collection[UUID]) -> None:
 
 
 def reassign_signups(session: Session, member_id: UUID, into_id: UUID) -> None:
-    """Move a merged member's sign-ups to the target member.
+    """Move a merged member's sign-ups to the surviving member, `into_id`.
 
     If both signed up for the same activity, the later sign-up is cancelled.
     """
@@ -76,9 +77,10 @@ def reassign_signups(session: Session, member_id: UUID, into_id: UUID) -> None:
 
 
 def transfer_prospect_signups(session: Session, prospect_id: UUID, member_id: UUID) -> None:
-    """Give a prospect's sign-ups to activities that are not over to the member whom they became.
+    """Move a prospect's upcoming sign-ups to their new member id.
 
-    Where both signed up, the earlier sign-up stays, but rather one that is not public.
+    If an activity then has duplicate sign-ups, only one is kept. A sign-up that was not made on the
+    public page is preferred, and otherwise the earliest.
     """
     for activity, _ in _lock_upcoming(session, (Signup.prospect_id == prospect_id) & IS_ACTIVE):
         is_theirs = (Signup.prospect_id == prospect_id) | (Signup.member_id == member_id)

@@ -1,4 +1,4 @@
-"""Applies leaves, erasures and merges to everything that refers to a member."""
+"""Updates campaign data when a member leaves, is erased or is merged."""
 
 from collections.abc import Collection, Sequence
 from uuid import UUID
@@ -34,9 +34,10 @@ from services.campaign.members.known_members import delete_known_members
 
 
 def follow_memberships(session: Session, events: Sequence[Event]) -> None:
-    """Apply join and leave events.
+    """Handle events about members joining and leaving the party.
 
-    Voiding a leave restores the member's sign-ups, but not their areas. Rejoining restores neither.
+    Leaving releases the member's areas and cancels their sign-ups. If the departure is voided, only
+    the sign-ups are restored. If the member rejoins, nothing is restored.
     """
     changes = store_joins_and_leaves(session, events)
     if changes.left:
@@ -51,7 +52,10 @@ def follow_memberships(session: Session, events: Sequence[Event]) -> None:
 
 
 def _follow_prospect(session: Session, prospect_id: UUID, member_id: UUID) -> None:
-    """The member may have left, or been merged or erased, before the join arrives."""
+    """Move a prospect's sign-ups to their member id after they join the party.
+
+    The event can arrive late, when the member has already left or been merged or erased.
+    """
     lock_merges(session)
     current_id = resolve_member_ids(session, [member_id])[member_id]
     if current_id is None:
@@ -74,9 +78,9 @@ def erase_members(session: Session, member_ids: Collection[UUID]) -> None:
 
 
 def merge_members(session: Session, member_id: UUID, into_id: UUID, revision: int = 0) -> None:
-    """Move a merged member's records to the target member.
+    """Move a merged member's records to the surviving member, `into_id`.
 
-    If the target was erased, the merged member is erased too.
+    If the surviving member has been erased, the merged member is erased too.
     """
     if is_merge_void(session, member_id, revision):
         return

@@ -59,9 +59,9 @@ def store_erased(session: Session, member_ids: Collection[UUID]) -> None:
 
 
 def store_merge(session: Session, member_id: UUID, into_id: UUID, revision: int = 0) -> UUID | None:
-    """Store a merge and return the target's current id, or None if the target was erased.
+    """Store a merge, and return the surviving member's current id (None if erased).
 
-    Merges and erasures can arrive in any order.
+    Merge and erasure events can arrive in any order.
     """
     advisory_lock(session, MERGES_LOCK_ID)
     row = {"member_id": member_id, "into_id": into_id, "revision": revision}
@@ -88,7 +88,7 @@ def is_merge_void(session: Session, member_id: UUID, revision: int) -> bool:
 def void_merge(session: Session, member_id: UUID, revision: int) -> None:
     """Undo a merge, so that the member's id resolves to itself again.
 
-    Records that the merge moved stay with the target member.
+    Records that were moved to the other member are not moved back.
     """
     advisory_lock(session, MERGES_LOCK_ID)
     member = session.get(FormerMember, member_id, populate_existing=True)
@@ -98,7 +98,10 @@ def void_merge(session: Session, member_id: UUID, revision: int) -> None:
 
 
 def lock_merges(session: Session) -> None:
-    """Block leaves, merges and erasures until the commit. Call this before locking rows."""
+    """Take a shared lock that blocks member departures, merges and erasures until commit.
+
+    Call this before locking any rows.
+    """
     advisory_lock(session, MERGES_LOCK_ID, shared=True)
 
 

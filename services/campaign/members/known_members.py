@@ -14,10 +14,9 @@ from services.campaign.members.former_members import MemberDeparture, resolve_me
 
 
 class MemberUnit(Base):
-    """A member's unit, valid from `since`.
+    """The unit that a member belongs to from the date `since`.
 
-    If two rows have the same date, the higher event id wins. A row with a higher revision overrides
-    all rows with lower revisions.
+    The member's current unit is the last row when sorted by `revision`, `since` and `event_id`.
     """
 
     __tablename__ = "member_unit"

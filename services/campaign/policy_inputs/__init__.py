@@ -1,1 +1,1 @@
-"""Proposals and opinions from units."""
+"""Policy proposals and opinions that units submit to the party."""

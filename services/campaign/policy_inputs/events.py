@@ -24,7 +24,7 @@ class PolicyInputReceived(CampaignFact, subject="policy_input/{input_id}"):
 
 @dataclass(frozen=True)
 class PolicyInputAnswered(CampaignFact, subject="policy_input/{input_id}"):
-    """A policy input was answered. The unit can read the answer."""
+    """A policy proposal or opinion was answered. The submitting unit can read the answer."""
 
     input_id: UUID
     unit: UnitCode

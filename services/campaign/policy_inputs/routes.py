@@ -20,7 +20,7 @@ class PolicyInputRoutes(Service):
         response=schemas.PolicyInputReply,
     )
     def take_up_input(self, input_id: UUID, body: schemas.TakeUpRequest) -> PolicyInput:
-        """Mark a policy input as taken up."""
+        """Mark a policy proposal or opinion as under consideration."""
         with self.database.transaction() as session:
             self.get_reachable(session, PolicyInput, input_id)
             return use_cases.take_up_input(session, input_id)
@@ -32,7 +32,7 @@ class PolicyInputRoutes(Service):
         response=schemas.PolicyInputReply,
     )
     def answer_input(self, input_id: UUID, body: schemas.PolicyAnswerRequest) -> PolicyInput:
-        """Answer a policy input."""
+        """Answer a policy proposal or opinion."""
         with self.database.transaction() as session:
             self.get_reachable(session, PolicyInput, input_id)
             return use_cases.answer_input(session, input_id, body.text, body.answered_on)

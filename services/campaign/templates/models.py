@@ -16,8 +16,10 @@ MAX_VERSIONS = 200
 class Template(Replayable):
     """An activity template.
 
-    The content is stored in `TemplateVersion`, and `version` is the latest version number. Until
-    the template is shared, only its own unit and the units above and below that unit can see it.
+    The content is stored in `TemplateVersion`, and `version` is the latest version number.
+
+    A shared template is visible to all units. Otherwise it is visible only to the owning unit and
+    that unit's ancestors and descendants.
     """
 
     __tablename__ = "template"

@@ -56,7 +56,7 @@ class TemplateRoutes(Service):
 
     @route("POST", "/templates/<uuid:template_id>/unshare", "campaign:write")
     def unshare_template(self, template_id: UUID, body: ShareRequest) -> TemplateResponse:
-        """Stop sharing a template. Wheels that already use the template are not affected."""
+        """Stop sharing a template. Yearly plans that already use it are not affected."""
         with self.database.transaction() as session:
             self.get_reachable(session, Template, template_id, lock=True)
             return describe_template(session, use_cases.unshare_template(session, template_id))

@@ -82,7 +82,7 @@ def share_template(session: Session, template_id: UUID) -> Template:
 
 
 def unshare_template(session: Session, template_id: UUID) -> Template:
-    """Stop sharing a template. Wheels that already use the template are not affected."""
+    """Stop sharing a template. Yearly plans that already use it are not affected."""
     template = get_row(session, Template, template_id, lock=True)
     template.shared_at = None
     return template

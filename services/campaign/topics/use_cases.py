@@ -33,7 +33,7 @@ def add_topics(session: Session, words: Collection[str]) -> Sequence[Topic]:
 
 
 def known_topics(session: Session, words: Iterable[str]) -> Set[str]:
-    """Return the subset of `words` that is on the topic list."""
+    """Return the items of `words` that are on the party's topic list."""
     topics = set(words)
     cached = _cached_topics.setdefault(session.get_bind(), set())
     if not topics <= cached:

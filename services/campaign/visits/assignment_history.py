@@ -33,10 +33,10 @@ def assignments_of_areas(
 def assignment_at(
     assignments: Iterable[AreaAssignment], instant: datetime
 ) -> AreaAssignment | None:
-    """Return the assignment that was active at `instant`.
+    """Return the assignment that was active at `instant`, or None.
 
-    If none was, fall back to one that began or ended within CLOCK_TOLERANCE. Clock skew between
-    replicas can make assignments overlap. In that case the later one wins.
+    If there is no exact match, CLOCK_TOLERANCE is allowed at both ends. If several assignments
+    match, the latest is returned. They can overlap because of clock skew between replicas.
     """
     assignments = list(assignments)
     for tolerance in (timedelta(0), CLOCK_TOLERANCE):

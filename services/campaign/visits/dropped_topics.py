@@ -17,8 +17,8 @@ def find_dropped_topics(
 ) -> dict[UUID, list[str]]:
     """Return the topics that were not counted, by report id.
 
-    Each request is paired with its stored report, or with None if it was rejected. Reports without
-    dropped topics are left out.
+    `reports` holds (request, stored report) pairs, where the stored report is None for a rejected
+    request. Reports without dropped topics are left out.
     """
     with_topics = [
         (request.topics, stored) for request, stored in reports if stored and request.topics

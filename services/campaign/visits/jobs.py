@@ -4,7 +4,10 @@ from infra.service.job import job
 from services.campaign.visits.retention import delete_outcomes
 
 BATCH_SIZE = 10
-"""Rounds to delete per transaction. New visits to those areas wait for the commit."""
+"""The number of rounds whose visits are deleted per transaction.
+
+The transaction blocks new visits in those areas.
+"""
 
 
 class VisitJobs(Service):

@@ -10,7 +10,10 @@ from services.campaign.areas.models import Area, AreaAssignment, Household
 
 
 class Visit(Replayable):
-    """A visit to a household. It belongs to the round of the area's assignment at the time."""
+    """A volunteer's visit to a household.
+
+    `round` is copied from the area assignment that was active at the time.
+    """
 
     __tablename__ = "visit"
 

@@ -13,7 +13,7 @@ from services.campaign.areas.progress import AreaRound
 from services.campaign.visits.models import Visit
 
 RETENTION = timedelta(days=30)
-"""How long outcomes are kept after the last assignment of a round ends."""
+"""How long per-household outcomes are kept after a round's last assignment ends."""
 
 
 def delete_outcomes(session: Session, now: datetime, limit: int) -> int:

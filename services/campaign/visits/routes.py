@@ -132,15 +132,15 @@ class VisitRoutes(Service):
 
     @property
     def _reporter(self) -> str | None:
-        """The volunteer's reference, or None if the caller may report for any assignee."""
+        """The volunteer's token subject, or None if the caller can report for any volunteer."""
         return self.caller.subject if is_volunteer(self.caller) else None
 
     def _check(
         self, tree: Tree, areas: Mapping[UUID, AreaSummary], visit: schemas.VisitRequest
     ) -> None:
-        """Check that the token covers the visit's area.
+        """Check that the caller's token covers the unit of the visit's area.
 
-        An unknown area passes here and is rejected later, with an error on `area_id`.
+        Unknown areas are skipped here, because later validation rejects them.
         """
         area = areas.get(visit.area_id)
         if area is not None:

@@ -19,10 +19,10 @@ MAX_DOORS_PER_OUTCOME = 10_000
 
 
 class ReportTopics(Items):
-    """The topics of a visit or a tally.
+    """The conversation topics of a visit or a tally.
 
-    They are counted by area and day, starting the next day. They are never stored or shown on a
-    report.
+    Topics are never stored with the report. They appear only in totals per area and day, from the
+    next day onwards.
     """
 
     def __init__(self) -> None:
@@ -80,7 +80,10 @@ class TallyFields:
 
 @dataclass(frozen=True, kw_only=True)
 class TallyRequest(TallyFields):
-    """A tally. If `assignment_id` is omitted, the last assignment of that day is used."""
+    """The number of doors with each outcome, for one area and day.
+
+    `assignment_id` defaults to the area's last assignment on that day.
+    """
 
     topics: Annotated[list[str], ReportTopics()]
 
@@ -106,9 +109,10 @@ class LoggedTallyResponse(TallyResponse):
 
 @dataclass(frozen=True, kw_only=True)
 class DeviceVoidRequest(VoidRequest):
-    """Selects one device's reports in a unit and the units below it.
+    """A request to void one device's reports in a unit and the units below it.
 
-    `logged_by` identifies the device. It also matches the `assignee` of the device's areas.
+    `logged_by` identifies the device. Visits and tallies are matched by the `assignee` of their
+    area assignment.
     """
 
     unit: Annotated[str, Code(required=True)]

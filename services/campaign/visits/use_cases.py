@@ -65,7 +65,7 @@ def log_visits(
 def _is_replay(visit: Visit, request: VisitRequest) -> bool:
     """Return whether the request is a replay of the stored visit.
 
-    Topics are not stored on a visit or compared, so a replay cannot be used to guess them.
+    Topics are not compared, so that an attacker cannot discover them by replaying guesses.
     """
     return (
         visit.household_id == household_id(request.area_id, request.household)

@@ -24,9 +24,9 @@ from services.campaign.visits.models import Visit
 from services.campaign.visits.schemas import VisitRequest
 
 FINAL_OUTCOMES = ("declined", "conversation")
-"""Outcomes that finish a household for the round.
+"""Outcomes after which a household needs no more visits in the round.
 
-They outrank other outcomes even with an earlier timestamp, because phone clocks differ.
+They override other outcomes regardless of timestamps, because phone clocks can be wrong.
 """
 
 
@@ -41,9 +41,9 @@ NEVER = (0, None, None)
 
 
 class Doors:
-    """Tracks households and their valid visits in memory until `save` is called.
+    """An in-memory copy of households and their visits, excluding voided visits.
 
-    The caller must have locked the areas.
+    `save` writes the changed households to the database. The caller must have locked the areas.
     """
 
     def __init__(
@@ -95,8 +95,8 @@ class Doors:
     def _add_household(self, request: VisitRequest) -> Household:
         ordinal = self._counts[request.area_id] + 1
         if ordinal > self._areas[request.area_id].households:
-            # Put the error on `area_id`. Phones treat an error on `household` as a duplicate and
-            # discard the report.
+            # Report the error on the `area_id` field. Phones take an error on `household` to mean a
+            # duplicate, and discard the report.
             raise invalid("area_id", TOO_MANY_HOUSEHOLDS)
         self._counts[request.area_id] = ordinal
         household = new_household(request.area_id, request.household, ordinal)
@@ -126,5 +126,5 @@ def _count_door(visits: Iterable[DoorVisit], round_number: int) -> tuple[bool, b
 
 
 def _rank(visit: DoorVisit) -> tuple[int, bool, datetime, str]:
-    """Return the sort key for visits. A household shows its highest-ranked visit."""
+    """Return the sort key for visits. The highest visit determines the household's state."""
     return visit.round, visit.outcome in FINAL_OUTCOMES, visit.visited_at, visit.outcome

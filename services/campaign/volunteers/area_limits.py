@@ -1,4 +1,4 @@
-"""Limits how a phone that uses a volunteer link can take areas and mark them done."""
+"""Limits how volunteers who signed in with a link can take and complete areas."""
 
 from datetime import timedelta
 
@@ -18,11 +18,17 @@ from services.campaign.volunteers.permissions import phone_session
 MAX_AREAS_HELD = 2
 MAX_AREAS_PER_DAY = 10
 MAX_HOURS_HELD = 24
-"""Campaign does not learn that a link was withdrawn or ended early."""
+"""The maximum time that a volunteer's phone can hold an area.
+
+The limit is needed because this service is not notified when a link is revoked or ends early.
+"""
 
 
 def check_hand_out(session: Session, caller: Caller, request: HandOutRequest) -> None:
-    """Raise a Problem if the phone may not take an area. Call this before locking rows."""
+    """Raise an error unless the volunteer's phone is allowed to take an area.
+
+    Call this before locking any rows.
+    """
     link, now = phone_session(caller), clock.now()
     if link is None:
         return
@@ -56,7 +62,10 @@ def _check_count(session: Session, subject: str) -> None:
 
 
 def check_done(session: Session, caller: Caller, assignment: AreaAssignment) -> None:
-    """Raise Invalid if a phone marks an area done with no doors reported in the round."""
+    """Raise Invalid if a volunteer marks an area as done before any door is reported.
+
+    This applies only to volunteers who signed in with a link.
+    """
     if phone_session(caller) is None or assignment.release_reason != "done":
         return
     progress = session.get(AreaRound, (assignment.area_id, assignment.round))

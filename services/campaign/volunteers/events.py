@@ -12,7 +12,7 @@ class VolunteersCounted(CampaignFact, subject="unit/{unit}"):
     """The number of volunteers who logged conversations in an ISO week.
 
     The count covers a unit and the units below it. It is published for the party, districts and
-    branches after the week ends, and again if late reports or voids change it.
+    branches after the week ends. It is published again if reports are later added or voided.
     """
 
     unit: UnitCode
@@ -23,7 +23,7 @@ class VolunteersCounted(CampaignFact, subject="unit/{unit}"):
 
 @dataclass(frozen=True)
 class YearCounted(CampaignFact, subject="unit/{unit}"):
-    """The number of volunteers and workplaces in a year's conversations.
+    """The number of distinct volunteers and workplaces in a year's conversation reports.
 
     The counts cover a unit and the units below it. They are published for the party, districts and
     branches whenever a count changes.

@@ -1,6 +1,6 @@
-"""Limits how much a phone that uses a volunteer link can report.
+"""Daily reporting limits for volunteers who signed in with a link.
 
-The link is not secret, so these phones are not fully trusted.
+Volunteer links are shared openly, so their users are not fully trusted.
 """
 
 from collections import Counter
@@ -29,9 +29,9 @@ MAX_CONVERSATIONS_PER_DAY = 300
 """Voided reports do not count towards this limit, unless the reason is `withdrawn`."""
 
 MAX_REPORTS_PER_DAY = 1000
-"""The daily limit on doors and other reports combined.
+"""The daily limit on reports from one phone. Each door counts as one report.
 
-Voided reports still count, so a phone cannot report and void in an endless loop.
+Voided reports also count, so that a phone cannot add and void reports endlessly.
 """
 
 
@@ -41,9 +41,9 @@ def lock_phone(session: Session, subject: str) -> None:
 
 
 class DailyLimits:
-    """Counts new reports in a transaction and raises Invalid above a daily limit.
+    """Enforces the daily reporting limits for volunteers' phones, raising Invalid.
 
-    Create it before locking any row. The limits apply only to phones, and replays are not counted.
+    Create one instance per transaction, before locking any rows. Replayed requests are not counted.
     """
 
     def __init__(

@@ -23,7 +23,7 @@ def check_day(caller: Caller, field: str, day: date) -> None:
 
 
 def check_reference(caller: Caller, field: str, reference: str | None) -> None:
-    """Raise Invalid for `field` if a volunteer sends another person's reference."""
+    """Raise Invalid for `field` if a volunteer sends an id other than their own."""
     if is_volunteer(caller) and reference not in (None, caller.subject):
         raise invalid(field, "Volunteers can only name themselves. Use your token's subject.")
 

@@ -65,7 +65,8 @@ def _first_week(session: Session) -> date | None:
 def count_week(session: Session, tree: Tree, week: date) -> int:
     """Count a week's volunteers, publish the changed counts and return how many changed."""
     next_week = session.scalars(for_update(session, select(VolunteerWeek))).one()
-    # Delete the markers before counting, so that a concurrent report triggers another recount.
+    # Delete the `LateReport` rows before counting, so that a report arriving meanwhile triggers
+    # another recount.
     late_reports = session.scalars(
         delete(LateReport).where(LateReport.week == week).returning(LateReport.id)
     ).all()

@@ -1,1 +1,1 @@
-"""The wheel: a plan of activities for units over a term."""
+"""Yearly plans of activities ("wheels") that units follow over an electoral term."""

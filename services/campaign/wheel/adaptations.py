@@ -1,4 +1,4 @@
-"""Adaptations: a unit's own versions of wheel entries."""
+"""Lets a unit override (adapt) an entry in a yearly plan."""
 
 from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import asdict
@@ -17,7 +17,10 @@ from services.campaign.wheel.queries import get_entry
 from services.campaign.wheel.schemas import AdaptationRequest
 
 Adaptations = Mapping[UUID, list[WheelAdaptation]]
-"""Maps each entry id to its adaptations, nearest unit first."""
+"""Maps each plan entry's id to its adaptations.
+
+The unit's own adaptation comes first, followed by those of its ancestors.
+"""
 
 
 def adapt_entry(
@@ -28,7 +31,7 @@ def adapt_entry(
     unit: str,
     request: AdaptationRequest,
 ) -> WheelAdaptation:
-    """Create or replace a unit's adaptation of an entry."""
+    """Create or replace a unit's own version of an entry in a yearly plan."""
     entry = get_entry(session, wheel.id, entry_id, lock=True)
     if wheel.published_at is None:
         raise Conflict("The wheel is not published yet. Adapt it when it is.")
@@ -68,9 +71,9 @@ def adaptations_for_unit(
 
 
 class AdaptedEntry(NamedTuple):
-    """An entry's effective values for one unit.
+    """The values of a yearly plan entry for one unit, after local overrides.
 
-    `adapted_by` is the unit whose adaptation applies, if any.
+    `adapted_by` is the unit that made the overrides, if any.
     """
 
     title: str
@@ -81,7 +84,10 @@ class AdaptedEntry(NamedTuple):
 
 
 def apply_adaptations(entry: WheelEntry, adaptations: Sequence[WheelAdaptation]) -> AdaptedEntry:
-    """Apply the nearest unit's adaptation to the entry, and ignore the others."""
+    """Return the entry with only the first adaptation applied.
+
+    `adaptations` must be sorted from the unit itself up through its ancestors.
+    """
     if not adaptations:
         return AdaptedEntry(entry.title, entry.from_on, entry.to_on, False, None)
     nearest = adaptations[0]

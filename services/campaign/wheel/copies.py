@@ -1,4 +1,4 @@
-"""Copies a wheel for a later term."""
+"""Copies a yearly plan (wheel) to a later electoral term."""
 
 from datetime import date
 from uuid import UUID
@@ -22,12 +22,12 @@ from services.campaign.wheel.use_cases import create_wheel
 def copy_wheel(
     session: Session, tree: Tree, wheel_id: UUID, request: NextWheelRequest
 ) -> tuple[Wheel, bool]:
-    """Copy a wheel and its entries, with all dates moved forward by `years`.
+    """Copy a yearly plan and its entries, moving all dates forward by `request.years`.
 
     The copied entries use the latest template versions.
     """
     wheel = get_row(session, Wheel, wheel_id, lock=True)
-    # The digest excludes the source wheel's fields, because they may change before a replay.
+    # Do not hash the original wheel's fields. They can change between a request and its retry.
     source = {
         "previous_id": wheel.id,
         "title": request.title,

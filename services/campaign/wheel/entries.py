@@ -1,4 +1,4 @@
-"""Adds and withdraws wheel entries."""
+"""Adds and withdraws the entries of a yearly plan (wheel)."""
 
 from operator import attrgetter
 from uuid import UUID
@@ -26,7 +26,7 @@ request_values = attrgetter(
 def add_entry(
     session: Session, tree: Tree, wheel_id: UUID, request: EntryRequest
 ) -> tuple[WheelEntry, bool]:
-    """Add an entry to a draft or published wheel.
+    """Add an entry to a yearly plan, which can be a draft or published.
 
     The entry uses the latest template version unless the request specifies one.
     """
@@ -78,7 +78,7 @@ def _check_entry(session: Session, tree: Tree, wheel: Wheel, entry: WheelEntry) 
 
 
 def withdraw_entry(session: Session, wheel_id: UUID, entry_id: UUID) -> WheelEntry:
-    """Withdraw an entry. It remains in the wheel, marked as withdrawn."""
+    """Mark an entry in a yearly plan as withdrawn. The entry is not deleted."""
     entry = get_entry(session, wheel_id, entry_id, lock=True)
     entry.withdrawn_at = entry.withdrawn_at or clock.now()
     return entry

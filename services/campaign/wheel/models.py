@@ -11,12 +11,12 @@ from infra.organisation.tree import Tree
 
 
 class Wheel(Replayable):
-    """A plan over one term for a unit and the units below it.
+    """A yearly plan of activities for a unit and the units below it, over one term.
 
-    Those units can see the wheel once it is published.
+    The units below can see the plan once it is published.
 
     `phases` is an ordered list of non-overlapping `{"name", "from_on", "to_on"}` objects, with ISO
-    dates. `digest` identifies the request that created the wheel.
+    dates. `digest` is a hash of the create request, used to detect replays.
     """
 
     __tablename__ = "wheel"
@@ -34,7 +34,7 @@ class Wheel(Replayable):
     digest: Mapped[bytes] = mapped_column(LargeBinary)
 
     def check_days(self, from_on: date, to_on: date, field_prefix: str = "") -> None:
-        """Raise Invalid unless the dates are in order and within the term."""
+        """Raise Invalid unless the dates are in order and within the plan's period."""
         if not self.starts_on <= from_on <= self.ends_on:
             raise invalid(
                 f"{field_prefix}from",
@@ -48,10 +48,10 @@ class Wheel(Replayable):
 
 
 class WheelEntry(Replayable):
-    """An activity to hold within a date range, based on one version of a template.
+    """An entry in a yearly plan: an activity to hold within a date range.
 
-    The entry applies to `units` and the units below them. If `unit_kind` is set, it applies only to
-    units of that kind.
+    The entry is based on one version of a template. It applies to `units` and the units below them.
+    If `unit_kind` is set, it applies only to units of that kind.
 
     Entries are immutable. To change one, withdraw it and add another.
     """
@@ -83,10 +83,10 @@ class WheelEntry(Replayable):
 
 
 class WheelAdaptation(Base):
-    """A unit's own version of an entry.
+    """One unit's overrides for an entry in a yearly plan.
 
-    Units below inherit it unless they have their own adaptation. A column that is None falls back
-    to the entry's value. `version` increases with each change.
+    Columns that are None fall back to the entry's values. Lower units inherit the overrides unless
+    they have their own. `version` increases with each change.
     """
 
     __tablename__ = "wheel_adaptation"

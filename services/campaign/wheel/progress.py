@@ -1,4 +1,4 @@
-"""Counts a wheel's planned and held activities for a unit and its child units."""
+"""Counts the planned and held activities of a yearly plan (wheel), by unit."""
 
 from collections import Counter, defaultdict
 from collections.abc import Collection, Iterable, Mapping, Sequence
@@ -52,7 +52,7 @@ def wheel_progress(session: Session, tree: Tree, wheel_id: UUID, unit: str) -> A
 def count_activities(
     session: Session, tree: Tree, entry_ids: Collection[UUID], unit: str
 ) -> list[ActivityCount]:
-    """Count the entries' planned and held activities in a unit and the units below it."""
+    """Count the planned and held activities for these plan entries in a unit's subtree."""
     query = (
         select(Activity.unit, Activity.entry_id, Activity.status, func.count())
         .where(
@@ -72,7 +72,7 @@ def count_activities(
 def _units_that_dropped(
     session: Session, tree: Tree, entry_ids: Collection[UUID], unit: str
 ) -> Sequence[str]:
-    """Return one unit code for each adaptation that drops an entry."""
+    """Return the units that opted out of these entries, once per entry they dropped."""
     query = select(WheelAdaptation.unit).where(
         WheelAdaptation.entry_id.in_(entry_ids),
         WheelAdaptation.dropped,
@@ -82,7 +82,7 @@ def _units_that_dropped(
 
 
 EntriesByTarget = Mapping[tuple[str, str | None], set[UUID]]
-"""Maps each target (unit code, unit kind) to the ids of its entries."""
+"""Maps (unit code, unit kind) to the ids of the plan entries that target it."""
 
 
 def _entries_by_target(entries: Iterable[WheelEntry]) -> EntriesByTarget:

@@ -16,7 +16,7 @@ from services.campaign.wheel.models import Wheel, WheelEntry
 def list_wheels(
     session: Session, tree: Tree, query: UnitPageQuery, drafts_of: Sequence[str] | None
 ) -> Page[Wheel]:
-    """Return the wheels of a unit and the units above and below it, latest start first.
+    """Return the yearly plans of a unit, its ancestors and descendants, latest first.
 
     Drafts are included only for the units in `drafts_of`, or for all units if it is None.
     """

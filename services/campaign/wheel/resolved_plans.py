@@ -1,4 +1,4 @@
-"""The entries of a wheel as they apply to one unit."""
+"""Resolves a yearly plan (wheel) for one unit, applying that unit's overrides."""
 
 from collections import Counter
 from collections.abc import Sequence
@@ -22,9 +22,9 @@ from services.campaign.wheel.schemas import EntryPlanned, EntryWhole
 def plan_for_unit(
     session: Session, tree: Tree, wheel: Wheel, unit: str | None
 ) -> list[EntryPlanned]:
-    """Return the entries that apply to a unit, with its adaptations applied.
+    """Return the plan entries that apply to a unit, with the unit's overrides applied.
 
-    If `unit` is None, return all entries without adaptations.
+    If `unit` is None, all entries are returned unchanged.
     """
     entries = entries_of_wheel(session, wheel.id)
     if unit is None:
@@ -53,7 +53,7 @@ def entry_for_unit(
 def _with_counts(
     session: Session, tree: Tree, unit: str, entries: Sequence[WheelEntry], adaptations: Adaptations
 ) -> list[EntryPlanned]:
-    """Return the adapted entries with their counts of planned and held activities.
+    """Apply overrides to the entries, and add counts of planned and held activities.
 
     The counts cover the unit and the units below it.
     """

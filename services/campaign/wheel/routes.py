@@ -22,12 +22,12 @@ from services.campaign.wheel.resolved_plans import entry_for_unit, plan_for_unit
 class WheelRoutes(Service):
     @route("POST", "/wheels", "campaign:write", response=schemas.WheelResponse)
     def plan_wheel(self, body: schemas.WheelRequest) -> Created[Wheel]:
-        """Create a draft wheel."""
+        """Create a draft yearly plan (wheel)."""
         return self.create(use_cases.plan_wheel, body)
 
     @route("GET", "/wheels", "campaign:read", response=schemas.WheelResponse)
     def list_wheels(self, query: UnitPageQuery) -> Page[Wheel]:
-        """List the wheels of a unit and the units above and below it, latest start first."""
+        """List the yearly plans of a unit, its ancestors and descendants, latest first."""
         with self.read_only_in(query.unit) as (session, tree):
             own = self.caller.unit
             # Child units take part in planning, so they can see their parent's drafts.
@@ -36,7 +36,7 @@ class WheelRoutes(Service):
 
     @route("GET", "/wheels/<uuid:wheel_id>", "campaign:read")
     def read_wheel(self, wheel_id: UUID, query: schemas.WheelQuery) -> schemas.WheelWhole:
-        """Show a wheel and its entries. If `unit` is given, its adaptations are applied."""
+        """Show a yearly plan and its entries, with the overrides of `unit` if it is given."""
         with self.database.read_only() as session:
             tree, wheel, unit = self._read_wheel(session, wheel_id, query.unit)
             entries = plan_for_unit(session, tree, wheel, unit)
@@ -44,7 +44,7 @@ class WheelRoutes(Service):
 
     @route("PATCH", "/wheels/<uuid:wheel_id>", "campaign:write", response=schemas.WheelResponse)
     def change_wheel(self, wheel_id: UUID, body: schemas.WheelChange) -> Wheel:
-        """Update a draft or published wheel."""
+        """Update a yearly plan, which can be a draft or published."""
         with self.database.transaction() as session:
             tree, wheel = self._lock_wheel(session, wheel_id)
             use_cases.change_wheel(session, tree, wheel, body)
@@ -54,14 +54,14 @@ class WheelRoutes(Service):
         "POST", "/wheels/<uuid:wheel_id>/publish", "campaign:write", response=schemas.WheelResponse
     )
     def publish_wheel(self, wheel_id: UUID, body: schemas.PublishRequest) -> Wheel:
-        """Publish a wheel to its units."""
+        """Publish a yearly plan, making it visible to the units that it covers."""
         with self.database.transaction() as session:
             self._lock_wheel(session, wheel_id)
             return use_cases.publish_wheel(session, wheel_id)
 
     @route("POST", "/wheels/<uuid:wheel_id>/next", "campaign:write", response=schemas.WheelResponse)
     def plan_next_wheel(self, wheel_id: UUID, body: schemas.NextWheelRequest) -> Created[Wheel]:
-        """Copy a wheel and its entries for a later term."""
+        """Copy a yearly plan and its entries to a later period."""
         with self.database.transaction() as session:
             tree, _ = self._lock_wheel(session, wheel_id)
             return Created(*copy_wheel(session, tree, wheel_id, body))
@@ -70,7 +70,7 @@ class WheelRoutes(Service):
         "POST", "/wheels/<uuid:wheel_id>/entries", "campaign:write", response=schemas.EntryResponse
     )
     def add_entry(self, wheel_id: UUID, body: schemas.EntryRequest) -> Created[WheelEntry]:
-        """Add an entry to a draft or published wheel."""
+        """Add an entry to a yearly plan, which can be a draft or published."""
         with self.database.transaction() as session:
             tree, _ = self._lock_wheel(session, wheel_id)
             return Created(*add_entry(session, tree, wheel_id, body))
@@ -79,7 +79,7 @@ class WheelRoutes(Service):
     def read_entry(
         self, wheel_id: UUID, entry_id: UUID, query: schemas.WheelQuery
     ) -> schemas.EntryWhole:
-        """Show an entry and its material. If `unit` is given, its adaptation is applied."""
+        """Show a plan entry and its material, with the overrides of `unit` if it is given."""
         with self.database.read_only() as session:
             tree, wheel, unit = self._read_wheel(session, wheel_id, query.unit)
             entry = queries.get_entry(session, wheel_id, entry_id)
@@ -94,7 +94,7 @@ class WheelRoutes(Service):
     def withdraw_entry(
         self, wheel_id: UUID, entry_id: UUID, body: schemas.WithdrawRequest
     ) -> WheelEntry:
-        """Withdraw an entry. It remains in the wheel, marked as withdrawn."""
+        """Mark an entry in a yearly plan as withdrawn. The entry is not deleted."""
         with self.database.transaction() as session:
             self._lock_wheel(session, wheel_id)
             return withdraw_entry(session, wheel_id, entry_id)
@@ -108,14 +108,14 @@ class WheelRoutes(Service):
     def adapt_entry(
         self, wheel_id: UUID, entry_id: UUID, unit: str, body: schemas.AdaptationRequest
     ) -> WheelAdaptation:
-        """Create or replace a unit's adaptation of an entry."""
+        """Create or replace a unit's own version of an entry in a yearly plan."""
         with self.transaction_in(unit) as (session, tree):
             wheel = get_row(session, Wheel, wheel_id)
             return adapt_entry(session, tree, wheel, entry_id, unit, body)
 
     @route("GET", "/wheels/<uuid:wheel_id>/adoption", "campaign:read")
     def read_adoption(self, wheel_id: UUID, query: schemas.WheelQuery) -> schemas.AdoptionResponse:
-        """Show a wheel's planned and held activity counts for a unit and its child units."""
+        """Show how far a unit and its child units have carried out a yearly plan."""
         with self.database.read_only() as session:
             tree, wheel, unit = self._read_wheel(session, wheel_id, query.unit)
             return wheel_progress(session, tree, wheel_id, unit or wheel.unit)
@@ -127,10 +127,10 @@ class WheelRoutes(Service):
     def _read_wheel(
         self, session: Session, wheel_id: UUID, unit: str | None
     ) -> tuple[Tree, Wheel, str | None]:
-        """Authorise the caller to read a wheel, and return the tree, wheel and viewing unit.
+        """Check that the caller can read a yearly plan, and return (tree, wheel, unit).
 
-        The viewing unit is None if the caller reads the wheel as its owner. A draft can be read by
-        the owning unit and its child units.
+        The returned unit is the one whose overrides apply, or None for the plan's owner. Drafts can
+        be read by the owning unit and its child units.
         """
         tree, wheel = self.units.tree(session), get_row(session, Wheel, wheel_id)
         own = self.caller.unit

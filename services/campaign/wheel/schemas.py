@@ -19,7 +19,7 @@ LEVELS = ("party", "district", "branch", "association", "club")
 
 @dataclass(frozen=True, kw_only=True)
 class WheelPhase:
-    """A phase of a wheel. `to` is inclusive."""
+    """A named period within a yearly plan. The end date `to` is inclusive."""
 
     name: Annotated[str, ImpersonalText(high=MAX_PHASE_LENGTH, required=True)]
     from_on: Annotated[date, Day(FIRST_DAY, data_key="from", required=True)]
@@ -39,7 +39,7 @@ class WheelRequest:
 
 @dataclass(frozen=True, kw_only=True)
 class WheelChange:
-    """A partial update of a wheel. `phases` replaces the whole list."""
+    """A partial update of a yearly plan. `phases` replaces the whole list."""
 
     title: Annotated[str, ImpersonalText()] = UNSET
     starts_on: Annotated[date, Day(FIRST_DAY)] = UNSET
@@ -95,9 +95,9 @@ class EntryResponse(EntryRequest):
 
 @dataclass(frozen=True, kw_only=True)
 class EntryPlanned(EntryResponse):
-    """An entry as it applies to a unit, with its counts of planned and held activities.
+    """A plan entry as one unit sees it, with counts of planned and held activities.
 
-    `adapted_by` is the unit whose adaptation applies: the unit itself or one above it.
+    If the unit or one of its ancestors has overridden the entry, `adapted_by` is that unit.
     """
 
     kind: Annotated[str | None, Text(allow_none=True)]

@@ -84,9 +84,9 @@ def _check_phases(wheel: Wheel) -> None:
 
 
 def change_wheel(session: Session, tree: Tree, wheel: Wheel, request: WheelChange) -> None:
-    """Update a draft or published wheel. The caller must have locked it.
+    """Update a yearly plan. The caller must have locked it.
 
-    Raises Invalid if an active entry does not fit the new term or phases.
+    Raises Invalid if an active entry does not fit the new dates or phases.
     """
     changed = Wheel(**{name: getattr(wheel, name) for name in ("unit", *CHANGEABLE_FIELDS)})
     for name, value in provided_fields(request).items():
@@ -110,7 +110,7 @@ def change_wheel(session: Session, tree: Tree, wheel: Wheel, request: WheelChang
 
 
 def publish_wheel(session: Session, wheel_id: UUID) -> Wheel:
-    """Make a wheel visible to its units."""
+    """Make a yearly plan visible to the units that it covers."""
     wheel = get_row(session, Wheel, wheel_id, lock=True)
     if wheel.published_at is not None:
         return wheel

@@ -30,15 +30,17 @@ Refusals = dict[UUID, str]
 
 
 def void_assignment(session: Session, assignment_id: UUID) -> tuple[Assignment, bool]:
-    """Void an assignment, and move its `first` flag to the member's next one.
+    """Void an assignment. Return (assignment, changed).
 
-    Returns the assignment, and False if it was already voided.
+    `changed` is False if the assignment was already voided. If it was the member's first
+    assignment, the next one gets the `first` flag.
     """
     assignment = get_row(session, Assignment, assignment_id, lock=True)
     if assignment.voided:
         return assignment, False
     with corrected_assignment(session, assignment):
-        # Clearing the post and making the duration zero hides the row from lists and checks.
+        # Clear `post` and give the assignment zero length, so that lists and conflict checks ignore
+        # it.
         assignment.voided, assignment.first, assignment.post = True, False, None
         assignment.ended_on = assignment.started_on
     mark_first(session, assignment.member_id)
@@ -48,7 +50,7 @@ def void_assignment(session: Session, assignment_id: UUID) -> tuple[Assignment, 
 def resume_assignments(
     session: Session, tree: Tree, member_id: UUID, home: str, left_on: date
 ) -> Refusals:
-    """Reopen the assignments that ended because the member left on `left_on`.
+    """Reopen the assignments that ended when the member left the party on `left_on`.
 
     `home` is the member's unit. Returns the reason for each assignment that cannot be reopened.
     """
@@ -76,9 +78,10 @@ def resume_assignments(
 
 @contextmanager
 def corrected_assignment(session: Session, assignment: Assignment) -> Iterator[None]:
-    """Publish a void event before the block, and the corrected assignment after it.
+    """Wrap a correction to an assignment, so that subscribers learn about it.
 
-    The assignment must be locked.
+    AssignmentVoided is published on entry, and the corrected events on exit. The caller must have
+    locked the assignment.
     """
     assignment.revision = (assignment.revision or 0) + 1
     about = {"assignment_id": assignment.id}
@@ -93,7 +96,7 @@ def corrected_assignment(session: Session, assignment: Assignment) -> Iterator[N
 
 
 def mark_first(session: Session, member_id: UUID) -> None:
-    """Set `first` on the member's earliest assignment, unless another one has the flag."""
+    """Set `first` on the member's earliest assignment if no assignment has that flag."""
     query = select(Assignment).where(Assignment.member_id == member_id, ~Assignment.voided)
     ordered = query.order_by(Assignment.started_on, Assignment.id)
     assignments = session.scalars(for_update(session, ordered)).all()

@@ -30,7 +30,7 @@ TASK_ROLES = (
     "volunteer_administration",
     "local",
 )
-"""The roles that count as tasks. All other roles are posts."""
+"""The roles that count as volunteer tasks. All other roles are formal positions."""
 
 SPHERES = ("party", "public")
 Role = Annotated[str, one_of(ROLES)]
@@ -40,10 +40,10 @@ Days = Annotated[int, between(0)]
 
 @dataclass(frozen=True)
 class AssignmentStarted(MembershipFact, subject="assignment/{assignment_id}"):
-    """A member started an assignment in a unit.
+    """A member started an assignment (a role or a task) in a unit.
 
-    `first` is true for the first assignment of the member. `days_since_joined` counts from the
-    member's latest join.
+    `first` is true for the member's first assignment. `days_since_joined` counts from the member's
+    latest join date.
     """
 
     assignment_id: UUID
@@ -59,7 +59,10 @@ class AssignmentStarted(MembershipFact, subject="assignment/{assignment_id}"):
 
 @dataclass(frozen=True)
 class AssignmentEnded(MembershipFact, subject="assignment/{assignment_id}"):
-    """An assignment ended. `first` and `days_since_joined` repeat the start event."""
+    """An assignment ended.
+
+    `first` and `days_since_joined` have the same values as in the start event.
+    """
 
     assignment_id: UUID
     member_id: UUID
@@ -76,8 +79,8 @@ class AssignmentEnded(MembershipFact, subject="assignment/{assignment_id}"):
 class AssignmentVoided(MembershipFact, subject="assignment/{assignment_id}"):
     """The earlier events about an assignment were wrong.
 
-    Subscribers undo the start and the end. If the assignment was only corrected, it is published
-    again with this `revision`.
+    Subscribers should undo its start and end events. If the assignment was corrected rather than
+    removed, new events with this `revision` follow.
     """
 
     assignment_id: UUID

@@ -13,13 +13,13 @@ UNIT_KINDS_OF_ROLE = {
     "programme_officer": ("branch",),
     "union_leader": ("branch",),
 }
-"""The kinds of unit that should have each role."""
+"""Maps each required role to the kinds of unit that should fill it."""
 
 
 class Term:
     """Mixin for rows with a start date and an optional end date.
 
-    `ended_by_leave` is set to the member's leave date if leaving the party ended the term.
+    If the row ended because the member left the party, `ended_by_leave` is the date they left.
     """
 
     started_on: Mapped[date]
@@ -42,11 +42,11 @@ class Assignment(Term, Replayable):
     """A role or a task that a member holds in a unit.
 
     `post` names a position that only one member can hold at a time, and is None for other roles.
-    `first` marks the member's first assignment. `days_since_joined` is the number of days from
-    joining to `started_on`.
+    `first` marks the member's first assignment. `days_since_joined` is the number of days from the
+    member's join date to `started_on`.
 
-    `grade` and `experience` evaluate the role. `voided` marks a mistake. `revision` counts how
-    often the assignment's events have been voided.
+    `grade` and `experience` are an evaluation of the role. `voided` marks an assignment that was
+    entered by mistake. `revision` increases with each correction.
     """
 
     __tablename__ = "assignment"

@@ -12,7 +12,7 @@ FIELDS_OF_ROLES = {
 """Fields that only some roles have."""
 
 REQUIRED_FIELDS = ("title", "sphere")
-"""The fields in FIELDS_OF_ROLES that are mandatory for the roles that have them."""
+"""Fields that are required for every role listed for them in FIELDS_OF_ROLES."""
 
 
 def check_role(request: AssignmentRequest) -> None:
@@ -34,9 +34,9 @@ def check_role(request: AssignmentRequest) -> None:
 
 
 def post_of(request: AssignmentRequest) -> str | None:
-    """Return the key of the single-holder post, or None if many can hold the role.
+    """Return a key for a position that only one member can hold, or None for other roles.
 
-    An elected post is identified by its title, ignoring case and spacing.
+    An elected position is identified by its title, ignoring case and spacing.
     """
     if request.role == "welcome_officer":
         return request.role

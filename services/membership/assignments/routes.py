@@ -30,7 +30,6 @@ class AssignmentRoutes(PersonalDataRoutesBase):
         response=schemas.AssignmentResponse,
     )
     def end_assignment(self, assignment_id: UUID, body: schemas.EndRequest) -> Assignment:
-        """End an assignment."""
         with self.database.transaction() as session:
             self._check_role(self.get_reachable(session, Assignment, assignment_id, lock=True).role)
             assignment, _ = use_cases.end_assignment(session, assignment_id, body.ended_on)
@@ -88,6 +87,9 @@ class AssignmentRoutes(PersonalDataRoutesBase):
         return self.list_page(list_vacancies, query)
 
     def _check_role(self, role: str) -> None:
-        """Require `membership:appoint` for posts, because they grant access to the web pages."""
+        """Require the scope `membership:appoint` unless the role is a volunteer task.
+
+        Officer roles need the extra scope because they grant access to the web pages.
+        """
         if role not in TASK_ROLES:
             self.caller.require("membership:appoint")

@@ -31,9 +31,10 @@ class AssignmentRequest:
 
 @dataclass(frozen=True, kw_only=True)
 class AssignmentResponse(AssignmentRequest):
-    """`grade` and `experience` are the evaluation of the role.
+    """A member's role or task in a unit.
 
-    A `voided` assignment was a mistake, and lists leave it out.
+    `grade` and `experience` are an evaluation of the role. `voided` marks an assignment that was
+    entered by mistake. Lists omit voided assignments.
     """
 
     ended_on: Annotated[date | None, Day(allow_none=True)]

@@ -37,7 +37,8 @@ def start_assignment(
             is_replay=lambda stored: matches_request(stored, _with_title_of_task(request, stored)),
         )
     except Conflict:
-        # A concurrent transaction may have filled the post. If so, raise that more specific error.
+        # A concurrent transaction may have given the position to another member. If so, raise that
+        # more specific error.
         check_post_is_free(session, requested)
         raise
     if new:
@@ -50,7 +51,10 @@ def start_assignment(
 def end_assignment(
     session: Session, assignment_id: UUID, ended_on: date
 ) -> tuple[Assignment, bool]:
-    """End an assignment. Returns it, and False if it had already ended."""
+    """End an assignment. Return (assignment, changed).
+
+    `changed` is False if the assignment had already ended on that day.
+    """
     assignment = get_row(session, Assignment, assignment_id, lock=True)
     new = assignment.end(ended_on)
     if new:
@@ -115,9 +119,10 @@ def _check(
 
 
 def _with_title_of_task(request: AssignmentRequest, stored: Assignment) -> AssignmentRequest:
-    """Fill in a missing title from the stored assignment, to compare a replayed request.
+    """Return the request with its default title filled in, for replay detection.
 
-    The task's own title may have changed since the first request.
+    The title comes from the stored assignment, because the task may have been renamed since the
+    first request.
     """
     has_title = request.title is not None or request.task_id is None
     return request if has_title else replace(request, title=stored.title)

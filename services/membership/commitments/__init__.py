@@ -1,1 +1,1 @@
-"""The units' commitments under the reform programme."""
+"""Tracks which commitments in the party's reform programme each unit has fulfilled."""

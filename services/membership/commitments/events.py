@@ -21,11 +21,13 @@ class CommitmentFulfilled(MembershipFact, subject="unit/{unit}"):
 
 @dataclass(frozen=True)
 class CommitmentReopened(MembershipFact, subject="unit/{unit}"):
-    """A fulfilled commitment is open again.
+    """A commitment that was fulfilled is unfulfilled again.
 
-    The fact that fulfilled it was undone, or ended on `reopened_on`. This event cancels one
-    `commitment_fulfilled`. A commitment is fulfilled on a day if it has more fulfilments than
-    reopenings up to that day. A yearly commitment counts only that year's events.
+    The event that fulfilled it was undone, or the role that fulfilled it ended on `reopened_on`.
+
+    This event cancels one `commitment_fulfilled` event. To get the state on a given day, subtract
+    the reopenings from the fulfilments up to that day. For a yearly commitment, count only that
+    year's events.
     """
 
     unit: UnitCode

@@ -1,4 +1,4 @@
-"""Finds the commitments that counted facts and held roles fulfil."""
+"""Finds commitments that are fulfilled automatically, by events or by filled roles."""
 
 from collections.abc import Iterable, Iterator, Sequence
 from datetime import date
@@ -24,18 +24,18 @@ ROLES_OF_FACT = {
         "local",
     ),
 }
-"""Facts that are true while a member holds one of these roles.
+"""Maps each role-based condition to the roles that satisfy it.
 
-They are read from the assignments.
+These conditions are checked against assignments instead of event counts.
 """
 
 
 def fulfilled_by_facts(
     session: Session, units: Sequence[str], year: int
 ) -> Iterator[tuple[str, str, date]]:
-    """Yield (unit, key, first day) for each commitment that counted facts fulfil.
+    """Yield (unit, commitment key, date) for each automatically fulfilled commitment.
 
-    The result describes the state at the end of `year`.
+    The result describes the state at the end of `year`. The date is the first day of fulfilment.
     """
     first, last = date(year, 1, 1), date(year, 12, 31)
     days = []
@@ -54,7 +54,7 @@ def fulfilled_by_facts(
 
 
 def last_end(session: Session, unit: str, key: str) -> date | None:
-    """Return the latest end date of the unit's assignments that fulfil the commitment."""
+    """Return the date when the unit's last assignment for this commitment ended, or None."""
     roles = ROLES_OF_FACT.get(CATALOGUE[key].fact or "", ())
     query = select(func.max(Assignment.ended_on)).where(~Assignment.voided)
     return session.scalar(query.where(Assignment.unit == unit, Assignment.role.in_(roles)))

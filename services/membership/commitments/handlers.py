@@ -7,7 +7,7 @@ from services.membership.facts import fact_counts
 
 
 class CommitmentHandlers(Service):
-    """Counts the facts that fulfil commitments.
+    """Counts the events that fulfil commitments automatically.
 
     Completed courses are counted by `JourneyHandlers` instead.
     """

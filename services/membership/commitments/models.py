@@ -6,11 +6,14 @@ from sqlalchemy.orm import Mapped, mapped_column
 from infra.database import Base
 
 NOT_YEARLY = 0
-"""The `year` of a commitment that a unit fulfils once, not every year."""
+"""The value stored in `year` for one-time commitments."""
 
 
 class Commitment(Base):
-    """A fulfilment that a unit recorded itself. Only yearly commitments use `year`."""
+    """A manual record that a unit fulfilled a commitment.
+
+    `year` is NOT_YEARLY for one-time commitments.
+    """
 
     __tablename__ = "commitment"
 

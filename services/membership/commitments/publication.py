@@ -1,4 +1,4 @@
-"""Publishes events when counted facts fulfil or reopen a commitment."""
+"""Publishes events when commitments are automatically fulfilled or reopened."""
 
 from collections.abc import Sequence
 from datetime import date
@@ -65,10 +65,12 @@ def _publish_year(session: Session, units: Sequence[str], year: int) -> None:
 
 
 def _reopened_on(session: Session, before: PublishedCommitment, day: date | None) -> date:
-    """Return the day on which the commitment counts as reopened.
+    """Return the date from which a fulfilled commitment counts as unfulfilled again.
 
-    That is the day the role ended. If the fact was undone or an earlier one has arrived, it is the
-    published fulfilment day, which cancels that fulfilment entirely.
+    If a role fulfilled the commitment, this is the date the role ended.
+
+    If the fulfilment was undone or replaced by an earlier one, this is the original fulfilment
+    date. The two events then cancel out.
     """
     if day is not None and day < before.fulfilled_on:
         return before.fulfilled_on

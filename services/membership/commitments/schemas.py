@@ -11,7 +11,7 @@ from infra.validation.query_strings import UnitQuery
 
 @dataclass(frozen=True, kw_only=True)
 class CommitmentsQuery(UnitQuery):
-    """`year` defaults to the current year."""
+    """Filters for listing commitments. `year` defaults to the current year."""
 
     year: Annotated[int | None, QueryCount(2000, 2100, load_default=None)]
     reform: Annotated[str | None, Word(*REFORMS, load_default=None)]
@@ -21,10 +21,13 @@ class CommitmentsQuery(UnitQuery):
 class CommitmentResponse:
     """A commitment, with the progress of a unit and its child units.
 
-    Texts are in English, and fields ending in `_sv` are in Swedish. `fulfilled_by` describes what
-    fulfils the commitment automatically. If it is null, the fulfilment must be recorded manually.
-    `own` says whether the commitment applies to the unit itself. `children` counts the open child
-    units that it applies to.
+    Fields ending in `_sv` are in Swedish, and other texts are in English.
+
+    `fulfilled_by` describes the event that fulfils the commitment automatically. If it is null, the
+    unit must record the fulfilment manually.
+
+    `own` is true if the commitment applies to the unit itself. `children` is the number of open
+    child units that have the commitment.
     """
 
     key: Annotated[str, Text()]

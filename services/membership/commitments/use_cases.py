@@ -48,7 +48,7 @@ def list_commitments(
 ) -> list[CommitmentResponse]:
     """Return the commitments of a unit and its child units, with their progress.
 
-    Once fulfilled, a commitment that is not yearly stays fulfilled in all later years.
+    A one-time commitment stays fulfilled in later years.
     """
     unit = tree.check_known(query.unit)
     below = [node for code in tree.children(unit.code) if (node := tree.get(code)) and node.open]
@@ -76,7 +76,7 @@ def list_commitments(
 def _fulfilled_days(
     session: Session, units: Sequence[str], year: int
 ) -> dict[str, dict[str, date]]:
-    """Return the first day of fulfilment by key and unit, as of the end of the year."""
+    """Return {commitment key: {unit: date first fulfilled}} as of the end of `year`."""
     query = select(Commitment).where(
         Commitment.unit.in_(units),
         Commitment.year.in_((year, NOT_YEARLY)),

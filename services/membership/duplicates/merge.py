@@ -58,11 +58,12 @@ def merge_members(
     *,
     add_personal: bool = True,
 ) -> tuple[Member, bool]:
-    """Merge a member into the target member `into_id`.
+    """Merge a duplicate member into the member `into_id`. Return (duplicate, changed).
 
-    Returns the merged member, and False if the merge was already done. With `add_personal`, the
-    target's missing personal data is filled in from the merged member. Raises Duplicate if the
-    combined details match a third member.
+    `changed` is False if the merge was already done. With `add_personal`, the duplicate's personal
+    data fills gaps in the surviving member's data.
+
+    Raises Duplicate if the combined details match a third member.
     """
     lock_identities(session)
     # Lock in id order, so that two merges cannot deadlock.
@@ -112,7 +113,7 @@ def dismiss_duplicate(session: Session, request: DifferentRequest, must_reach: C
 def _move_details(
     session: Session, vault: Vault, member: Member, target: Member, *, add_personal: bool
 ) -> None:
-    """Move to the target the details that only the merged member has."""
+    """Fill gaps in the target's details from the merged member, then clear the source."""
     personal = vault.decrypt(target.personal)
     if add_personal:
         for name, value in vault.decrypt(member.personal).items():
@@ -125,5 +126,5 @@ def _move_details(
     target.personal = vault.encrypt(personal)
     for name, value in merged_values(mergeable_values(target), mergeable_values(member)).items():
         setattr(target, name, value)
-    # The digest stays, so that a replayed join request is still recognised.
+    # Keep the digest, so that a replay of the original registration request is still recognised.
     erase_columns(member, keep="digest")

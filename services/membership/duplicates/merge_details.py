@@ -1,4 +1,4 @@
-"""Both members' data from before a merge, stored for a month in case it was a mistake."""
+"""Stores both members' data for 30 days after a merge, so that it can be undone."""
 
 from collections.abc import Mapping
 from datetime import date, timedelta
@@ -63,7 +63,7 @@ def delete_old_details(session: Session) -> None:
 
 
 def export_details(session: Session, vault: Vault, member_id: UUID) -> list[Mapping[str, object]]:
-    """Export the merged member's data from before the merge, without the target's data."""
+    """Export a merged member's pre-merge data. The other member's data is left out."""
     merge = session.get(MergeDetails, member_id)
     if merge is None:
         return []

@@ -15,9 +15,9 @@ from services.membership.members.models import Member
 INDEX_OF_REASON = dict(zip(REASONS, NUMBER_INDEXES + LIKELY_INDEXES, strict=True))
 
 MAX_SHARING = 10
-"""A value shared by more members than this does not indicate a duplicate.
+"""If more members than this share a value, they are not reported as duplicates.
 
-An office phone number is an example.
+The value is probably something like an office phone number.
 """
 
 
@@ -38,7 +38,10 @@ def list_duplicates(session: Session, tree: Tree, query: UnitPageQuery) -> Page[
 
 
 def _pairs(reason: str, tree: Tree, unit: str) -> Select[UUID, UUID, str]:
-    """Select pairs of members that share the blind index for `reason`."""
+    """Select pairs of members who have the same value in the field named by `reason`.
+
+    Values are compared by their blind indexes.
+    """
     first, second = aliased(Member), aliased(Member)
     name = INDEX_OF_REASON[reason]
     index = getattr(Member, name)
@@ -60,7 +63,7 @@ def _pairs(reason: str, tree: Tree, unit: str) -> Select[UUID, UUID, str]:
 
 
 def merged_ids_of(session: Session, member_id: UUID) -> list[UUID]:
-    """Return the member's id, then all ids merged into it directly or indirectly."""
+    """Return `member_id`, followed by the ids of all members merged into it, recursively."""
     known = select(Member.id).where(Member.id == member_id).cte("known", recursive=True)
     merged = select(Member.id).join(known, Member.merged_into == known.c.id)
     ids = session.scalars(select(known.union(merged).c.id)).all()

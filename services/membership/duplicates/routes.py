@@ -38,7 +38,7 @@ class DuplicateRoutes(PersonalDataRoutesBase):
 
     @route("POST", "/duplicates/dismiss", "membership:write")
     def dismiss_duplicate(self, body: DifferentRequest) -> DifferentRequest:
-        """Record that two members are different people, and stop listing them."""
+        """Record that two members are different people, so they are not listed as duplicates."""
         with self.database.transaction() as session:
             must_reach = partial(self.caller.must_reach, self.tree.get(session))
             merge.dismiss_duplicate(session, body, must_reach)

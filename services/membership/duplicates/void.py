@@ -44,8 +44,8 @@ def void_merge(
 ) -> tuple[Member, bool]:
     """Undo a merge, restoring the member's details, memberships and assignments.
 
-    The target keeps anything added after the merge. Returns the member, and False if the member was
-    not merged.
+    Data added after the merge stays with the surviving member. Returns (member, changed), where
+    `changed` is False if there was no merge to undo.
     """
     lock_identities(session)
     into_id = get_row(session, Member, member_id).merged_into
@@ -61,7 +61,7 @@ def void_merge(
         raise Conflict("The merge is older than 30 days. Register the person as a new member.")
     target = members[into_id]
     must_reach(target.unit)
-    target.check_visible()  # Otherwise the duplicate would expose a protected person.
+    target.check_visible()  # The restored record could expose a protected person.
     if target.status not in MERGEABLE_STATUSES:
         raise Conflict("The other member was merged, too. Void that merge first.")
     if member.left_on is None:
@@ -84,7 +84,8 @@ def void_merge(
 def _correct_assignments(session: Session, tree: Tree, member: Member, target: Member) -> None:
     """Undo the merge's changes to both members' assignments."""
     if target.left_on is not None and member.left_on is None:
-        # The member's assignments and mentorships were ended because the target left.
+        # The merge ended the member's assignments and mentorships, because the target member had
+        # left the party.
         resume_assignments(session, tree, member.id, member.unit, target.left_on)
         resume_mentorships(session, member.id, target.left_on)
     # The target may have a different join date.
@@ -130,7 +131,7 @@ def _with_types(details: Mapping[str, Any]) -> dict[str, Any]:
 def _return_references(
     session: Session, member: Member, target: Member, details: Mapping[str, Any]
 ) -> None:
-    """Move the member's assignments, mentorships and prospect back from the target."""
+    """Give the member back the assignments, mentorships and prospect record after a merge."""
     for name, column in REFERENCES.items():
         ids = [UUID(each) for each in details[name]]
         query = select(column.class_).where(column.class_.id.in_(ids), column == target.id)

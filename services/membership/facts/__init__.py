@@ -1,1 +1,1 @@
-"""Counts what happens in each unit by day, such as conversations and activities."""
+"""Counts events such as conversations and activities, by unit and day."""

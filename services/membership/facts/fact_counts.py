@@ -1,6 +1,6 @@
-"""Counts facts: things that happen in a unit, such as conversations.
+"""Counts events in a unit, such as conversations. The code calls these "facts".
 
-Facts fulfil commitments and show that a unit is active.
+The counts fulfil commitments automatically and show whether a unit is active.
 """
 
 from collections import Counter
@@ -17,13 +17,16 @@ from infra.organisation.units import Unit
 from services.membership.facts.models import FactChange, FactCount
 
 Fact = tuple[str, str, date]
-"""A tuple of unit code, fact name and day."""
+"""One counted event, as (unit code, event name, date)."""
 
 SIGNS_OF_LIFE = ("conversation", "activity", "course")
 
 
 DIVIDED_GOALS = ("members_recruited", "members_total", "conversations")
-"""Goals for which a district has no target until one is assigned to it."""
+"""Goals whose targets the party divides among the districts.
+
+Until then, a district has no target for them.
+"""
 
 
 EVER = date.max.year
@@ -33,7 +36,7 @@ FACTS_LOCK = 20191109
 
 
 def count_facts(session: Session, facts: Iterable[Fact], change: int = 1) -> None:
-    """Increment the count of each fact. Pass `change=-1` to undo facts."""
+    """Add events to the daily counts. Pass `change=-1` to subtract them."""
     counts = Counter(facts)
     rows = [
         {"unit": unit, "fact": fact, "day": day, "count": count * change}
@@ -47,7 +50,10 @@ def count_facts(session: Session, facts: Iterable[Fact], change: int = 1) -> Non
 
 
 def _without_repeats(session: Session, facts: set[Fact]) -> set[Fact]:
-    """Drop facts already counted on the batch's latest day, as they fulfil nothing new."""
+    """Filter out events that cannot change a commitment because they are already counted.
+
+    Only the latest date in the batch is checked.
+    """
     query = select(FactCount.unit, FactCount.fact, FactCount.day).where(
         FactCount.unit.in_({unit for unit, _, _ in facts}),
         FactCount.fact.in_({fact for _, fact, _ in facts}),
@@ -58,23 +64,23 @@ def _without_repeats(session: Session, facts: set[Fact]) -> set[Fact]:
 
 
 def note_changes(session: Session, changes: Collection[tuple[str, int]]) -> None:
-    """Queue the commitments of these (unit, year) pairs for publication.
+    """Queue (unit, year) pairs for the job that publishes commitment changes.
 
-    Use EVER as the year for commitments that are not yearly. The rows stay locked until the commit,
-    so that the job sees this transaction's writes.
+    Use EVER as the year for one-time commitments. The queue rows stay locked until the commit, so
+    the job always sees this transaction's writes.
     """
     rows = [{"unit": unit, "year": year} for unit, year in changes]
     upsert_all(session, FactChange, rows, "year")
 
 
 def held_facts(fact: str, events: Iterable[Event]) -> Iterator[Fact]:
-    """Yield one `fact` per event, with the event's unit and `held_on` day."""
+    """Yield (unit, `fact`, date held) for each event."""
     for event in events:
         yield event.data["unit"], fact, event.data["held_on"]
 
 
 def activity_facts(events: Iterable[Event]) -> Iterator[Fact]:
-    """Yield the facts for activities that were held.
+    """Yield the (unit, name, date) tuples to count for activities that were held.
 
     An activity is counted again when its attendance is corrected, and is never subtracted.
     """
@@ -99,9 +105,9 @@ def breakdown_facts(events: Iterable[Event]) -> Iterator[Fact]:
 
 
 def target_facts(session: Session, events: Iterable[Event]) -> Iterator[Fact]:
-    """Yield a `district_target` fact for the party when a district has a target.
+    """Yield a party-level `district_target` entry for each district that has a target.
 
-    A district's target shows that the party has broken down that year's goals.
+    A district target proves that the party has divided that year's goals among the districts.
     """
     districts = set(session.scalars(select(Unit.code).where(Unit.kind == "district")))
     for event in events:
@@ -112,7 +118,10 @@ def target_facts(session: Session, events: Iterable[Event]) -> Iterator[Fact]:
 
 
 def last_day(fact: str, since: date) -> ScalarSelect[date]:
-    """Build a subquery for the fact's latest day after `since`, correlated with `Unit`."""
+    """Build a subquery for the last date after `since` on which a unit had this event.
+
+    The subquery is correlated with `Unit`.
+    """
     query = select(func.max(FactCount.day)).where(
         FactCount.unit == Unit.code,
         FactCount.fact == fact,
@@ -123,5 +132,5 @@ def last_day(fact: str, since: date) -> ScalarSelect[date]:
 
 
 def _within_year(day: date, year: int) -> date:
-    """Clamp the day to the year, because goals can be set before or after their year."""
+    """Clamp `day` to `year`. A goal can be set before or after the year that it is for."""
     return min(max(day, date(year, 1, 1)), date(year, 12, 31))

@@ -7,10 +7,9 @@ from infra.database import Base
 
 
 class FactCount(Base):
-    """The number of times a fact, such as a conversation, occurred in a unit on a day.
+    """The number of events of one kind, such as conversations, in a unit on a day.
 
-    Events arrive in any order, so the count is negative if a correction arrives before the
-    original.
+    The count can be temporarily negative, because a void event can arrive before the original.
     """
 
     __tablename__ = "fact_count"
@@ -22,7 +21,7 @@ class FactCount(Base):
 
 
 class FactChange(Base):
-    """Marks a unit and year whose facts changed after its commitments were published."""
+    """A queue entry for a unit and year whose commitments need to be checked again."""
 
     __tablename__ = "fact_change"
 

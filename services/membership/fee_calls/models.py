@@ -7,10 +7,9 @@ from sqlalchemy.orm import Mapped, mapped_column
 from infra.database import Base
 
 DAYS_TO_NEXT_CALL = {"will_pay": 14, "later": 7, "no_reply": 2, "wants_to_leave": None}
-"""Days until the next call, by the member's answer.
+"""Maps a member's answer to the number of days until the next call.
 
-A payment takes a few days to reach the register. No next call is scheduled for a member who wants
-to leave, because the register ends the membership.
+Payments take a few days to be registered. Members who want to leave the party are not called again.
 """
 
 ANSWERS = tuple(DAYS_TO_NEXT_CALL)

@@ -20,7 +20,10 @@ class FeeCallRequest:
 
 @dataclass(frozen=True, kw_only=True)
 class FeeCallResponse(FeeCallRequest):
-    """`call_again_on` is null for members who want to leave."""
+    """A phone call to a member about their fee.
+
+    `call_again_on` is null if the member wants to leave the party.
+    """
 
     call_again_on: Annotated[date | None, Day(allow_none=True)]
 
@@ -29,7 +32,8 @@ class FeeCallResponse(FeeCallRequest):
 class LapsingQuery(UnitPageQuery, WordsQuery, UnionQuery):
     """Selects members whose fee has expired or expires in the next `within` days.
 
-    `to_call` excludes members who were called before today and are not yet due for another call.
+    `to_call` hides members whose next call is not due yet. Members who were called today stay in
+    the list.
     """
 
     within: Annotated[int, QueryCount(0, 366, load_default=30)]

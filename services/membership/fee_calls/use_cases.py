@@ -16,7 +16,10 @@ from services.membership.personal_data.vault import Vault
 
 
 def record_call(session: Session, member: Member, request: FeeCallRequest) -> FeeCall:
-    """Store a fee call, replacing the previous one. The member must be locked."""
+    """Store a phone call about the member's fee, replacing the previous call.
+
+    The caller must have locked the member.
+    """
     if member.status != "member" or member.paid_until is None:
         raise Conflict("The person is not a member with a recorded payment, so no fee runs out.")
     check_not_future("called_on", request.called_on)
@@ -39,7 +42,10 @@ def fee_calls(session: Session, member_ids: Collection[UUID]) -> dict[UUID, FeeC
 
 
 def needs_no_call() -> ColumnElement[bool]:
-    """Build a filter for members called before today whose next call is not yet due."""
+    """Build a filter for members whose next call about the fee is not due yet.
+
+    Members who were called today do not match.
+    """
     return exists().where(
         FeeCall.member_id == Member.id,
         FeeCall.paid_until == Member.paid_until,

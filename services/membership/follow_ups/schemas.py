@@ -48,11 +48,12 @@ class EndRequest:
 
 @dataclass(frozen=True, kw_only=True)
 class NeedResponse:
-    """The support that a unit and its descendants need, and their open follow-ups.
+    """A summary of how much support a unit needs, with its open follow-ups.
 
-    `heard_on` is the latest day in the past year with a join, a conversation, an activity, a
-    course, a new assignment or a recorded commitment. A unit is `silent` if that day is more than
-    90 days ago.
+    `heard_on` is the last day in the past year when the unit or a descendant was active. New
+    members, conversations, activities, courses, new assignments and recorded commitments all count.
+
+    `silent` is true if the unit has been inactive for more than 90 days.
     """
 
     unit: Annotated[str, Code()]

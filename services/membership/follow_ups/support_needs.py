@@ -1,4 +1,4 @@
-"""Units that need support: vacancies, inactivity, falling membership."""
+"""Finds units that need support due to vacancies, inactivity or falling membership."""
 
 from collections.abc import Collection, Iterable
 from dataclasses import dataclass, field
@@ -20,7 +20,10 @@ from services.membership.members.models import Member, PastMembership, Transfer
 FOLLOWED_UP_KINDS = ("district", "branch", "association")
 YEAR = timedelta(days=365)
 INACTIVE_AFTER = timedelta(days=90)
-"""Three months, because a small branch gets no new members in most months."""
+"""A unit counts as inactive after this long without any activity.
+
+The period is long because a small branch often has months without a new member.
+"""
 
 NO_DAY = cast(null(), Date)
 
@@ -29,7 +32,7 @@ NO_DAY = cast(null(), Date)
 class UnitActivity:
     """The activity of a unit and its descendants in the past year.
 
-    `active_on` is the latest day with any activity, such as a join or a conversation.
+    `active_on` is the last day with any activity, such as a new member or a conversation.
     """
 
     members: int = 0
@@ -94,7 +97,10 @@ def _activities(
 
 
 def _last_signs_of_life(session: Session, units: Collection[str], since: date) -> Iterable[Any]:
-    """Return each unit's latest day after `since` for every kind of activity but joins."""
+    """Return one row per unit with the last date of each kind of activity after `since`.
+
+    New memberships are not included.
+    """
     fulfilled = select(func.max(Commitment.fulfilled_on)).where(
         Commitment.unit == Unit.code, Commitment.fulfilled_on > since
     )
@@ -112,7 +118,7 @@ def _last_signs_of_life(session: Session, units: Collection[str], since: date) -
 def _member_counts(units: Collection[str], since: date) -> CompoundSelect[Any]:
     """Select each unit's member count, net change after `since`, and latest join date.
 
-    No table holds earlier counts, so the change is the sum of joins, leaves and transfers.
+    Past counts are not stored, so the change is computed from members who joined, left or moved.
     """
 
     def changes(
@@ -122,7 +128,7 @@ def _member_counts(units: Collection[str], since: date) -> CompoundSelect[Any]:
         query = select(unit, literal(0), sign * func.count(), last_join)
         if unit.class_ is not Member:
             query = query.join_from(unit.class_, Member, Member.id == unit.class_.member_id)
-        # Skip merged members, because the merge target already has these joins and leaves.
+        # Skip merged members, because they are duplicates and would be counted twice.
         return query.where(unit.in_(units), day > since, Member.status != "merged").group_by(unit)
 
     now = select(Member.unit, func.count(), literal(0), NO_DAY)

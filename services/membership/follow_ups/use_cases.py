@@ -13,10 +13,10 @@ from services.membership.personal_data.vault import Vault
 def create_follow_up(
     session: Session, tree: Tree, request: FollowUpRequest, vault: Vault, reaches: Reaches
 ) -> tuple[FollowUp, bool]:
-    """Record a follow-up.
+    """Record an agreement to support a unit.
 
-    A branch's follow-up counts towards the district's commitments if the caller may act in the
-    district.
+    Supporting a branch also counts towards its district's commitments, if the caller has access to
+    that district.
     """
     values = {name: value for name, value in vars(request).items() if name != "id"}
     follow_up = FollowUp(**vars(request), digest=vault.digest("follow_up", values))

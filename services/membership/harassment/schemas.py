@@ -21,7 +21,10 @@ class ContactsResponse:
 
 @dataclass(frozen=True, kw_only=True)
 class HarassmentReportRequest:
-    """`unit` must be the party or a district, and must have harassment contacts."""
+    """A harassment report to submit.
+
+    `unit` must be the party or a district, and must have harassment contacts.
+    """
 
     id: Annotated[UUID, NewId()]
     unit: Annotated[str, Code(required=True)]
@@ -30,7 +33,7 @@ class HarassmentReportRequest:
 
 @dataclass(frozen=True, kw_only=True)
 class ReceiptResponse:
-    """`members` lists the two members who can read the report."""
+    """The receipt for a harassment report. Only the two `members` can read the report."""
 
     id: Annotated[UUID, Id()]
     members: Annotated[list[UUID], fields.List(Id())]

@@ -36,7 +36,7 @@ def name_contacts(
 
 
 def list_contacts(session: Session, query: Paging) -> Page[HarassmentContacts]:
-    """Return the units that accept reports: both contacts must be current members."""
+    """Return the harassment contacts of each unit where both are still party members."""
     present = select(Member.id).where(Member.status == "member")
     statement = select(HarassmentContacts).where(
         present.where(Member.id == HarassmentContacts.first).exists(),

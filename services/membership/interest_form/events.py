@@ -34,7 +34,7 @@ class ProspectWithdrawn(MembershipFact, subject="prospect/{prospect_id}"):
     """All of a prospect's public form requests were withdrawn or discarded as spam.
 
     The prospect is no longer counted and has no sign-ups. `asked_on` is the day the prospect was
-    first asked to join.
+    first invited to join the party.
     """
 
     prospect_id: UUID

@@ -1,4 +1,4 @@
-"""Limits for the public form. They never reveal whether the party knows a person."""
+"""Rate limits for the public form. They never reveal whether a person is registered."""
 
 from datetime import timedelta
 
@@ -14,15 +14,19 @@ from services.membership.prospects.models import OPEN_STATUSES, InterestKey, Pro
 
 MAX_DAILY_REQUESTS_PER_UNIT = 200
 MAX_PROSPECTS_PER_NUMBER = 5
-"""The limit applies per unit. It is above one because a family may share a phone."""
+"""The maximum number of prospects in one unit with the same phone number.
+
+Several are allowed because a family can share a phone.
+"""
 
 RETRY_SECONDS = 3600
 
 
 def check_unit_limit(session: Session, unit: str) -> None:
-    """Raise TooManyRequests if the unit has reached its limit for the last 24 hours.
+    """Raise TooManyRequests if the unit has had too many form requests in 24 hours.
 
-    The limit counts requests, not people, so that it does not reveal whether a person is new.
+    Repeat requests from the same person also count, so the limit does not reveal who is already
+    registered.
     """
     since = clock.now() - timedelta(days=1)
     query = select(func.count()).where(
@@ -38,11 +42,13 @@ def check_unit_limit(session: Session, unit: str) -> None:
 def prospect_of_full_number(
     session: Session, vault: Vault, request: InterestRequest
 ) -> Prospect | None:
-    """Return a prospect to reuse if the request's phone number has reached its limit.
+    """Return an existing prospect to reuse if too many prospects share this phone number.
 
-    The prospect is locked. Rejecting the request instead would reveal that the number is known, and
-    would let a stranger block its owner. A request without a phone number is limited by its e-mail
-    address.
+    Otherwise return None. The returned row is locked. The e-mail address is used if the request has
+    no phone number.
+
+    Rejecting the request would reveal that the number is registered, and would let an attacker
+    block the number's owner.
     """
     if request.phone is not None:
         is_same = Prospect.phone_mark == vault.index("phone", request.phone)

@@ -23,7 +23,7 @@ class InterestRoutes(MembershipRoutesBase):
 
     @route("POST", "/interest/withdraw", None, max_body=MAX_BODY)
     def withdraw_interest(self, body: schemas.WithdrawalRequest) -> schemas.InterestResponse:
-        """Delete the request that was sent with this key. The person's other requests stay."""
+        """Withdraw the form request that was sent with this key. Other requests are kept."""
         with self.database.transaction() as session:
             use_cases.withdraw_interest(session, body.key)
         return schemas.InterestResponse()
@@ -34,8 +34,8 @@ class InterestRoutes(MembershipRoutesBase):
     ) -> schemas.InterestResponse:
         """Discard a prospect's public form requests and sign-ups as spam.
 
-        The prospect is erased and removed from the funnel, unless an officer has also registered
-        them.
+        The prospect is also erased and removed from the recruitment statistics, unless an officer
+        has registered the same person.
         """
         with self.database.transaction() as session:
             prospect = self.get_reachable(session, Prospect, prospect_id, lock=True)

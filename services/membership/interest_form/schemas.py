@@ -18,10 +18,10 @@ class Key(Text):
 
 @dataclass(frozen=True, kw_only=True)
 class InterestRequest:
-    """A request to be contacted, with consent for the party to store the details.
+    """A person's request to be contacted, with their consent to store the details.
 
-    The person can later withdraw the request with `key`. `activity_id` is an activity that they
-    plan to attend. `conversation_id` is the conversation that sparked their interest.
+    `key` lets the person withdraw the request later. `activity_id` is an activity that they plan to
+    attend. `conversation_id` is the conversation with a volunteer that led to the request.
     """
 
     id: Annotated[UUID, NewId()]

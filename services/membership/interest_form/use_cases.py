@@ -1,6 +1,7 @@
 """Registers and withdraws requests from the public form.
 
-One person's requests share one prospect. Each key withdraws only its own request.
+All requests from one person belong to the same prospect record. Each request has its own withdrawal
+key.
 """
 
 from uuid import UUID, uuid5
@@ -142,9 +143,9 @@ def _prospect(request: InterestRequest) -> ProspectRequest:
 
 
 def withdraw_interest(session: Session, key: str) -> None:
-    """Delete the request with this key, if it still exists.
+    """Delete the form request with this key, if it still exists.
 
-    Requests are deleted when the person joins.
+    The request is already gone if the person has joined the party.
     """
     request = session.get(InterestKey, digest(key))
     if request is not None:
@@ -157,7 +158,7 @@ def withdraw_interest(session: Session, key: str) -> None:
 
 
 def discard_requests(session: Session, prospect: Prospect) -> None:
-    """Delete all requests of a locked prospect, as if their senders had withdrawn them."""
+    """Withdraw all of a prospect's form requests. The caller must have locked the prospect."""
     if prospect.status == WITHDRAWN:
         return
     requests = requests_of(session, [prospect.id])

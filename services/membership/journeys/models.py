@@ -8,11 +8,11 @@ from sqlalchemy.orm import Mapped, mapped_column
 from infra.database import Base
 
 STEPS = {"digital_introduction": "introduction", "member_education": "education"}
-"""The kinds of training that are steps of a journey."""
+"""Maps each kind of training to its step in a new member's onboarding."""
 
 
 class Obligation(NamedTuple):
-    """Training that the party owes a member, as published by the training service."""
+    """Training that the party must offer a member, as reported by the training service."""
 
     member_id: UUID
     kind: str
@@ -43,7 +43,7 @@ class Journey(Base):
 
 
 class OwedTraining(Base):
-    """A member's newest training obligation of one kind."""
+    """The latest record, per member and kind, of training that the party must offer."""
 
     __tablename__ = "journey_owed"
 
@@ -57,7 +57,10 @@ class OwedTraining(Base):
 
 
 class CompletedTraining(Base):
-    """A member's course completions by kind and day, minus voided completions."""
+    """The number of course completions per member, course kind and day.
+
+    Voided completions are subtracted.
+    """
 
     __tablename__ = "journey_completion"
 

@@ -25,13 +25,16 @@ from services.membership.mentorships.models import Mentorship
 
 NEW_MEMBER_MONTHS = 6
 OWED_MONTHS = 12
-"""A new member stays on the list for this many months while training is still owed."""
+"""The maximum months that a new member stays listed while awaiting a training offer."""
 
 NO_DUE_DAY = date(9999, 12, 31)
 
 
 def list_new_members(session: Session, tree: Tree, query: WelcomeQuery) -> Page[Newcomer]:
-    """Return the new members of a unit and its descendants, nearest deadline first."""
+    """Return the new members of a unit and its descendants.
+
+    They are sorted by the deadline for offering them training, earliest first.
+    """
     # Members without a deadline sort last. A cursor cannot hold NULL, so use a far-future date.
     order = func.coalesce(Journey.next_due_on, NO_DUE_DAY).label("due_order")
     since = clock.add_months(clock.today(), -NEW_MEMBER_MONTHS)
@@ -68,7 +71,7 @@ def units_without_welcome_officer(session: Session, tree: Tree, unit: str) -> Se
 
 
 def list_free_mentors(session: Session, tree: Tree, unit: str) -> Sequence[UUID]:
-    """The mentors in the unit or below it who have no mentee."""
+    """Return the ids of mentors without a mentee, in a unit and its descendants."""
     has_mentee = exists().where(
         Mentorship.mentor_id == Assignment.member_id, Mentorship.ended_on.is_(None)
     )

@@ -34,7 +34,7 @@ def describe_journey(session: Session, member: Member) -> JourneyResponse:
 
 
 def journey_steps(session: Session, members: Collection[UUID]) -> dict[UUID, Steps]:
-    """Return each member's journey steps. A step without any data is None."""
+    """Return each member's onboarding steps. A step without any data is None."""
     owed = owed_training(session, members)
     query = select(Journey).where(Journey.member_id.in_(members))
     journeys = {journey.member_id: journey for journey in session.scalars(query)}
@@ -51,7 +51,7 @@ def journey_steps(session: Session, members: Collection[UUID]) -> dict[UUID, Ste
 def owed_training(
     session: Session, members: Collection[UUID]
 ) -> dict[tuple[UUID, str], Obligation]:
-    """The newest obligations of these members, by member and kind."""
+    """Return the latest training obligations, keyed by (member id, kind of training)."""
     columns = [getattr(OwedTraining, name) for name in Obligation._fields]
     rows = session.execute(select(*columns).where(OwedTraining.member_id.in_(members)))
     return {(row.member_id, row.kind): Obligation(*row) for row in rows}

@@ -17,14 +17,17 @@ from services.membership.personal_data.unions import list_in_union
 class JourneyRoutes(PersonalDataRoutesBase):
     @route("GET", "/members/<uuid:member_id>/journey", "membership:read")
     def read_journey(self, member_id: UUID) -> JourneyResponse:
-        """Read a member's steps from joining to the first task."""
+        """Show a member's onboarding progress, from joining the party to their first task."""
         with self.database.read_only() as session:
             member = self.get_reachable(session, Member, member_id)
             return describe_journey(session, member)
 
     @route("GET", "/welcome", "membership:read")
     def list_newcomers(self, query: WelcomeQuery, headers: OptionalPurpose) -> WelcomeResponse:
-        """List new members by deadline, with welcome officer vacancies and free mentors."""
+        """List new members, earliest deadline for a training offer first.
+
+        The response also lists vacant welcome officer roles and mentors without a mentee.
+        """
         with self.open_view(headers.purpose, query.scope) as view:
             session = view.session
             tree = self.authorise_unit(session, query.unit)

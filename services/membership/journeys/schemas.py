@@ -63,7 +63,7 @@ class JourneyResponse(Steps):
 
 @dataclass(frozen=True, kw_only=True)
 class WelcomeQuery(UnitPageQuery, WordsQuery, UnionQuery):
-    """Filters for new members. They do not affect the vacancies or the mentors."""
+    """Filters for the list of new members. The vacancies and mentors are not filtered."""
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -79,7 +79,7 @@ class Newcomer(Steps):
 
 @dataclass(frozen=True, kw_only=True)
 class WelcomeResponse:
-    """A page of new members. Each page repeats the vacancies and the free mentors."""
+    """A page of new members. Every page includes all vacancies and available mentors."""
 
     items: Annotated[list[Newcomer], fields.List(nested(Newcomer))]
     next: Annotated[str | None, Text(allow_none=True)]

@@ -71,7 +71,10 @@ def apply_attendance(session: Session, events: Iterable[Event]) -> None:
 
 
 def store_owed_training(session: Session, obligations: Sequence[Obligation]) -> None:
-    """Store each member's newest obligation per kind, and update their next deadline."""
+    """Store each member's latest training obligation of each kind.
+
+    This also updates the member's next deadline for a training offer.
+    """
     members = {each.member_id for each in obligations}
     _lock_journeys(session, members)
     owed = owed_training(session, members)
@@ -97,7 +100,7 @@ def store_owed_training(session: Session, obligations: Sequence[Obligation]) -> 
 def store_first_days(
     session: Session, column: InstrumentedAttribute[date | None], days: Iterable[tuple[UUID, date]]
 ) -> None:
-    """Store the earliest day of each member, unless the column has an earlier one."""
+    """Store each member's earliest date in `column`. An earlier stored date is kept."""
     first_days: dict[UUID, date] = {}
     for member, day in days:
         first_days[member] = min(day, first_days.get(member, day))
@@ -123,13 +126,16 @@ def erase_journey(session: Session, member_id: UUID) -> None:
 
 
 def erase_owed_training(session: Session, member_id: UUID, opened_on: date) -> None:
-    """Delete the training obligations opened by the member's join on `opened_on`."""
+    """Delete the training obligations created when the member joined on `opened_on`."""
     of_join = (OwedTraining.member_id == member_id) & (OwedTraining.opened_on == opened_on)
     session.execute(delete(OwedTraining).where(of_join))
 
 
 def merge_journeys(session: Session, from_id: UUID, into_id: UUID) -> None:
-    """Merge two journeys, keeping the earliest dates and the newest obligations."""
+    """Merge one member's onboarding progress into another's.
+
+    The earliest completion dates and the newest training obligations are kept.
+    """
     owed = owed_training(session, [from_id]).values()
     store_owed_training(session, [each._replace(member_id=into_id) for each in owed])
     names = ("kind", "completed_on", "count")
@@ -147,12 +153,12 @@ def merge_journeys(session: Session, from_id: UUID, into_id: UUID) -> None:
 
 
 def _lock_journeys(session: Session, members: Collection[UUID]) -> None:
-    """Create missing journeys, and lock all of them until the commit."""
+    """Lock the members' `Journey` rows until the commit, creating any that are missing."""
     upsert_all(session, Journey, [{"member_id": member} for member in members], "member_id")
 
 
 def _removed_members(session: Session, members: Collection[UUID]) -> set[UUID]:
-    """Return the ids of erased or merged members, whose journeys must not be recreated."""
+    """Return the ids of the erased or merged members, so their events can be skipped."""
     if not members:
         return set()
     removed = Member.status.in_(("erased", "merged"))

@@ -1,4 +1,4 @@
-"""Voids mistaken leaves, and corrects a membership's dates, unit, source or reason."""
+"""Undoes mistaken departures from the party, and corrects membership details."""
 
 from collections.abc import Sequence
 from datetime import date
@@ -41,11 +41,13 @@ COLUMNS = {
 def void_leave(
     session: Session, tree: Tree, member: Member, left_on: date, must_reach: CheckReach
 ) -> Refusals:
-    """Undo the member's leave on `left_on`. The member must be locked.
+    """Undo the member's departure from the party on `left_on`.
 
-    If the member has since rejoined, the two memberships are combined, and the caller needs access
-    to the units of both. Returns the reason for each assignment or mentorship that cannot be
-    reopened.
+    Returns the reason for each assignment or mentorship that cannot be reopened. The caller must
+    have locked the member.
+
+    If the member has since rejoined, the two memberships are combined. This needs access to the
+    units of both memberships.
     """
     _check_status(member)
     if member.status == "left":
@@ -53,7 +55,7 @@ def void_leave(
             raise invalid("left_on", "Use the day on which the member last left.")
         member.check_home(tree)
     elif member.previous_left_on != left_on:
-        # The leave has already been voided.
+        # The departure has already been voided.
         return {}
     joined_on = member.joined_on
     with corrected(session, member):

@@ -43,14 +43,14 @@ from services.membership.prospects.joins import claim_prospect, lock_prospects, 
 from services.membership.vocabulary.use_cases import check_known_words, known_words
 
 JOINING = "Registering a member"
-"""The purpose written to a member's access log on a duplicate registration."""
+"""The purpose logged in a member's access log when a registration duplicates them."""
 
 RECENT_DAYS = 30
-"""How many days a caller without `membership:write` may backdate a join."""
+"""The maximum age of a join date, in days, for callers without `membership:write`."""
 
 
 class Join(NamedTuple):
-    """A join request, with the new member's id and the request's digest."""
+    """A registration request, with the new member's id and a hash of the request."""
 
     id: UUID
     request: MemberRequest
@@ -64,9 +64,10 @@ def join(
     vault: Vault,
     reaches: Reaches = reaches_all,
 ) -> tuple[Member, bool]:
-    """Register a member. Returns the member, and False for a replayed request.
+    """Register a member. Return (member, created).
 
-    Raises Duplicate if the person is or was a member and the caller is allowed to know that.
+    `created` is False for a replayed request. Raises Duplicate if the person matches a current or
+    former member who is visible to the caller.
     """
     return join_all(session, tree, [request], vault, reaches)[0].result()
 
@@ -96,8 +97,8 @@ def join_all(
     return create_all(
         joins,
         check=check,
-        # Skip known members, because encrypting them would be the slowest part of a repeated
-        # import.
+        # Skip members who are already stored, because encrypting their data would slow down a
+        # repeated import.
         insert=lambda valid: _insert(session, tree, [j for j in valid if j.id not in known], vault),
         stored=lambda ids: known | rows_by_id(session, Member, ids - known.keys()),
         is_replay=lambda member, join: member.digest == join.digest,
@@ -105,7 +106,10 @@ def join_all(
 
 
 def check_recent_join(request: MemberRequest) -> None:
-    """Reject old joins and former members, which need the scope `membership:write`."""
+    """Raise Invalid if the join date is old or the request registers a former member.
+
+    This check is for callers without the scope `membership:write`.
+    """
     remedy = "or use a token with the scope `membership:write`."
     if request.left_on is not None:
         raise invalid("left_on", f"Leave out `left_on` and `reason`, {remedy}")
@@ -129,11 +133,12 @@ def _check(tree: Tree, request: MemberRequest) -> None:
 def _assign_ids(
     session: Session, requests: Sequence[MemberRequest], vault: Vault
 ) -> tuple[list[Join], dict[UUID, Member]]:
-    """Give each request a member id. Returns the joins, and existing members by derived id.
+    """Choose a member id for each request. Return (registrations, stored members by id).
 
-    A missing id is derived from the whole request, so that a replay gets the same id. An id derived
-    from the person alone would reveal who is registered. A person who has since been erased gets a
-    random id.
+    If a request has no id, one is derived from all its fields, so that a replay gets the same id.
+    Deriving it from personal data alone would reveal who is registered.
+
+    A random id is used if the member with the derived id has been erased.
     """
     digests = [_digest(vault, request) for request in requests]
     derived_ids = {
@@ -187,9 +192,10 @@ def _insert(
 def _refuse_known_people(
     session: Session, tree: Tree, members: list[Member]
 ) -> dict[UUID, Problem]:
-    """Return errors by id for existing members, erased people and repeats in the batch.
+    """Return an error, by member id, for each person who cannot be registered.
 
-    Ids that already exist are skipped, because those requests are replays or conflicts.
+    A person is refused if they are already registered, were erased, or appear earlier in the batch.
+    Ids that are already stored are skipped and handled as replays or conflicts.
     """
     people = [identifying_indexes(member) for member in members]
     matches, erased = Matches(session, people), ErasedPeople(session, people)

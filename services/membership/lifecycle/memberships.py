@@ -1,4 +1,4 @@
-"""Publishes a member's memberships, and voids them after a mistake."""
+"""Publishes the events of a member's membership history, and voids mistaken ones."""
 
 from collections.abc import Iterator
 from contextlib import contextmanager
@@ -27,9 +27,10 @@ Undoing = TypeVar("Undoing", MemberMerged, MembershipVoided)
 
 @contextmanager
 def corrected(session: Session, member: Member) -> Iterator[None]:
-    """Publish void events before the block, and the corrected memberships after it.
+    """Wrap a correction to a member's history, so that subscribers learn about it.
 
-    The member must be locked.
+    MembershipVoided events are published on entry, and the corrected events on exit. The caller
+    must have locked the member.
     """
     member.revision = (member.revision or 0) + 1
     published = _present_memberships(session, member)
@@ -40,7 +41,7 @@ def corrected(session: Session, member: Member) -> Iterator[None]:
 
 
 def publish_memberships(session: Session, memberships: list[MembershipVoided]) -> None:
-    """Publish all memberships of a member, the earliest first."""
+    """Publish the events for each of a member's membership periods, oldest first."""
     for each in memberships:
         has_rejoined = each is not memberships[-1]
         outbox.append(session, *_facts(each, has_rejoined=has_rejoined))
@@ -49,7 +50,10 @@ def publish_memberships(session: Session, memberships: list[MembershipVoided]) -
 def published_memberships(
     session: Session, member: Member, event_cls: type[Undoing], **values: object
 ) -> list[Undoing]:
-    """Build an undo event for each of the member's published memberships, oldest first."""
+    """Build an undo event for each of the member's membership periods, oldest first.
+
+    Periods that were never published are skipped.
+    """
     query = select(Transfer).where(Transfer.member_id == member.id).order_by(Transfer.id)
     transfers = list(session.scalars(query))
     previous_left_on = None
@@ -102,7 +106,7 @@ def _memberships(session: Session, member: Member) -> list[PastMembership]:
 
 
 def _facts(membership: MembershipVoided, *, has_rejoined: bool) -> Iterator[Fact]:
-    """Yield the join, transfer and leave events for a membership."""
+    """Yield the MemberJoined, MemberTransferred and MemberLeft events of a membership."""
     member_id, revision = membership.member_id, membership.revision
     yield from_attributes(
         MemberJoined,

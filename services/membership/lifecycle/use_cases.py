@@ -25,12 +25,13 @@ def end_membership(
 ) -> tuple[Member, bool]:
     """End a membership, along with the member's assignments and mentorships.
 
-    Returns the member, and False if the membership had already ended.
+    Returns (member, changed), where `changed` is False for a replayed request.
     """
     member = get_row(session, Member, member_id, lock=True)
     left_on, reason = request.left_on, request.reason
     if member.previous_left_on is not None and left_on <= member.previous_left_on:
-        # A late replay of an earlier leave must not end the current membership.
+        # A delayed retry of the request that ended an earlier membership must not end the current
+        # one.
         is_replay = exists().where(
             PastMembership.member_id == member.id,
             PastMembership.left_on == left_on,
@@ -46,9 +47,9 @@ def end_membership(
 
 
 def end_assignments_and_mentorships(session: Session, member_id: UUID, left_on: date) -> None:
-    """End a leaving member's open assignments and mentorships.
+    """End the open assignments and mentorships of a member who leaves the party.
 
-    Sets `ended_by_leave`, so that they can be reopened if the leave is voided.
+    Each one gets `ended_by_leave` set, so that it can be reopened if the departure is voided.
     """
     assignments = lock_open_assignments(session, member_id)
     mentorships = lock_open_mentorships(session, member_id)
@@ -62,10 +63,12 @@ def end_assignments_and_mentorships(session: Session, member_id: UUID, left_on: 
 def transfer_member(
     session: Session, tree: Tree, member_id: UUID, request: schemas.TransferRequest
 ) -> tuple[Member, bool]:
-    """Move a member to another unit. A transfer counts as neither a join nor a leave.
+    """Move a member to another unit. Return (member, changed).
 
-    Assignments end unless they are in the new unit or one of its ancestors. Returns the member, and
-    False for a replayed request.
+    `changed` is False for a replayed request. A transfer does not count as joining or leaving the
+    party.
+
+    The member keeps only the assignments in the new unit and its ancestors.
     """
     member = get_row(session, Member, member_id, lock=True)
     unit, on = request.unit, request.on
@@ -87,7 +90,10 @@ def transfer_member(
 def rejoin_member(
     session: Session, tree: Tree, member_id: UUID, request: schemas.RejoinRequest
 ) -> tuple[Member, bool]:
-    """Readmit a former member. Returns the member, and False for a replayed request."""
+    """Readmit a former member. Return (member, changed).
+
+    `changed` is False for a replayed request.
+    """
     member = get_row(session, Member, member_id, lock=True)
     if _is_rejoin_replay(session, member, request):
         return member, False
@@ -105,8 +111,8 @@ def rejoin_member(
         reason=member.leave_reason,
     )
     member.rejoin(tree, request.unit, request.joined_on, request.source)
-    # Consents and the harassment contact role ended with the earlier membership. They were only
-    # stored in case that leave was voided.
+    # Consents and the harassment contact role ended when the member left. They were kept only in
+    # case the departure was voided.
     erase_consents(session, member.id)
     remove_recipient(session, member.id)
     session.add(past)
@@ -128,7 +134,7 @@ def _is_rejoin_replay(session: Session, member: Member, request: schemas.RejoinR
     requested = (request.unit, request.joined_on, request.source)
     if requested == (member.joined_unit, member.joined_on, member.source):
         return True
-    # Skip the first membership, because it began with a join and not a rejoin.
+    # Skip the first membership, because a rejoin request cannot have created it.
     earlier = exists().where(
         PastMembership.member_id == member.id,
         PastMembership.number > 1,

@@ -22,10 +22,10 @@ from services.membership.members.models import Member
 
 
 class ErasedIndex(Base):
-    """A blind index of an erased person, stored without the member id.
+    """A blind index (keyed hash) of an erased person, stored without the member id.
 
-    A join dated `new_from` or later is accepted as a new membership. `unit`, `protected` and
-    `identified_by` determine which requests the row can block.
+    The row blocks registrations of that person with a join date before `new_from`. `unit`,
+    `protected` and `identified_by` limit which requests it blocks.
     """
 
     __tablename__ = "erased_index"
@@ -58,7 +58,7 @@ class ErasedPeople:
                 self._rows[row.mark].append(row)
 
     def includes(self, tree: Tree, member: Member, joined_on: date) -> bool:
-        """Return whether the person's membership starting on `joined_on` was erased earlier."""
+        """Return whether registering this person with `joined_on` would undo their erasure."""
         return any(
             joined_on < row.new_from and blocks(tree, row, member.unit)
             for mark in identifying_indexes(member).values()
@@ -67,9 +67,10 @@ class ErasedPeople:
 
 
 def keep_erased_indexes(session: Session, member: Member, records: Sequence[Member]) -> None:
-    """Keep the identifying indexes of `records`, which are the member and those merged into them.
+    """Save a member's identifying blind indexes before the member is erased.
 
-    The numbers are not enough: a club's list may have only names and addresses.
+    `records` holds the member and any duplicates merged into them. Indexes of names are saved as
+    well as those of numbers, because an imported list may have no numbers.
     """
     for record in records:
         marks = set(identifying_indexes(record).values()) - {None}

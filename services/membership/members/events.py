@@ -11,18 +11,18 @@ LEAVE_REASONS = ("own_request", "unpaid", "death", "exclusion")
 Source = Annotated[str, one_of(SOURCES)]
 LeaveReason = Annotated[str, one_of(LEAVE_REASONS)]
 Revision = Annotated[int, between(1)]
-"""The number of times the earlier events have been voided.
+"""A counter that increases with each correction.
 
-Events with a lower revision are void.
+Subscribers should treat events with a lower revision as void.
 """
 
 
 @dataclass(frozen=True)
 class MemberJoined(MembershipFact, subject="member/{member_id}"):
-    """A person joined the party, or rejoined it.
+    """A person joined or rejoined the party.
 
-    `rejoined` marks a former member, and `was_prospect` a person who was known as a prospect.
-    `prospect_id` names the prospect, in the first event of the join only.
+    `rejoined` is true for a former member. `was_prospect` is true if the person was a prospect
+    before joining. `prospect_id` is omitted when a correction republishes this event.
     """
 
     member_id: UUID
@@ -40,7 +40,8 @@ class MemberJoined(MembershipFact, subject="member/{member_id}"):
 class MemberLeft(MembershipFact, subject="member/{member_id}"):
     """A membership ended.
 
-    `rejoined` is set when a correction republishes the leave of a person who has since rejoined.
+    `rejoined` is true if a correction republished this event and the person is already in a later
+    membership.
     """
 
     member_id: UUID
@@ -53,7 +54,7 @@ class MemberLeft(MembershipFact, subject="member/{member_id}"):
 
 @dataclass(frozen=True)
 class MemberTransferred(MembershipFact, subject="member/{member_id}"):
-    """A member moved to another unit. It counts as neither a join nor a leave."""
+    """A member moved to another unit. This does not count as joining or leaving the party."""
 
     member_id: UUID
     from_unit: UnitCode
@@ -71,10 +72,10 @@ class UndoneTransfer:
 
 @dataclass(frozen=True)
 class MemberMerged(MembershipFact, subject="member/{member_id}"):
-    """A duplicate member was merged into `into_id`.
+    """A duplicate member was merged into the member `into_id`.
 
-    One event is published for each of the duplicate's memberships. Subscribers undo the join in
-    `unit` and each transfer. If `left_on` is set, they also undo the leave from `left_unit`.
+    One event is published for each of the duplicate's membership periods. Subscribers should undo
+    that period: joining `unit`, each transfer, and leaving `left_unit` if `left_on` is set.
     """
 
     member_id: UUID
@@ -94,9 +95,10 @@ class MemberMerged(MembershipFact, subject="member/{member_id}"):
 class MembershipVoided(MembershipFact, subject="member/{member_id}"):
     """The earlier events about a membership were wrong.
 
-    One event is published for each of the member's memberships. Subscribers undo the join in `unit`
-    and each transfer. If `left_on` is set, they also undo the leave from `left_unit`. The corrected
-    events follow, with this `revision`.
+    One event is published for each of the member's membership periods. Subscribers should undo that
+    period: joining `unit`, each transfer, and leaving `left_unit` if `left_on` is set.
+
+    The corrected events follow, with this `revision`.
     """
 
     member_id: UUID
@@ -114,9 +116,9 @@ class MembershipVoided(MembershipFact, subject="member/{member_id}"):
 
 @dataclass(frozen=True)
 class MergeVoided(MembershipFact, subject="member/{member_id}"):
-    """A member was merged into `into_id` by mistake. Subscribers undo the merge.
+    """An earlier merge of a member into `into_id` was a mistake and has been undone.
 
-    The member's memberships are published again, with this `revision`.
+    The member's membership events are published again, with this `revision`.
     """
 
     member_id: UUID

@@ -26,28 +26,37 @@ class Column:
     """A column of `Member`."""
 
     update: str | None = None
-    """The scope that PATCH needs. A join sets such a column too. None if PATCH cannot change it."""
+    """The scope needed to change the column with PATCH, or None if PATCH cannot change it.
+
+    Columns with a scope are also set at registration.
+    """
 
     merge: Callable[[Any, Any], Any] | None = None
-    """Combines the target's value with the merged member's. None if each keeps its own."""
+    """The function that combines two members' values in a merge.
+
+    If it is None, the column is not merged.
+    """
 
     hidden: bool = False
-    """Whether other units see `empty` in place of a protected member's value."""
+    """Whether the value is hidden from other units if the member has a protected identity."""
 
     exported: bool = True
 
     erased: bool = False
-    """Whether erasure sets it to `empty`. A merge does the same to the merged member."""
+    """Whether the column is reset to `empty()` when the member is erased or merged away."""
 
     empty: Callable[[], Any] = lambda: None
 
 
 @dataclass(frozen=True, kw_only=True)
 class Encrypted:
-    """A key in `Member.personal`. It is always merged by `combine`, hidden, exported and erased."""
+    """The rules for a field in the encrypted `Member.personal` column.
+
+    All such fields are merged with `combine`, hidden for protected members, exported and erased.
+    """
 
     in_requests: bool = True
-    """Whether a join and PATCH set it, and `personal` in responses shows it."""
+    """Whether the field appears in registration requests, PATCH requests and responses."""
 
 
 FIELDS: Mapping[str, Column | Encrypted] = {
@@ -68,7 +77,7 @@ FIELDS: Mapping[str, Column | Encrypted] = {
     "prospect_id": Column(merge=combine, erased=True),
     "personal": Column(exported=False, erased=True, empty=bytes),
     "digest": Column(exported=False, erased=True),
-    # The membership itself outlives erasure, because the counts need it.
+    # These columns are kept after erasure, because the membership statistics need them.
     "id": Column(),
     "unit": Column(),
     "joined_unit": Column(),
@@ -100,7 +109,10 @@ UPDATABLE_COLUMNS = tuple(name for name, rule in COLUMNS.items() if rule.update)
 
 
 def scope_to_update(name: str) -> str:
-    """Return the scope that PATCH needs. Encrypted fields also need `membership:personal`."""
+    """Return the scope needed to change a field with PATCH.
+
+    Encrypted fields also need `membership:personal`.
+    """
     return (COLUMNS[name].update if name in COLUMNS else None) or WRITE
 
 
@@ -109,7 +121,7 @@ def mergeable_values(member: Member) -> dict[str, Any]:
 
 
 def merged_values(target: Mapping[str, Any], member: Mapping[str, Any]) -> dict[str, Any]:
-    """Combine both members' `mergeable_values` into the target's values after a merge."""
+    """Return the column values that the target member will have after a merge."""
     return {
         name: rule.merge(target[name], member[name]) for name, rule in COLUMNS.items() if rule.merge
     }

@@ -21,11 +21,13 @@ from services.membership.personal_data.vault import PersonalData, Vault
 NUMBER_INDEXES = ("personal_number_mark", "member_number_mark")
 NAME_INDEXES = ("name_email_mark", "name_phone_mark")
 IDENTIFYING_INDEXES = (*NUMBER_INDEXES, *NAME_INDEXES)
-"""Two members with the same value in one of these columns are the same person.
+"""The blind index columns where an equal value means the same person.
 
-A match on NAME_INDEXES is ignored if the personal numbers differ, because a father and son may
-share a name and a phone. The columns have no unique constraint, because a violation would reveal a
-member outside the caller's reach.
+A match on NAME_INDEXES is ignored if the personal numbers differ, because relatives can share a
+name and a phone.
+
+The columns have no unique constraint, because a violation could reveal a member in a unit that the
+caller cannot access.
 """
 
 LIKELY_INDEXES = ("email_mark", "phone_mark", "name_birth_mark")
@@ -48,11 +50,11 @@ Indexes = Mapping[str, bytes | None]
 """A person's blind indexes, keyed by column name."""
 
 Match = tuple[str, Member]
-"""The name of an index column, and a member who matches the person on that column."""
+"""A duplicate match, as (name of the matching index column, matching member)."""
 
 
 class Record(Protocol):
-    """The fields shared by a member and the stored blind index of an erased person."""
+    """The fields that `Member` and `ErasedIndex` have in common."""
 
     @property
     def unit(self) -> str: ...
@@ -65,8 +67,10 @@ class Record(Protocol):
 class Duplicate(Conflict):
     """Raised when the person is already registered, as member `member_id` in `unit`.
 
-    Not every caller may see the id. The message is the same for current and former members. Code
-    that returns this error to a caller must write an access log entry for each of `member_ids`.
+    The message is the same for current and former members. Show `member_id` only to callers who are
+    authorised to see it.
+
+    Before returning this error to a caller, write an access log entry for each of `member_ids`.
     """
 
     def __init__(self, matches: Sequence[Match]) -> None:
@@ -133,26 +137,26 @@ def caller_unit() -> str | None:
 
 
 def blocks(tree: Tree, record: Record, unit: str) -> bool:
-    """Return whether a duplicate record blocks a request about a member of `unit`.
+    """Return whether a matching record makes a request in `unit` fail as a duplicate.
 
-    A record that does not block has no effect on the response. It appears in the duplicates list of
-    a unit above both records.
+    If not, the request proceeds as if the record did not exist. The pair then shows up in the
+    duplicates list of a common ancestor unit.
     """
     caller = caller_unit()
     if caller is not None:
         is_hidden = record.protected and record.unit != caller
         if is_hidden or not tree.within(record.unit, caller):
             return False
-    # A unit-scoped token could have faked the record, so it only blocks requests in its own unit or
-    # within that token's scope.
+    # A record created with a unit-scoped token could be fake. It therefore blocks requests only in
+    # its own unit and in the units that token covers.
     author = record.identified_by
     return author is None or record.unit == unit or tree.within(unit, author)
 
 
 def lock_identities(session: Session) -> None:
-    """Take the advisory lock that prevents storing the same person twice concurrently.
+    """Take the advisory lock that stops concurrent requests from creating duplicates.
 
-    Call this before locking any row.
+    Call this before locking any rows.
     """
     advisory_lock(session, IDENTITIES_LOCK)
 

@@ -26,15 +26,18 @@ Response = TypeVar("Response", bound=MemberResponse)
 
 
 def describe_member(cls: type[Response], member: Member, **others: Any) -> Response:
-    """Build a `cls` response, without the hidden fields if the member is hidden."""
+    """Build a response of type `cls` for a member.
+
+    Sensitive fields are emptied if the member's identity is hidden from the caller.
+    """
     return from_attributes(cls, member, **others, **(hidden_values() if member.is_hidden else {}))
 
 
 @dataclass(frozen=True)
 class MemberView:
-    """A database session for showing members and logging access to their personal data.
+    """Builds member responses, and logs each access to personal data.
 
-    `vault` is set if the caller may see contact details. `whole` is true if the caller may see all
+    `vault` is set if the caller can see contact details. `whole` is true if the caller can see all
     personal data.
     """
 
@@ -63,10 +66,10 @@ class MemberView:
     def contacts(
         self, member_ids: Collection[UUID], reaches: Reaches
     ) -> Mapping[UUID, ContactResponse]:
-        """Return these members' contact details and log the access.
+        """Return the members' contact details by id, and log the access.
 
-        A value is UNSET if no purpose was stated, if the member is protected and in another unit,
-        or if the member has moved outside the caller's reach.
+        All values are UNSET if the caller stated no purpose. Otherwise, a value is UNSET if the
+        member's identity is hidden or the caller has no access to their unit.
         """
         contacts = dict.fromkeys(member_ids, UNSET)
         if self.vault is not None:
@@ -111,7 +114,7 @@ class PersonalDataRoutesBase(MembershipRoutesBase):
             raise
 
     def log_duplicates(self, duplicates: Iterable[Duplicate], purpose: str) -> None:
-        """Record in the access log that duplicate errors revealed these members to the caller."""
+        """Write an access log entry for each member that these Duplicate errors revealed."""
         ids = {member_id for duplicate in duplicates for member_id in duplicate.member_ids}
         if ids:
             who = self.caller.subject

@@ -23,15 +23,15 @@ class Member(Base):
     `moved_on` is the day of their latest transfer. `previous_left_on` is the end of the previous
     membership.
 
-    `personal` holds the encrypted fields, and is empty once the member is erased. `digest`
-    identifies the request that created the member. Columns ending in `_mark` are blind indexes.
-    Only the member's own unit can see a `protected` member's personal data.
+    `personal` holds the encrypted fields, and is empty once the member is erased. `digest` is a
+    hash of the registration request. Columns ending in `_mark` are blind indexes. Only the member's
+    own unit can see a `protected` member's personal data.
 
-    `identified_by` is the unit of the unit-scoped token, if any, that set the name, a number or an
-    address.
+    If a unit-scoped token set the member's identifying details, `identified_by` is that token's
+    unit.
 
-    `revision` counts how often the published memberships have been voided. Memberships that ended
-    on or before `unpublished_until` were imported from another register and never published.
+    `revision` increases with each correction. Memberships that ended on or before
+    `unpublished_until` were imported from another register, and have no published events.
     """
 
     __tablename__ = "member"
@@ -85,11 +85,11 @@ class Member(Base):
 
     @property
     def reason(self) -> str | None:
-        """Alias of `leave_reason`, as the field is named in responses."""
+        """The reason for leaving. Responses use this name for `leave_reason`."""
         return self.leave_reason
 
     def leave(self, left_on: date, reason: str) -> bool:
-        """End the membership. Returns False if this same leave is already recorded."""
+        """End the membership. Return False if it already ended with this date and reason."""
         if self.status != "member":
             if (self.left_on, self.leave_reason) != (left_on, reason):
                 raise Conflict(
@@ -125,7 +125,7 @@ class Member(Base):
         self.moved_on = self.left_on = self.leave_reason = self.paid_until = None
 
     def check_home(self, tree: Tree) -> None:
-        """Raise Conflict if the unit of a member being restored has since closed."""
+        """Raise Conflict if the member's unit is closed. Call this before restoring a member."""
         if not tree.check_known(self.unit).open:
             raise Conflict("The member's unit has closed. Reopen the unit first.")
 

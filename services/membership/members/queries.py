@@ -20,10 +20,10 @@ from services.membership.vocabulary.filters import WordsQuery, has_word
 def lock_eligible_member(
     session: Session, tree: Tree, member_id: UUID, unit: str, field: str, started_on: date
 ) -> Member:
-    """Lock and return a member who may start a role in the unit on `started_on`.
+    """Lock and return the member. Raises Invalid if they cannot start a role in the unit.
 
-    Raises Invalid otherwise. Unknown members, former members and members of other units get the
-    same message, so that it reveals nothing.
+    Unknown members, former members and members of other units get the same message, so that it
+    reveals nothing. `started_on` must be between the member's join date and today.
     """
     member = session.get(Member, member_id, with_for_update=True)
     if member is None or member.status != "member" or not tree.within(member.unit, unit):
@@ -40,7 +40,7 @@ def decrypt_member(vault: Vault, member: Member) -> Mapping[str, object]:
 
 
 def list_members(session: Session, tree: Tree, query: MembersQuery) -> Page[Member]:
-    """Return the members of a unit and its descendants, latest join first."""
+    """Return the members of a unit and its descendants, newest members first."""
     statement: Select[Member] = select(Member).where(
         is_within(Member.unit, tree, query.unit),
         *matches(Member, query, "status"),

@@ -14,19 +14,20 @@ from services.membership.members.models import Member, PastMembership
 from services.membership.members.schemas import CohortResponse, QuarterResponse, YearResponse
 
 JoinsAndLeaves = dict[tuple[int, int], tuple[int, int]]
-"""Maps the (year, month) of joining to (joins, leaves within the first year)."""
+"""Maps (year, month) to (members who joined then, how many of them left within a year)."""
 
 YEAR_IN_DIGITS = 10_000
 """Adding this to a date written as the integer YYYYMMDD moves it forward one year."""
 
 
 def retention_by_year(session: Session, tree: Tree, unit: str) -> list[YearResponse]:
-    """Return member retention by year and quarter for a unit and its descendants.
+    """Return member retention by year and quarter of joining, latest year first.
 
-    The years run from the current one back to the first join. `left` counts memberships that ended
-    within twelve months. `share` is None if there were no joins. A year is `complete` once twelve
-    months have passed for all its members. A membership counts in the unit where it began. A rejoin
-    counts as a new membership.
+    The result covers memberships that began in the unit or its descendants. Rejoining counts as a
+    new membership.
+
+    `left` counts the memberships that ended within twelve months. `share` is `left` divided by
+    `joined`, or None if no members joined. A period is `complete` twelve months after it ends.
     """
     counts = _counts(session, tree, unit)
     today = clock.today()

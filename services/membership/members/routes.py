@@ -62,7 +62,8 @@ class MemberRoutes(PersonalDataRoutesBase):
                     duplicate.more["member_id"] = duplicate.member_id
                 raise
             if not self.caller.reaches(tree, member.unit):
-                # The response to a replay would tell where they are, and whether still a member.
+                # Do not return the member for a replayed request. That would reveal their new unit
+                # and membership status.
                 raise Conflict("The member was registered, and has moved to another unit.")
         return Created(describe_member(MemberResponse, member), new)
 
@@ -70,7 +71,7 @@ class MemberRoutes(PersonalDataRoutesBase):
     def list_members(
         self, query: MembersQuery, headers: OptionalPurpose
     ) -> Page[ShownMemberResponse]:
-        """List the members of a unit and its descendants, latest join first."""
+        """List the members of a unit and its descendants, newest members first."""
         with self.open_view(headers.purpose) as view:
             tree = self.authorise_unit(view.session, query.unit)
             read = partial(queries.list_members, view.session, tree)
@@ -97,7 +98,7 @@ class MemberRoutes(PersonalDataRoutesBase):
 
     @route("POST", "/members/<uuid:member_id>/leave/void", "membership:write")
     def void_leave(self, member_id: UUID, body: VoidLeaveRequest) -> RestoredMemberResponse:
-        """Void a mistaken leave, and reopen the assignments and mentorships that it ended."""
+        """Undo a member's mistaken departure, and reopen their assignments and mentorships."""
         with self.database.transaction() as session:
             tree = self.unit_tree(session, lock=True)
             member = self.get_reachable(session, Member, member_id, lock=True)
@@ -108,7 +109,7 @@ class MemberRoutes(PersonalDataRoutesBase):
 
     @route("POST", "/members/<uuid:member_id>/correct", "membership:write")
     def correct_membership(self, member_id: UUID, body: CorrectionRequest) -> MemberResponse:
-        """Correct a membership's start or end. The counters are adjusted to match."""
+        """Correct how a membership started or ended. Membership statistics are updated too."""
         with self.database.transaction() as session:
             tree = self.unit_tree(session, lock=True)
             member = self.get_reachable(session, Member, member_id, lock=True)
@@ -119,7 +120,7 @@ class MemberRoutes(PersonalDataRoutesBase):
 
     @route("POST", "/members/<uuid:member_id>/transfer", "membership:write")
     def transfer(self, member_id: UUID, body: TransferRequest) -> MemberResponse:
-        """Move a member to another unit. It counts as neither a join nor a leave."""
+        """Move a member to another unit. This does not count as joining or leaving the party."""
         with self.transaction_in(body.unit) as (session, tree):
             self.get_reachable(session, Member, member_id, lock=True)
             member, _ = transfer_member(session, tree, member_id, body)

@@ -59,7 +59,7 @@ class MemberRequest:
     paid_until: Annotated[date | None, Day(load_default=None, allow_none=True)]
     # The member's number in another register.
     member_number: Annotated[str | None, Text(high=40, load_default=None, allow_none=True)]
-    # Set only when importing a former member, who is not included in any counter.
+    # Set only when importing a former member. Such members are left out of the statistics.
     left_on: Annotated[date | None, Day(load_default=None, allow_none=True)]
     reason: Annotated[str | None, Word(*LEAVE_REASONS, load_default=None, allow_none=True)]
     # Marks a protected identity, which only the member's own unit can see.
@@ -99,7 +99,10 @@ class LeaveRequest:
 
 @dataclass(frozen=True, kw_only=True)
 class VoidLeaveRequest:
-    """`left_on` must match the leave date stored in the register."""
+    """A request to undo a member's departure from the party.
+
+    `left_on` must match the stored date on which the member left.
+    """
 
     left_on: Annotated[date, Day(required=True)]
 

@@ -26,10 +26,9 @@ class MentorshipEnded(MembershipFact, subject="mentorship/{mentorship_id}"):
 
 @dataclass(frozen=True)
 class MentorshipVoided(MembershipFact, subject="mentorship/{mentorship_id}"):
-    """A mentorship was ended on `ended_on` by mistake.
+    """A mentorship's end on `ended_on` was a mistake and has been undone.
 
-    Subscribers undo its start and its end. The mentorship is then published again in its current
-    state.
+    Subscribers should undo its start and end events. New events with its current state follow.
     """
 
     mentorship_id: UUID

@@ -13,7 +13,7 @@ from services.membership.mentorships.schemas import MentorshipsQuery
 
 
 def lock_open_mentorships(session: Session, member_id: UUID) -> Sequence[Mentorship]:
-    """The open mentorships of a mentor or mentee, locked until the commit."""
+    """Lock and return the open mentorships in which the member is mentor or mentee."""
     query = select(Mentorship).where(involves(member_id), Mentorship.ended_on.is_(None))
     return session.scalars(for_update(session, query.order_by(Mentorship.id))).all()
 

@@ -11,7 +11,7 @@ from services.membership.mentorships.models import Mentorship
 class MentorshipRoutes(MembershipRoutesBase):
     @route("POST", "/mentorships", "membership:welcome", response=schemas.MentorshipResponse)
     def start_mentorship(self, body: schemas.MentorshipRequest) -> Created[Mentorship]:
-        """Give a member a mentor."""
+        """Start a mentorship in its own transaction."""
         return self.create(use_cases.start_mentorship, body)
 
     @route(

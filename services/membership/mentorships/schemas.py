@@ -23,7 +23,7 @@ class MentorshipResponse(MentorshipRequest):
 
 @dataclass(frozen=True, kw_only=True)
 class MentorshipsQuery(UnitPageQuery):
-    """`member_id` matches either the mentor or the mentee."""
+    """Filters for listing mentorships. `member_id` matches the mentor or the mentee."""
 
     member_id: Annotated[UUID | None, Id(load_default=None)]
     open: Annotated[bool | None, QueryFlag(load_default=None)]

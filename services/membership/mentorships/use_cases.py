@@ -45,7 +45,10 @@ def start_mentorship(
 def end_mentorship(
     session: Session, mentorship_id: UUID, ended_on: date
 ) -> tuple[Mentorship, bool]:
-    """End a mentorship. Returns it, and False if it had already ended."""
+    """End a mentorship. Return (mentorship, changed).
+
+    `changed` is False if the mentorship had already ended on that day.
+    """
     mentorship = get_row(session, Mentorship, mentorship_id, lock=True)
     new = mentorship.end(ended_on)
     if new:
@@ -133,8 +136,8 @@ def _check(session: Session, tree: Tree, request: MentorshipRequest) -> None:
     lock_eligible_member(
         session, tree, request.mentee_id, request.unit, "mentee_id", request.started_on
     )
-    # Only current members have open assignments. Every other id gets the same error, so that the
-    # error reveals nothing about members of other units.
+    # Former and unknown members fail this check too. All failures get the same error, so that it
+    # reveals nothing about members of other units.
     is_mentor = exists().where(
         Assignment.member_id == request.mentor_id,
         Assignment.role == "mentor",

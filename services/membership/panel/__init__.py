@@ -1,1 +1,1 @@
-"""The member panel: an anonymous survey of randomly drawn members."""
+"""The member panel: an anonymous survey of a random sample of members."""

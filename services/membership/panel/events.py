@@ -10,11 +10,12 @@ Grade = Annotated[int, between(1, 5)]
 
 @dataclass(frozen=True)
 class PanelAnswered(MembershipFact, subject="panel_wave/{wave_id}", anonymous=True):
-    """A member answered the panel. The event reveals neither the member nor the day.
+    """A member answered the member survey. The event reveals neither the member nor the day.
 
-    Answers are published when the wave closes, in groups of at least 10 per question. `unit` is the
-    member's district. It is the party instead if the district has fewer answers, or if the member
-    was registered with a unit-scoped token.
+    Answers are published when the survey round closes, in groups of at least 10 per question.
+
+    `unit` is normally the member's district. It is the whole party if the district has too few
+    answers, or if the member was registered with a unit-scoped token.
 
     Grades range from 1 (not at all) to 5 (very much). `rewarding` is only asked of members who took
     part in a local activity in the last 30 days.

@@ -1,4 +1,4 @@
-"""Waves, invitations and answers. Nothing links an answer to a member."""
+"""Survey rounds (waves), invitations and answers. No answer is linked to a member."""
 
 from datetime import date
 from uuid import UUID
@@ -42,7 +42,7 @@ class Wave(Replayable):
 
 
 class Drawn(Base):
-    """Records that a member was drawn for a wave, to prevent drawing them twice.
+    """Records that a member was sampled for a survey round, so they are invited only once.
 
     The row is not linked to an invitation token.
     """
@@ -54,10 +54,10 @@ class Drawn(Base):
 
 
 class Invitation(Base):
-    """An invitation's token hash and the unit that its answer counts for.
+    """An anonymous survey invitation: a token hash and the unit that the answer counts for.
 
-    The row is not linked to a member. Closing the wave marks all invitations `used`, so the table
-    does not reveal who answered.
+    When the survey round closes, all invitations are marked `used`. The table then cannot reveal
+    who answered.
     """
 
     __tablename__ = "panel_invitation"
@@ -69,7 +69,7 @@ class Invitation(Base):
 
 
 class Tally(Base):
-    """A district's invitation count and answers for one wave.
+    """A district's invitation count and answers for one survey round.
 
     Each answer is a string with one digit per entry in QUESTIONS, where 0 means not asked. Answers
     are stored sorted and are removed once published.

@@ -1,4 +1,4 @@
-"""Decides which of a wave's answers are published, and for which unit."""
+"""Applies small-cell suppression to a survey round's answers before publication."""
 
 from collections.abc import Mapping, Sequence
 from uuid import UUID
@@ -12,11 +12,11 @@ def answers_to_publish(wave_id: UUID, answers: Mapping[str, Sequence[str]]) -> l
     """Return one event per answer, applying small-cell suppression.
 
     `answers` maps units to answers in the format of Tally.answers. Answers from small districts are
-    pooled and published for the party. If the pool is still too small, the next smallest district
-    is added to it.
+    pooled and attributed to the whole party. If the pool is still too small, the next smallest
+    district is added to it.
 
-    Nothing is published if the whole wave has too few answers. `rewarding` is omitted if too few
-    members answered that question.
+    Nothing is published if the whole survey round has too few answers. The optional `rewarding`
+    grade is omitted if too few members gave one.
     """
     counts = {unit: _count(of_unit) for unit, of_unit in answers.items()}
     asked, rewarding = total([(0, 0), *counts.values()])
@@ -49,5 +49,8 @@ def _count(answers: Sequence[str]) -> Numbers:
 
 
 def _is_publishable(counts: Numbers) -> bool:
-    """Whether each question has enough answers, or none."""
+    """Return whether a group has enough answers to be published anonymously.
+
+    Each count must be zero or at least MIN_PANEL_ANSWERS, and one must be nonzero.
+    """
     return any(counts) and all(count == 0 or count >= MIN_PANEL_ANSWERS for count in counts)

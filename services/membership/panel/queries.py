@@ -11,12 +11,12 @@ from services.membership.panel.schemas import WaveResponse
 
 
 def list_waves(session: Session, query: Paging) -> Page[Wave]:
-    """Return a page of waves, latest opening day first."""
+    """Return a page of survey rounds, latest opening date first."""
     return page(session, select(Wave), (Wave.opens_on, Wave.id), query)
 
 
 def waves_with_counts(session: Session, waves: Sequence[Wave]) -> list[WaveResponse]:
-    """Return the waves with their invitation and answer counts."""
+    """Return the survey rounds with their invitation and answer counts."""
     sums = (
         select(Tally.wave_id, func.sum(Tally.invited), func.sum(Tally.answered))
         .where(Tally.wave_id.in_([wave.id for wave in waves]))

@@ -18,21 +18,21 @@ from services.membership.panel.sampling import invite_sample
 class PanelRoutes(MembershipRoutesBase):
     @route("POST", "/panel/waves", "membership:write")
     def plan_wave(self, body: schemas.WaveRequest) -> Created[schemas.WaveResponse]:
-        """Plan a wave."""
+        """Plan a wave (one round of the member survey)."""
         with self.transaction_in(ROOT) as (session, _):
             wave, new = use_cases.plan_wave(session, body)
             return Created(_with_counts(session, wave), new)
 
     @route("GET", "/panel/waves", "membership:read")
     def list_waves(self, query: Paging) -> Page[schemas.WaveResponse]:
-        """List the waves, latest opening day first."""
+        """List the survey waves, latest opening date first."""
         with self.read_only_in(ROOT) as (session, _):
             waves = list_waves(session, query)
             return Page(waves_with_counts(session, waves.items), waves.next)
 
     @route("GET", "/panel/waves/<uuid:wave_id>", "membership:read")
     def read_wave(self, wave_id: UUID) -> schemas.WaveResponse:
-        """Read a wave."""
+        """Read a survey wave."""
         with self.read_only_in(ROOT) as (session, _):
             return _with_counts(session, get_row(session, Wave, wave_id))
 
@@ -40,10 +40,11 @@ class PanelRoutes(MembershipRoutesBase):
     def invite(
         self, wave_id: UUID, body: schemas.InvitationsRequest
     ) -> Created[schemas.InvitationsResponse]:
-        """Invite a random sample of members. Only the first response includes their tokens.
+        """Invite a random sample of members to a survey wave.
 
-        A token lets its holder answer as the member, so no role or other scope grants this route's
-        scope.
+        Only the first response includes the invitation tokens. A token lets its holder answer as
+        the member, so `membership:panel` must be granted explicitly. No role or other scope
+        includes it.
         """
         with self.transaction_in(ROOT) as (session, tree):
             draw, tokens = invite_sample(session, tree, wave_id, body)
@@ -56,7 +57,7 @@ class PanelRoutes(MembershipRoutesBase):
 
     @route("POST", "/panel/waves/<uuid:wave_id>/close", "membership:write")
     def close_wave(self, wave_id: UUID, body: schemas.CloseRequest) -> schemas.WaveResponse:
-        """Close a wave, and publish its answers."""
+        """Close a survey wave and publish its answers."""
         with self.transaction_in(ROOT) as (session, _):
             return _with_counts(session, use_cases.close_wave(session, wave_id))
 

@@ -1,4 +1,4 @@
-"""Draws a wave's random sample of members, in proportion to district size."""
+"""Samples members randomly for a survey wave, in proportion to district size."""
 
 import secrets
 from collections import Counter, defaultdict
@@ -29,7 +29,10 @@ MEMBERS_PER_PART = 500
 
 
 class Draw(Base):
-    """A request to invite `size` members; `invited` is lower if too few members were left."""
+    """One random sample of members for a survey wave.
+
+    `size` is the requested number of members. `invited` is lower if too few were available.
+    """
 
     __tablename__ = "panel_draw"
 
@@ -42,10 +45,11 @@ class Draw(Base):
 def invite_sample(
     session: Session, tree: Tree, wave_id: UUID, request: InvitationsRequest
 ) -> tuple[Draw, MemberTokens | None]:
-    """Invite a sample of members who have not yet been drawn for the wave.
+    """Invite a random sample of the members not yet invited to the survey wave.
 
-    Returns the draw and the (member id, token) pairs, sorted by id. Tokens are not stored, so a
-    replay returns None for the pairs. If the tokens are lost, draw other members with a new seed.
+    Returns the `Draw` row and the (member id, token) pairs, sorted by id. Tokens are not stored, so
+    a repeated request returns None instead of the pairs. If the tokens are lost, invite other
+    members with a new seed.
     """
     wave = get_row(session, Wave, wave_id, lock=True)
     earlier = session.get(Draw, (wave.id, request.seed))
@@ -62,7 +66,7 @@ def invite_sample(
 
 
 def draw_members(seed: int, size: int, members: MembersByDistrict) -> MembersByDistrict:
-    """Draw `size` members, or all of them if there are fewer.
+    """Randomly select `size` members, or all members if there are fewer.
 
     The result is deterministic for a given seed and set of members.
     """
@@ -106,7 +110,8 @@ def _invite(session: Session, wave: Wave, members: MembersByDistrict) -> MemberT
     tokens: MemberTokens = []
     invitations = []
     for district, ids in members.items():
-        # Answers from a small district count for the party, because they could identify a member.
+        # If a district has few invitations, attribute its answers to the whole party. Otherwise the
+        # district could identify a respondent.
         unit = district if len(ids) >= MIN_PANEL_ANSWERS else ROOT
         for member_id in ids:
             token = secrets.token_urlsafe(32)

@@ -9,7 +9,10 @@ from infra.validation.fields import Count, Day, Flag, Id, NewId, Text
 from infra.validation.schema import ListOf
 
 MAX_DRAW_SIZE = 10_000
-"""Caps the size of one draw, so that it does not block other requests for long."""
+"""The maximum size of one random sample.
+
+The limit keeps sampling from blocking other requests for long.
+"""
 
 MAX_SAMPLE = 10_000_000
 
@@ -41,7 +44,7 @@ class WaveResponse(WaveRequest):
 
 @dataclass(frozen=True, kw_only=True)
 class InvitationsRequest:
-    """A request to invite a random sample. The same seed draws the same members."""
+    """A request to invite a random sample. The same seed selects the same members."""
 
     seed: Annotated[int, Count(required=True)]
     size: Annotated[int, Count(1, MAX_DRAW_SIZE, required=True)]
@@ -55,7 +58,7 @@ class InvitedResponse:
 
 @dataclass(frozen=True, kw_only=True)
 class InvitationsResponse(InvitationsRequest):
-    """The result of a draw. Only the first response includes the tokens."""
+    """The invited sample. Only the first response includes the invitation tokens."""
 
     wave_id: Annotated[UUID, Id()]
     invited: Annotated[int, Count()]

@@ -51,7 +51,7 @@ def record_answer(session: Session, request: PanelRequest) -> None:
 
 
 def close_wave(session: Session, wave_id: UUID) -> Wave:
-    """Close a wave and publish its answers. Does nothing if it is already closed."""
+    """Close a survey wave and publish its answers. This function is idempotent."""
     wave = get_row(session, Wave, wave_id, lock=True)
     if wave.closed_on is None:
         _close(session, wave)
@@ -76,7 +76,7 @@ def hash_token(token: str) -> bytes:
 
 
 def export_panel(session: Session, _vault: object, member_id: UUID) -> list[Mapping[str, object]]:
-    """Return the waves that the member was drawn for.
+    """Return the survey waves that the member was invited to.
 
     Answers are anonymous, so they cannot be exported.
     """

@@ -1,1 +1,1 @@
-"""The vault and what guards it: encryption, the name index, scopes and the access log."""
+"""Protects personal data with encryption, blind indexes, scopes and an access log."""

@@ -14,7 +14,10 @@ from infra.validation.query_strings import Paging
 from services.membership.personal_data.vault import Vault
 
 ACCESS_KINDS = ("read", "list", "access_log", "export", "patch", "duplicate", "search")
-"""`duplicate` means that an error revealed a current or past membership to the caller."""
+"""The kinds of access that are logged.
+
+`duplicate` means that a duplicate check revealed to the caller that a person is or was a member.
+"""
 
 
 class Access(Base):

@@ -1,4 +1,4 @@
-"""Blind indexes of word prefixes in names, for searching names that are encrypted."""
+"""Makes encrypted names searchable through blind indexes of their word prefixes."""
 
 from collections.abc import Collection, Mapping
 from uuid import UUID

@@ -16,9 +16,9 @@ from services.membership.personal_data.vault import PersonalData
 REGION = "SE"
 MAX_EMAIL_LENGTH = 254
 SIMPLE_EMAIL = re.compile(r"(?=.{1,64}@)[a-z0-9]+(?:[._+-][a-z0-9]+)*@(?P<domain>[a-z0-9.-]+)\Z")
-"""Fast path that matches most addresses.
+"""A fast path for common addresses, which skips the validation library.
 
-The validation library would leave their local part unchanged.
+The library would not change the local part of an address that matches this pattern.
 """
 
 PERSONAL_NUMBER = re.compile(r"([0-9]{2})?([0-9]{6})([-+]?)([0-9]{4})")
@@ -32,10 +32,10 @@ MAX_DAY = 31
 
 
 def normalise_personal_number(text: str) -> str:
-    """Normalise a Swedish personal number to `YYYYMMDDNNNN`. Raises ValueError if invalid.
+    """Normalise a Swedish personal number to `YYYYMMDDNNNN`.
 
-    If the century is omitted, the person is taken to be under 100 years old, or 100 or older if the
-    separator is a plus sign.
+    If the century is omitted, a plus sign as separator means that the person is 100 or older.
+    Raises ValueError if the number is invalid.
     """
     match = PERSONAL_NUMBER.fullmatch(DASHES.sub("-", "".join(text.split())))
     if match is None:

@@ -11,10 +11,13 @@ PLAIN_LETTERS = str.maketrans("øæœđðłħŧŋıþ", "oaoddlhtnit")
 """Replacements for letters that Unicode cannot split into a base letter and an accent."""
 
 OTHER_SPELLING = str.maketrans({"æ": "ae", "œ": "oe", "þ": "th"})
-"""Kjær is typed as Kjär or Kjaer."""
+"""Alternative spellings, so that a search for "Kjaer" also finds "Kjær"."""
 
 JOINERS = str.maketrans("", "", "-\u2010\u2011\u2013'\u2019`\u00b4")
-"""Anna-Karin is also typed as Annakarin, and O'Brien as OBrien."""
+"""Removes hyphens and apostrophes from names.
+
+This lets "Annakarin" find "Anna-Karin", and "OBrien" find "O'Brien".
+"""
 
 
 def typed_words(text: str) -> set[str]:

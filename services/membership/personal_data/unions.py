@@ -31,9 +31,9 @@ class UnionQuery(Paging):
 
     @property
     def scope(self) -> str:
-        """The scope required when the list is requested with a purpose.
+        """The scope that the caller needs when sending the `X-Purpose` header.
 
-        Filtering by union reveals union membership, so it requires the personal data scope.
+        Filtering by trade union reveals union membership, so it requires the personal data scope.
         """
         return PERSONAL_SCOPE if self.filters_by_union else CONTACTS_SCOPE
 
@@ -48,10 +48,10 @@ def list_in_union(
     read: Callable[[Query], Page[Item]],
     encrypted: Callable[[Item], bytes | None],
 ) -> Page[Item]:
-    """Return `read(query)` filtered by the query's union. Only the last page can be empty.
+    """Return a page from `read(query)`, filtered by trade union.
 
-    `encrypted` returns an item's encrypted personal data. `vault` is None if the caller stated no
-    purpose.
+    Only the last page can be empty. `encrypted` returns an item's encrypted personal data. `vault`
+    is None if the request has no `X-Purpose` header.
     """
     if not query.filters_by_union:
         return read(query)

@@ -25,9 +25,10 @@ class WrongDataKey(Unavailable):
 
 
 class BlindKey(Base):
-    """The encrypted key of the blind indexes, once for each data key that has encrypted data.
+    """An encrypted copy of the blind index key.
 
-    So the rows tell which data keys the register needs.
+    There is one copy per data key in use, so these rows show which data keys are needed to read the
+    database.
     """
 
     __tablename__ = "blind_key"
@@ -84,10 +85,10 @@ class Vault:
         return self._blind_index.index(kind, value)
 
     def digest(self, kind: str, request: Mapping[str, object]) -> bytes:
-        """Return a digest that identifies a request and its sender.
+        """Return a keyed hash of the request and its sender, for detecting replays.
 
-        The content itself is not stored. Only the same sender can replay the request, because
-        another caller could use a match to confirm a guess about the encrypted data.
+        The sender is included so that another caller cannot confirm a guess about the encrypted
+        data by replaying it.
         """
         content = {"sender": self._sender, "request": request}
         return self.index(
@@ -105,7 +106,7 @@ class Vaults:
     def open(self, database: Database, sender: str = "") -> Vault:
         """Return a vault for `sender`.
 
-        Call this outside a transaction, because the first call may open its own.
+        Call this outside a transaction, because the first call may start a transaction itself.
         """
         if self._blind_index is None:
             self._blind_index = BlindIndex(self._read_key(database))
@@ -120,13 +121,16 @@ class Vaults:
                 return bytes.fromhex(copies[0]["key"])
             sealed = self._cipher.encrypt(copies[0] if copies else {"key": secrets.token_hex(32)})
             row_id = max((row.id for row in rows), default=0) + 1
-            # Another process may take the id first, so the loop reads again.
+            # Another process may insert this id first, so the next iteration re-reads the keys.
             with database.transaction() as session:
                 insert_ignore(session, BlindKey, [{"id": row_id, "sealed": sealed}])
 
 
 def check_key(session: Session, cipher: Cipher) -> None:
-    """Raise WrongDataKey, unless the keys fit the whole register. Any key fits an unused one."""
+    """Raise WrongDataKey if the configured keys cannot decrypt all stored data.
+
+    The check always passes if nothing has been encrypted yet.
+    """
     for encrypted in session.scalars(select(BlindKey.sealed)).all():
         _decrypt(cipher, encrypted)
 

@@ -1,1 +1,1 @@
-"""Work on all personal data at once: export, erasure and key rotation."""
+"""Exports, erases and re-encrypts personal data across all features."""

@@ -43,26 +43,26 @@ ERASE_FUNCTIONS: tuple[Callable[[Session, UUID], None], ...] = (
 
 
 def erase_member(session: Session, member_id: UUID, reaches: Reaches) -> tuple[Member, bool]:
-    """Erase a former member and those merged into them.
+    """Erase the personal data of a former member and of their merged duplicates.
 
-    Returns the member, and whether there was anything to erase. Dates, units, source and reason
-    stay, for the counts. So do prospects of units that the caller does not reach, and the blind
-    indexes that identify the person.
+    Returns (member, whether anything was erased). Dates, units, source and reason for leaving are
+    kept for statistics. Blind indexes that identify the person are also kept, as are prospect
+    records outside the caller's units.
     """
-    # Lock the member before reading the merged members. A merge locks both sides, so the list
-    # cannot change.
+    # Lock the member first, so that a concurrent merge cannot change the list of merged duplicates.
     member = get_row(session, Member, member_id, lock=True)
     if member.status == "member":
         raise Conflict("The membership has not ended. End it before you erase the member.")
     members = [
         get_row(session, Member, each, lock=True) for each in merged_ids_of(session, member_id)
     ]
-    # A merged member has no personal data left, but still has the digest of the join request.
+    # A merged duplicate has no personal data, but the digest of its registration request must still
+    # be erased.
     not_erased = [each for each in members if each.personal or each.digest]
     keep_erased_indexes(session, member, not_erased)
     for each in not_erased:
-        # This must run before `_erase`, because it finds the prospects by the member's blind
-        # indexes.
+        # Delete matching prospects first. The lookup needs the member's blind indexes, which
+        # `_erase` removes.
         delete_same_person(session, each.id, reaches)
         _erase(session, each)
     outbox.append(session, *(MemberErased(each.id) for each in not_erased))

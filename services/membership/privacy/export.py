@@ -54,7 +54,7 @@ EXPORTS: Mapping[str, ExportRows] = {
 
 
 def export_member(session: Session, vault: Vault, member_id: UUID) -> Mapping[str, object]:
-    """Return all data on a member and their merged records, shaped like ExportResponse."""
+    """Return all data on a member and their merged duplicates, in ExportResponse format."""
     ids = merged_ids_of(session, member_id)
     members = [_member_fields(vault, get_row(session, Member, each)) for each in ids]
     rows = {

@@ -1,4 +1,4 @@
-"""Re-encrypts all personal data with the first data key, so old keys can be removed."""
+"""Re-encrypts all personal data with the current key, so old keys can be removed."""
 
 from collections.abc import Iterator
 from contextlib import suppress
@@ -24,8 +24,8 @@ ENCRYPTED_COLUMNS: tuple[InstrumentedAttribute[Any], ...] = (
     FollowUp.text,
     HarassmentReport.content,
     MergeDetails.details,
-    # Rotate this last. The service verifies its keys against this value, so the old key stays
-    # required until rotation is complete.
+    # Rotate this column last. The service checks its keys against it at startup, so the old key
+    # remains required until rotation is complete.
     BlindKey.sealed,
 )
 """Every table listed here must have the primary key `id`."""
@@ -38,8 +38,7 @@ BATCH_SIZE = 500
 class RotatedBatch:
     """The result of re-encrypting one batch of rows.
 
-    `renewed` counts rows re-encrypted with the first key. `unreadable` counts rows that no key can
-    decrypt.
+    `renewed` counts the re-encrypted rows. `unreadable` counts rows that no key can decrypt.
     """
 
     column: str
@@ -56,7 +55,7 @@ def count_encrypted_rows(session: Session) -> dict[str, int]:
 
 
 def rotate_rows(database: Database, cipher: Cipher) -> Iterator[RotatedBatch]:
-    """Re-encrypt rows that use an old key with the first key, one batch at a time.
+    """Re-encrypt rows with the current (first configured) key, one batch at a time.
 
     Rotation can safely be interrupted and restarted. Other transactions can write while it runs.
     """
@@ -76,11 +75,14 @@ def rotate_rows(database: Database, cipher: Cipher) -> Iterator[RotatedBatch]:
 
 
 def _record_first_key(database: Database, cipher: Cipher) -> None:
-    """From now on, membership needs the first key to start. An unused register needs none."""
+    """Record that the service needs the current (first configured) key to start.
+
+    Does nothing if no data has been encrypted yet.
+    """
     with database.read_only() as session:
         is_used = session.scalar(select(func.count()).select_from(BlindKey))
     if is_used:
-        # The batches count what no key decrypts.
+        # Ignore a wrong key here, because each batch reports its unreadable rows.
         with suppress(WrongDataKey):
             Vaults(cipher).open(database)
 

@@ -32,10 +32,10 @@ class RecruitmentContact(Replayable):
 def contact_prospect(
     session: Session, prospect_id: UUID, request: AskRequest
 ) -> tuple[RecruitmentContact, bool]:
-    """Record that a prospect was asked to join. Returns the contact and whether it is new.
+    """Record that a prospect was asked to join. Returns (contact, created).
 
-    The answer `declined` marks the prospect as declined. The answer `joined` is only a promise. The
-    status changes when a join request names the prospect's id.
+    The answer `declined` marks the prospect as declined. The answer `joined` is only a promise: the
+    prospect counts as joined once a member is registered with the prospect's id.
     """
     prospect = get_prospect(session, prospect_id, lock=True)
     contact, new = create_one(

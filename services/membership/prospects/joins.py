@@ -18,14 +18,15 @@ ClaimedProspects = dict[UUID, UUID | None]
 
 
 def lock_prospects(session: Session, ids: set[UUID | None], reaches: Reaches) -> ClaimedProspects:
-    """Lock the prospects with these ids, and return the ones within the caller's reach."""
+    """Lock the prospects with these ids, and return those that the caller may access."""
     if not ids - {None}:
         return {}
     # Lock in id order, to avoid a deadlock between two batches.
     query = select(Prospect.id, Prospect.unit, Prospect.member_id, Prospect.joined_on)
     ordered = query.where(Prospect.id.in_(ids - {None})).order_by(Prospect.id)
     rows = session.execute(for_update(session, ordered.where(Prospect.status != WITHDRAWN)))
-    # An erased member's prospect must stay claimed. Its own id stands in for the missing member id.
+    # If the prospect became a member who was later erased, the member id is gone. Use the
+    # prospect's id as a placeholder, so that no other member can claim the prospect.
     return {
         row.id: row.member_id or (row.id if row.joined_on else None)
         for row in rows

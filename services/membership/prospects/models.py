@@ -17,9 +17,9 @@ The funnel still counts the row, but the API treats it as not found.
 """
 
 WITHDRAWN = "withdrawn"
-"""Like DELETED, but not counted in the funnel.
+"""Like DELETED, but not counted in the recruitment funnel.
 
-The person's requests from the public page were withdrawn or discarded.
+This status is set when the person's submissions from the public form are withdrawn or discarded.
 """
 
 ANSWERS = ("joined", "declined", "later")
@@ -37,9 +37,9 @@ class Prospect(Base):
     describe the latest contact. The retention period starts on `heard_on`, the day of the latest
     contact or consent. `personal` holds the encrypted PERSONAL_FIELDS until the prospect joins.
 
-    `wish` is the strongest choice made on the public page. A prospect from that page is `confirmed`
-    once an officer registers the same person. A confirmed prospect is kept even if the requests
-    from the page are removed.
+    Two fields apply only to prospects from the public form. `wish` is the strongest interest they
+    expressed (see WISHES). `confirmed` means that an officer also registered the person, so the
+    prospect is kept even if the form submissions are removed.
     """
 
     __tablename__ = "prospect"
@@ -96,11 +96,11 @@ class Prospect(Base):
 
 
 class InterestKey(Base):
-    """One request from the public form.
+    """One submission of the public interest form.
 
-    `digest` is the hash of the withdrawal key. `person_mark` is a blind index that recognises the
-    same person in later requests. A prospect's requests for the same activity share one
-    `signup_id`. The row is deleted with the prospect's personal data.
+    `digest` is the hash of the key that lets the sender withdraw the submission. `person_mark` is a
+    blind index for matching later submissions by the same person. A prospect's submissions for one
+    activity share a `signup_id`. The row is deleted with the prospect's personal data.
     """
 
     __tablename__ = "interest_key"

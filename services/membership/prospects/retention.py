@@ -62,10 +62,10 @@ def erase_prospects(session: Session, member_id: UUID) -> None:
 
 
 def delete_same_person(session: Session, member_id: UUID, reaches: Reaches) -> None:
-    """Delete prospects within the caller's reach that share the member's contact details.
+    """Delete prospects with the member's e-mail or phone, within the caller's units.
 
-    Otherwise they would reappear in the list of prospects to contact once the member's blind
-    indexes are erased.
+    Otherwise, erasing the member would make these prospects reappear in the list of people to
+    contact.
     """
     query = select(Prospect.id, Prospect.unit).where(shares_contact_details(Member.id == member_id))
     prospects = [row.id for row in session.execute(query) if reaches(row.unit)]

@@ -28,15 +28,17 @@ class ProspectRoutes(PersonalDataRoutesBase):
         """Register a person who agreed to be contacted.
 
         If the unit has an open prospect with the same e-mail address or phone number, that prospect
-        is reused, so use the `id` from the response. A caller without `membership:read` always gets
-        a new prospect, and so cannot learn that the person was already known.
+        is reused. Always use the `id` from the response.
+
+        Callers without `membership:read` always get a new prospect, so they cannot find out who is
+        already registered.
         """
         match = "membership:read" in self.caller.scopes
         vault = self.open_vault()
         with self.transaction_in(body.unit) as (session, tree):
             prospect, new = use_cases.register_prospect(session, tree, body, vault, match=match)
-            # The prospect list omits members, so registering a person reveals whether they are a
-            # member.
+            # Log this as an access. Members are left out of the prospect list, so the caller can
+            # infer whether this person is a member.
             same = [*members_like(session, tree, prospect)]
             if prospect.id != body.id:
                 # The response reveals which existing prospect has these contact details.

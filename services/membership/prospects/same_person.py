@@ -14,7 +14,7 @@ REGISTRATIONS_LOCK = 20191114
 def find_same_person(session: Session, vault: Vault, requested: Prospect) -> Prospect | None:
     """Lock and return the unit's open prospect with the same e-mail or phone, if any.
 
-    Relatives can share both, so a prospect with a different first name is not a match.
+    Relatives can share contact details, so a prospect with a different first name is not a match.
     """
     marks = {"email_mark": requested.email_mark, "phone_mark": requested.phone_mark}
     same = [getattr(Prospect, name) == mark for name, mark in marks.items() if mark is not None]

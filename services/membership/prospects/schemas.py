@@ -50,8 +50,8 @@ class ProspectRequest:
 class ProspectResponse:
     """A prospect, without personal data.
 
-    `answer` is the reply from the last time they were asked to join. `wish` is the strongest choice
-    they made on the public page, where `join` ranks highest.
+    `answer` is the prospect's latest reply to being asked to join. `wish` is the strongest interest
+    expressed on the public form: `know_more`, `come` or `join`, in rising order.
     """
 
     id: Annotated[UUID, Id()]

@@ -1,4 +1,4 @@
-"""Lists prospects to contact, excluding current and former members of their unit."""
+"""Lists prospects to contact, leaving out people who are or were members of the unit."""
 
 from collections.abc import Sequence
 from uuid import UUID
@@ -61,10 +61,10 @@ def count_not_yet_asked(
 
 
 def shares_contact_details(*conditions: ColumnElement[bool]) -> ColumnElement[bool]:
-    """SQL condition: the prospect shares an e-mail or phone with a member in `conditions`.
+    """SQL condition: a member matching `conditions` has the prospect's e-mail or phone.
 
-    One match is enough. This can hide a member's relative, but it ensures that an excluded member
-    is never asked to join.
+    Either detail is enough. This can wrongly match a member's relative, but it ensures that an
+    expelled member is never asked to join.
     """
     # Use two subqueries, so that each can use its own index.
     return or_(
@@ -74,19 +74,18 @@ def shares_contact_details(*conditions: ColumnElement[bool]) -> ColumnElement[bo
 
 
 def _is_to_contact() -> ColumnElement[bool]:
-    """SQL condition: the prospect should be listed and counted.
+    """SQL condition: the prospect is not a known member, or came from the public form.
 
-    Prospects from the public page always are, even if they share a phone number with a member.
-    Otherwise a caller could use that page to probe for members' numbers without leaving an access
-    log entry.
+    Prospects from the public form are always listed. Otherwise a caller could use the form to test
+    whether a phone number belongs to a member, bypassing the access log.
     """
     return or_(Prospect.wish.is_not(None), ~_is_known_member())
 
 
 def _is_known_member() -> ColumnElement[bool]:
-    """SQL condition: the prospect is a current or former member of their unit's subtree.
+    """SQL condition: the prospect is or was a member in their unit or its sub-units.
 
-    Members of other units are ignored, because omitting the prospect would reveal the membership.
+    Membership elsewhere is ignored, because hiding the prospect would reveal that membership.
     """
     home, parent = aliased(Unit), aliased(Unit)
     return shares_contact_details(

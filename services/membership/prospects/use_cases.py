@@ -27,11 +27,11 @@ def register_prospect(
     *,
     match: bool = True,
 ) -> tuple[Prospect, bool]:
-    """Register a prospect. Returns the prospect and whether it is new.
+    """Register a prospect. Returns (prospect, created).
 
-    With `match`, the unit's existing open prospect for the same person is reused. A request with a
-    `wish` comes from the public page and is never matched, because anyone can enter another
-    person's number there.
+    If `match` is set, the unit's open prospect for the same person is reused. Requests from the
+    public form (those with a `wish`) never reuse a prospect, because anyone can enter another
+    person's phone number there.
     """
     requested = _new_prospect(request, vault)
     requested.wish = wish

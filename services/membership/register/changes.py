@@ -1,4 +1,4 @@
-"""Applies an imported row to a member, publishing the same events as single requests."""
+"""Applies an imported row to a member, publishing the same events as the regular API."""
 
 from sqlalchemy.orm import Session
 
@@ -53,8 +53,8 @@ def _correct(
 ) -> None:
     names = ["joined_on", "source"]
     if member.status == "left":
-        # A correction changes the unit that the member joined, so `unit` is only corrected if they
-        # never moved.
+        # A correction changes the member's original unit, so correct `unit` only if the member was
+        # never transferred.
         names += ["left_on", "reason"] if member.moved_on else ["left_on", "reason", "unit"]
     wrong = {
         name: value

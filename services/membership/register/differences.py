@@ -1,4 +1,4 @@
-"""Compares an imported row with its member, and rejects changes that are not allowed."""
+"""Compares an imported row with the stored member, and rejects invalid changes."""
 
 from typing import Any
 
@@ -15,7 +15,8 @@ from services.membership.register.schemas import RegisterRow
 def differences(member: Member, personal: PersonalData, row: RegisterRow) -> list[str]:
     """Return the names of the fields in which the row differs from the member.
 
-    A row without `left_on` or `reason` states that the person is still a member.
+    If the member has left but the row has neither `left_on` nor `reason`, `left_on` is reported as
+    different.
     """
     encrypted: dict[str, Any] = dict(personal_part(row))
     fields = []
@@ -43,7 +44,10 @@ def is_return(member: Member, row: RegisterRow) -> bool:
 
 
 def check_applicable(member: Member, personal: PersonalData, row: RegisterRow) -> None:
-    """Raise Invalid if the row cannot be applied, e.g. it is outdated or for another person."""
+    """Raise Invalid if the imported row cannot be applied to this member.
+
+    For example, the row may be outdated or describe another person.
+    """
     _check_same_person(member, personal, row)
     _check_not_outdated(member, row)
     if member.protected and row.protected is False:
@@ -72,7 +76,11 @@ def _check_same_person(member: Member, personal: PersonalData, row: RegisterRow)
 
 
 def _seems_another_person(member: Member, personal: PersonalData, row: RegisterRow) -> bool:
-    """Two registers can give one member number to different people, also to two Anderssons."""
+    """Return whether the imported row appears to describe a different person.
+
+    A matching member number is not proof, because two source registers can assign the same number
+    to different people.
+    """
     name, stored_name = fold_name(row.name or ""), fold_name(personal["name"])
     is_other_join = row.joined_on not in (None, member.joined_on)
     if row.personal_number and personal.get("personal_number"):

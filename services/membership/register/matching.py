@@ -25,8 +25,7 @@ from services.membership.register.schemas import RegisterRow
 class Ambiguous(Conflict):
     """Raised when an imported row matches several members.
 
-    Code that returns this error to a caller must write an access log entry for each of
-    `member_ids`.
+    Before returning this error to a client, write an access log entry for each id in `member_ids`.
     """
 
     def __init__(self, matches: Sequence[Match]) -> None:
@@ -38,7 +37,7 @@ class Ambiguous(Conflict):
 def find_members(
     session: Session, tree: Tree, vault: Vault, reaches: Reaches, rows: Sequence[RegisterRow]
 ) -> list[Member | Ambiguous | None]:
-    """Return the matching member for each row, considering only those the caller may see."""
+    """Return the matching member for each row, among the members visible to the caller."""
     people = [identity_indexes_of(vault, personal_part(row)) for row in rows]
     matches = Matches(session, people)
     by_id = rows_by_id(session, Member, {row.id for row in rows if row.id})
@@ -62,8 +61,8 @@ def _choose(tree: Tree, row: RegisterRow, matches: list[Match]) -> Member | Ambi
     Matches by number then rank above matches by name.
     """
     living = [(name, member) for name, member in matches if member.status != "merged"]
-    # A row with a different join date is a new membership, so it must not match an untrusted
-    # record.
+    # An untrusted record matches only if the join date is the same. A different date means a new
+    # membership.
     same_join = [each for each in matches if row.joined_on in (None, each[1].joined_on)]
     trusted = [each for each in matches if _is_trusted(tree, each[1], row.unit)]
     for name, member in trusted + same_join:

@@ -27,12 +27,12 @@ from services.membership.register.use_cases import RegisterImport
 
 @dataclass(frozen=True, kw_only=True)
 class MembersBatch(Batch):
-    """A batch of people to register, or to compare with or update existing members.
+    """A batch of people to register, compare or update.
 
-    With `compare` or `update`, an item needs only an id or a number to identify an existing member.
-    Both modes require the `X-Purpose` header. `compare` rejects an item that differs from the
-    member, and names the fields. `update` applies the differences: details, corrections, a
-    transfer, a departure or a rejoin.
+    With `compare`, an item that differs from the stored member is rejected, and the error lists the
+    differing fields. With `update`, the differences are applied, including transfers, leaving and
+    rejoining. Both modes require the `X-Purpose` header. In both, an id or a number is enough to
+    identify an existing member.
 
     With `dry_run`, nothing is stored, and the response shows what would happen.
     """
@@ -58,8 +58,8 @@ class RegisterRoutes(PersonalDataRoutesBase):
     ) -> list[Outcome[Member]]:
         """Store one chunk of the batch in its own transaction.
 
-        With a purpose, the items are register rows to compare or update. Without one, they are join
-        requests.
+        If `purpose` is None, the items are new registrations. Otherwise they are imported rows to
+        compare with or apply to existing members.
         """
         vault = self.open_vault()
         with self.database.transaction() as session:
@@ -87,7 +87,7 @@ class RegisterRoutes(PersonalDataRoutesBase):
     ) -> None:
         """Write an access log entry for every existing member that a row matched.
 
-        The outcome reveals whether the member has the row's details, even if the row is rejected.
+        Rejected rows are logged too, because their errors also reveal something about the member.
         """
         matched = {each.id for each in outcomes if each.thing is not None}
         for each in outcomes:

@@ -14,7 +14,7 @@ from services.membership.members.schemas import MemberPatch, MemberRequest
 
 @dataclass(frozen=True, kw_only=True)
 class RegisterRow(MemberPatch):
-    """An imported row, with the same fields as a join request.
+    """An imported row, with the same fields as a member registration request.
 
     Null and omitted fields are ignored.
     """
@@ -32,7 +32,7 @@ class RegisterRow(MemberPatch):
         return {name: value for name, value in provided_fields(self).items() if value is not None}
 
     def as_join(self) -> MemberRequest:
-        """Convert the row to a join request. Raises Invalid if a field is missing or wrong."""
+        """Convert the row to a MemberRequest. Raises Invalid if a field is missing or wrong."""
         values = {"source": "import", **self.stated}
         if missing := [name for name in ("name", "unit", "joined_on") if name not in values]:
             text = "No member matches this row, and a new one needs this field."

@@ -1,4 +1,7 @@
-"""Imports register rows. A row is reported as existing only if it equals its member."""
+"""Imports rows from an external member register.
+
+A row is reported as existing only if it is identical to the stored member.
+"""
 
 from collections.abc import Sequence
 from dataclasses import dataclass, replace
@@ -30,9 +33,9 @@ PROTECTED = "The member has a protected identity. Only their own unit can compar
 
 @dataclass(frozen=True)
 class RegisterImport:
-    """Imports one batch of register rows.
+    """Imports one batch of rows from an external member register.
 
-    Unless `update` is set, a row that differs from its member is rejected.
+    A row that differs from the stored member is rejected, unless `update` is set.
     """
 
     session: Session
@@ -42,13 +45,13 @@ class RegisterImport:
     update: bool
 
     def store(self, rows: Sequence[RegisterRow]) -> list[Outcome[Member]]:
-        """Store the rows and return their outcomes in order, each with its matched member."""
+        """Store the rows and return one outcome per row, in order."""
         lock_identities(self.session)
         members = dict(enumerate(self._find(rows)))
         outcomes = self._join({n: rows[n] for n, member in members.items() if member is None})
         if any(outcome.created for outcome in outcomes.values()):
-            # Match the remaining rows again, because an earlier row may have just created their
-            # member.
+            # Match the remaining rows again, because they may refer to a member that this batch
+            # just created.
             others = [n for n, outcome in outcomes.items() if not outcome.created]
             members.update(zip(others, self._find([rows[n] for n in others]), strict=True))
         for n, row in enumerate(rows):
@@ -86,7 +89,11 @@ class RegisterImport:
         return Outcome(member.id, member, changed=is_changed)
 
     def _names_branch_of(self, member: Member, row: RegisterRow) -> bool:
-        """A national register knows only the branch. Its row must not empty the associations."""
+        """Return whether the row's unit is the branch that the member already belongs to.
+
+        The national register records only branches. Such a row must not move a member out of an
+        association within the branch.
+        """
         unit = self.tree.get(row.unit or "")
         return (
             unit is not None and unit.kind == "branch" and self.tree.within(member.unit, unit.code)
@@ -115,7 +122,7 @@ class RegisterImport:
         return fields
 
     def _check_not_erased(self, member: Member, row: RegisterRow) -> None:
-        """Raise Erased if the row would backdate the join into an erased membership."""
+        """Raise Erased if the row's earlier join date overlaps an erased membership."""
         if row.joined_on and row.joined_on < member.joined_on:
             erased = ErasedPeople(self.session, [identifying_indexes(member)])
             if erased.includes(self.tree, member, row.joined_on):

@@ -1,6 +1,7 @@
-"""Searches return up to MAX_FOUND people, plus one extra to signal truncation.
+"""Search queries for members and prospects.
 
-They do not return a total count, because that would reveal people without an access log entry.
+Each returns up to MAX_FOUND results, plus one to signal truncation. There is no total count,
+because a count would disclose information about people who get no access log entry.
 """
 
 from collections.abc import Collection
@@ -84,7 +85,7 @@ def may_have_name(
 ) -> list[ColumnElement[bool]]:
     """Return SQL conditions that preselect people whose name may match the typed words.
 
-    If only single letters were typed, they match whole words only.
+    If the search consists only of single letters, each letter must match a whole word.
     """
     words = [word for word in typed if len(word) >= SHORT_PREFIX] or typed
     prefixes = {word[: LONG_PREFIX if len(word) >= LONG_PREFIX else SHORT_PREFIX] for word in words}

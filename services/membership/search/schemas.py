@@ -18,8 +18,8 @@ MAX_FOUND = 50
 class PersonSearchRequest:
     """Search criteria. A person must match all of the given fields.
 
-    `name` takes words from the name in any order, either whole or as prefixes of at least two
-    letters. Case and accents are ignored.
+    `name` accepts whole words or prefixes of at least two letters, in any order. Case and accents
+    are ignored.
     """
 
     unit: Annotated[str | None, Code(load_default=None)]

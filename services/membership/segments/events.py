@@ -23,7 +23,8 @@ class SegmentCounted(MembershipFact, subject="unit/{unit}"):
     """The number of members in a segment on a given day, for a district or the party.
 
     Segments ending in `_recruited` count only members who joined that year. The event is published
-    once a day. The count only changes after enough members have joined or left.
+    daily. To protect individuals, the count is updated only after enough members have joined or
+    left.
     """
 
     unit: UnitCode

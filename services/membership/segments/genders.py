@@ -8,7 +8,10 @@ GENDERS = ("woman", "man")
 
 
 def set_gender(member: Member, gender: str | None, vault: Vault) -> None:
-    """Store the gender in a locked member's encrypted data. None removes it."""
+    """Store the gender in the member's encrypted data, or remove it if None.
+
+    The member's row must already be locked.
+    """
     if not member.personal:
         raise Conflict("The member has been erased or merged.")
     personal = vault.decrypt(member.personal)

@@ -32,7 +32,10 @@ class StoppingProvider(DependencyProvider):
 
 
 class StandstillProvider(DependencyProvider):
-    """Provides `self.stands_still(members)`, true if the count equals the previous call's."""
+    """Provides `self.stands_still(members)`, which detects a stable member count.
+
+    It returns True if `members` has the same value as in the previous call.
+    """
 
     def setup(self) -> None:
         self._previous: int | None = None

@@ -7,9 +7,10 @@ from infra.database import Base, Instant
 
 
 class SegmentCount(Base):
-    """One run's count of the members in a segment, for a unit and its sub-units.
+    """The number of members in one segment of a unit and its sub-units.
 
-    `word` is the interest or competence. It is empty for other segments.
+    `run` identifies the job run that counted them. `word` names the interest or competence, and is
+    empty for other segments.
     """
 
     __tablename__ = "segment_count"
@@ -24,7 +25,8 @@ class SegmentCount(Base):
 class SegmentRun(Base):
     """A single-row table with the state of the segment count job.
 
-    `run` is the latest run started. `shown` is the finished run whose counts are served.
+    `run` is the number of the latest run started. `shown` is the number of the finished run whose
+    counts the API returns.
     """
 
     __tablename__ = "counting"

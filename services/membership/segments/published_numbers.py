@@ -1,6 +1,6 @@
 """Published counts of young members and union members, for the party and districts.
 
-Small-cell suppression prevents learning about individuals by comparing two days' counts.
+Small changes are held back, so that comparing two days' counts reveals nothing about an individual.
 """
 
 from collections import Counter, defaultdict
@@ -16,17 +16,17 @@ from infra.security.cell_suppression import MIN_PEOPLE, Numbers, subtract, total
 from services.membership.segments.events import SEGMENTS
 
 MIN_MEMBERS = 500
-"""The minimum size of a separately published district."""
+"""The minimum number of members for a district's counts to be published separately."""
 
 MIN_MOVES = 10
-"""How many members must join or leave before the counts are reconsidered."""
+"""Published counts are updated only after membership changes by at least this much."""
 
 
 class Cell(NamedTuple):
-    """A population of members and the segment that it is split by.
+    """Identifies a count by member group (`population`) and segment, such as `young`.
 
-    The population is `recruited` (joined this year), `earlier` (all other members) or `holders`
-    (hold an elected post). An empty segment means the whole population.
+    `population` is `recruited` (joined this year), `earlier` (joined before) or `holders` (elected
+    officials). An empty `segment` means the whole group.
     """
 
     population: str
@@ -34,9 +34,9 @@ class Cell(NamedTuple):
 
 
 NumbersByCell = Mapping[Cell, Mapping[str, Numbers]]
-"""Counts by cell and district.
+"""Maps a cell and a district to a tuple of member counts.
 
-Each tuple starts with the members in the segment, followed by the other parts.
+The first count is the members in the segment. The remaining counts cover the members outside it.
 """
 
 
@@ -56,7 +56,10 @@ class PublishedNumbers(Base):
 
 
 class Publication:
-    """All published counts. Each district is published separately or pooled with the rest."""
+    """All published segment counts.
+
+    Large districts are published separately. The others are included only in the party total.
+    """
 
     def __init__(self, rows: Iterable[PublishedNumbers] = ()) -> None:
         self._numbers: dict[Cell, dict[str, Numbers]] = defaultdict(dict)
@@ -120,7 +123,7 @@ class Publication:
         everybody = Cell(population, "")
         before = sum(total(self._of_group(group, self._numbers[everybody]).values()))
         now = sum(total(self._of_group(group, current[everybody]).values()))
-        # Joins and departures are already visible to callers, so using them to time an update
+        # Callers can already see how many members joined or left, so the timing of an update
         # reveals nothing new.
         moves = abs(now - before)
         if moves < MIN_MOVES:
@@ -132,7 +135,10 @@ class Publication:
                 self._numbers[cell] = {d: n for d, n in published.items() if d not in old} | new
 
     def _of_group(self, group: str, numbers: Mapping[str, Numbers]) -> dict[str, Numbers]:
-        """Return the counts of a separately published district, or of all others for ROOT."""
+        """Return the counts of the districts in `group`.
+
+        `group` is either one separately published district, or ROOT for all remaining districts.
+        """
         return {
             district: each
             for district, each in numbers.items()
@@ -166,27 +172,28 @@ class Publication:
 
 
 def can_replace(published: Iterable[Numbers], current: Numbers, moves: int) -> bool:
-    """Return whether the current counts can be shown to callers who saw the published ones.
+    """Return whether updating the published counts is safe for members' privacy.
 
-    Either every part has grown by a large group, or every part has shrunk by one. Otherwise the
-    difference could reveal the part of a member who joined or left.
+    The counts must all rise, or all fall, by at least MIN_PEOPLE. Otherwise the difference could
+    reveal the segment of a member who joined or left.
 
-    `moves` is the net number of members who joined or left since the last comparison.
+    `moves` is the net change in the number of members since the last comparison.
     """
     if not current or min(current) < MIN_PEOPLE:
         return False
     change = subtract(current, published)
-    # A part that held back the last update had changed by MIN_PEOPLE - 1 at most. Exactly that plus
-    # `moves` would show that all who moved since belong to it.
+    # A count that blocked the last update had changed by at most MIN_PEOPLE - 1. If the change is
+    # now exactly that plus `moves`, a reader could infer that everyone who joined or left since
+    # then belongs to that count.
     if moves + MIN_PEOPLE - 1 in map(abs, change):
         return False
     return min(change) >= MIN_PEOPLE or max(change) <= -MIN_PEOPLE
 
 
 def share_of_holders(session: Session, unit: str, segment: str) -> float | None:
-    """Return a segment's share of elected post holders, rounded to one decimal.
+    """Return the fraction of elected officials who are in the segment, to one decimal.
 
-    Returns None if the share is not published for the unit.
+    Returns None if the figure is not published for the unit.
     """
     of_holders = select(PublishedNumbers).where(
         PublishedNumbers.population == "holders", PublishedNumbers.segment == segment

@@ -14,7 +14,7 @@ class SegmentRoutes(MembershipRoutesBase):
     def set_gender(self, member_id: UUID, body: GenderRequest) -> GenderRequest:
         """Set a member's self-reported gender.
 
-        It is only reported in aggregate, as a share of elected post holders.
+        Gender is used only for aggregate statistics on elected officials.
         """
         vault = self.open_vault()
         with self.database.transaction() as session:

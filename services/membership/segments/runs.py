@@ -43,7 +43,10 @@ def begin_run(session: Session, today: date, now: datetime) -> int | None:
 
 
 def members_to_count(session: Session, today: date) -> int | None:
-    """Return the number of members, or None if there are none or no run is due."""
+    """Return the number of members to count, or None if there is nothing to do.
+
+    There is nothing to do if there are no members, or if today's count is running or finished.
+    """
     state = session.get_one(SegmentRun, RUN_ID)
     if state.begun_at is not None or state.counted_on == today:
         return None
@@ -68,8 +71,8 @@ def finish_run(session: Session, run: int, today: date, numbers: NumbersByCell) 
     if state.counted_on is not None and state.counted_on.year < today.year:
         publication.begin_year()
     if state.counted_on is not None and state.counted_on >= today.replace(day=1):
-        # Update post holder counts only once a month. A district token controls who holds posts, so
-        # it could otherwise probe a new group every day.
+        # Update the counts of elected officials only once a month. Otherwise a district could
+        # appoint different members each day and learn their segments from the counts.
         numbers = {cell: each for cell, each in numbers.items() if cell.population != "holders"}
     publication.update(numbers)
     session.execute(delete(PublishedNumbers))

@@ -26,9 +26,9 @@ class CountedWord:
 class SegmentsResponse:
     """A unit's segment counts as of `counted_on`.
 
-    Counts below 5 are null, and interests and competences with such counts are omitted. `young`,
-    `union_active` and `union_official` are null below district level, and change only after enough
-    members have joined or left.
+    Counts below 5 are suppressed: they are null or left out of the lists. `young`, `union_active`
+    and `union_official` are available only for districts and the party. These three are updated
+    only after enough members have joined or left.
     """
 
     unit: Annotated[str, Code()]

@@ -19,11 +19,10 @@ from services.membership.segments.genders import GENDERS
 from services.membership.segments.published_numbers import Cell, NumbersByCell
 
 SEGMENT_PARTS = {"": 1, "young": 2, "union_active": 2, "union_official": 3, "women": 2}
-"""The number of parts that each segment splits members into.
+"""The number of categories per segment. For example, `young` has two: young and not young.
 
-Part 0 holds the members in the segment.
-
-`women` applies only to post holders who have stated their gender.
+Category 0 holds the members in the segment. `women` applies only to elected officials who have
+stated their gender.
 """
 
 POPULATIONS = ("recruited", "earlier", "holders")
@@ -102,7 +101,7 @@ class Tally:
             ]
 
     def _parts_of(self, personal: PersonalData) -> dict[str, int]:
-        """Return the index of the part that the person falls in, for each segment."""
+        """Return the person's category index for each segment. Index 0 means in the segment."""
         union = personal["union"]
         is_official = union is not None and union["official"]
         return {
@@ -113,8 +112,8 @@ class Tally:
         }
 
     def _is_recruited(self, member: MemberRow) -> bool:
-        # This matches the recruitment goal, which ignores members who left and rejoined in the same
-        # year.
+        # As in the recruitment goal, members who left and rejoined in the same year do not count as
+        # recruited.
         left_on, joined_on = member.previous_left_on, member.joined_on
         rejoined = left_on is not None and left_on.year == joined_on.year
         return joined_on.year == self.today.year and not rejoined

@@ -7,9 +7,10 @@ from infra.database.idempotent_create import Replayable
 
 
 class LocalTask(Replayable):
-    """A task defined by a unit. Its holder has an open assignment with the task's id.
+    """A volunteer task defined by a unit.
 
-    `digest` identifies the request that created the task.
+    The task is taken while an open Assignment refers to it. `digest` identifies the request that
+    created the task.
     """
 
     __tablename__ = "local_task"

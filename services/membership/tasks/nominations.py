@@ -1,4 +1,4 @@
-"""Lists for a nominating committee: ending mandates, candidates, and office holders."""
+"""Lists expiring mandates, candidates and office holders for a nominating committee."""
 
 from collections import defaultdict
 from uuid import UUID
@@ -48,8 +48,8 @@ def candidates_by_competence(session: Session, tree: Tree, unit: str) -> list[Ca
 def office_holders(session: Session, tree: Tree, unit: str) -> Holders:
     """Count the members who hold elected posts in a unit and its sub-units.
 
-    The shares come from an earlier segment count, and cover post holders who are members of the
-    unit.
+    The fractions of young members, union members and women come from the latest published segment
+    counts. They cover elected officials who are members of the unit.
     """
     query = select(func.count(distinct(Assignment.member_id))).where(
         *HOLDS_ELECTED_POST, is_within(Assignment.unit, tree, unit)

@@ -24,8 +24,8 @@ MAX_MEMBERS = 50
 def list_open_tasks(session: Session, tree: Tree, query: OpenTasksQuery) -> Page[OpenTaskResponse]:
     """Return a page of unassigned tasks in a unit and its sub-units.
 
-    `member_ids` are willing members in the task's unit or below, most recently joined first. They
-    share an interest with the task or, if the query names a competence, have that competence.
+    Each task suggests willing members from its unit or sub-units, newest members first. Members are
+    matched by `query.competence` if it is set, and otherwise by the task's interests.
     """
     check_word(session, "competence", query.competence)
     is_held = exists().where(Assignment.task_id == LocalTask.id, Assignment.ended_on.is_(None))

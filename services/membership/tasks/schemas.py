@@ -122,11 +122,11 @@ class Candidates:
 
 @dataclass(frozen=True, kw_only=True)
 class Holders:
-    """The number of members with an elected post, and demographic shares among them.
+    """The number of elected officials, with demographic statistics.
 
-    `young` and `union` are the shares of young members and union members. `women` is the share of
-    women among those who stated their gender. Shares are null below district level, and while
-    small-cell suppression applies.
+    `young`, `union` and `women` are fractions of those officials. `women` considers only officials
+    who stated their gender. The fractions are null below district level, or if the group is too
+    small to publish.
     """
 
     members: Annotated[int, Count()]

@@ -12,7 +12,7 @@ from infra.organisation.units import Unit
 
 
 class UnitVersion(Base):
-    """A unit's parent in one version."""
+    """Records which parent a unit had in a given version of the unit."""
 
     __tablename__ = "unit_version"
 
@@ -43,17 +43,18 @@ def parent_history(session: Session, unit: str) -> list[Place]:
 
 
 def versions_after_move(history: Sequence[Place], on: date, parent: str) -> list[Place]:
-    """Return the versions to publish to move the unit under `parent` from the day `on`.
+    """Return the unit versions that record a move to `parent` on the date `on`.
 
-    The move lasts until the next move in the history. The list is empty if the unit already has
-    that parent on that day.
+    Later moves in the history are preserved. The list is empty if the unit already had that parent
+    on that date.
     """
     earlier = [each for each in history if each.valid_from <= on] or [history[0]]
     if earlier[-1].parent == parent:
         return []
     later = [each for each in history if each.valid_from > on]
     if later and later[0].parent == parent:
-        # The next recorded move is this same move, which is now being backdated.
+        # The next recorded move goes to the same parent, so this move replaces it with an earlier
+        # date.
         later = later[1:]
     versions = [Place(on, parent), *later]
     if history[-1].parent == parent:

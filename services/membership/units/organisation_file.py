@@ -32,7 +32,7 @@ Errors = dict[str, list[str]]
 
 
 def reference_units() -> list[EditionUnit]:
-    """Return the units of the national edition that ships with Samtal."""
+    """Return the units in the national organisation file that ships with Samtal."""
     with REFERENCE.open(encoding="utf-8", newline="") as file:
         return parse_units(enumerate(csv.DictReader(file), start=2))
 
@@ -76,7 +76,7 @@ def parse_units(rows: Iterable[tuple[int, Mapping[str, str]]]) -> list[EditionUn
 def check_organisation(units: Sequence[EditionUnit], *, national: bool) -> None:
     """Raise Invalid, listing every error, unless the units form one valid tree.
 
-    A national edition must have 26 districts and 290 branches.
+    If `national` is set, the tree must have 26 districts and 290 branches.
     """
     errors: Errors = defaultdict(list)
     roots = [unit for unit in units if unit.kind == "party" or unit.parent is None]

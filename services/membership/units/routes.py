@@ -19,7 +19,7 @@ ALL_UNITS_QUERY = schemas.UnitsQuery(kind=None, parent=None, limit=1_000_000, cu
 class UnitRoutes(MembershipRoutesBase):
     @classmethod
     def prepare(cls, database: Database) -> None:
-        """Load the reference organisation into an empty database."""
+        """Load the bundled national organisation file if the database has no units."""
         with database.transaction() as session:
             if len(use_cases.lock_tree(session)) == 0:
                 use_cases.load_edition(session, reference_units(), national=True)
@@ -76,7 +76,10 @@ class UnitRoutes(MembershipRoutesBase):
 
     @route("POST", "/units/editions", "membership:write", max_body=MAX_BODY)
     def load_edition(self, body: schemas.EditionRequest) -> schemas.EditionResponse:
-        """Replace the whole organisation with an edition. An invalid edition changes nothing."""
+        """Replace the whole organisation with a new list of units.
+
+        If the list is invalid, nothing is changed.
+        """
         with self.database.transaction() as session:
             self.caller.must_reach(self.units.tree(session), ROOT)
             return use_cases.load_edition(session, body.units, body.national)

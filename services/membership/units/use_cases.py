@@ -26,13 +26,16 @@ from services.membership.units.history import parent_history, store_versions, ve
 from services.membership.units.organisation_file import PARENT_KIND, check_organisation
 
 FIRST_DAY = date(1900, 1, 1)
-"""The first edition is valid from this day, so that events from any year can find their unit."""
+"""The start date of the first units loaded.
+
+It is early enough for events from any year to find their unit.
+"""
 
 MUNICIPALITY_CODE = re.compile(r"[0-9]{4}\Z")
 
 EDITION_FIELDS = ("name", "kind", "parent", "population")
 CLOSED_WHEN_MISSING = ("district", "branch")
-"""An edition closes units of these kinds if it does not list them."""
+"""Units of these kinds are closed if a newly loaded organisation file omits them."""
 
 UNITS_PER_PART = 100
 
@@ -46,7 +49,7 @@ def lock_tree(session: Session) -> Tree:
 def load_edition(
     session: Session, units: Sequence[schemas.EditionUnit], national: bool
 ) -> schemas.EditionResponse:
-    """Update the unit tree to match the edition, and return the change counts.
+    """Update the unit tree to match `units`, and return the number of changes by kind.
 
     Raises Conflict if a unit to be closed still has members or open sub-units.
     """
@@ -111,7 +114,8 @@ def register_unit(session: Session, tree: Tree, request: schemas.UnitRequest) ->
     prefix = f"{request.parent}-"
     is_unit_scoped = context.current().unit not in (None, ROOT)
     if request.kind != "branch" and is_unit_scoped and not request.code.startswith(prefix):
-        # Require the prefix, so that one branch cannot take codes that another unit needs.
+        # Require the parent's code as a prefix, so that a branch cannot take a code that another
+        # unit needs.
         raise invalid("code", f"Begin the code with `{prefix}`, the code of the unit above.")
     day = request.on or clock.today()
     check_not_future("on", day)
@@ -124,12 +128,14 @@ def register_unit(session: Session, tree: Tree, request: schemas.UnitRequest) ->
 def change_unit(
     session: Session, tree: Tree, code: str, request: schemas.UnitPatch
 ) -> tuple[Unit, bool]:
-    """Rename, move or close a unit, effective from `request.on`. `tree` must be locked.
+    """Rename, move or close a unit, effective from `request.on`.
 
-    Returns the unit and whether anything changed. A backdated move lasts until the unit's next
-    recorded move. A rename takes effect no earlier than the unit's latest change.
+    Returns (unit, changed). `tree` must come from `lock_tree`.
 
-    Raises Conflict if the unit is closed, or if a unit to be closed still has members or open
+    A backdated move lasts until the unit's next recorded move. A rename cannot be backdated past
+    the unit's latest change.
+
+    Raises Conflict if the unit is already closed, or is being closed while it has members or open
     sub-units.
     """
     unit, on = get_unit(session, code), request.on
@@ -197,7 +203,7 @@ def _check_empty(
 def _close_missing(
     session: Session, tree: Tree, known: dict[str, Unit], listed: set[str], day: date
 ) -> list[Unit]:
-    """Close the open districts and branches that the edition does not list."""
+    """Close the open districts and branches whose codes are not in `listed`."""
     missing = [
         unit
         for code, unit in sorted(known.items())

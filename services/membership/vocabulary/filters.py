@@ -23,7 +23,8 @@ class InterestQuery:
 class WordsQuery(InterestQuery):
     """Filters members by interest and competence.
 
-    `mapped` selects by whether the member has any interest or competence recorded.
+    `mapped=true` selects members with at least one interest or competence, and `mapped=false`
+    selects those with none.
     """
 
     competence: Annotated[str | None, VocabularyText(load_default=None)]

@@ -8,7 +8,10 @@ from infra.database import Base
 
 
 class WordKind(StrEnum):
-    """The kind of a vocabulary word. Using an enum makes cursors reject other values."""
+    """The kind of a vocabulary word.
+
+    This is an enum so that a pagination cursor with an unknown kind is rejected.
+    """
 
     INTEREST = "interest"
     COMPETENCE = "competence"

@@ -48,7 +48,10 @@ def check_words(session: Session, request: object) -> None:
 
 
 def known_words(session: Session, requests: Iterable[object]) -> Words:
-    """Return the requests' words that are in the vocabulary, using at most one query."""
+    """Return the words in these requests that exist in the vocabulary.
+
+    Runs at most one query.
+    """
     used = {
         word for request in requests for field in KIND_OF_FIELD for word in _words(request, field)
     }

@@ -1,4 +1,4 @@
-"""Serves the goal board's static files. They need no token, but the board's data does."""
+"""Serves the goal board's static files, which need no authentication."""
 
 from pathlib import Path
 
@@ -19,5 +19,5 @@ class PageRoutes(Service):
 
     @route("GET", "/web/<path:name>", None)
     def page_file(self, name: str) -> Raw:
-        """A file of the web page."""
+        """Return a static file of the web page."""
         return files.find(FILES, name)

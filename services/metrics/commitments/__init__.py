@@ -1,1 +1,1 @@
-"""A unit's open commitments."""
+"""The commitments that a unit has not fulfilled yet."""

@@ -11,7 +11,8 @@ from infra.validation.schema import nested
 class OpenCommitment:
     """An unfulfilled commitment, described in English and Swedish.
 
-    `fulfilled_by` says what fulfils it automatically, and is null if it is recorded manually.
+    `fulfilled_by` describes the action that fulfils the commitment automatically. It is null if
+    fulfilment must be recorded manually.
     """
 
     key: Annotated[str, Text()]

@@ -15,9 +15,9 @@ Interval = tuple[date, date | None]
 
 
 def interval_steps(intervals: Iterable[Interval]) -> Iterator[tuple[date, int]]:
-    """Merge overlapping intervals and yield (day, 1) per start and (day, -1) per end.
+    """Yield (day, +1) for each interval start and (day, -1) for each end.
 
-    Empty and inverted intervals are ignored.
+    Overlapping intervals are merged first. Empty and inverted intervals are ignored.
     """
     changes: Counter[date] = Counter()
     for first, end in intervals:

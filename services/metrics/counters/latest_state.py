@@ -1,4 +1,4 @@
-"""Stores the latest version of each obligation, offer and activity.
+"""Stores the latest version of each training obligation, training offer and activity.
 
 Events may arrive in any order.
 """

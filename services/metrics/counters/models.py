@@ -22,9 +22,9 @@ STOCKS = frozenset(
         "mentorships",
     }
 )
-"""Stocks: measures whose value is a running total over all days.
+"""Measures that are running totals (stocks), such as the number of members.
 
-All other measures are flows, which are summed per year.
+All other measures are flows, which start from zero each year.
 """
 
 FIRST_TASK = "first_task."
@@ -64,7 +64,7 @@ class Increment(NamedTuple):
 
 
 class UnitVersion(Base):
-    """One version of a unit: its parent and the day from which that applies."""
+    """Records a unit's parent from the date `valid_from` onwards."""
 
     __tablename__ = "placement"
 

@@ -29,7 +29,8 @@ def values_in_year(
 ) -> dict[str, Measures]:
     """Return the year's counter values by unit and measure.
 
-    Flows are summed over the year. Stocks are the running totals at the end of the year.
+    Measures in `stocks` are running totals as of the end of the year. The other measures (flows)
+    are summed over that year only.
     """
     values: dict[str, Measures] = {unit: defaultdict(int) for unit in units}
     query = _values_in_year(frozenset(stocks), flows)
@@ -41,7 +42,10 @@ def values_in_year(
 def changes_after(
     session: Session, units: Sequence[str], measures: Collection[str], day: date
 ) -> list[tuple[str, str, int]]:
-    """Return the change per unit and measure from the day after `day` to the year's end."""
+    """Return how much each unit's measures change between `day` and the end of the year.
+
+    Changes on `day` itself are not included.
+    """
     parameters = {"units": units, "measures": sorted(measures), "day": day}
     rows = session.execute(_changes_after(), parameters | {"last": date(day.year, 12, 31)})
     return [(unit, measure, int(value)) for unit, measure, value in rows]

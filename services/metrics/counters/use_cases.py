@@ -1,4 +1,7 @@
-"""Applies increments to a unit and to its ancestors as of the increment's day."""
+"""Updates the counters of a unit and of its ancestors.
+
+The ancestors are those that the unit had on the date of the increment.
+"""
 
 from collections import defaultdict
 from collections.abc import Iterable, Iterator, Mapping, Sequence
@@ -110,8 +113,8 @@ class UnitHistory:
     def spread(self, unit: str, day: date, amount: int, *, stock: bool) -> Iterator[Share]:
         """Yield the increments for the unit and its ancestors on `day`.
 
-        For a stock measure, also move the amount to the new ancestors whenever the unit moves
-        later.
+        If the measure is a running total (`stock`), each later move of the unit also transfers the
+        amount to the new ancestors.
         """
         path = self._fixed_path(unit) or self.path(unit, day)
         yield from ((ancestor, day, amount) for ancestor in path)

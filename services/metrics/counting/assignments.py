@@ -15,10 +15,10 @@ ASSIGNMENTS_LOCK = 20181231
 
 
 class Assignment(AssignmentTerm, Base):
-    """An assignment, stored for counting.
+    """A member's assignment to a role, stored for counting.
 
-    Only elected posts have member ids. `holder_id` is the id from the event, and `member_id` is the
-    current id after member merges.
+    Member ids are stored only for elected posts. `holder_id` is the id from the event, and
+    `member_id` is the current id after member merges.
     """
 
     __tablename__ = "counted_assignment"

@@ -1,4 +1,7 @@
-"""Counts fulfilled commitments. Yearly ones expire at year end, and others never do."""
+"""Counts fulfilled commitments.
+
+A yearly commitment counts until the end of its year. Other commitments never expire.
+"""
 
 from collections import Counter, defaultdict
 from collections.abc import Iterator, Mapping, Sequence
@@ -18,7 +21,7 @@ COMMITMENTS_LOCK = 20190830
 
 
 class CountedCommitment(Base):
-    """The net fulfilments of a unit's commitment on one day: fulfilled minus reopened."""
+    """The daily net count for a unit's commitment: times fulfilled minus times reopened."""
 
     __tablename__ = "counted_commitment"
 

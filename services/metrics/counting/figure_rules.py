@@ -1,4 +1,4 @@
-"""Stateless counting rules for figures that have no goal."""
+"""Stateless counting rules for statistics that are not tied to a goal."""
 
 from collections.abc import Callable, Iterator, Sequence
 
@@ -53,7 +53,7 @@ def policy_input_answered(event: Event) -> Iterator[Increment]:
 
 
 def task_started(event: Event) -> Iterator[Increment]:
-    """Count a member's first task under the number of days since the member joined."""
+    """Add a member's first task to the histogram of days since joining."""
     data = event.data
     if data["first"]:
         measure = f"{FIRST_TASK}{data['days_since_joined']}"

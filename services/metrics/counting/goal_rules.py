@@ -64,7 +64,10 @@ RULES: dict[str, Callable[[Data], Iterator[Increment]]] = {
 
 
 def _membership_began(data: Data) -> Iterator[Increment]:
-    """Count a new member, and a recruit unless the person left earlier in the same year."""
+    """Count a new member.
+
+    The member also counts as recruited, unless they left earlier in the same year.
+    """
     unit, day, left_on = data["unit"], data["joined_on"], data["previous_left_on"]
     yield Increment(unit, "members", day, 1)
     if left_on is None or left_on.year != day.year:

@@ -121,7 +121,7 @@ class CountingHandlers(Service):
     @subscribe("membership.unit_registered.v1", UnitData)
     @subscribe("membership.unit_changed.v1", UnitData)
     def place_units(self, session: Session, events: list[Event]) -> None:
-        """Store unit changes and correct the counters for moved, reclassified or closed units."""
+        """Store unit changes, and correct the counters of the affected units."""
         units.changed(session)
         codes = {event.data["code"] for event in events}
         old_history, old_counts = load_history(session), _counted_by_unit(session, codes)

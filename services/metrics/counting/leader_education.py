@@ -74,9 +74,9 @@ def apply_offers(session: Session, events: Sequence[Event]) -> list[Increment]:
 
 
 def apply_merges(session: Session, merges: Sequence[Event]) -> list[Increment]:
-    """Reassign merged members' posts to the target members and return the increments.
+    """Move merged members' elected posts to the surviving members, and return increments.
 
-    Training offers are not reassigned. Voiding a merge returns the posts to their original holders.
+    Training offers are not moved. Voiding a merge returns the posts to their original holders.
     """
     lock_assignments(session)
     merged = {merge.data[name] for merge in merges for name in ("member_id", "into_id")}
@@ -110,9 +110,9 @@ def counted_leaders(session: Session, members: Collection[UUID]) -> list[Increme
 
 
 def _increments(posts: Sequence[ElectedPost], offered_on: date | None) -> Iterator[Increment]:
-    """Yield increments that count a member once for as long as they hold any post.
+    """Yield increments that count a member once while they hold any elected post.
 
-    A member with several posts is counted in the unit of the longest-held one.
+    A member with several posts is counted in the unit of the post that started first.
     """
 
     def measures_on(day: date) -> set[tuple[str, str]]:
@@ -148,9 +148,9 @@ def _posts(session: Session, members: Collection[UUID]) -> dict[UUID, list[Elect
 
 
 def _holders(session: Session, events: Sequence[Event]) -> set[UUID]:
-    """Return the stored holders of the posts in these events.
+    """Return the ids of the members currently stored for these events' assignments.
 
-    An earlier event may have named a different member for the same post.
+    They can differ from the ids in the events, if an earlier event named another member.
     """
     ids = {event.data["assignment_id"] for event in events}
     query = select(Assignment.member_id).where(Assignment.id.in_(ids))

@@ -1,4 +1,4 @@
-"""Counts the member panel's answers, by wave."""
+"""Counts the answers to the member survey, per survey wave."""
 
 from collections import defaultdict
 from collections.abc import Collection, Iterator, Mapping, Sequence
@@ -21,9 +21,9 @@ GRADED_GOALS = ("voice_matters", "influence_local", "influence_regional", "influ
 
 
 class PanelCount(Base):
-    """The numbers of total and positive answers for one unit, goal and panel wave.
+    """The number of answers, and of positive answers, for a unit, goal and survey wave.
 
-    `shown` is false while small-cell suppression applies.
+    `shown` is false if the count is suppressed as too small.
     """
 
     __tablename__ = "panel_count"
@@ -38,7 +38,10 @@ class PanelCount(Base):
 
 
 def apply_answers(session: Session, events: Sequence[Event]) -> None:
-    """Count panel answers for their unit and for the party, dated when the wave closed."""
+    """Count survey answers for their unit and for the party.
+
+    The answers are dated on the day that the survey wave closed.
+    """
     answers: dict[tuple[str, str, UUID, date], list[bool]] = defaultdict(list)
     for event in events:
         for goal, is_good in _grades(event.data):
@@ -80,9 +83,10 @@ def latest_answers(
 def first_shares(
     session: Session, units: Collection[str], until: date
 ) -> dict[tuple[str, str], float | None]:
-    """Return the share of positive answers in the first published wave, by unit and goal.
+    """Return the fraction of positive answers in the first survey wave, by unit and goal.
 
-    This share is the baseline for later waves, so it is omitted until a second wave exists.
+    The first published wave is the baseline for later ones, so it is returned only once a second
+    wave is published.
     """
     shares: dict[tuple[str, str], float | None] = {}
     with_second_wave = set()
@@ -111,9 +115,10 @@ def _grades(data: Mapping[str, Any]) -> Iterator[tuple[str, bool]]:
 
 
 def _suppress_small_counts(session: Session, waves: Collection[UUID]) -> None:
-    """Apply small-cell suppression, including to cells recoverable by subtraction.
+    """Hide counts with too few answers, and counts that would reveal them by subtraction.
 
-    This is needed because earlier releases published waves with very few answers in some units.
+    This is needed because earlier releases published survey waves with very few answers in some
+    units.
     """
     query = select(PanelCount.wave_id, PanelCount.goal, PanelCount.unit, PanelCount.answers)
     cells: dict[tuple[UUID, str], dict[str, Numbers]] = defaultdict(dict)

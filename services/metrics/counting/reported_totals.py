@@ -14,7 +14,7 @@ SEGMENTS = {
     "union_active_recruited": "union_active_recruited",
     "union_officials_recruited": "union_official_recruited",
 }
-"""Maps each board figure to the member segment that it counts."""
+"""Maps each figure on the goal board to the member segment that it counts."""
 
 YEARLY_TOTALS = ("volunteers", "workplaces_reached")
 
@@ -70,7 +70,7 @@ def store_years(session: Session, events: Sequence[Event]) -> None:
 
 
 def segment_totals(session: Session, unit: str, year: int, day: date) -> dict[str, int | None]:
-    """Return the members recruited in `year` up to `day`, per segment.
+    """Return the number of members recruited in `year` up to `day`, per segment.
 
     A suppressed count is None.
     """

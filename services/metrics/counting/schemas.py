@@ -31,7 +31,7 @@ class TransferredData(Data):
 
 
 class WholeMembershipData(MembershipData):
-    """A membership with its transfers and its departure, if any."""
+    """A membership with its transfers and, if it has ended, the leaving date and reason."""
 
     transfers = fields.List(fields.Nested(TransferredData), required=True)
     left_unit = Code(load_default=None)

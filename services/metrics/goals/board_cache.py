@@ -16,9 +16,9 @@ T = TypeVar("T")
 class CachePolicy(NamedTuple):
     """How long a value is served from the cache.
 
-    After `fresh_seconds`, a request still gets the cached value but starts a background refresh. If
-    `follows_events` is set, handling an event also makes the next request start a refresh. After
-    `max_age_seconds`, a request waits for the new value.
+    After `fresh_seconds`, the cached value is still served but is refreshed in the background.
+    After `max_age_seconds`, requests wait for a new value. With `follows_events`, any handled event
+    also marks the value for a background refresh.
     """
 
     fresh_seconds: float
@@ -52,8 +52,8 @@ class CacheEntry:
 class BoardCache:
     """Caches goal boards and their inputs by key.
 
-    A commit in this process invalidates all entries. Commits by event handlers are the exception:
-    they are covered by the cache policy and `invalidate`.
+    Any commit in this process invalidates all entries, except commits by event handlers. Their
+    changes appear when the CachePolicy triggers a refresh or `invalidate` is called.
     """
 
     def __init__(self, database: Database) -> None:

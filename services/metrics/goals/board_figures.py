@@ -1,4 +1,4 @@
-"""Figures on the board that have no target."""
+"""Statistics on the goal board that have no target."""
 
 from collections import Counter
 from collections.abc import Mapping
@@ -53,7 +53,10 @@ def split_figures(measures: Mapping[str, int]) -> dict[str, dict[str, int]]:
 
 
 def reported_figures(session: Session, node: Node, period: Period) -> dict[str, float | None]:
-    """Return the figures that are not plain sums. Suppressed or unknown figures are None."""
+    """Return the goal board statistics that are not simple counter sums.
+
+    Suppressed or unknown values are None.
+    """
     unit, year, day = node.code, period.year, period.day
     figures = {"days_to_first_task": days_to_first_task(session, unit, period)}
     if node.kind in UNITS_WITH_YEAR_TOTALS:
@@ -66,7 +69,7 @@ def reported_figures(session: Session, node: Node, period: Period) -> dict[str, 
 def days_to_first_task(session: Session, unit: str, period: Period) -> float | None:
     """Return the median days from joining to a first task, for tasks in the period.
 
-    Waits longer than a year are excluded, because those members joined before tasks were recorded.
+    Values above one year are excluded, because those members joined before tasks were recorded.
     """
     counts = Counter(first_tasks(session, unit, period.year))
     if period.past:

@@ -30,8 +30,8 @@ ORIGINS = ("set", PROGRAMME, "baseline", "units", "year_before")
 class EffectiveTargets:
     """The targets and baselines of a set of units in one year.
 
-    `year_before` holds the previous year's values of goals that must grow, by goal and unit.
-    `first_shares` holds each panel goal's share in the first wave, by unit and goal.
+    `year_before` holds last year's values, for goals that must grow each year. `first_shares` holds
+    the results of the first survey wave, which are the default baselines of survey goals.
     """
 
     def __init__(
@@ -58,7 +58,7 @@ class EffectiveTargets:
         return self._targets.get((goal.key, unit, True))
 
     def target(self, goal: Goal, unit: str) -> float | None:
-        """Return the assigned target, or else the default that the goal's definition implies."""
+        """Return the unit's assigned target, or the goal's default if none is assigned."""
         assigned = self.assigned(goal, unit)
         if assigned is not None:
             return assigned
@@ -90,7 +90,10 @@ class EffectiveTargets:
         return "year_before" if goal.must_grow else PROGRAMME
 
     def baseline(self, goal: Goal, unit: str) -> float | None:
-        """Return the goal's value before the programme. Panel goals default to the first wave."""
+        """Return the goal's baseline, which is its value before the programme began.
+
+        For survey goals, the default is the result of the first survey wave.
+        """
         return self._baseline(goal, unit)[0]
 
     def source(self, goal: Goal, unit: str) -> str | None:
@@ -108,7 +111,7 @@ class EffectiveTargets:
     def remainder(self, goal: Goal, unit: str, below: Iterable[str]) -> float | None:
         """Return the unit's target minus the targets of the units in `below`.
 
-        Returns None if the unit has no target or the goal is a share.
+        Returns None if the unit has no target, or if the goal is a percentage and cannot be summed.
         """
         target = self.target(goal, unit)
         if target is None or goal.kind in SHARES:

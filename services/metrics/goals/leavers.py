@@ -1,8 +1,8 @@
-"""Decides which callers may read how many members left a unit.
+"""Controls access to the `members_left` goal, which counts leavers.
 
-Deaths and exclusions lower the member count but not `members_left`. If one member leaves on a day,
-comparing the two numbers reveals why. The party's total reveals it too, because it changes at the
-same moment as the branch's member count.
+Deaths and expulsions lower the member count but do not count as leavers. Comparing the two numbers
+can therefore reveal why a person's membership ended. The party-wide total is restricted too,
+because it changes at the same moment as the branch's member count.
 """
 
 from collections.abc import Collection
@@ -27,7 +27,7 @@ def may_read(caller: Caller, key: str, path: Collection[str]) -> bool:
 
 
 def may_compare(caller: Caller, key: str) -> bool:
-    """Return whether the caller may read the goal's party-wide peer comparison."""
+    """Return whether the caller may compare this goal across units in the whole party."""
     return may_read(caller, key, [ROOT])
 
 

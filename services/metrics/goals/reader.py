@@ -51,7 +51,7 @@ class GoalReader:
         return responses
 
     def board(self, unit: str, inputs: SlowInputs | None = None) -> schemas.Board:
-        """Return all goals and figures for one unit. Pass `inputs` to reuse cached values."""
+        """Return one unit's goal board. Pass `inputs` to reuse cached values."""
         node = self.tree.check_known(unit)
         targets, panel, reported = inputs or self.slow_inputs(unit)
         measures = {**self._counted([unit])[unit], **panel}
@@ -78,10 +78,10 @@ class GoalReader:
     def breakdown(
         self, goal: Goal, unit: str, level: str | None = None
     ) -> schemas.BreakdownResponse:
-        """Return one goal for each child unit, or for each descendant of kind `level`.
+        """Return the goal's results per child unit, or per descendant of kind `level`.
 
-        `remainder` is the part of the unit's value and target that belongs to none of the listed
-        units.
+        The response's `remainder` holds the value and target that the listed units do not account
+        for.
         """
         nodes = [n for n in self.units_below(unit, level) if goal.is_followed_in(n.kind)]
         codes = [node.code for node in nodes]
@@ -118,7 +118,7 @@ class GoalReader:
         return [node for node in nodes if kind in (None, node.kind)]
 
     def measures(self, units: Sequence[str], goal: Goal | None = None) -> dict[str, Measures]:
-        """Return each unit's measures: running totals as of the day, and sums for the year."""
+        """Return each unit's counter values for the reporting period, by measure."""
         measures = self._counted(units, goal)
         if goal is None or goal.kind is Kind.PANEL:
             answers = latest_answers(self.session, units, self.period.as_of)

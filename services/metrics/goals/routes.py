@@ -42,7 +42,10 @@ class GoalRoutes(WithLag):
 
     @route("GET", "/goals/<key>", "metrics:read")
     def goal(self, key: str, query: schemas.BoardQuery) -> schemas.OneGoalResponse:
-        """One goal of a unit, with a forecast based on the seasonal pattern of earlier years."""
+        """One goal of a unit, with a year-end forecast.
+
+        The forecast uses the seasonal pattern of earlier years, if available.
+        """
         goal, period = get_goal(key), requested_period(query.year, query.as_of)
         with self.database.read_only() as session:
             path = self.units.tree(session).path(query.unit)
@@ -74,7 +77,7 @@ class GoalRoutes(WithLag):
 
     @route("GET", "/goals/<key>/breakdown", "metrics:read")
     def breakdown(self, key: str, query: schemas.BreakdownQuery) -> schemas.BreakdownResponse:
-        """One goal for each child unit, or for each descendant at the given level."""
+        """A goal's results per child unit, or per descendant unit at the given level."""
         goal, period = get_goal(key), requested_period(query.year, query.as_of)
         with self.database.read_only() as session:
             tree = self.units.tree(session)

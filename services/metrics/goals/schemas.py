@@ -87,7 +87,7 @@ class Board(UnitResponse):
 
 @dataclass(frozen=True, kw_only=True)
 class BoardResponse(Board):
-    """The goal board, with the counters' lag.
+    """The goal board, with an indication of how up to date it is.
 
     `behind_seconds` is the age of the oldest unhandled event. It is null just after startup.
     """
@@ -98,10 +98,10 @@ class BoardResponse(Board):
 
 @dataclass(frozen=True, kw_only=True)
 class OneGoalResponse(GoalResponse):
-    """One goal with its forecasts.
+    """One goal with its year-end forecasts.
 
     `forecast` uses the seasonal pattern of earlier years. `forecast_line` is the linear forecast
-    shown on the board.
+    shown on the goal board.
     """
 
     unit: Annotated[str, Code()]
@@ -127,7 +127,7 @@ class ChildResponse(UnitResponse):
 
 @dataclass(frozen=True, kw_only=True)
 class RemainderResponse:
-    """The value and target that belong to none of the units listed in a breakdown."""
+    """The part of a unit's value and target that the listed sub-units do not account for."""
 
     value: Number
     target: Number

@@ -1,1 +1,1 @@
-"""The goals of the programme, and the rules that judge their status."""
+"""Defines the reform programme's goals and how their status is determined."""

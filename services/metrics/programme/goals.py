@@ -19,7 +19,7 @@ class Kind(Enum):
 
 
 SHARES = frozenset({Kind.SHARE, Kind.PANEL})
-"""Goal kinds whose value is a share from 0 to 1."""
+"""Goal kinds whose value is a fraction from 0 to 1."""
 
 SUMS = frozenset({Kind.FLOW, Kind.CEILING})
 """Goal kinds whose value is summed over the year."""
@@ -28,19 +28,22 @@ FROM_BASELINE = frozenset({Kind.CEILING, Kind.PANEL})
 """Goal kinds whose target is derived from the baseline."""
 
 PANEL_UNITS = ("party", "district")
-"""Unit kinds that are large enough to show panel results and reasons for leaving."""
+"""Unit kinds that show survey results and reasons for leaving.
+
+In smaller units, this data could identify a member.
+"""
 
 
 @dataclass(frozen=True)
 class Goal:
     """The definition of a goal: its counters and its target.
 
-    `measures` are counter names, or prefixes if they end with a dot. `baseline` and `target` are
-    the programme's party-wide figures.
+    `measures` are counter names, or prefixes if they end with a dot. `baseline` and `target` apply
+    to the whole party.
 
-    The other fields give every unit a target. `unit_target` is a fixed value. `unit_kinds` sets it
-    to the number of open units of those kinds in the subtree, weighted by `per_unit` if given.
-    `must_grow` sets it to the previous year's value.
+    There are three ways to give every unit a default target. `unit_target` is a fixed value.
+    `unit_kinds` uses the number of open units of those kinds in the subtree, optionally weighted by
+    `per_unit`. `must_grow` uses the previous year's value.
     """
 
     key: str
@@ -64,7 +67,10 @@ class Goal:
         return self.kind is not Kind.PANEL or unit_kind in PANEL_UNITS
 
     def value(self, measures: Mapping[str, int]) -> float | None:
-        """Return the goal's count or share (0 to 1). A share with a zero denominator is None."""
+        """Return the goal's value, which is either a count or a fraction from 0 to 1.
+
+        Returns None if the fraction's denominator is zero.
+        """
         if self.kind is Kind.PANEL:
             good, answers = f"{self.key}.good", f"{self.key}.answers"
             return ratio(measures.get(good, 0), measures.get(answers, 0))
@@ -74,16 +80,17 @@ class Goal:
         return sum(count for name, count in measures.items() if matches(name, self.measures))
 
     def has_split_in(self, unit_kind: str) -> bool:
-        """Return whether the goal's split may be shown for this kind of unit.
+        """Return whether this kind of unit may show the goal's value by category.
 
-        In a small unit, the split by reason could reveal why a specific member left.
+        In a small unit, listing leavers by reason could reveal why a specific member left.
         """
         return self.kind is not Kind.CEILING or unit_kind in PANEL_UNITS
 
     def split(self, measures: Mapping[str, int]) -> dict[str, int]:
-        """Return the value split by arena, source or reason.
+        """Return the goal's value by category, such as recruitment source or leaving reason.
 
-        For a ceiling, the split also includes reasons that do not count towards the goal.
+        For the goal that limits leavers, the result also includes reasons that do not count towards
+        the goal.
         """
         names = self.measures
         if self.kind in (Kind.CEILING, Kind.SHARE):
@@ -178,12 +185,15 @@ def is_election_year(year: int) -> bool:
 
 
 def party_target(goal: Goal, year: int) -> int | None:
-    """Return the programme's party-wide target. Conversations have none in election years."""
+    """Return the goal's party-wide target for the year.
+
+    The `conversations` goal has no target in election years.
+    """
     if goal.key == "conversations" and is_election_year(year):
         return None
     return goal.target
 
 
 def leaving_ceiling(baseline: float) -> int:
-    """Return the maximum number of members who may leave: 20 % below the baseline."""
+    """Return the target for leavers: an upper limit 20 % below the baseline."""
     return int(baseline * 4 // 5)

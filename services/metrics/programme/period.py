@@ -8,7 +8,10 @@ from infra.errors import invalid
 
 
 class Period(NamedTuple):
-    """A year as of `day`. If `past` is set, yearly sums also stop at `day`."""
+    """A reporting year, viewed as of `day`.
+
+    If `past` is set, the yearly sums exclude everything dated after `day`.
+    """
 
     year: int
     day: date

@@ -1,4 +1,4 @@
-"""Routes of rebuilds."""
+"""Routes for rebuilding the counters."""
 
 from infra.errors import Forbidden
 from infra.events.rebuild.model import Rebuild
@@ -10,8 +10,8 @@ from services.metrics.rebuilds.tables import REBUILT_TABLES
 
 
 class RebuildRoutes(Service):
-    # Replay membership first. With the unit tree in place, each increment is applied to its
-    # ancestors only once.
+    # Replay the membership service's events first. They build the unit tree, so later counts do not
+    # have to be moved between ancestors.
     rebuilds = RebuildProvider(REBUILT_TABLES, first="membership")
 
     @route("POST", "/rebuild", "ops", response=RebuildResponse)

@@ -1,4 +1,4 @@
-"""Requests and responses about rebuilds."""
+"""Request and response schemas for counter rebuilds."""
 
 from dataclasses import dataclass
 from datetime import datetime

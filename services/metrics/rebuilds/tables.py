@@ -1,4 +1,4 @@
-"""The tables that a rebuild fills."""
+"""The tables that are refilled when the counters are rebuilt."""
 
 from infra.database import Base
 from infra.organisation.units import Unit

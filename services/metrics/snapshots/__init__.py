@@ -1,1 +1,1 @@
-"""Snapshots that freeze the goals, for example for a party congress."""
+"""Snapshots that preserve goal results, for example for a party congress."""

@@ -1,4 +1,4 @@
-"""Routes of snapshots."""
+"""Routes for goal snapshots."""
 
 from infra.database import repeatable_read
 from infra.http import Created, route
@@ -12,7 +12,7 @@ from services.metrics.snapshots.schemas import SnapshotQuery, SnapshotRequest, S
 class SnapshotRoutes(Service):
     @route("POST", "/snapshots", "metrics:targets")
     def take_snapshot(self, body: SnapshotRequest) -> Created[SnapshotResponse]:
-        """Freeze the goals of a unit and of all districts and branches below it."""
+        """Take a snapshot of the goals of a unit and its districts and branches."""
         period = requested_period(body.year, body.as_of)
         with self.database.read_only() as session:
             repeatable_read(session)

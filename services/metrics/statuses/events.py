@@ -16,10 +16,10 @@ Value = Annotated[float, between(-(2**53))]
 
 @dataclass(frozen=True)
 class GoalStatusChanged(MetricsFact, subject="goal/{goal}/{unit}/{year}"):
-    """A goal of the party, a district or a branch changed its status.
+    """The status of a goal changed for the party, a district or a branch.
 
-    Each change is published once, within about a minute, even if it was caused only by time
-    passing. For the same goal, unit and year, the event with the higher version is newer.
+    Each change is published once, within about a minute. A status can also change just because time
+    passes. Use `version` to order events for the same goal, unit and year.
     """
 
     goal: GoalKey

@@ -20,9 +20,10 @@ WATCHED_KINDS = ("party", "district", "branch")
 
 
 class StatusChange(NamedTuple):
-    """A goal whose status differs from the stored one.
+    """A goal whose current status differs from the stored status.
 
-    `previous` and `version` come from the stored row, and are None and 0 if there is no row.
+    `previous` and `version` come from the stored row. Without a stored row, `previous` is None and
+    `version` is 0.
     """
 
     unit: str

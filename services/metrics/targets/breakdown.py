@@ -18,8 +18,8 @@ def give_target(
 ) -> schemas.TargetResponse:
     """Assign a target to a unit.
 
-    Raises Conflict if it exceeds the unassigned part of the parent's target, unless `force` is set.
-    Lowering a target is always allowed.
+    Raises Conflict if the target exceeds the unassigned part of the parent's target, unless `force`
+    is set. Lowering a target is always allowed.
     """
     use_cases.check_value(goal, value, "target")
     use_cases.lock_targets(reader.session)

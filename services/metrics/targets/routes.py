@@ -1,4 +1,4 @@
-"""Routes of targets and baselines."""
+"""Routes for targets and baselines."""
 
 from datetime import date
 
@@ -23,7 +23,8 @@ TARGET_URL = "/targets/<key>/<int:year>/<unit>"
 class TargetRoutes(Service):
     """Routes for targets and baselines.
 
-    The parent unit sets a unit's target and baseline. A unit sets its own local target.
+    A unit's target and baseline are set by its parent. A unit can also set an additional, local
+    target for itself.
     """
 
     @route("GET", "/targets", "metrics:read")
@@ -40,7 +41,10 @@ class TargetRoutes(Service):
     def put_target(
         self, key: str, year: int, unit: str, body: schemas.TargetRequest
     ) -> schemas.TargetResponse:
-        """Set a unit's assigned target. With `local`, set the unit's own target instead."""
+        """Assign a target to a unit.
+
+        With `local`, set the target that the unit chooses for itself instead.
+        """
         goal, by = get_goal(key), self.caller.subject
         with self.database.transaction() as session:
             reader = self._reader(session, year, unit, from_above=not body.local)
@@ -60,7 +64,7 @@ class TargetRoutes(Service):
     def withdraw_target(
         self, key: str, year: int, unit: str, query: schemas.WithdrawalQuery
     ) -> schemas.TargetResponse:
-        """Withdraw a target. The programme's target applies again, if there is one."""
+        """Withdraw a target. The programme's default target, if any, then applies."""
         goal, local, by = get_goal(key), query.local, self.caller.subject
         with self.database.transaction() as session:
             reader = self._reader(session, year, unit, from_above=not local)
@@ -80,7 +84,7 @@ class TargetRoutes(Service):
     def target_history(
         self, key: str, year: int, unit: str, query: Paging
     ) -> schemas.HistoryResponse:
-        """The change history of a unit's targets for the year and of its baseline."""
+        """The change history of a unit's baseline and of its targets for one year."""
         goal = get_goal(key)
         with self.database.read_only() as session:
             self._reader(session, year, unit)
@@ -90,7 +94,7 @@ class TargetRoutes(Service):
 
     @route("PUT", "/baselines/<key>", "metrics:targets")
     def put_baseline(self, key: str, body: schemas.BaselineRequest) -> schemas.BaselineResponse:
-        """Set a goal's value before the programme, with the source of the figure."""
+        """Set a goal's baseline (its value before the programme) and the baseline's source."""
         goal = get_goal(key)
         with self.database.transaction() as session:
             self._reader(session, clock.today().year, body.unit, from_above=True)

@@ -32,8 +32,8 @@ Amount = Annotated[float, fields.Raw(required=True, validate=_check_amount, meta
 class TargetRequest:
     """A target to set.
 
-    `local` sets the unit's own target. `force` allows a target that exceeds the unassigned part of
-    the parent's target.
+    `local` marks a target that the unit chooses for itself. `force` allows a target that exceeds
+    the unassigned part of the parent's target.
     """
 
     target: Amount

@@ -22,10 +22,9 @@ DEVIATIONS_95 = 1.96  # z-score of a two-sided 95 % interval
 class Forecast:
     """A forecast of the year's total, with a range from `low` to `high`.
 
-    `by` is "shape" for a forecast from the seasonal pattern of earlier years. The range then comes
-    from the fastest and slowest of those years, and needs at least two.
-
-    `by` is "line" for a linear forecast. The range is then a 95 % prediction interval.
+    `by` names the method. "line" is linear extrapolation, with a 95 % prediction interval as the
+    range. "shape" follows the seasonal pattern of earlier years, and its range needs at least two
+    earlier years.
     """
 
     value: float | None = None
@@ -35,7 +34,10 @@ class Forecast:
 
 
 def forecast_goal(session: Session, goal: Goal, unit: str, period: Period) -> Forecast:
-    """Return the forecast for a flow or ceiling goal. Other goals get an empty forecast."""
+    """Return the year-end forecast for a goal that is summed over the year.
+
+    Other goals get an empty forecast.
+    """
     if goal.kind not in SUMS:
         return Forecast()
     first = date(period.year - YEARS_BACK, 1, 1)
@@ -45,7 +47,7 @@ def forecast_goal(session: Session, goal: Goal, unit: str, period: Period) -> Fo
 
 
 def forecast_year(goal: Goal, amounts: ByDay, year: int, today: date) -> Forecast:
-    """Forecast the total for `year` from the daily amounts of that year and earlier ones.
+    """Forecast the total for `year` from daily amounts in that year and earlier years.
 
     `amounts` may include future days. A future year gets an empty forecast, and a finished year
     gets its actual total.
@@ -85,10 +87,10 @@ def _by_line(value: int, so_far: Sequence[int], total: int) -> Forecast:
 
 
 def _earlier_shares(goal: Goal, amounts: ByDay, year: int, part: float) -> list[float]:
-    """Return the share of its total that each comparable year reached by this point.
+    """Return how far along each comparable earlier year was at this point in the year.
 
-    `part` is the elapsed fraction of the year. The list is empty if any share is zero, to avoid
-    division by zero.
+    Each value is a fraction of that year's total. `part` is the elapsed fraction of the year. The
+    list is empty if any value is zero, to avoid division by zero.
     """
     by_year: dict[int, dict[date, int]] = defaultdict(dict)
     for day, amount in amounts.items():

@@ -1,4 +1,4 @@
-"""Panel goal results per survey wave, with confidence intervals."""
+"""Goal results from the member survey, per wave, with confidence intervals."""
 
 from math import sqrt
 from typing import NamedTuple
@@ -21,7 +21,7 @@ class ShareInterval(NamedTuple):
 
 
 def panel_waves(session: Session, tree: Tree, goal: Goal, unit: str) -> WavesResponse:
-    """Return a panel goal's result for each wave, with the change from the previous wave."""
+    """Return a survey goal's result per wave, with the change from the previous wave."""
     node = tree.check_known(unit)
     if goal.kind is not Kind.PANEL:
         raise invalid(
@@ -60,9 +60,9 @@ def panel_waves(session: Session, tree: Tree, goal: Goal, unit: str) -> WavesRes
 
 
 def share_interval(good: int, answers: int) -> ShareInterval:
-    """Return the share and its 95 % Wilson score interval.
+    """Return the fraction of positive answers and its 95 % Wilson score interval.
 
-    The Wilson interval stays accurate for small samples and for shares near 0 or 1.
+    The Wilson interval stays accurate for small samples and for fractions near 0 or 1.
     """
     part, square = good / answers, DEVIATIONS_95 * DEVIATIONS_95
     middle = (part + square / (2 * answers)) / (1 + square / answers)

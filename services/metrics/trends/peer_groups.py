@@ -15,9 +15,10 @@ SIZE_CLASSES = 4
 
 @dataclass(frozen=True)
 class UnitNumbers:
-    """A unit's numbers for peer comparison.
+    """A unit's numbers for comparison with similar units.
 
-    `rate` is the value per 1,000 members for summed goals, and the plain value otherwise.
+    For goals that are summed over the year, `rate` is the value per 1,000 members. For other goals,
+    it equals `value`.
     """
 
     members: int
@@ -59,9 +60,9 @@ def median_rate(peers: PeerGroup) -> float | None:
 
 
 def compare_with_peers(reader: GoalReader, goal: Goal, unit: str) -> ComparisonResponse:
-    """Compare the unit with its size class and with its own previous year.
+    """Compare the unit with units of similar size, and with its own previous year.
 
-    Rank 1 is the highest rate, or the lowest for a ceiling goal.
+    Rank 1 is the best: the highest rate, or the lowest if the target is an upper limit.
     """
     node = reader.tree.check_known(unit)
     check_counted(goal)

@@ -1,4 +1,4 @@
-"""Routes of series, comparisons and units behind target."""
+"""Routes for time series, peer comparisons and lists of units behind target."""
 
 from datetime import date
 
@@ -21,7 +21,7 @@ from services.metrics.trends.units_behind import units_behind_target
 class TrendRoutes(Service):
     @route("GET", "/goals/<key>/series", "metrics:read", response=schemas.SeriesResponse)
     def goal_series(self, key: str, query: schemas.SeriesQuery) -> schemas.SeriesResponse | Raw:
-        """One goal of a unit over time; as CSV with `format=csv`."""
+        """A time series of one goal for a unit. Use `format=csv` to get CSV."""
         goal, today = get_goal(key), clock.today()
         last = query.last or max(today, query.first or today)
         span = (query.first or date(last.year, 1, 1), last, query.step)
@@ -44,7 +44,10 @@ class TrendRoutes(Service):
 
     @route("GET", "/goals/<key>/waves", "metrics:read")
     def goal_waves(self, key: str, query: schemas.WavesQuery) -> schemas.WavesResponse:
-        """A panel goal of the party or a district per wave, with confidence intervals."""
+        """A survey goal's results per wave, with confidence intervals.
+
+        Results are available for the party and for districts.
+        """
         goal = get_goal(key)
         with self.database.read_only() as session:
             return panel_waves(session, self.units.tree(session), goal, query.unit)

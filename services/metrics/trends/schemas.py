@@ -72,7 +72,7 @@ class SeriesResponse:
 class WeakUnitResponse(schemas.UnitResponse):
     """A unit that is behind its target, or behind its peers if it has no target.
 
-    `behind_by` is the shortfall as a share of the expected value.
+    `behind_by` is the shortfall as a fraction of the expected value.
     """
 
     value: schemas.Number
@@ -86,7 +86,10 @@ class WeakUnitResponse(schemas.UnitResponse):
 
 @dataclass(frozen=True, kw_only=True)
 class WeakUnitsResponse:
-    """`total` units are behind; `units` has the first `limit` of them."""
+    """The units that are behind on a goal.
+
+    `units` lists up to `limit` units, and `total` is the full count.
+    """
 
     goal: Annotated[str, Text()]
     unit: Annotated[str, Code()]
@@ -97,7 +100,10 @@ class WeakUnitsResponse:
 
 @dataclass(frozen=True, kw_only=True)
 class SizeClassResponse:
-    """A quartile of the units of one kind, by member count. Number 1 is the smallest."""
+    """One of four groups that units of the same kind are divided into by member count.
+
+    Group number 1 contains the smallest units.
+    """
 
     kind: Annotated[str, Text()]
     number: Annotated[int, Count()]
@@ -136,7 +142,7 @@ class WavesQuery:
 
 @dataclass(frozen=True, kw_only=True)
 class WaveResponse:
-    """The result of one panel wave.
+    """The result of one wave of the member survey.
 
     `low` and `high` bound the 95 % confidence interval. `hidden` is true if the wave has too few
     answers.

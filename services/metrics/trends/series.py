@@ -42,9 +42,12 @@ def goal_series(
 ) -> SeriesResponse:
     """Return a goal's time series.
 
-    `span` is (first day, last day, step), where step is "day", "week" or "month". For a flow, each
-    point has the step's sum and the year-to-date `total`. For a stock, it has the value at the end
-    of the step. For a share, it has the due and on-time counts. Steps after `today` have no value.
+    `span` is (first day, last day, step), where step is "day", "week" or "month". Steps after
+    `today` have no value.
+
+    For goals summed over the year, a point holds the step's sum and the year-to-date `total`. For
+    running totals, it holds the value at the end of the step. For percentages, it also holds the
+    `due` and `on_time` counts.
     """
     tree.check_known(unit)
     check_counted(goal)
@@ -76,7 +79,7 @@ def series_as_csv(series: SeriesResponse) -> bytes:
 
 
 def check_counted(goal: Goal) -> None:
-    """Raise Invalid for a panel goal, which is measured by wave."""
+    """Raise Invalid for a survey goal, which has results per wave but no daily counters."""
     if goal.kind is Kind.PANEL:
         raise invalid("key", "This goal is measured by the panel. Use `GET /goals/{key}/waves`.")
 
@@ -111,7 +114,7 @@ def values_by_day(
 
 
 def value_up_to(session: Session, goal: Goal, unit: str, day: date) -> float | None:
-    """Return a stock's value on `day`, or the year-to-date value for other goals."""
+    """Return the goal's value as of `day`: the running total or the year-to-date value."""
     year = Step("", date(day.year, 1, 1), day)
     return StepReader(session, unit, [year], day).values(goal)[0].value
 
@@ -153,9 +156,9 @@ class StepReader:
         return [totals[step.last] - totals[step.first - ONE_DAY] for step in self.steps]
 
     def _stock(self, *measures: str) -> list[int | None]:
-        """Return the stock at the end of each step, or today for the current step.
+        """Return the running total at the end of each time step.
 
-        Future steps get None.
+        The current step ends today. Future steps get None.
         """
         opening = select(func.sum(YearCounter.value)).where(
             YearCounter.unit == self.unit,

@@ -38,7 +38,7 @@ def units_behind_target(
 
 
 def _expected_by_peers(reader: GoalReader, goal: Goal, nodes: list[Node]) -> dict[str, float]:
-    """Return the value each unit would have at the median rate of its size class."""
+    """Return each unit's expected value, based on the median of similar-sized units."""
     expected: dict[str, float] = {}
     if goal.kind in SUMS:
         for node in {node.kind: node for node in nodes}.values():
@@ -75,7 +75,10 @@ def _compare(
 
 
 def _behind_by(goal: Goal, value: float, expected: float) -> float:
-    """Return the shortfall as a share of `expected`. For a ceiling, return the excess."""
+    """Return the shortfall as a fraction of `expected`.
+
+    If the goal's target is an upper limit, return the excess instead.
+    """
     if expected <= 0:
         return float(goal.kind is Kind.CEILING and value > 0)
     missing = (expected - value) / expected

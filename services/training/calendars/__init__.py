@@ -1,1 +1,1 @@
-"""Personal calendars of the sessions that a member is enrolled in."""
+"""Personal calendars of the course sessions that a member is enrolled in."""

@@ -17,7 +17,7 @@ class ParticipantCalendarRoutes(Service):
     def make_participant_calendar(
         self, member_id: UUID, body: schemas.ParticipantCalendarRequest
     ) -> Created[schemas.ParticipantCalendarResponse]:
-        """Create a member's calendar. Its address is returned only in the first response."""
+        """Create a member's calendar feed. Its URL is returned only in the first response."""
         with self.database.transaction() as session:
             calendar, key = use_cases.create_calendar(
                 session, self.units.tree(session), self.caller.unit, member_id, body.id
@@ -30,7 +30,7 @@ class ParticipantCalendarRoutes(Service):
     def read_participant_calendar(
         self, calendar_id: UUID, query: schemas.ParticipantCalendarQuery
     ) -> Raw:
-        """Read a member's sessions as iCalendar, using a token or the calendar's key."""
+        """Read a member's course sessions as iCalendar, using a token or the calendar's key."""
         with self.database.read_only() as session:
             tree = self.units.tree(session)
             calendar = get_row(session, ParticipantCalendar, calendar_id)
@@ -47,7 +47,7 @@ class ParticipantCalendarRoutes(Service):
     def revoke_participant_calendar(
         self, calendar_id: UUID, body: schemas.RevokeCalendarRequest
     ) -> schemas.ParticipantCalendarResponse:
-        """Revoke a calendar: its address stops working."""
+        """Revoke a calendar, so that its URL stops working."""
         with self.database.transaction() as session:
             calendar = get_row(session, ParticipantCalendar, calendar_id, lock=True)
             tree, unit = self.units.tree(session), self.caller.unit

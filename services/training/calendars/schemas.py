@@ -20,7 +20,10 @@ class ParticipantCalendarRequest:
 
 @dataclass(frozen=True, kw_only=True)
 class ParticipantCalendarResponse(ParticipantCalendarRequest):
-    """A member's calendar. `address` contains the key and is returned only on creation."""
+    """A member's calendar feed.
+
+    `address` is its URL, including the secret key, and is returned only on creation.
+    """
 
     member_id: Annotated[UUID, Id()]
     made_at: Annotated[datetime, Moment()]

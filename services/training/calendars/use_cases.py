@@ -80,7 +80,7 @@ def delete_calendars(session: Session, members: Collection[UUID]) -> None:
 
 
 def calendar_entries(session: Session, tree: Tree, member_id: UUID) -> tuple[Occasion, ...]:
-    """Return the member's enrolled sessions as calendar entries, oldest first."""
+    """Return the member's course sessions as calendar entries, oldest first."""
     current_id = resolve_merged_ids(session, [member_id])[member_id]
     query = (
         select(CourseSession, Course)

@@ -9,10 +9,10 @@ from services.training.events import TrainingFact
 
 @dataclass(frozen=True)
 class CompletionFact(TrainingFact):
-    """The fields shared by completion events.
+    """The fields shared by course completion events.
 
-    `unit` is the unit that held the session. For an always-open course, `session_id` equals
-    `course_id`.
+    `unit` is the unit that held the course session. For a self-paced (always-open) course,
+    `session_id` equals `course_id`.
     """
 
     session_id: UUID
@@ -25,7 +25,7 @@ class CompletionFact(TrainingFact):
 
 @dataclass(frozen=True)
 class CourseCompleted(CompletionFact, subject="session/{session_id}"):
-    """A member completed a course, for the first time in that year."""
+    """A member completed a course. This is published once per member, course and year."""
 
 
 @dataclass(frozen=True)

@@ -23,7 +23,7 @@ class CompletionRoutes(Service):
     def complete_course(
         self, session_id: UUID, body: schemas.CompletionRequest
     ) -> Created[Completion]:
-        """Record that a member completed the session's course.
+        """Record that a member completed a course in this course session.
 
         A member can complete a course at most once per year.
         """

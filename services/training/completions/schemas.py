@@ -15,9 +15,9 @@ class CompletionRequest:
 
 @dataclass(frozen=True, kw_only=True)
 class SessionCompletionRequest(CompletionRequest):
-    """One completion in a batch.
+    """One course completion in a batch.
 
-    For an always-open course, use the course's id as `session_id`.
+    For a self-paced (always-open) course, use the course's id as `session_id`.
     """
 
     session_id: Annotated[UUID, Id(required=True)]

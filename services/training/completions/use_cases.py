@@ -1,6 +1,7 @@
 """Records and voids course completions.
 
-A completion fulfils the training obligation of the same kind, even if no offer was made.
+Completing a course fulfils the obligation to offer the member that kind of training, even if no
+training offer was recorded.
 """
 
 from collections.abc import Mapping, Sequence
@@ -35,18 +36,17 @@ from services.training.sessions.models import CourseSession
 def complete_course(
     session: Session, reaches: Reaches, course_session: CourseSession, request: CompletionRequest
 ) -> tuple[Completion, bool]:
-    """Record that a member completed the session's course.
+    """Record that a member completed a course. Returns (completion, created).
 
-    Returns the completion and whether it is new. The caller must have locked the member and the
-    session. A rejected request changes nothing.
+    The member and the course session must already be locked. A rejected request changes nothing.
     """
     member_id = resolve_merged_ids(session, [request.member_id])[request.member_id]
     is_own = _is_within_reach(session, reaches, member_id)
     _check_reach(reaches, course_session, is_own)
     check_not_future("completed_on", request.completed_on)
     if not is_own:
-        # Check this first, because the later checks would reveal what members of other units have
-        # completed.
+        # Check enrolment first. Otherwise the errors below would reveal which courses a member of
+        # another unit has completed.
         _check_participant(session, course_session, member_id, request, is_own)
     earlier = _completion_in_year(session, member_id, course_session, request.completed_on)
     if earlier is not None:
@@ -123,9 +123,9 @@ def void_completion(session: Session, reaches: Reaches, completion_id: UUID) -> 
 
 
 def reassign_completions(session: Session, current_ids: Mapping[UUID, UUID]) -> None:
-    """Move the completions of merged members to the members they were merged into.
+    """Move the course completions of merged duplicates to the surviving members.
 
-    A completion is not moved if the target member completed the same course in the same year.
+    A completion is not moved if the surviving member completed the same course in the same year.
     """
     members = {*current_ids, *current_ids.values()}
     query = select(Completion).where(
@@ -172,9 +172,9 @@ def _is_within_reach(session: Session, reaches: Reaches, member_id: UUID) -> boo
 
 
 def _check_reach(reaches: Reaches, course_session: CourseSession, is_own: bool) -> None:
-    """Raise Forbidden unless the caller's token covers the session's unit.
+    """Raise Forbidden unless the caller's token covers the course session's unit.
 
-    For an always-open course, a token that covers the member's unit is enough.
+    For a self-paced (always-open) course, a token that covers the member's unit is enough.
     """
     if not (reaches(course_session.unit) or (course_session.always_open and is_own)):
         raise Forbidden("The token does not reach the session's unit. Use one that does.")
@@ -187,9 +187,9 @@ def _check_participant(
     request: CompletionRequest,
     is_own: bool,
 ) -> None:
-    """Check that the session has begun and the member is enrolled in it.
+    """Check that the course session has begun and the member is enrolled in it.
 
-    Eligible members of the caller's own units do not need an enrolment.
+    Enrolment is optional for eligible members of the caller's own units.
     """
     if not course_session.always_open:
         starts_on = course_session.starts_on

@@ -25,8 +25,8 @@ CourseKind = Annotated[str, one_of(COURSE_KINDS)]
 class Course(Replayable):
     """A course owned by `unit`. Each change increments `version`.
 
-    A programme, such as the academy, is a course that has its parts as prerequisites. An
-    `always_open` course has no dates. It has a single session with the same id as the course.
+    A multi-part programme is modelled as a course whose prerequisites are its parts. An
+    `always_open` course is self-paced. It has one CourseSession, which shares the course's id.
     """
 
     __tablename__ = "course"

@@ -37,10 +37,10 @@ class Partners(Items):
 
 @dataclass(frozen=True, kw_only=True)
 class CourseRequest:
-    """A course to create. Members can start an `always_open` course on any day.
+    """A course to create.
 
-    An always-open course gets one session with the same id as the course. Enrolling in that session
-    starts the course.
+    An `always_open` course is self-paced and can be started on any day. It gets one course session
+    with the same id as the course. Members start the course by enrolling in that session.
     """
 
     id: Annotated[UUID, NewId()]
@@ -65,7 +65,7 @@ class CourseChange:
 
 @dataclass(frozen=True, kw_only=True)
 class CourseResponse(CourseRequest):
-    """A course. `grade` is the mean over all sessions, or null with too few reviews."""
+    """A course. `grade` is its mean rating, or null if there are too few reviews."""
 
     version: Annotated[int, Count(1)]
     grade: Annotated[float | None, fields.Float(allow_none=True, validate=validate.Range(1, 5))]

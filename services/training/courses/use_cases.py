@@ -56,7 +56,7 @@ def create_course(session: Session, tree: Tree, request: CourseRequest) -> tuple
 
 
 def change_course(session: Session, course: Course, change: CourseChange) -> None:
-    """Change the provided fields of a locked course."""
+    """Update the fields set in `change`. The course must already be locked."""
     changes = dict(provided_fields(change))
     if "partners" in changes:
         changes["partners"] = changes["partners"] or None
@@ -82,7 +82,8 @@ def require_courses(session: Session, course: Course, required: list[UUID]) -> N
 
 def _check_required(session: Session, course_id: UUID, required: list[UUID]) -> None:
     known = set(session.scalars(select(Course.id).where(Course.id.in_(required))))
-    # Exclude the course's own id: it may not be stored yet, and the cycle check below reports it.
+    # The course's own id may not be stored yet, so skip it here. The cycle check below rejects a
+    # course that requires itself.
     if set(required) - known - {course_id}:
         raise invalid("required", "There is no such course.")
     total, latest = set(required), set(required)

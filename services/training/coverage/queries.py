@@ -21,17 +21,17 @@ CourseKey = tuple[str, UUID]
 """A course's kind and id."""
 
 LocalOffers = dict[CourseKey, dict[str, CoverageOffer]]
-"""The next on-site session, keyed by course and then by municipality."""
+"""The next on-site course session, keyed by course and then by municipality."""
 
 RemoteOffers = dict[CourseKey, CoverageOffer]
-"""The next session that can be joined remotely, keyed by course."""
+"""The next course session that can be attended remotely, keyed by course."""
 
 
 def find_coverage(session: Session, tree: Tree, query: CoverageQuery) -> Page[CoverageResponse]:
-    """Return each branch's nearest session and next remote session of every course.
+    """Return the nearest on-site and the next remote course sessions for each branch.
 
-    The result covers all branches in `query.unit`. If that unit is below a branch, it covers that
-    branch.
+    The result covers all branches in `query.unit`. For a unit inside a branch, it covers the
+    enclosing branch.
     """
     units = (*tree.path(query.unit), *tree.subtree(query.unit))
     codes = [code for code in units if _is_branch(tree, code)]
@@ -89,7 +89,8 @@ def _next_sessions(
         if course_session.mode != "physical":
             remote.setdefault(course, replace(offer, remote=True))
         if course_session.mode != "remote":
-            # A session without a place is held in its unit's branch. A district has no such branch.
+            # If no place is set, use the municipality of the organising branch. Course sessions
+            # organised by a district then have no location.
             branches = (code for code in tree.path(offer.unit) if _is_branch(tree, code))
             place = course_session.place or next(branches, None)
             if place is not None:

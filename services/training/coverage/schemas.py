@@ -25,7 +25,7 @@ class CoverageQuery(UnitPageQuery):
 
 @dataclass(frozen=True, kw_only=True)
 class CoverageOffer:
-    """An upcoming session held by `unit`, either `km` kilometres away or remote."""
+    """An upcoming course session held by `unit`, either `km` kilometres away or remote."""
 
     kind: Annotated[str, Word(*COURSE_KINDS)]
     course_id: Annotated[UUID, Id()]
@@ -38,7 +38,7 @@ class CoverageOffer:
 
 @dataclass(frozen=True, kw_only=True)
 class CoverageResponse:
-    """The sessions that a branch's members can attend nearby or remotely."""
+    """The course sessions that a branch's members can attend nearby or remotely."""
 
     unit: Annotated[str, Code()]
     offers: Annotated[list[CoverageOffer], fields.List(nested(CoverageOffer))]

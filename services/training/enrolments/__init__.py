@@ -1,1 +1,1 @@
-"""Enrolments in sessions, with a waiting list, and the grades that participants give."""
+"""Enrolments in course sessions, waiting lists and participants' ratings."""

@@ -29,7 +29,7 @@ def enrolment_of(
 def enrolments_of_members(
     session: Session, course_sessions: Iterable[CourseSession], members: Collection[UUID]
 ) -> Sequence[Enrolment]:
-    """The enrolments of these members in these sessions, in order of enrolment."""
+    """Return these members' enrolments in these course sessions, in enrolment order."""
     query = select(Enrolment).where(
         Enrolment.session_id.in_([each.id for each in course_sessions]),
         Enrolment.member_id.in_(members),

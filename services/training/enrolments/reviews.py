@@ -1,7 +1,7 @@
-"""Participants' grades for a session.
+"""Participants' ratings (grades) of a course session.
 
-The mean is first shown, and later updated, only after enough new grades arrive. This prevents
-callers from inferring an individual grade from a change in the mean.
+The published mean is updated only after several new ratings arrive, so that callers cannot infer an
+individual rating from the change.
 """
 
 from collections.abc import Collection
@@ -34,10 +34,10 @@ SUPPRESSED = Grade(None, None)
 def grade_session(
     session: Session, course_session: CourseSession, request: SessionReviewRequest
 ) -> tuple[Enrolment, bool]:
-    """Store a participant's grade, and return the enrolment and whether the grade is new.
+    """Store a participant's rating of a course session. Returns (enrolment, created).
 
-    The session must be locked. Only the original caller can replay the request, so other callers
-    cannot use replays to guess the grade.
+    The course session must already be locked. Only the original caller can replay the request, so
+    other callers cannot use replays to guess the rating.
     """
     member_id = resolve_merged_ids(session, [request.member_id])[request.member_id]
     review_id = uuid5(request.id, context.current().sender or "")
@@ -65,9 +65,9 @@ def grade_of_session(course_session: CourseSession) -> Grade:
 
 
 def grades_of_courses(session: Session, course_ids: Collection[UUID]) -> dict[UUID, Grade]:
-    """Return each course's mean grade over the sessions whose grades are shown.
+    """Return each course's mean rating, using only published ratings.
 
-    Courses without such sessions are left out.
+    Courses without published ratings are left out.
     """
     query = (
         select(

@@ -22,10 +22,11 @@ from services.training.sessions.models import CourseSession
 class EnrolmentRoutes(Service):
     @route("POST", "/sessions/<uuid:session_id>/enrolments", "training:write")
     def enrol(self, session_id: UUID, body: schemas.EnrolRequest) -> schemas.EnrolledResponse:
-        """Enrol members atomically. If the session is full, they join the waiting list.
+        """Enrol members in a course session, all or nothing.
 
-        Callers can enrol members of their own units, including in open sessions of other units. To
-        start an always-open course, send the course's id as `session_id`.
+        If the session is full, members are put on the waiting list. Callers can enrol members of
+        their own units, even in another unit's open session. To start a self-paced (always-open)
+        course, send the course's id as `session_id`.
         """
         with self.database.transaction() as session:
             current_ids = lock_known_members(session, body.member_ids)
@@ -44,7 +45,7 @@ class EnrolmentRoutes(Service):
         response=schemas.EnrolmentResponse,
     )
     def list_enrolments(self, session_id: UUID, query: schemas.EnrolmentsQuery) -> Page[Enrolment]:
-        """List the enrolments in a session, in order of enrolment."""
+        """List the enrolments in a course session, in order of enrolment."""
         with self.database.read_only() as session:
             course_session = self.get_reachable(session, CourseSession, session_id)
             return queries.list_enrolments(session, course_session, query)
@@ -58,7 +59,10 @@ class EnrolmentRoutes(Service):
     def withdraw_enrolment(
         self, session_id: UUID, member_id: UUID, body: schemas.WithdrawEnrolmentRequest
     ) -> Enrolment:
-        """Withdraw a member. The place goes to the member who has waited longest."""
+        """Withdraw a member from a course session.
+
+        The seat goes to the first member on the waiting list.
+        """
         with self.database.transaction() as session:
             current_ids = lock_known_members(session, [member_id])
             course_session = get_row(session, CourseSession, session_id, lock=True)
@@ -73,7 +77,7 @@ class EnrolmentRoutes(Service):
     def review_session(
         self, session_id: UUID, body: schemas.SessionReviewRequest
     ) -> Created[schemas.SessionReviewResponse]:
-        """Store a participant's grade. Each participant can grade a session only once."""
+        """Rate a course session. Each participant can rate a session only once."""
         with self.database.transaction() as session:
             course_session = self.get_reachable(session, CourseSession, session_id, lock=True)
             enrolment, is_new = grade_session(session, course_session, body)
@@ -85,7 +89,8 @@ class EnrolmentRoutes(Service):
     ) -> None:
         """Raise Forbidden unless the caller's token covers the unit of every member.
 
-        The token must also cover the session's unit, unless the session is open to other units.
+        The token must also cover the course session's unit, unless that session is open to other
+        units.
         """
         tree = self.unit_tree(session)
         if not course_session.open:

@@ -20,7 +20,10 @@ class EnrolRequest:
 
 @dataclass(frozen=True, kw_only=True)
 class EnrolmentResponse:
-    """An enrolment. `number` is its order, and `member_id` is null for an erased member."""
+    """An enrolment in a course session.
+
+    `number` is its position in the order of enrolment. `member_id` is null for an erased member.
+    """
 
     member_id: Annotated[UUID | None, Id(allow_none=True)]
     number: Annotated[int, Count(1)]
@@ -44,8 +47,8 @@ class EnrolmentsQuery(Paging):
 class WithdrawEnrolmentRequest:
     """A request to withdraw an enrolment.
 
-    A place in a course that the member is owed still counts as a training offer after withdrawal.
-    Set `mistake` to withdraw that offer as well.
+    Enrolling can count as offering the member a required course, and that training offer normally
+    remains after withdrawal. Set `mistake` to withdraw the offer too.
     """
 
     mistake: Annotated[bool, Flag(load_default=False)]

@@ -1,4 +1,4 @@
-"""Enrols and withdraws members. A free place goes to the member who has waited longest."""
+"""Enrols members in course sessions, withdraws them and manages waiting lists."""
 
 from collections.abc import Collection, Sequence
 from datetime import date
@@ -33,8 +33,8 @@ def enrol_members(
 ) -> list[Enrolment]:
     """Enrol members atomically, and return their enrolments in the order given.
 
-    The members and the session must be locked. If the session is full, the remaining members join
-    the waiting list.
+    The members and the course session must already be locked. Members who do not get a seat are put
+    on the waiting list.
     """
     course_session.check_planned()
     enrolments = {
@@ -68,14 +68,11 @@ def enrol_members(
 def find_obstacles(
     session: Session, course_session: CourseSession, members: Collection[UUID]
 ) -> dict[UUID, str]:
-    """Return the reason why each ineligible member cannot attend the session.
-
-    Eligible members are left out.
-    """
+    """Map each member who cannot attend the course session to the reason."""
     ends = last_membership_ends(session, members)
     required = required_courses(session, [course_session.course_id])[course_session.course_id]
     completed = completed_courses(session, members)
-    # A former member can be enrolled only in a past session, to record that they attended.
+    # A former member can be enrolled only in a past course session, to record that they attended.
     day = course_session.starts_on if course_session.is_over else clock.today()
     obstacles = {}
     for member_id in members:
@@ -90,9 +87,9 @@ def find_obstacles(
 def withdraw_enrolment(
     session: Session, course_session: CourseSession, member_id: UUID
 ) -> Enrolment:
-    """Withdraw a member, and give the place to the next member on the waiting list.
+    """Withdraw a member, and give the seat to the next member on the waiting list.
 
-    The session must be locked.
+    The course session must already be locked.
     """
     member_id = resolve_merged_ids(session, [member_id])[member_id]
     enrolment = enrolment_of(session, course_session, member_id)
@@ -107,7 +104,10 @@ def withdraw_enrolment(
 
 
 def fill_free_places(session: Session, course_session: CourseSession) -> None:
-    """Fill a locked session's free places from its waiting list, in order of enrolment."""
+    """Fill free seats from the waiting list, in order of enrolment.
+
+    The course session must already be locked.
+    """
     session.flush()
     waiting = (
         select(Enrolment)
@@ -122,10 +122,10 @@ def fill_free_places(session: Session, course_session: CourseSession) -> None:
 
 
 def fit_capacity(session: Session, course_session: CourseSession) -> None:
-    """Validate a locked session after a change, and fill any new free places.
+    """Validate an edited course session, and fill free seats from the waiting list.
 
-    Raises Conflict if the enrolled members exceed the new capacity, or if a session with
-    completions was moved to the future.
+    The course session must already be locked. Raises Conflict if more members are enrolled than the
+    new capacity allows, or if the session has completions but now starts in the future.
     """
     if not course_session.has_begun and has_completions(session, course_session.id):
         raise Conflict(COMPLETED)
@@ -136,10 +136,10 @@ def fit_capacity(session: Session, course_session: CourseSession) -> None:
 
 
 def cancel_session(session: Session, course_session: CourseSession, reason: str) -> None:
-    """Cancel a locked session and withdraw all its enrolments.
+    """Cancel a course session and withdraw all its enrolments.
 
-    Raises Conflict if the session has completions, or was already cancelled with a different
-    reason.
+    The course session must already be locked. Raises Conflict if it has completions, or was already
+    cancelled with a different reason.
     """
     if not course_session.cancel(reason):
         return
@@ -152,9 +152,9 @@ def cancel_session(session: Session, course_session: CourseSession, reason: str)
 def _offer_places(
     session: Session, course_session: CourseSession, enrolments: Sequence[Enrolment]
 ) -> None:
-    """Record a training offer for each enrolled member who is owed this kind of course.
+    """Record a training offer for each enrolled member who is entitled to this course.
 
-    No offers are recorded after the session has ended. A completion may still meet the obligation.
+    No offers are recorded if the course session has already ended.
     """
     places = {
         each.member_id: each
@@ -172,7 +172,7 @@ def _offer_places(
 
 
 def _free_places(session: Session, course_session: CourseSession) -> int | None:
-    """The number of free places; None if the session has no limit."""
+    """Return the number of free seats, or None if the capacity is unlimited."""
     if course_session.capacity is None:
         return None
     return max(0, course_session.capacity - _count_enrolled(session, course_session))

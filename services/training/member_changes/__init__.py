@@ -1,1 +1,1 @@
-"""Applies joins, leaves, transfers, merges and erasures to all other features."""
+"""Updates training data when members join, leave, move, are merged or are erased."""

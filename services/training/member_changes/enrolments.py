@@ -17,25 +17,25 @@ from services.training.sessions.models import CourseSession
 
 
 def release_places(session: Session, members: Collection[UUID]) -> None:
-    """Withdraw these members from sessions that have not ended.
+    """Withdraw these members from course sessions that have not ended.
 
-    The caller must have locked the members.
+    The members must already be locked.
     """
     _withdraw(session, _lock_sessions(session, members), members)
 
 
 def erase_participants(session: Session, members: Collection[UUID]) -> None:
-    """Withdraw these members from unfinished sessions, and anonymise their enrolments."""
+    """Anonymise these members' enrolments, and free their seats in unfinished courses."""
     release_places(session, members)
     enrolments = update(Enrolment).where(Enrolment.member_id.in_(members))
     session.execute(enrolments.values(member_id=None))
 
 
 def reassign_enrolments(session: Session, current_ids: Mapping[UUID, UUID]) -> None:
-    """Move the enrolments and completions of merged members to the target members.
+    """Move merged duplicates' enrolments and completions to the surviving members.
 
-    If both members have an enrolment in a session, the one with the better state is kept: enrolled,
-    then waiting, then withdrawn. The earlier enrolment wins a tie.
+    If both are enrolled in the same course session, one enrolment is kept, in this order of
+    preference: enrolled, waiting, withdrawn. The earlier enrolment wins a tie.
     """
     members = {*current_ids, *current_ids.values()}
     course_sessions = _lock_sessions(session, members)
@@ -64,7 +64,10 @@ def reassign_enrolments(session: Session, current_ids: Mapping[UUID, UUID]) -> N
 def _withdraw(
     session: Session, course_sessions: Iterable[CourseSession], members: Collection[UUID]
 ) -> None:
-    """Withdraw members from unfinished sessions, unless they completed the course there."""
+    """Withdraw members from course sessions that have not ended.
+
+    A member who already completed the course in that session stays enrolled.
+    """
     open_sessions = {
         each.id: each for each in course_sessions if not each.is_over and each.status == "planned"
     }
@@ -79,7 +82,7 @@ def _withdraw(
 
 
 def _lock_sessions(session: Session, members: Collection[UUID]) -> Sequence[CourseSession]:
-    """Lock the sessions in which these members were ever enrolled, in order of id."""
+    """Lock the course sessions in which these members were ever enrolled, in id order."""
     enrolled = select(Enrolment.session_id).where(Enrolment.member_id.in_(members))
     query = (
         select(CourseSession)

@@ -1,4 +1,7 @@
-"""Applies leaves, transfers and merges. The events may arrive before the member's join."""
+"""Handles events about members leaving, transferring or being merged.
+
+These events can arrive before the member's `member_joined` event.
+"""
 
 from collections.abc import Sequence
 
@@ -32,8 +35,8 @@ LEAVE_FIELDS = ("member_id", "left_on", "revision")
 def follow_memberships(session: Session, events: Sequence[Event]) -> None:
     """Update enrolments and calendars after members join or leave.
 
-    The members must be locked. Voiding a leave restores the member's enrolments and calendars, but
-    rejoining does not.
+    The members must already be locked. If a member's leaving is voided as a mistake, their
+    enrolments and calendars are restored. A member who rejoins does not get them back.
     """
     changes = store_departures(session, MemberDeparture, events)
     if changes.left:
@@ -46,7 +49,7 @@ def follow_memberships(session: Session, events: Sequence[Event]) -> None:
 
 
 def apply_leaves(session: Session, leaves: Sequence[Event]) -> None:
-    """Cancel the open obligations of memberships that ended, and free places in sessions."""
+    """Cancel leavers' open training obligations, and free their course seats."""
     causes = {leave.data["member_id"]: leave for leave in leaves}
     lock_members(session, causes)
     store_revisions(session, leaves)
@@ -70,7 +73,7 @@ def apply_leaves(session: Session, leaves: Sequence[Event]) -> None:
 
 
 def apply_transfers(session: Session, transfers: Sequence[Event]) -> None:
-    """Move obligations to the member's new unit."""
+    """Move training obligations to the member's new unit."""
     causes = {transfer.data["member_id"]: transfer for transfer in transfers}
     lock_members(session, causes)
     store_revisions(session, transfers)
@@ -89,9 +92,9 @@ def apply_transfers(session: Session, transfers: Sequence[Event]) -> None:
 
 
 def apply_merges(session: Session, merges: Sequence[Event]) -> None:
-    """Cancel all obligations of merged members, including those already met.
+    """Cancel all training obligations of merged duplicates, even those already met.
 
-    Their enrolments, completions, offers and posts move to the members they were merged into.
+    Their enrolments, completions, training offers and elected posts move to the surviving members.
     """
     causes = {merge.data["member_id"]: merge for merge in merges}
     targets = {merge.data["member_id"]: merge.data["into_id"] for merge in merges}

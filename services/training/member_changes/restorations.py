@@ -1,4 +1,4 @@
-"""Tracks records removed by a leave or merge, so that a correction can restore them."""
+"""Tracks what changed when a member left or was merged, so that it can be undone."""
 
 from collections.abc import Collection, Mapping
 from uuid import UUID
@@ -26,7 +26,7 @@ class ReleasedPlace(Base):
 
 
 class MovedRecord(Base):
-    """An offer, completion or enrolment that a merge moved away from a member."""
+    """A training offer, completion or enrolment that a merge moved away from a member."""
 
     __tablename__ = "moved_record"
 
@@ -49,8 +49,8 @@ def release_and_store_places(session: Session, members: Collection[UUID]) -> Non
 def restore_places(session: Session, members: Collection[UUID]) -> None:
     """Restore the enrolments that were withdrawn when these members left.
 
-    The members must be locked. If a session is now full, the member goes to the front of its
-    waiting list.
+    The members must already be locked. If a course session is now full, the member goes to the
+    front of its waiting list.
     """
     released = select(ReleasedPlace.enrolment_id).where(ReleasedPlace.member_id.in_(members))
     enrolments = session.scalars(select(Enrolment).where(Enrolment.id.in_(released))).all()
@@ -72,7 +72,7 @@ def delete_released_places(session: Session, members: Collection[UUID]) -> None:
 
 
 def store_records(session: Session, current_ids: Mapping[UUID, UUID]) -> None:
-    """Record the merged members' offers, completions and enrolments before they move."""
+    """Save who owns each training offer, completion and enrolment before a merge."""
     for model in RECORDS:
         query = select(model.id.label("record_id"), model.member_id)
         merged = [member for member, current in current_ids.items() if member != current]

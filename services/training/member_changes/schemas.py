@@ -4,7 +4,10 @@ from infra.validation.fields import Code, Count, Data, Day, Flag, Id, Text
 
 
 class MemberData(Data):
-    """Event data for one member. Only events with the member's highest revision apply."""
+    """Event data about one member.
+
+    An event is ignored once another event about the member has a higher `revision`.
+    """
 
     member_id = Id(required=True)
     revision = Count(load_default=0)

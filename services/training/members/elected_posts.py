@@ -19,7 +19,10 @@ ELECTED_ROLE = "elected_post"
 
 
 class ElectedPost(AssignmentTerm, Base):
-    """An assignment to an elected post. `holder_id` is the holder before any merge."""
+    """A member's term in an elected post.
+
+    `holder_id` is the original member id, and `member_id` is the current id after merges.
+    """
 
     __tablename__ = "post_seen"
 
@@ -33,8 +36,8 @@ class ElectedPost(AssignmentTerm, Base):
 class ElectedOffice:
     """A summary of all of one member's elected posts.
 
-    `since` is the start date of the first post. `unit` is the unit of the oldest current post, or
-    of the latest post if none is `current`.
+    `since` is the start date of the first post. `current` is true if the member still holds a post.
+    `unit` comes from the oldest post still held, or else from the most recent post.
     """
 
     since: date
@@ -45,7 +48,7 @@ class ElectedOffice:
 def store_posts(session: Session, events: Iterable[Event]) -> dict[UUID, Event]:
     """Store elected posts from assignment events, and return each member's last event.
 
-    A merged member's posts are assigned to the member they were merged into.
+    The posts of a merged duplicate are assigned to the surviving member.
     """
     elected = [event for event in events if event.data["role"] == ELECTED_ROLE]
     members = {event.data["member_id"] for event in elected}

@@ -15,17 +15,17 @@ from services.training.members.queries import resolve_merged_ids
 def lock_members(session: Session, members: Collection[UUID]) -> None:
     """Lock these members until the commit, creating rows for unknown members.
 
-    Without the lock, two replicas could handle a member's join and leave concurrently and miss each
-    other's changes.
+    Without the lock, two replicas could handle events about the same member concurrently and miss
+    each other's changes.
     """
     rows = [{"member_id": member_id} for member_id in members]
     upsert_all(session, KnownMember, rows, "member_id")
 
 
 def store_revisions(session: Session, events: Iterable[Event]) -> None:
-    """Store each member's highest event revision, which voids data from earlier revisions.
+    """Store the highest event revision seen for each member.
 
-    The members must be locked.
+    Data from lower revisions is then ignored. The members must already be locked.
     """
     for event in events:
         revision = event.data["revision"]

@@ -1,6 +1,6 @@
 """Member data from membership events, stored because events may arrive out of order.
 
-An event with a higher revision voids the member's data from earlier revisions.
+An event with a higher revision supersedes the member's data from earlier revisions.
 """
 
 from datetime import date
@@ -15,7 +15,7 @@ from infra.organisation.merges import Merge
 
 
 class KnownMember(Base):
-    """One row per member, locked by every transaction that changes their obligations.
+    """One row per member, used as a lock when changing their training obligations.
 
     `revision` is the highest revision among the member's events.
     """
@@ -47,8 +47,8 @@ class MergedMember(Merge, Base):
 class Transfer(Base):
     """A member's transfer to another unit.
 
-    Transfers on the same day are ordered by event id, because event ids are unique and increase
-    over time. Feed positions are unsuitable because they are reused after a restore.
+    Transfers on the same day are ordered by event id, which increases over time. Positions in the
+    event feed would not work, because they are reused after a database restore.
     """
 
     __tablename__ = "move_seen"

@@ -24,7 +24,7 @@ def revisions_of(session: Session, members: Collection[UUID]) -> dict[UUID, int]
 
 
 def is_void(model: Any) -> ColumnElement[bool]:
-    """Return the SQL condition for rows voided by a later revision of the member's events."""
+    """Return an SQL condition for rows superseded by a later revision of the member."""
     return exists().where(
         KnownMember.member_id == model.member_id, KnownMember.revision > model.revision
     )
@@ -66,6 +66,6 @@ def merged_ids(session: Session, members: Collection[UUID]) -> dict[UUID, UUID |
 
 
 def resolve_merged_ids(session: Session, members: Collection[UUID]) -> dict[UUID, UUID]:
-    """Map each member id to its current id after merges. Merge cycles do not cause a loop."""
+    """Map each member id to its current id after merges. Cyclic merges are handled safely."""
     ends = follow_merges(session, MergedMember, members)
     return {member_id: end.last_id for member_id, end in ends.items()}

@@ -1,4 +1,4 @@
-"""Announces approaching deadlines and marks obligations overdue."""
+"""Publishes deadline reminders and marks training obligations as overdue."""
 
 from datetime import date
 from typing import Any, cast

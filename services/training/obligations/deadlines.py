@@ -1,4 +1,4 @@
-"""The kinds of training that a new member is owed, and their deadlines."""
+"""The kinds of training that a new member must be offered, and their deadlines."""
 
 from datetime import date
 
@@ -13,11 +13,11 @@ EDUCATION_MONTHS = 6
 
 
 def deadlines_of_join(joined_on: date, *, imported: bool, known_on: date) -> dict[str, date]:
-    """Return the deadline for each kind of training that a joining member is owed.
+    """Return the deadline for each kind of training that a new member must be offered.
 
-    `known_on` is the day the join was recorded. An imported member is owed the introduction only if
-    they joined within six months before that day. If an imported member's deadline had already
-    passed, its period restarts on `known_on`.
+    `known_on` is the day the membership was recorded. For imported members, a deadline that has
+    already passed is recalculated from `known_on`. Imported members who joined over six months
+    earlier need no introduction.
     """
     months = {INTRODUCTION: INTRODUCTION_MONTHS, EDUCATION: EDUCATION_MONTHS}
     deadlines = {kind: add_months(joined_on, count) for kind, count in months.items()}

@@ -15,7 +15,7 @@ Days = Annotated[int, between(7, 30)]
 
 @dataclass(frozen=True)
 class ObligationFact(TrainingFact):
-    """An obligation's state after a change.
+    """The state of a training obligation after a change.
 
     Each change increments `version`. Events may arrive out of order, so use `version` to find the
     newest.
@@ -45,17 +45,20 @@ class ObligationMet(ObligationFact, subject="obligation/{obligation_id}"):
 
 @dataclass(frozen=True)
 class ObligationOverdue(ObligationFact, subject="obligation/{obligation_id}"):
-    """The deadline passed without an offer."""
+    """The deadline passed before the member was offered the training."""
 
 
 @dataclass(frozen=True)
 class ObligationCancelled(ObligationFact, subject="obligation/{obligation_id}"):
-    """The member left, gave up their last elected post, or was merged into another member."""
+    """A training obligation was cancelled.
+
+    The member left the party, no longer holds an elected post, or was merged into another member.
+    """
 
 
 @dataclass(frozen=True)
 class ObligationDueSoon(ObligationFact, subject="obligation/{obligation_id}"):
-    """An obligation's deadline is at most `days` days away (30 or 7).
+    """A reminder that a training obligation is due within `days` days (30 or 7).
 
     Each reminder is published once and does not change the obligation's state.
     """
@@ -65,15 +68,16 @@ class ObligationDueSoon(ObligationFact, subject="obligation/{obligation_id}"):
 
 @dataclass(frozen=True)
 class ObligationReopened(ObligationFact, subject="obligation/{obligation_id}"):
-    """An obligation was reopened.
+    """A training obligation was reopened.
 
-    Either its offer was withdrawn, or the member has a new elected post.
+    Either the training offer was withdrawn, or the member has a new elected post.
     """
 
 
 @dataclass(frozen=True)
 class ObligationMoved(ObligationFact, subject="obligation/{obligation_id}"):
-    """An obligation's unit or opening date changed.
+    """The unit or opening date of a training obligation changed.
 
-    Either the member moved to another unit, or an earlier elected post was recorded.
+    Either the member moved to another unit, or an elected post with an earlier start date was
+    recorded.
     """

@@ -1,4 +1,4 @@
-"""An obligation: one member must be offered one kind of training."""
+"""The model for the party's obligation to offer a member one kind of training."""
 
 from collections.abc import Iterable, Mapping
 from datetime import date, timedelta
@@ -33,11 +33,12 @@ EVENT_OF_STATUS: Mapping[str, type[ObligationFact]] = {
 
 
 class Obligation(Base):
-    """Training that a member is owed after joining or taking their first elected post.
+    """The party's obligation to offer a member one kind of training.
 
-    If the member rejoined, `previous_left_on` is the day their previous membership ended.
-    `opened_in` is the unit they joined, and `revision` is the revision of the join event. Each
-    change increments `version`.
+    It arises when the member joins or is first elected to a post. Each change increments `version`.
+
+    `opened_in` is the unit that the member joined. `revision` comes from the `member_joined` event.
+    If the member rejoined, `previous_left_on` is the day the previous membership ended.
     """
 
     __tablename__ = "obligation"
@@ -65,7 +66,7 @@ class Obligation(Base):
 
     @property
     def on_time(self) -> bool | None:
-        """Whether the offer came by the deadline; None without an offer."""
+        """Whether the training was offered by the deadline, or None if not yet offered."""
         if self.offered_on is None:
             return None
         return self.due_on is None or self.offered_on <= self.due_on
@@ -100,7 +101,7 @@ class Obligation(Base):
         return self._membership_end(member) != date.max
 
     def event(self, event_cls: type[ObligationFact]) -> ObligationFact:
-        """An event with the obligation's current values."""
+        """Build an event from the obligation's current values."""
         return from_attributes(event_cls, self, obligation_id=self.id)
 
     def plan_reminders(self) -> None:
@@ -122,9 +123,9 @@ class Obligation(Base):
         return self.status if self.status in OPEN_STATUSES else "open"
 
     def _first_offer(self, member: MemberState) -> date | None:
-        """Return the date of the first recorded offer during the membership, if any.
+        """Return the date of the first training offer recorded during the membership.
 
-        Without an offer, the date of the first completion is used.
+        Falls back to the date of the first course completion, and then to None.
         """
         if self._is_void(member):
             return None
@@ -137,7 +138,7 @@ class Obligation(Base):
         return None
 
     def _is_void(self, member: MemberState) -> bool:
-        """Whether the member was merged as a duplicate, or the join was voided as a mistake."""
+        """Return whether the membership was voided as a mistake or merged as a duplicate."""
         return member.merged or (self.kind != LEADERS and self.revision < member.revision)
 
     def _membership_end(self, member: MemberState) -> date:

@@ -42,11 +42,11 @@ StatusCount = Row[str, str, int, int]
 """A row of obligation counts: `unit`, `status`, `total` and `due_soon`."""
 
 Reaches = Callable[[str], bool]
-"""Whether the caller may act in a unit."""
+"""A function that returns whether the caller has access to a unit."""
 
 
 def check_reach(reaches: Reaches, obligations: Iterable[Obligation]) -> None:
-    """Raise Forbidden unless the caller may act in the unit of at least one obligation."""
+    """Raise Forbidden if the caller has access to none of these obligations' units."""
     if not any(reaches(obligation.unit) for obligation in obligations):
         raise Forbidden("The token does not reach the member's unit. Use one that does.")
 
@@ -99,7 +99,10 @@ def obligations_of_member(session: Session, member_id: UUID) -> Sequence[Obligat
 
 
 def units_of_members(session: Session, members: Collection[UUID]) -> dict[UUID, str]:
-    """The unit of each member's latest membership; members without a known join are left out."""
+    """Return the unit of each member's latest membership.
+
+    Members whose `member_joined` event has not arrived are left out.
+    """
     left = leave_days(session, members)
 
     def period(obligation: Obligation) -> tuple[date, date]:
@@ -120,7 +123,7 @@ def units_of_members(session: Session, members: Collection[UUID]) -> dict[UUID, 
 def last_membership_ends(session: Session, members: Collection[UUID]) -> dict[UUID, date]:
     """Return the day each member last left, or `date.max` for current members.
 
-    Merged members and members without a known join are left out.
+    Merged duplicates are left out, as are members whose `member_joined` event has not arrived.
     """
     left, merged = leave_days(session, members), merged_ids(session, members)
     # Select columns only, so that the ORM session does not cache obligations before they are
@@ -144,9 +147,9 @@ def summarise(session: Session, tree: Tree, query: SummaryQuery, today: date) ->
 def summarise_parts(
     session: Session, tree: Tree, query: SummaryQuery, today: date
 ) -> list[SummaryResponse]:
-    """Return an obligation summary for each direct child of `query.unit`.
+    """Return a summary of training obligations for each direct child of `query.unit`.
 
-    Obligations that belong to no child are summarised last, under `query.unit` itself.
+    Any obligations outside the child units go into a final summary for `query.unit` itself.
     """
     parts: dict[str, list[StatusCount]] = {child: [] for child in tree.children(query.unit)}
     for row in _count_by_status(session, tree, query, today):

@@ -39,7 +39,7 @@ def recompute_members(session: Session, causes: Causes) -> None:
 def recompute_obligations(
     session: Session, obligations: Collection[Obligation], causes: Causes = MappingProxyType({})
 ) -> None:
-    """Recompute these locked obligations, and publish what changed."""
+    """Recompute these obligations and publish the changes. They must already be locked."""
     states = member_states(session, {each.member_id for each in obligations})
     facts = []
     for obligation in obligations:

@@ -65,10 +65,10 @@ class ObligationRoutes(Service):
 
     @route("POST", "/obligations/open", "training:write")
     def open_introductions(self, body: schemas.OpeningRequest) -> schemas.OpeningResponse:
-        """Open introduction obligations for members who joined before a given day.
+        """Require a digital introduction for members who joined before a given day.
 
-        The obligations are due in one month. Each batch is committed separately, so repeating an
-        interrupted request resumes the work.
+        This creates training obligations that are due in one month. Each batch is committed
+        separately, so repeating an interrupted request resumes the work.
         """
         opened, limit = 0, body.most or sys.maxsize
         while True:

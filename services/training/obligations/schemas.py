@@ -15,9 +15,9 @@ from services.training.obligations.events import STATUSES
 
 @dataclass(frozen=True, kw_only=True)
 class ObligationResponse:
-    """An obligation, with the same fields as its events. `id` equals `obligation_id`.
+    """An obligation to offer a member training. `id` equals `obligation_id`.
 
-    If the member completed a course on `offered_on`, `completed_in` is the unit that held it.
+    If a completed course met the obligation, `completed_in` is the unit that held the course.
     """
 
     id: Annotated[UUID, Id()]
@@ -74,9 +74,9 @@ class MemberRequest:
 
 @dataclass(frozen=True, kw_only=True)
 class OpeningRequest:
-    """A request to open introduction obligations for existing members.
+    """A request to require a digital introduction for existing members.
 
-    `most` limits the number of members. Null means no limit.
+    `most` is the maximum number of members to include. Null means no limit.
     """
 
     unit: Annotated[str, Code(load_default=ROOT)]

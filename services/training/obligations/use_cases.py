@@ -1,4 +1,4 @@
-"""Opens obligations: after a join, after a first elected post, or on request."""
+"""Creates training obligations for new members and elected officials, or on request."""
 
 from collections.abc import Iterator, Mapping, Sequence
 from datetime import date, datetime
@@ -34,9 +34,9 @@ ID_NAMESPACE = UUID("6f1c1f6e-3d0b-5c0e-9d55-2f5a3c1c7b10")
 
 
 def open_obligations(session: Session, joins: Sequence[Event]) -> None:
-    """Open the obligations for each join event, idempotently.
+    """Create the training obligations for each `member_joined` event, idempotently.
 
-    The result does not depend on the order in which joins, leaves, transfers and merges arrive.
+    The result does not depend on the order in which a member's events arrive.
     """
     lock_members(session, {join.data["member_id"] for join in joins})
     store_revisions(session, joins)
@@ -46,10 +46,10 @@ def open_obligations(session: Session, joins: Sequence[Event]) -> None:
 
 
 def _renew_obligations(session: Session, joins: Sequence[Event]) -> None:
-    """Apply corrected join events to existing obligations.
+    """Apply corrected `member_joined` events to existing training obligations.
 
-    Obligations of republished joins move to the new revision. Obligations of voided joins are
-    cancelled.
+    An obligation that matches a corrected event takes over its revision. Obligations left on an
+    older revision are cancelled.
     """
     causes = {join.data["member_id"]: join for join in joins}
     obligations = lock_obligations(session, causes)
@@ -69,12 +69,14 @@ def _renew_obligations(session: Session, joins: Sequence[Event]) -> None:
 def recompute_leader_education(session: Session, causes: Mapping[UUID, Event]) -> None:
     """Open, cancel or reopen these members' leader education obligations.
 
-    Each elected member is owed leader education once. The members must be locked.
+    An elected member has one such obligation, regardless of the number of posts. The members must
+    already be locked.
     """
     obligations = []
     for member_id, office in elected_offices(session, causes).items():
         obligation = _new_obligation(member_id, office.unit, LEADERS, office.since)
-        # The id leaves out the start date, because an earlier post may be recorded later.
+        # The id does not include the start date, because that date changes if an older elected post
+        # is recorded afterwards.
         obligation.id = uuid5(ID_NAMESPACE, f"{member_id}/{LEADERS}")
         obligations.append((obligation, causes[member_id]))
     _insert(session, obligations)
@@ -84,10 +86,10 @@ def recompute_leader_education(session: Session, causes: Mapping[UUID, Event]) -
 def open_introductions(
     session: Session, tree: Tree, request: OpeningRequest, limit: int = 500
 ) -> BatchResult:
-    """Open introduction obligations for up to `limit` members who have none.
+    """Create digital introduction obligations for up to `limit` members who lack one.
 
-    The obligations are due in one month. If fewer than `limit` members are selected, the work is
-    finished. Members who have since left count as selected, but get no open obligation.
+    The obligations are due in one month. The work is finished when the result's `selected` is below
+    `limit`. Former members count in `selected` but not in `changed`.
     """
     today = clock.today()
     tree.check_active_on(request.unit, today)
@@ -172,8 +174,8 @@ def _new_obligation(
     revision: int = 0,
 ) -> Obligation:
     obligation = Obligation(
-        # The id is deterministic per join. It includes `previous_left_on` because a member can join
-        # twice on one day.
+        # Derive the id from the membership, so that a redelivered event creates no duplicate.
+        # Include `previous_left_on`, because a member can leave and rejoin on the day they joined.
         id=uuid5(ID_NAMESPACE, f"{member_id}/{kind}/{opened_on}/{previous_left_on}"),
         member_id=member_id,
         unit=unit,

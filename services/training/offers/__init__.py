@@ -1,1 +1,1 @@
-"""Training offers. Making an offer to a member meets an obligation."""
+"""Training offers. Offering a course to a member fulfils a training obligation."""

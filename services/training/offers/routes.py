@@ -16,14 +16,17 @@ BATCH_SIZE = 200
 class OfferRoutes(Service):
     @route("POST", "/offers", "training:offer", response=schemas.OfferResponse)
     def record_offer(self, body: schemas.OfferRequest) -> Created[Offer]:
-        """Record a training offer. The first offer of a kind meets the member's obligation."""
+        """Record that a member was offered training.
+
+        The first offer of each kind of training fulfils the matching obligation.
+        """
         with self.database.transaction() as session:
             reaches = partial(self.caller.reaches, self.units.tree(session))
             return Created(*use_cases.record_offer(session, reaches, body))
 
     @route("POST", "/offers/batch", "training:write")
     def record_offers(self, body: Batch) -> BatchResponse:
-        """Record up to 1,000 offers, and return a result for each."""
+        """Record up to 1,000 training offers, and return a result for each."""
         return batch.store_items(schemas.OfferRequest, body.items, self._store_offers)
 
     def _store_offers(self, part: LoadedItems[schemas.OfferRequest]) -> list[Outcome[Offer]]:
@@ -33,10 +36,10 @@ class OfferRoutes(Service):
 
     @route("POST", "/offers/unit", "training:write")
     def offer_to_unit(self, body: schemas.UnitOfferRequest) -> schemas.UnitOfferResponse:
-        """Record an offer for all members of a unit who are owed this kind of training.
+        """Record a training offer for every member of a unit who still needs one.
 
-        Members of descendant units are included. Each batch is committed separately, so repeating
-        an interrupted request resumes the work.
+        Members of sub-units are included. Each batch is committed separately, so repeating an
+        interrupted request resumes the work.
         """
         offered = 0
         while True:
@@ -50,7 +53,10 @@ class OfferRoutes(Service):
         "POST", "/offers/<uuid:offer_id>/withdraw", "training:offer", response=schemas.OfferResponse
     )
     def withdraw_offer(self, offer_id: UUID, body: schemas.WithdrawalRequest) -> Offer:
-        """Withdraw an offer. The obligation reopens unless another offer or completion meets it."""
+        """Withdraw a training offer.
+
+        The training obligation reopens, unless another offer or a completed course fulfils it.
+        """
         with self.database.transaction() as session:
             reaches = partial(self.caller.reaches, self.units.tree(session))
             offer, _ = use_cases.withdraw_offer(session, reaches, offer_id)

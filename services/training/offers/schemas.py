@@ -28,7 +28,7 @@ class OfferResponse(OfferRequest):
 
 @dataclass(frozen=True, kw_only=True)
 class UnitOfferRequest(OfferFields):
-    """An offer to all members of a unit and its descendants who are owed this training."""
+    """A training offer to every member of a unit and its sub-units who still needs one."""
 
     unit: Annotated[str, Code(required=True)]
 

@@ -1,6 +1,6 @@
 """Records and withdraws training offers.
 
-The first recorded offer of a kind meets the member's obligation of that kind.
+The first offer of each kind of training fulfils the member's matching obligation.
 """
 
 from collections.abc import Collection, Sequence
@@ -44,10 +44,10 @@ def record_offer(session: Session, reaches: Reaches, request: OfferRequest) -> t
 def record_offers(
     session: Session, reaches: Reaches, requests: Sequence[OfferRequest]
 ) -> list[Outcome[Offer]]:
-    """Record several offers, and return their outcomes in request order.
+    """Record several training offers, and return their outcomes in request order.
 
-    An invalid request does not affect the others. An offer to a merged member is recorded for the
-    member they were merged into.
+    An invalid request does not affect the others. An offer to a merged duplicate is recorded for
+    the surviving member.
     """
     current_ids = lock_known_members(session, {each.member_id for each in requests})
     members = set(current_ids.values())
@@ -78,10 +78,10 @@ def record_offers(
 def offer_to_unit(
     session: Session, tree: Tree, request: UnitOfferRequest, limit: int = 500
 ) -> BatchResult:
-    """Record an offer for up to `limit` members who are owed this kind of training.
+    """Record a training offer for up to `limit` members who still need one.
 
-    Members come from the unit and its descendants. Members who joined after the offer date are
-    skipped. If fewer than `limit` members are selected, the work is finished.
+    This covers the unit and its sub-units, but skips members who joined after the offer date. The
+    work is finished when the result's `selected` is below `limit`.
     """
     check_not_future("offered_on", request.offered_on)
     tree.check_active_on(request.unit, request.offered_on)
@@ -106,7 +106,7 @@ def offer_owed(
     fields: OfferFields,
     *conditions: ColumnElement[bool],
 ) -> Collection[Offer]:
-    """Record and return an offer for each member who is owed this kind of training."""
+    """Record and return a training offer for each member with an unmet obligation."""
     owed = (
         select(Obligation)
         .where(Obligation.member_id.in_(members), Obligation.kind == fields.kind, *conditions)
@@ -122,10 +122,7 @@ def offer_owed(
 
 
 def withdraw_offer(session: Session, reaches: Reaches, offer_id: UUID) -> tuple[Offer, bool]:
-    """Withdraw an offer idempotently.
-
-    Returns the offer and whether this call withdrew it.
-    """
+    """Withdraw a training offer idempotently. Returns (offer, changed)."""
     offer = get_row(session, Offer, offer_id)
     member_id = lock_known_members(session, [offer.member_id])[offer.member_id]
     obligations = _obligations_of_offer(offer, lock_obligations(session, [member_id])[member_id])
@@ -148,7 +145,7 @@ def erase_offer_details(session: Session, members: Collection[UUID]) -> None:
 def _choose_obligation(
     request: OfferRequest, obligations: Sequence[Obligation], state: MemberState, reaches: Reaches
 ) -> Obligation:
-    """Return the member's obligation that the offer applies to.
+    """Return the member's obligation that the training offer applies to.
 
     Only obligations in units that the caller's token covers are considered.
     """
@@ -178,9 +175,9 @@ def _choose_obligation(
 
 
 def _obligations_of_offer(offer: Offer, obligations: Sequence[Obligation]) -> list[Obligation]:
-    """Return the member's obligations that the offer may have met.
+    """Return the obligations that this training offer could have fulfilled.
 
-    An offer inherited through a merge matches any obligation of the same kind.
+    If the offer came from a merged duplicate, every obligation of the same kind matches.
     """
     of_kind = [each for each in obligations if each.kind == offer.kind]
     return [each for each in of_kind if each.id == offer.obligation_id] or of_kind
@@ -200,10 +197,14 @@ def _new_offer(offer_id: UUID, obligation: Obligation, fields: OfferFields) -> O
 def _insert(
     session: Session, offers: Sequence[Offer], obligations: Collection[Obligation]
 ) -> dict[UUID, Offer]:
-    """Insert and return the offers whose ids are new, and recompute the obligations."""
+    """Insert and return the new training offers, and recompute the obligations.
+
+    Offers whose ids already exist are skipped.
+    """
     now = clock.now()
     for index, offer in enumerate(offers):
-        # Distinct timestamps keep the batch in order, so that its first offer meets the obligation.
+        # Give each offer a distinct timestamp to preserve the batch order. The earliest offer is
+        # the one that fulfils the obligation.
         offer.recorded_at = now + index * timedelta.resolution
     new = insert_ignore(session, Offer, offers)
     recompute_obligations(session, obligations)

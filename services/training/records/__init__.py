@@ -1,1 +1,1 @@
-"""Training records: the offers that members received and the courses that they completed."""
+"""Members' training records: training offers received and courses completed."""

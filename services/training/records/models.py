@@ -13,8 +13,7 @@ REQUEST_FIELDS = ("member_id", "kind", "offered_on", "via")
 class Offer(Replayable):
     """A record that a member was offered a kind of training.
 
-    `via` says how the offer was made. `obligation_id` is the obligation that the offer was recorded
-    for.
+    `via` says how the offer was made.
     """
 
     __tablename__ = "offer"
@@ -36,8 +35,8 @@ class Offer(Replayable):
 class Completion(Replayable):
     """A record that a member completed a course.
 
-    A member has at most one completion per course and year, however many sessions they attend. A
-    mistaken completion is voided and no longer counts.
+    A member has at most one completion per course and year. A mistaken completion is voided and no
+    longer counts.
     """
 
     __tablename__ = "completion"

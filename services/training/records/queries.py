@@ -13,9 +13,9 @@ from services.training.records.models import Completion, Offer
 def offer_days(
     session: Session, members: Collection[UUID]
 ) -> defaultdict[UUID, defaultdict[str, list[date]]]:
-    """Return each member's offer dates by kind, in the order they were recorded.
+    """Return the dates of each member's training offers, by kind of training.
 
-    Withdrawn offers are left out.
+    Dates are in the order the offers were recorded. Withdrawn offers are left out.
     """
     query = (
         select(Offer.member_id, Offer.kind, Offer.offered_on)
@@ -29,7 +29,7 @@ def offer_days(
 
 
 def completed_courses(session: Session, members: Collection[UUID]) -> defaultdict[UUID, set[UUID]]:
-    """The ids of the courses that each member completed."""
+    """Return the ids of the courses that each member completed."""
     courses: defaultdict[UUID, set[UUID]] = defaultdict(set)
     for completion in session.scalars(select(Completion).where(*_count_for(members))):
         courses[completion.member_id].add(completion.course_id)
@@ -39,7 +39,7 @@ def completed_courses(session: Session, members: Collection[UUID]) -> defaultdic
 def completion_days(
     session: Session, members: Collection[UUID]
 ) -> defaultdict[UUID, defaultdict[str, list[date]]]:
-    """The days on which each member completed courses, by kind of course, oldest first."""
+    """Return each member's course completion dates by kind of course, oldest first."""
     query = (
         select(Completion.member_id, Course.kind, Completion.completed_on)
         .join(Course, Course.id == Completion.course_id)
@@ -53,7 +53,10 @@ def completion_days(
 
 
 def has_completions(session: Session, session_id: UUID, member_id: UUID | None = None) -> bool:
-    """Whether the member, or any member, completed the course in that session."""
+    """Return whether the course session has any completions.
+
+    If `member_id` is given, only that member's completions count.
+    """
     query = select(Completion.id).where(
         Completion.session_id == session_id, Completion.voided_at.is_(None)
     )

@@ -7,7 +7,10 @@ from services.training.sessions.models import CourseSession
 
 
 def calendar_entry(tree: Tree, course_session: CourseSession, course: Course) -> Occasion:
-    """Return a session as an iCalendar entry. A session without times is an all-day entry."""
+    """Return a course session as an iCalendar entry.
+
+    A session without start and end times becomes an all-day entry.
+    """
     starts: date
     ends: date
     if course_session.starts_at is not None and course_session.ends_at is not None:

@@ -27,13 +27,13 @@ CHANGEABLE_FIELDS = (
 
 
 class CourseSession(Replayable):
-    """A session of a course, held by a unit on a date and optionally at set times.
+    """A scheduled session of a course, held by a unit.
 
-    `place` is the branch code of the municipality, and `address` is the venue there. Members of
-    other units can attend if the session is `open`. Each change increments `version`.
+    `place` is the municipality code, and `address` is the venue. If `open` is true, members of
+    other units can attend. Each change increments `version`.
 
-    `grades` counts all grades received. The published mean uses `shown_grades`, which is updated
-    only after MIN_PEOPLE new grades arrive.
+    `grades` counts all ratings received. `shown_grades` counts the ratings in the published mean,
+    which is updated only after MIN_PEOPLE new ratings arrive.
     """
 
     __tablename__ = "course_session"
@@ -60,7 +60,7 @@ class CourseSession(Replayable):
 
     @property
     def always_open(self) -> bool:
-        """Whether this is the undated session of an always-open course."""
+        """Whether this is the placeholder session of a self-paced (always-open) course."""
         return self.id == self.course_id
 
     @property
@@ -106,7 +106,10 @@ class CourseSession(Replayable):
         self.version += 1
 
     def cancel(self, reason: str) -> bool:
-        """Cancel the session. Returns False if it was already cancelled for the same reason."""
+        """Cancel the course session.
+
+        Returns False if it was already cancelled for the same reason.
+        """
         self.check_has_day()
         if self.cancel_reason == reason:
             return False

@@ -11,7 +11,7 @@ from services.training.sessions.schemas import SessionsQuery
 
 
 def list_sessions(session: Session, tree: Tree, query: SessionsQuery) -> Page[CourseSession]:
-    """Return a page of the sessions of a unit and its descendants, earliest first."""
+    """Return a page of course sessions in a unit and its sub-units, earliest first."""
     course_sessions = select(CourseSession).where(
         is_within(CourseSession.unit, tree, query.unit),
         CourseSession.starts_on >= (query.from_ or date.min),

@@ -27,7 +27,7 @@ class SessionRoutes(Service):
     def change_session(
         self, session_id: UUID, body: schemas.SessionChange
     ) -> schemas.SessionResponse:
-        """Change a session. Any added places go to members on the waiting list."""
+        """Change a course session. Any added seats go to members on the waiting list."""
         with self.database.transaction() as session:
             course_session = get_row(session, CourseSession, session_id, lock=True)
             tree = self.authorise_unit(session, course_session.unit)
@@ -37,14 +37,17 @@ class SessionRoutes(Service):
 
     @route("GET", "/sessions", "training:read")
     def list_sessions(self, query: schemas.SessionsQuery) -> Page[schemas.SessionResponse]:
-        """List the sessions of a unit and its descendants, earliest first."""
+        """List the course sessions of a unit and its sub-units, earliest first."""
         with self.read_only_in(query.unit) as (session, tree):
             page = queries.list_sessions(session, tree, query)
         return Page([_response(course_session) for course_session in page.items], page.next)
 
     @route("GET", "/sessions/<uuid:session_id>", "training:read")
     def read_session(self, session_id: UUID) -> schemas.SessionResponse:
-        """Read a session. Callers from any unit can read an open session."""
+        """Read a course session.
+
+        If the session is marked `open`, callers from any unit can read it.
+        """
         with self.database.read_only() as session:
             course_session = get_row(session, CourseSession, session_id)
             if not course_session.open:
@@ -53,7 +56,7 @@ class SessionRoutes(Service):
 
     @route("GET", "/sessions/<uuid:session_id>/calendar.ics", "training:read")
     def read_session_calendar(self, session_id: UUID) -> Raw:
-        """Read a session as iCalendar."""
+        """Read a course session as iCalendar."""
         with self.database.read_only() as session:
             course_session = get_row(session, CourseSession, session_id)
             tree = self.unit_tree(session)
@@ -68,7 +71,7 @@ class SessionRoutes(Service):
     def cancel_session(
         self, session_id: UUID, body: schemas.SessionCancelRequest
     ) -> schemas.SessionResponse:
-        """Cancel a session and all its enrolments."""
+        """Cancel a course session and all its enrolments."""
         with self.database.transaction() as session:
             course_session = self.get_reachable(session, CourseSession, session_id, lock=True)
             cancel_session(session, course_session, body.reason)

@@ -31,10 +31,10 @@ class SessionLink(Text):
 
 @dataclass(frozen=True, kw_only=True)
 class SessionRequest:
-    """A session to plan, with either a date or start and end times.
+    """A course session to plan, with either a date or start and end times.
 
-    `place` is the branch code of the municipality, and `address` is the venue there. Members of all
-    units can attend unless `open` is false.
+    `place` is the municipality code, and `address` is the venue. Members of all units can attend
+    unless `open` is false.
     """
 
     id: Annotated[UUID, NewId()]
@@ -70,7 +70,7 @@ class SessionChange:
 
 @dataclass(frozen=True, kw_only=True)
 class SessionResponse(SessionRequest):
-    """A session. `grade` is the mean of its reviews, or null if there are too few."""
+    """A course session. `grade` is its mean rating, or null with too few reviews."""
 
     status: Annotated[str, Word(*STATUSES)]
     cancel_reason: Annotated[str | None, Word(*CANCEL_REASONS, allow_none=True)]

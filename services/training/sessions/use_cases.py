@@ -31,7 +31,10 @@ def plan_session(
 
 
 def change_session(tree: Tree, course_session: CourseSession, change: SessionChange) -> bool:
-    """Apply the provided fields to a locked session, and return whether anything changed."""
+    """Apply `change` to the course session, and return whether anything changed.
+
+    The course session must already be locked.
+    """
     request = replace(from_attributes(SessionRequest, course_session), **provided_fields(change))
     if request.starts_at is not None:
         # Clear the date, so that it is derived from the start time.
@@ -45,7 +48,10 @@ def change_session(tree: Tree, course_session: CourseSession, change: SessionCha
 
 
 def open_always(session: Session, course: Course) -> None:
-    """Create, reopen or cancel the course's undated session to match `always_open`."""
+    """Keep the course's placeholder session in sync with its `always_open` flag.
+
+    The session is created or reopened if the flag is set, and cancelled otherwise.
+    """
     course_session = session.get(CourseSession, course.id)
     if course_session is not None:
         course_session.status = "planned" if course.always_open else "cancelled"
@@ -91,7 +97,7 @@ def _check(tree: Tree, planned: CourseSession) -> None:
     _check_times(planned)
     if planned.mode == "physical" and planned.link is not None:
         raise invalid("link", "A physical session has no link. Remove it.")
-    # A session with only a date needs no link yet. The link can be added later with the times.
+    # The meeting link is required only once the course session has a start time.
     if planned.mode != "physical" and planned.link is None and planned.starts_at is not None:
         raise invalid("link", "A remote or hybrid session needs a link.")
     for field in ("place", "address"):

@@ -12,7 +12,7 @@ FIRST_YEAR, LAST_YEAR = 2019, 2098
 
 
 class PlannedCourse(Base):
-    """The planned number of sessions of a course in one term.
+    """How many times a course should be held in one four-year term.
 
     The number applies to each unit of kind `level` at or below `unit`. `year` is the first year of
     the term. Setting `sessions` to 0 removes the course from those units' plans.

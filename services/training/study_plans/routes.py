@@ -13,7 +13,10 @@ class StudyPlanRoutes(Service):
     def plan_course(
         self, year: int, unit: str, course_id: UUID, body: schemas.PlannedCourseRequest
     ) -> schemas.PlannedCourseResponse:
-        """Set how often a unit plans to hold a course in the term that includes `year`."""
+        """Set how often a unit plans to hold a course in a four-year term.
+
+        `year` can be any year of the term.
+        """
         with self.transaction_in(unit) as (session, tree):
             return use_cases.set_planned_sessions(session, tree, year, unit, course_id, body)
 
@@ -21,12 +24,15 @@ class StudyPlanRoutes(Service):
     def show_study_plan(
         self, year: int, query: schemas.StudyPlanQuery
     ) -> Page[schemas.StudyPlanResponse]:
-        """List the courses that a unit plans to hold in the term that includes `year`."""
+        """List the courses that a unit plans to hold in a four-year term.
+
+        `year` can be any year of the term.
+        """
         with self.read_only_in(query.unit) as (session, tree):
             plan = use_cases.plan_of_unit(session, tree, year, query.unit, query.level)
         return Page(plan, None)
 
     @route("GET", "/coverage", "training:read")
     def show_coverage(self, query: CoverageQuery) -> Page[CoverageResponse]:
-        """List each branch's nearest upcoming sessions and its remote options."""
+        """List the upcoming course sessions available to each branch, nearby or remote."""
         return self.list_page(find_coverage, query)

@@ -12,18 +12,21 @@ MAX_SESSIONS = 1000
 
 @dataclass(frozen=True, kw_only=True)
 class StudyPlanQuery(UnitQuery):
-    """Selects a unit's own study plan or, with `level`, its plan for units of that level."""
+    """Selects a unit's study plan.
+
+    With `level`, it selects the plan for the unit's sub-units at that level instead.
+    """
 
     level: Annotated[str | None, Word(*LEVELS, load_default=None)]
 
 
 @dataclass(frozen=True, kw_only=True)
 class PlannedCourseRequest:
-    """The planned number of sessions of a course.
+    """How many times a course should be held.
 
-    Set `sessions` to null to inherit the number from higher units, or to 0 to leave the course out.
-    `level` is the kind of unit that the number applies to. By default, it applies to the unit
-    itself.
+    Set `sessions` to null to inherit the number from a parent unit, or to 0 to leave the course
+    out. `level` is the kind of unit that the number applies to, and defaults to the unit's own
+    kind.
     """
 
     sessions: Annotated[int | None, Count(0, MAX_SESSIONS, required=True, allow_none=True)]
@@ -43,8 +46,9 @@ class PlannedCourseResponse(PlannedCourseRequest):
 class StudyPlanResponse:
     """A course in a unit's study plan.
 
-    `sessions` is the planned number, and `said_by` is the unit that set it. `held` and `to_come`
-    count the term's past and upcoming sessions in the unit and its descendants.
+    `sessions` is the planned number of course sessions, and `said_by` is the unit that set this
+    number. `held` and `to_come` count the term's past and upcoming sessions in the unit and its
+    sub-units.
     """
 
     course_id: Annotated[UUID, Id()]

@@ -25,7 +25,7 @@ The limit is needed because plans are not paginated.
 
 
 def term_of(year: int) -> int:
-    """Return the first year of the term that includes `year`.
+    """Return the first year of the four-year term that includes `year`.
 
     A term starts in the year after a general election.
     """
@@ -74,8 +74,8 @@ def plan_of_unit(
 ) -> list[schemas.StudyPlanResponse]:
     """Return the courses that a unit plans to hold in a term, sorted by kind and title.
 
-    With `level`, return the plan that applies to each descendant unit of that level. The unit's own
-    number takes precedence, followed by that of its nearest ancestor.
+    With `level`, return the plan for the unit's sub-units at that level instead. A course that the
+    unit has not planned itself is inherited from the nearest ancestor that has.
     """
     first_year, level = term_of(year), _check_level(tree, unit, level)
     path = tree.path(unit)
@@ -135,7 +135,7 @@ def _check_number_of_courses(session: Session, planned: schemas.PlannedCourseRes
 def _count_sessions(
     session: Session, tree: Tree, unit: str, first_year: int
 ) -> dict[UUID, tuple[int, int]]:
-    """Count each course's sessions in the term, as (held up to today, upcoming)."""
+    """Return the number of (held, upcoming) course sessions in the term, per course."""
     first_day, last_day = date(first_year, 1, 1), date(first_year + TERM_YEARS - 1, 12, 31)
     has_begun = CourseSession.starts_on <= clock.today()
     query = (

@@ -1,4 +1,4 @@
-"""A member who is asked by a link."""
+"""Test helper for a member who answers a consultation through a personal link."""
 
 from datetime import timedelta
 from typing import Any
@@ -10,13 +10,13 @@ from infra.clock import today
 from tests.conftest import System
 
 UNIT, ELSEWHERE = "1287", "1214"
-"""Trelleborg and Svalöv, whose members no other test asks."""
+"""The branches Trelleborg and Svalöv. No other test sends consultations to their members."""
 
 HOUR = timedelta(hours=1)
 
 
 class Asked:
-    """A member with the link of a consultation."""
+    """Creates a member, a consultation and the member's personal link for answering it."""
 
     def __init__(self, system: System, **changes: Any) -> None:
         self.system = system

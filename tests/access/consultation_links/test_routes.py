@@ -1,4 +1,4 @@
-"""Links with which members answer a consultation: one answer each, and nothing else."""
+"""Tests for the personal links that let members answer a consultation once."""
 
 import json
 from datetime import timedelta
@@ -21,10 +21,10 @@ def asked(embedded: System) -> Asked:
     return Asked(embedded)
 
 
-def test_a_member_answers_once_whatever_the_second_answer_says(asked: Asked) -> None:
+def test_member_can_answer_only_once(asked: Asked) -> None:
     assert asked.read()["has_answered"] is False
     sent = {"option": 0, "id": str(uuid4())}
-    # The response to the first request may be lost, so the phone sends it again.
+    # Send the request twice, as a phone does when the first response is lost.
     assert [asked.answer(**sent).status_code for _ in range(2)] == [201, 200]
     for other in ({"option": 0}, {"option": 1}, {**sent, "option": 1}):
         assert asked.answer(**other).status_code == 409
@@ -33,21 +33,21 @@ def test_a_member_answers_once_whatever_the_second_answer_says(asked: Asked) -> 
     assert asked.read()["has_answered"] is True
 
 
-def test_opening_the_link_uses_nothing_and_sets_no_cookie(asked: Asked) -> None:
+def test_link_can_be_opened_repeatedly_without_setting_cookie(asked: Asked) -> None:
     for _ in range(3):
         response = asked.open()
         assert (response.status_code, "Set-Cookie" in response.headers) == (200, False)
     assert asked.answer().status_code == 201
 
 
-def test_nobody_answers_for_another_member(asked: Asked) -> None:
+def test_member_cannot_answer_for_another_member(asked: Asked) -> None:
     response = asked.answer(member_id=Asked(asked.system).member_id, unit=UNIT)
     assert response.status_code == 422
     assert set(response.json()["errors"]) == {"member_id", "unit"}
     assert asked.read()["has_answered"] is False
 
 
-def test_a_member_who_has_moved_answers_where_they_are_now(asked: Asked) -> None:
+def test_transferred_members_answer_counts_in_new_unit(asked: Asked) -> None:
     moved = {"unit": ELSEWHERE, "on": str(today())}
     path = f"/members/{asked.member_id}/transfer"
     assert asked.system.call("POST", "membership", path, moved).ok
@@ -58,7 +58,7 @@ def test_a_member_who_has_moved_answers_where_they_are_now(asked: Asked) -> None
 
 
 @pytest.mark.parametrize("scopes", [*ROLES.values(), " ".join(SCOPES)])
-def test_token_without_link_cannot_answer(asked: Asked, scopes: str) -> None:
+def test_answering_requires_token_from_consultation_link(asked: Asked, scopes: str) -> None:
     path = f"/consultations/{asked.consultation_id}"
     token = asked.system.token(scopes, subject=asked.member_id)
     named = {"option": 0, "member_id": asked.member_id, "unit": UNIT}
@@ -70,7 +70,7 @@ def test_token_without_link_cannot_answer(asked: Asked, scopes: str) -> None:
     assert asked.answer().status_code == 201
 
 
-def test_link_is_refused_until_leave_is_voided(asked: Asked) -> None:
+def test_link_is_refused_while_member_is_recorded_as_dead(asked: Asked) -> None:
     system, path, day = asked.system, f"/members/{asked.member_id}", {"left_on": str(today())}
     assert system.call("POST", "membership", f"{path}/leave", {**day, "reason": "death"}).ok
     system.settle()
@@ -84,7 +84,7 @@ def test_link_is_refused_until_leave_is_voided(asked: Asked) -> None:
 
 
 @pytest.mark.parametrize("then", ["erase", "merge"])
-def test_the_link_of_a_former_member_ends(asked: Asked, then: str) -> None:
+def test_link_stops_working_when_member_is_erased_or_merged(asked: Asked, then: str) -> None:
     system, path = asked.system, f"/members/{asked.member_id}"
     if then == "merge":
         steps = {"merge": {"into": Asked(system).member_id}}
@@ -96,8 +96,8 @@ def test_the_link_of_a_former_member_ends(asked: Asked, then: str) -> None:
     eventually(lambda: asked.open().status_code == 403, "the link ends")
 
 
-def test_a_correction_does_not_end_the_link_of_a_member_who_has_rejoined(asked: Asked) -> None:
-    """It publishes again that the member left, years ago."""
+def test_link_still_works_after_correcting_rejoined_member(asked: Asked) -> None:
+    """A correction republishes the old `member_left` event, but the link must stay valid."""
     system, path = asked.system, f"/members/{asked.member_id}"
     again = {"unit": UNIT, "joined_on": str(today()), "source": "digital"}
     for step, body in {
@@ -116,13 +116,13 @@ def test_a_correction_does_not_end_the_link_of_a_member_who_has_rejoined(asked: 
     assert asked.read()["has_answered"] is True
 
 
-def test_an_incomplete_link_says_so(asked: Asked) -> None:
+def test_truncated_link_returns_404(asked: Asked) -> None:
     asked.key = asked.key[:-1]
     assert asked.open().status_code == 404
 
 
 @pytest.mark.long
-def test_after_the_close_the_member_reads_the_results(embedded: System) -> None:
+def test_member_can_read_results_after_consultation_closes(embedded: System) -> None:
     closes_at = clock.now() + timedelta(seconds=3)
     asked = Asked(embedded, closes_at=clock.rfc3339(closes_at))
     eventually(lambda: asked.read()["counts"] is not None, "the results are published")
@@ -135,7 +135,7 @@ def test_after_the_close_the_member_reads_the_results(embedded: System) -> None:
     assert asked.answer().status_code == 409
 
 
-def test_only_operator_creates_answer_links(asked: Asked) -> None:
+def test_only_operator_can_create_consultation_links(asked: Asked) -> None:
     body = {"consultation_id": asked.consultation_id, "member_ids": [asked.member_id]}
 
     def status(scopes: str, unit: str = "SE") -> int:
@@ -147,7 +147,7 @@ def test_only_operator_creates_answer_links(asked: Asked) -> None:
     assert status("access:invite campaign:answer") == 200
 
 
-def test_no_log_or_event_says_who_answered(asked: Asked) -> None:
+def test_logs_and_events_do_not_reveal_who_answered(asked: Asked) -> None:
     assert asked.answer().status_code == 201
     asked.system.settle()
     events = asked.system.call("GET", "campaign", "/events?limit=5000").json()["items"]

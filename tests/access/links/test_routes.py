@@ -1,4 +1,4 @@
-"""Links: shown once, previewed without being used, and withdrawn with every device."""
+"""Tests for creating, previewing and revoking sign-in links."""
 
 from collections.abc import Callable
 from datetime import UTC, datetime, timedelta
@@ -14,16 +14,14 @@ from tests.conftest import System
 NewLink = Callable[..., dict[str, Any]]
 
 
-def test_only_the_first_response_has_the_key(embedded: System, new_link: NewLink) -> None:
+def test_link_key_is_returned_only_in_first_response(embedded: System, new_link: NewLink) -> None:
     link = new_link(id=str(uuid4()))
     names = ("id", "role", "unit", "until", "devices")
     again = embedded.call("POST", "access", "/links", {name: link[name] for name in names})
     assert (again.status_code, again.json()) == (200, {**link, "key": None})
 
 
-def test_a_preview_does_not_use_the_link(
-    embedded: System, device: Device, new_link: NewLink
-) -> None:
+def test_preview_does_not_use_up_link(embedded: System, device: Device, new_link: NewLink) -> None:
     key = new_link()["key"]
     for _ in range(3):
         preview = device.preview(key).json()
@@ -33,7 +31,7 @@ def test_a_preview_does_not_use_the_link(
     assert device.preview(key).json()["state"] == "open"
 
 
-def test_an_incomplete_link_says_so(device: Device, new_link: NewLink) -> None:
+def test_truncated_link_returns_404(device: Device, new_link: NewLink) -> None:
     key = new_link()["key"][:-1]
     for response in (device.preview(key), device.open(key)):
         assert response.status_code == 404
@@ -41,20 +39,20 @@ def test_an_incomplete_link_says_so(device: Device, new_link: NewLink) -> None:
 
 
 @pytest.mark.parametrize("days", [-1, 91])
-def test_a_link_ends_within_90_days(embedded: System, days: int) -> None:
+def test_link_expiry_must_be_within_next_90_days(embedded: System, days: int) -> None:
     until = (datetime.now(UTC) + timedelta(days=days)).isoformat()
     body = {"role": "volunteer", "unit": "1280", "until": until}
     response = embedded.call("POST", "access", "/links", body)
     assert (response.status_code, list(response.json()["errors"])) == (422, ["until"])
 
 
-def test_link_end_keeps_its_instant_in_any_time_zone(device: Device, new_link: NewLink) -> None:
+def test_link_expiry_is_preserved_across_time_zones(device: Device, new_link: NewLink) -> None:
     until = datetime.now(STOCKHOLM).replace(microsecond=0) + timedelta(hours=1)
     preview = device.preview(new_link(until=until.isoformat())["key"]).json()
     assert datetime.fromisoformat(preview["until"]) == until
 
 
-def test_a_revoked_link_ends_every_session(
+def test_revoking_link_signs_out_its_devices(
     embedded: System, device: Device, new_link: NewLink
 ) -> None:
     link = new_link(devices=2)

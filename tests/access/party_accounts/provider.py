@@ -1,4 +1,4 @@
-"""A real OpenID Connect provider, which can be made to fail, and Samtal with its settings."""
+"""Helpers that run Samtal against a real OpenID Connect provider with fault injection."""
 
 import json
 import os
@@ -35,9 +35,10 @@ Answer = Callable[[], Response]
 
 
 class Provider:
-    """`claims` replace those of ID tokens, and `answers` replace the responses of paths.
+    """An OpenID Connect provider whose behaviour tests can override.
 
-    `asked` is what the last browser was sent here with.
+    `claims` overrides claims in ID tokens, and `answers` overrides the response for a path. `asked`
+    holds the query parameters of the latest authorisation request.
     """
 
     def __init__(self) -> None:
@@ -49,11 +50,12 @@ class Provider:
         self.reset()
         self._app = app()
         self._server = make_server("127.0.0.1", 0, self._answer, threaded=True)
-        # To the browser, it is another site than Samtal at 127.0.0.1.
+        # Use localhost, so that the browser treats the provider as a different site from Samtal on
+        # 127.0.0.1.
         self.url = f"http://localhost:{self._server.server_port}"
 
     def add(self, name: str, **claims: Any) -> None:
-        """Add a person, or change their claims."""
+        """Add a user to the provider, or update the user's claims."""
         response = requests.put(f"{self.url}/users/{name}", json=claims, timeout=60)
         response.raise_for_status()
 
@@ -64,7 +66,7 @@ class Provider:
     def running(self) -> Iterator["Provider"]:
         thread = threading.Thread(target=self._server.serve_forever, daemon=True)
         thread.start()
-        # The provider refuses to work without TLS otherwise.
+        # Allow plain HTTP. By default, the provider requires TLS.
         with patch.dict(os.environ, {"AUTHLIB_INSECURE_TRANSPORT": "1"}):
             yield self
         self._server.shutdown()
@@ -86,7 +88,7 @@ class Provider:
         if path == "/oauth2/token":
             data = request.get_data()
             environ["wsgi.input"] = BytesIO(data)
-            # The provider itself does not look at it.
+            # Check the PKCE verifier here, because the provider does not.
             verifier = dict(parse_qsl(data.decode()))["code_verifier"]
             assert create_s256_code_challenge(verifier) == self.asked["code_challenge"]
         body, status, headers = run_wsgi_app(self._app, environ, buffered=True)
@@ -108,7 +110,7 @@ def _as_json(body: object) -> Response:
 
 
 class Site(System):
-    """Samtal with party accounts, and their provider."""
+    """A running Samtal that uses the test provider for sign-in."""
 
     def __init__(self, provider: Provider, running: process.Running) -> None:
         super().__init__(dict.fromkeys(SERVICES, running), "embedded")
@@ -119,7 +121,10 @@ class Site(System):
         self.posts: dict[tuple[str, str], str] = {}
 
     def add_officer(self, name: str, unit: str, *roles: str) -> None:
-        """A new member with a party account, who holds these posts, of which access knows."""
+        """Create a member with a provider account and the given officer roles.
+
+        Waits until the access service has received the roles.
+        """
         day = str(today())
         member = {"unit": unit, "joined_on": day, "source": "digital", "name": "Kim Öst"}
         member_id = self.call("POST", "membership", "/members", member).json()["id"]
@@ -133,7 +138,7 @@ class Site(System):
         process.eventually(self.is_current, "access knows the posts")
 
     def new_key(self, name: str, role: str) -> str:
-        """The key of a new personal link for one of their posts."""
+        """Create a personal sign-in link for the named officer's role, and return its key."""
         until = (datetime.now(UTC) + timedelta(days=1)).isoformat()
         post = {"role": role, "unit": self.units[name], "assignment_id": self.posts[name, role]}
         response = self.call("POST", "access", "/links", {**post, "until": until})
@@ -145,33 +150,33 @@ class Site(System):
 
 
 def begin(device: Device) -> str:
-    """Begin to sign in; returns the provider's page."""
+    """Start signing in, and return the URL of the provider's login page."""
     response = device.post("/access/sign-in/begin")
     assert response.status_code == 200, response.text
     return str(response.json()["url"])
 
 
 def authorize(device: Device, url: str, name: str, **form: str) -> str:
-    """Sign in at the provider; returns the address to which it sends the browser back."""
+    """Sign in at the provider, and return the callback URL that it redirects to."""
     response = device.http.post(url, data={"sub": name, **form}, allow_redirects=False, timeout=60)
     assert response.status_code == 302, response.text
     return response.headers["Location"]
 
 
 def come_back(device: Device, address: str) -> str:
-    """Where the browser ends when it comes back from the provider."""
+    """Request the callback URL, and return the location that Samtal redirects to."""
     response = device.http.get(address, allow_redirects=False, timeout=60)
     assert response.status_code == 303, response.text
     return response.headers["Location"]
 
 
 def sign_in(device: Device, name: str) -> str:
-    """All of that."""
+    """Run the whole sign-in flow, and return the final redirect location."""
     return come_back(device, authorize(device, begin(device), name))
 
 
 def list_posts(device: Device) -> list[dict[str, Any]]:
-    """The posts that the browser can begin with."""
+    """Return the officer roles that the signed-in user can choose from."""
     response = device.http.get(f"{device.address}/access/sign-in", timeout=60)
     posts: list[dict[str, Any]] = response.json()["posts"]
     return posts
@@ -184,7 +189,7 @@ def begin_post(device: Device, post: Mapping[str, Any]) -> requests.Response:
 
 @contextmanager
 def running_site(home: Path) -> Iterator[Site]:
-    """Membership and access, with a provider of their own."""
+    """Start the membership and access services with a dedicated identity provider."""
     ports = dict(zip(SERVICES, free_ports(len(SERVICES)), strict=True))
     provider = Provider()
     env = {

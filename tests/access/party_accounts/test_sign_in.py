@@ -1,4 +1,4 @@
-"""Signing in with a party account whose provider names the member, and all that can go wrong."""
+"""Tests for signing in with a party account through OpenID Connect."""
 
 import threading
 import time
@@ -53,7 +53,7 @@ def browser(site: Site) -> Device:
     return Device(site)
 
 
-def test_a_post_gives_access_for_twelve_hours(site: Site, browser: Device) -> None:
+def test_officer_sign_in_grants_access_for_twelve_hours(site: Site, browser: Device) -> None:
     assert sign_in(browser, "anna") == "/#posts"
     (post,) = list_posts(browser)
     assert (post["role"], post["unit_name"]) == ("welcome_officer", "Malmö")
@@ -68,14 +68,16 @@ def test_a_post_gives_access_for_twelve_hours(site: Site, browser: Device) -> No
     assert claims["scope"] == ROLES["welcome_officer"]
 
 
-def test_officers_link_gives_no_account_their_posts(site: Site, browser: Device) -> None:
+def test_account_does_not_inherit_roles_from_opened_officer_link(
+    site: Site, browser: Device
+) -> None:
     assert browser.open(site.new_key("anna", "welcome_officer")).ok
     assert sign_in(browser, "leader") == "/#problem=no_member"
     assert list_posts(browser) == []
 
 
 @pytest.mark.parametrize("kind", ["links", "sessions"])
-def test_withdrawing_a_link_spares_the_account_session(
+def test_revoking_link_does_not_sign_out_party_account(
     site: Site, browser: Device, kind: str
 ) -> None:
     sign_in(browser, "anna")
@@ -88,7 +90,7 @@ def test_withdrawing_a_link_spares_the_account_session(
     assert browser.token()["subject"] == site.members["anna"]
 
 
-def test_a_sign_in_is_used_once(browser: Device) -> None:
+def test_sign_in_can_start_only_one_session(browser: Device) -> None:
     sign_in(browser, "anna")
     (post,) = list_posts(browser)
     assert begin_post(browser, post).ok
@@ -96,7 +98,7 @@ def test_a_sign_in_is_used_once(browser: Device) -> None:
     assert list_posts(browser) == []
 
 
-def test_who_holds_several_posts_chooses_one(site: Site, browser: Device) -> None:
+def test_officer_with_several_roles_can_choose_one(site: Site, browser: Device) -> None:
     site.add_officer("bo", "1281", "welcome_officer", "programme_officer")
     sign_in(browser, "bo")
     posts = {post["role"]: post for post in list_posts(browser)}
@@ -108,7 +110,7 @@ def test_who_holds_several_posts_chooses_one(site: Site, browser: Device) -> Non
     assert browser.token()["role"] == "programme_officer"
 
 
-def test_who_steps_down_loses_access(site: Site, browser: Device) -> None:
+def test_officer_loses_access_after_stepping_down(site: Site, browser: Device) -> None:
     site.add_officer("eva", "1283", "welcome_officer")
     sign_in(browser, "eva")
     (post,) = list_posts(browser)
@@ -119,7 +121,7 @@ def test_who_steps_down_loses_access(site: Site, browser: Device) -> None:
     assert sign_in(Device(site), "eva") == "/#problem=no_post"
 
 
-def test_only_members_with_a_post_get_in(site: Site, browser: Device) -> None:
+def test_only_members_with_officer_role_can_sign_in(site: Site, browser: Device) -> None:
     site.provider.add("member", **{MEMBER_CLAIM: str(uuid4())})
     site.provider.add("staff", **{MEMBER_CLAIM: "4711"})
     for name, problem in (("member", "no_post"), ("staff", "no_member"), ("guest", "no_member")):
@@ -127,14 +129,14 @@ def test_only_members_with_a_post_get_in(site: Site, browser: Device) -> None:
         assert list_posts(browser) == []
 
 
-def test_who_cancels_returns_to_the_start_page(browser: Device) -> None:
+def test_cancelled_sign_in_redirects_to_start_page(browser: Device) -> None:
     address = authorize(browser, begin(browser), "anna", action="deny")
     assert come_back(browser, address) == "/#problem=cancelled"
 
 
-def test_a_code_is_for_the_browser_that_began(site: Site, browser: Device) -> None:
+def test_authorisation_code_works_only_in_original_browser(site: Site, browser: Device) -> None:
     address, other = authorize(browser, begin(browser), "anna"), Device(site)
-    # It would sign somebody else in as anna, who then works in her name.
+    # Guard against login CSRF: the other browser must not be signed in as anna.
     assert come_back(other, address) == "/#problem=expired"
     begin(other)
     assert come_back(other, address) == "/#problem=expired"
@@ -143,7 +145,7 @@ def test_a_code_is_for_the_browser_that_began(site: Site, browser: Device) -> No
     assert come_back(browser, address) == "/#problem=expired"
 
 
-def test_a_code_that_the_provider_does_not_know_is_refused(browser: Device) -> None:
+def test_unknown_authorisation_code_is_refused(browser: Device) -> None:
     address = authorize(browser, begin(browser), "anna")
     code = address.partition("code=")[2].partition("&")[0]
     assert come_back(browser, address.replace(code, "guessed")) == "/#problem=refused"
@@ -165,7 +167,7 @@ def test_a_code_that_the_provider_does_not_know_is_refused(browser: Device) -> N
     ],
     ids=" ".join,
 )
-def test_a_token_that_is_not_for_this_sign_in_is_refused(
+def test_id_token_with_invalid_claims_is_refused(
     site: Site, browser: Device, claims: dict[str, Any]
 ) -> None:
     site.provider.claims = claims
@@ -173,7 +175,7 @@ def test_a_token_that_is_not_for_this_sign_in_is_refused(
     assert list_posts(browser) == []
 
 
-def test_the_clocks_may_differ_by_some_minutes(site: Site, browser: Device) -> None:
+def test_sign_in_tolerates_small_clock_skew(site: Site, browser: Device) -> None:
     for minutes in (-4, 4):
         now = int(time.time()) + minutes * 60
         site.provider.claims = {"iat": now, "exp": now + 60}
@@ -185,7 +187,7 @@ def test_the_clocks_may_differ_by_some_minutes(site: Site, browser: Device) -> N
     ["a key that everybody can choose, 32 bytes", RSAKey.generate_key(2048).as_pem(private=True)],
     ids=["secret", "rsa"],
 )
-def test_a_token_with_a_foreign_signature_is_refused(
+def test_id_token_signed_with_wrong_key_is_refused(
     site: Site, browser: Device, key: str | bytes
 ) -> None:
     site.provider.key = key
@@ -204,7 +206,7 @@ def test_a_token_with_a_foreign_signature_is_refused(
     ],
     ids=["html", "error", "list", "empty", "large", "redirect"],
 )
-def test_a_provider_out_of_order_is_told_from_a_refusal(
+def test_broken_provider_is_reported_as_unavailable(
     site: Site, browser: Device, answer: Response
 ) -> None:
     for path in (METADATA, "/oauth2/token", "/jwks"):
@@ -218,7 +220,7 @@ def test_a_provider_out_of_order_is_told_from_a_refusal(
 
 
 @pytest.mark.long
-def test_a_silent_provider_holds_up_nobody_else(site: Site) -> None:
+def test_unresponsive_provider_does_not_block_other_requests(site: Site) -> None:
     silence, asked = threading.Event(), []
 
     def answer() -> Response:
@@ -240,16 +242,14 @@ def test_a_silent_provider_holds_up_nobody_else(site: Site) -> None:
     begin(Device(site))
 
 
-def test_other_sites_cannot_sign_anybody_in(browser: Device) -> None:
+def test_cross_site_sign_in_requests_are_refused(browser: Device) -> None:
     for path in ("/access/sign-in/begin", "/access/sign-in/session"):
         body = {"assignment_id": str(uuid4()), "id": str(uuid4())} if "session" in path else {}
         response = browser.post(path, body, **{"Sec-Fetch-Site": "cross-site"})
         assert response.status_code == 403
 
 
-def test_the_provider_learns_nothing_and_the_log_has_no_secrets(
-    site: Site, browser: Device
-) -> None:
+def test_sign_in_does_not_log_secrets(site: Site, browser: Device) -> None:
     address = authorize(browser, begin(browser), "anna")
     assert site.provider.asked["scope"] == "openid"
     assert site.provider.asked["prompt"] == "login"
@@ -262,7 +262,7 @@ def test_the_provider_learns_nothing_and_the_log_has_no_secrets(
         assert secret not in log
 
 
-def test_the_post_of_a_merged_officer_is_that_of_the_other_member(site: Site) -> None:
+def test_merge_moves_officer_role_to_surviving_account(site: Site) -> None:
     site.add_officer("kim", "1284", "welcome_officer")
     site.add_officer("kimmo", "1285", "welcome_officer")
     path = f"/members/{site.members['kim']}/merge"

@@ -1,4 +1,4 @@
-"""What time does to sign-ins and their sessions."""
+"""Tests for the expiry of sign-in attempts and signed-in sessions."""
 
 from collections.abc import Iterator
 from datetime import date, timedelta
@@ -37,7 +37,7 @@ def later(monkeypatch: pytest.MonkeyPatch, **time: int) -> None:
     monkeypatch.setattr(clock, "now", lambda: instant)
 
 
-def test_a_sign_in_takes_at_most_ten_minutes(
+def test_sign_in_attempt_expires_after_ten_minutes(
     session: Session, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     sign_in, secret = new_sign_in()
@@ -50,7 +50,7 @@ def test_a_sign_in_takes_at_most_ten_minutes(
     assert session.scalar(select(func.count()).select_from(SignIn)) == 1
 
 
-def test_a_session_ends_after_twelve_hours_and_is_forgotten(
+def test_signed_in_session_expires_after_twelve_hours(
     session: Session, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     post = Post(assignment_id=uuid4(), member_id=uuid4(), unit="1280", role="welcome_officer")

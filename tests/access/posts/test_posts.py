@@ -1,4 +1,4 @@
-"""A post in the register gives access to the pages, and takes it away when it ends."""
+"""Tests that an officer's access to the web pages ends with their officer role."""
 
 from collections.abc import Callable, Iterator
 from typing import Any
@@ -14,14 +14,14 @@ from tests.conftest import System
 from tests.process import eventually
 
 UNIT = "1283"
-"""Helsingborg, whose posts no other test fills."""
+"""The Helsingborg branch. No other test appoints officers there."""
 
 NewLink = Callable[..., dict[str, Any]]
 
 
 @pytest.fixture
 def post(embedded: System) -> Iterator[dict[str, Any]]:
-    """A new member who is the welcome officer of the unit, of whom access knows."""
+    """Appoint a new member as welcome officer, and yield the assignment."""
     day = str(today())
     member = {"unit": UNIT, "joined_on": day, "source": "digital", "name": "Kim Öst"}
     member_id = embedded.call("POST", "membership", "/members", member).json()["id"]
@@ -31,11 +31,11 @@ def post(embedded: System) -> Iterator[dict[str, Any]]:
     embedded.settle()
     post: dict[str, Any] = response.json()
     yield post
-    # Only one member at a time can hold the post.
+    # Free the role for the next test, because a unit can have only one welcome officer.
     embedded.call("POST", "membership", f"/assignments/{post['id']}/void", {})
 
 
-def test_officers_lose_their_access_with_their_post(
+def test_officer_loses_access_when_assignment_ends(
     embedded: System, device: Device, new_link: NewLink, post: dict[str, Any]
 ) -> None:
     link = new_link(role="welcome_officer", unit=UNIT, assignment_id=post["id"])
@@ -52,26 +52,28 @@ def test_officers_lose_their_access_with_their_post(
 
 
 @pytest.mark.parametrize("changes", [{"assignment_id": None}, {"assignment_id": str(uuid4())}])
-def test_officers_need_a_post(embedded: System, changes: dict[str, object]) -> None:
+def test_officer_link_requires_existing_assignment(
+    embedded: System, changes: dict[str, object]
+) -> None:
     body = {"role": "programme_officer", "unit": UNIT, "until": f"{today()}T23:59:59Z", **changes}
     response = embedded.call("POST", "access", "/links", body)
     assert (response.status_code, list(response.json()["errors"])) == (422, ["assignment_id"])
 
 
 @pytest.mark.parametrize("role", ["leader", "welcome_officer"])
-def test_nobody_gives_more_than_they_have(
+def test_officer_cannot_create_leader_or_officer_links(
     embedded: System, post: dict[str, Any], role: str
 ) -> None:
     body = {"role": role, "unit": UNIT, "until": f"{today()}T23:59:59Z"}
     if role == "welcome_officer":
         body["assignment_id"] = post["id"]
-    # Two colleagues could otherwise use a link in the name of the other.
+    # An officer who could create such a link could use it to impersonate a colleague.
     token = embedded.token(ROLES["programme_officer"] + " " + ROLES["welcome_officer"], UNIT)
     response = embedded.call("POST", "access", "/links", body, token)
     assert response.status_code == 403
 
 
-def test_a_merged_officer_needs_a_new_link(
+def test_officer_link_stops_working_after_member_merge(
     embedded: System, device: Device, new_link: NewLink, post: dict[str, Any]
 ) -> None:
     link = new_link(role="welcome_officer", unit=UNIT, assignment_id=post["id"])
@@ -83,7 +85,7 @@ def test_a_merged_officer_needs_a_new_link(
     eventually(lambda: device.post("/access/token").status_code == 403, "the access ends")
 
 
-def test_one_lost_phone_loses_its_access(
+def test_revoking_one_device_does_not_affect_others(
     embedded: System, device: Device, new_link: NewLink
 ) -> None:
     link, other = new_link(devices=2, unit=UNIT), Device(embedded)

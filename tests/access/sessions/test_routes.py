@@ -1,4 +1,4 @@
-"""Sessions of devices, and the tokens that they get."""
+"""Tests for device sign-in sessions and the tokens issued to them."""
 
 from collections.abc import Callable
 from typing import Any
@@ -11,15 +11,13 @@ from tests.conftest import System
 NewLink = Callable[..., dict[str, Any]]
 
 
-def test_a_link_works_on_as_many_devices_as_it_says(embedded: System, new_link: NewLink) -> None:
+def test_link_enforces_its_device_limit(embedded: System, new_link: NewLink) -> None:
     key = new_link(devices=2)["key"]
     statuses = [Device(embedded).open(key).status_code for _ in range(3)]
     assert statuses == [200, 200, 409]
 
 
-def test_a_device_that_lost_its_cookie_opens_the_link_again(
-    device: Device, new_link: NewLink
-) -> None:
+def test_device_can_reopen_link_after_losing_cookie(device: Device, new_link: NewLink) -> None:
     key = new_link()["key"]
     subject = device.open(key).json()["subject"]
     device.http.cookies.clear()
@@ -28,25 +26,25 @@ def test_a_device_that_lost_its_cookie_opens_the_link_again(
     assert device.token()["subject"] == subject
 
 
-def test_a_device_keeps_its_subject_with_the_next_link(device: Device, new_link: NewLink) -> None:
+def test_device_keeps_its_identity_when_opening_new_link(device: Device, new_link: NewLink) -> None:
     subjects = {device.open(new_link()["key"]).json()["subject"] for _ in range(2)}
     assert len(subjects) == 1
 
 
-def test_a_code_continues_the_session_on_one_other_device(
+def test_pairing_code_signs_in_only_one_other_device(
     embedded: System, device: Device, new_link: NewLink
 ) -> None:
     subject = device.open(new_link()["key"]).json()["subject"]
     code, other = device.post("/access/codes").json()["code"], Device(embedded)
     for _ in range(2):
-        # The second time, the first answer was lost.
+        # The second iteration simulates a retry after a lost response.
         assert other.open(code).json()["subject"] == subject
         assert other.token()["unit"] == "1280"
     assert Device(embedded).open(code).status_code == 404
     assert Device(embedded).open("ABCDEFGH").status_code == 404
 
 
-def test_only_the_page_itself_gets_a_token(device: Device, new_link: NewLink) -> None:
+def test_token_is_issued_only_to_same_origin_requests(device: Device, new_link: NewLink) -> None:
     response = device.open(new_link()["key"])
     cookie = response.headers["Set-Cookie"]
     assert all(part in cookie for part in ("HttpOnly", "SameSite=Strict", "Path=/access/"))
@@ -57,13 +55,13 @@ def test_only_the_page_itself_gets_a_token(device: Device, new_link: NewLink) ->
     device.token()
 
 
-def test_who_leaves_gets_no_more_tokens(device: Device, new_link: NewLink) -> None:
+def test_signed_out_device_cannot_get_token(device: Device, new_link: NewLink) -> None:
     device.open(new_link()["key"])
     assert device.post("/access/leave").status_code == 200
     assert device.post("/access/token").status_code == 401
 
 
-def test_a_volunteer_reports_for_themselves_alone(
+def test_volunteer_can_report_and_void_only_own_conversations(
     embedded: System, device: Device, new_link: NewLink
 ) -> None:
     device.open(new_link()["key"])
@@ -88,7 +86,7 @@ def test_a_volunteer_reports_for_themselves_alone(
     assert send("/areas", {}).status_code == 403
 
 
-def test_a_volunteer_gets_and_reports_their_own_areas(
+def test_volunteer_can_report_only_on_own_areas(
     embedded: System, device: Device, new_link: NewLink
 ) -> None:
     device.open(new_link()["key"])
@@ -114,7 +112,7 @@ def test_a_volunteer_gets_and_reports_their_own_areas(
         assert [response.status_code for response in responses] == statuses
 
 
-def test_codes_open_a_link_in_few_browsers(
+def test_pairing_codes_add_at_most_two_browsers(
     embedded: System, device: Device, new_link: NewLink
 ) -> None:
     device.open(new_link()["key"])
@@ -125,7 +123,7 @@ def test_codes_open_a_link_in_few_browsers(
     assert statuses == [200, 200, 409, 409]
 
 
-def test_the_cookie_of_another_application_is_no_session(device: Device) -> None:
+def test_malformed_unrelated_cookie_returns_401(device: Device) -> None:
     response = device.http.post(
         f"{device.address}/access/token", json={}, headers={"Cookie": b"other=\xff"}, timeout=90
     )

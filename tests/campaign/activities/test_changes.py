@@ -62,7 +62,7 @@ def test_start_cannot_be_moved_past_end(session: Session) -> None:
     assert set(caught.value.errors) == {"ends_at"}
 
 
-def test_changing_unpublished_fields_publishes_no_event(session: Session) -> None:
+def test_changing_descriptive_fields_publishes_no_event(session: Session) -> None:
     request = activity_request(partners=["abf"])
     activity = make_activity(session, request)
     changes: Row = {
@@ -87,7 +87,7 @@ def test_changing_unpublished_fields_publishes_no_event(session: Session) -> Non
         plan_activity(session, units.load_tree(session), replace(request, title="Vården i Malmö"))
 
 
-def test_changing_mode_or_openness_publishes_new_version(session: Session) -> None:
+def test_changing_mode_or_open_flag_publishes_event(session: Session) -> None:
     activity = make_activity(session, place="Folkets hus")
 
     change(session, activity, mode="remote", place=None, link=LINK)
@@ -124,7 +124,7 @@ def test_invalid_change_is_refused_with_field_error(
     assert activity.version == 1
 
 
-def test_door_knocking_activity_areas_can_be_changed(session: Session) -> None:
+def test_areas_can_be_changed_for_door_knocking_activity(session: Session) -> None:
     activity = make_activity(session, kind="door_knocking")
     area, _ = create_area(session, units.load_tree(session), area_request())
 
@@ -133,7 +133,7 @@ def test_door_knocking_activity_areas_can_be_changed(session: Session) -> None:
     assert list(map(UUID, activity.areas)) == [area.id]
 
 
-def test_changing_limit_promotes_waiting_signups_but_never_demotes(
+def test_raising_signup_limit_admits_people_from_waiting_list(
     session: Session,
 ) -> None:
     activity = make_activity(session, limit=1)

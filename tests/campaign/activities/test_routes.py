@@ -177,7 +177,7 @@ def test_invalid_activity_action_returns_422_with_field_error(
     assert get(campaign, path)[1]["version"] == 1
 
 
-def test_branch_token_cannot_access_closed_district_activity(campaign: Running) -> None:
+def test_branch_token_cannot_access_private_activity_of_district(campaign: Running) -> None:
     token = campaign.token(unit="1280")
     path = create_planned_activity(campaign, unit="skane", open=False, closed_reason="Styrelsen")
 
@@ -205,7 +205,7 @@ def test_only_petitions_accept_signatures(campaign: Running) -> None:
     assert (refused[0], set(refused[1]["errors"])) == (422, {"signatures"})
 
 
-def test_other_units_can_view_and_join_open_activity(campaign: Running) -> None:
+def test_open_activity_accepts_signups_from_other_units(campaign: Running) -> None:
     token = campaign.token(unit="1280")
     path = create_planned_activity(campaign, unit="skane", description="En forskare berättar.")
     signups = f"{path}/signups"

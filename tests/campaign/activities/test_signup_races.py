@@ -32,7 +32,7 @@ def create_planned_activity(database: Database, **changes: Any) -> UUID:
 
 
 def sign_up_action(activity_id: UUID, **changes: Any) -> Callable[[Session], str]:
-    """Return a function that signs up as the route does and returns the status."""
+    """Return a function that creates a sign-up for the activity and returns its status."""
 
     def work(session: Session) -> str:
         activity = get_activity(session, activity_id, lock=True)
@@ -50,7 +50,7 @@ def attend_action(activity_id: UUID, *members: UUID) -> Callable[[Session], None
     return work
 
 
-def test_race_for_last_place_puts_loser_on_waiting_list(postgresql: Database) -> None:
+def test_race_for_last_seat_puts_loser_on_waiting_list(postgresql: Database) -> None:
     activity_id = create_planned_activity(postgresql, limit=1)
 
     second = during(postgresql, sign_up_action(activity_id), sign_up_action(activity_id))
@@ -97,7 +97,7 @@ def test_concurrent_requests_with_same_id_create_one_signup(postgresql: Database
         assert len(session.scalars(select(Signup)).all()) == 1
 
 
-def test_freed_place_goes_to_waiting_list_before_concurrent_request(postgresql: Database) -> None:
+def test_waiting_list_gets_freed_seat_before_concurrent_request(postgresql: Database) -> None:
     activity_id = create_planned_activity(postgresql, limit=1)
     with postgresql.transaction() as session:
         activity = get_activity(session, activity_id, lock=True)
@@ -139,7 +139,7 @@ def test_erasure_removes_concurrently_recorded_attendance(
 
 
 @pytest.mark.parametrize("list_first", [True, False])
-def test_member_merged_while_attendance_is_recorded_counts_once(
+def test_concurrent_merge_and_attendance_count_member_once(
     postgresql: Database, list_first: bool
 ) -> None:
     activity_id = create_planned_activity(postgresql, **past_times())
@@ -157,7 +157,7 @@ def test_member_merged_while_attendance_is_recorded_counts_once(
         assert session.scalars(select(Attendance.member_id)).all() == [BO]
 
 
-def test_concurrent_id_reuse_across_activities_raises_conflict(postgresql: Database) -> None:
+def test_same_signup_id_for_two_activities_raises_conflict(postgresql: Database) -> None:
     one_id = uuid4()
     first, second = (
         sign_up_action(create_planned_activity(postgresql), id=one_id) for _ in range(2)
@@ -166,7 +166,7 @@ def test_concurrent_id_reuse_across_activities_raises_conflict(postgresql: Datab
         during(postgresql, first, second).result()
 
 
-def test_signup_during_leave_is_cancelled(postgresql: Database) -> None:
+def test_signup_is_cancelled_when_member_leaves_concurrently(postgresql: Database) -> None:
     activity_id = create_planned_activity(postgresql)
 
     def leave(session: Session) -> None:

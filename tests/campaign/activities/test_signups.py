@@ -79,7 +79,7 @@ def test_waiting_list_is_promoted_in_signup_order(session: Session) -> None:
     assert statuses(session, activity)[3] == "signed_up"
 
 
-def test_cancelling_waiting_signup_does_not_affect_others(session: Session) -> None:
+def test_leaving_waiting_list_does_not_affect_other_signups(session: Session) -> None:
     activity = make_activity(session, limit=1)
     _, waiting, _ = (sign_up(session, activity) for _ in range(3))
 
@@ -88,7 +88,7 @@ def test_cancelling_waiting_signup_does_not_affect_others(session: Session) -> N
     assert statuses(session, activity) == ["signed_up", "cancelled", "waiting"]
 
 
-def test_remote_signup_does_not_count_towards_hybrid_limit(session: Session) -> None:
+def test_remote_signup_takes_no_seat_at_hybrid_activity(session: Session) -> None:
     activity = make_activity(session, mode="hybrid", link=LINK, limit=1)
 
     at_home = [sign_up(session, activity, remote=True) for _ in range(2)]
@@ -186,7 +186,7 @@ def test_invalid_public_signup_is_ignored(session: Session) -> None:
 
 
 @pytest.mark.parametrize(("events", "coming"), [(2, 0), (3, 1), (4, 0)])
-def test_public_signups_and_withdrawals_converge_in_any_order(
+def test_public_signup_count_is_independent_of_event_order(
     session: Session, events: int, coming: int
 ) -> None:
     for order in permutations(range(events)):
@@ -200,7 +200,7 @@ def test_public_signups_and_withdrawals_converge_in_any_order(
         assert count_signups(session, [activity.id])[activity.id].prospects == coming, order
 
 
-def test_erased_prospect_has_no_signup_in_either_event_order(session: Session) -> None:
+def test_erased_prospect_has_no_signup_regardless_of_event_order(session: Session) -> None:
     activity, first, second = make_activity(session), uuid4(), uuid4()
 
     sign_up_prospect(session, activity.id, first, uuid4())

@@ -71,7 +71,7 @@ def test_planning_activity_publishes_activity_planned(session: Session) -> None:
     assert published_events(session) == [("activity_planned", expected)]
 
 
-def test_replay_returns_stored_activity_even_after_rescheduling(
+def test_retried_create_returns_stored_activity_even_after_rescheduling(
     session: Session,
 ) -> None:
     tree, request = (
@@ -121,7 +121,7 @@ def test_validation_error_names_the_invalid_field(
     assert published_events(session) == []
 
 
-def test_activity_areas_must_belong_to_unit_or_descendant(session: Session) -> None:
+def test_activity_can_use_only_areas_within_its_unit(session: Session) -> None:
     tree = units.load_tree(session)
     own, above = (
         create_area(session, tree, area_request(unit=unit))[0].id for unit in ("1280", "skane")
@@ -136,7 +136,7 @@ def test_activity_areas_must_belong_to_unit_or_descendant(session: Session) -> N
         assert set(invalid_fields(session, **{**evening, "areas": [own, invalid_id]})) == {"areas"}
 
 
-def test_activity_is_open_unless_decision_meeting_or_explicitly_closed(session: Session) -> None:
+def test_activities_are_open_by_default_except_decision_meetings(session: Session) -> None:
     assert not make_activity(session, kind="decision_meeting").open
     assert not make_activity(session, open=False, closed_reason="Lokalen är liten.").open
     assert make_activity(session, kind="social").open
@@ -207,7 +207,7 @@ def test_held_activity_cannot_be_cancelled(session: Session) -> None:
         cancel_activity(session, activity, "weather")
 
 
-def test_evaluation_requires_held_activity_and_cannot_change(session: Session) -> None:
+def test_activity_can_be_evaluated_once_after_being_held(session: Session) -> None:
     activity = make_activity(session, **past_times())
     with pytest.raises(Conflict):
         activity.evaluate(**EVALUATION)

@@ -74,9 +74,7 @@ def test_assigning_area_publishes_event_without_assignee(database: Database, are
     assert published_events(database) == [("area_assigned", told)]
 
 
-def test_assigned_area_conflict_shows_end_time_but_not_assignee(
-    database: Database, area_id: UUID
-) -> None:
+def test_conflict_error_shows_end_time_but_not_assignee(database: Database, area_id: UUID) -> None:
     assign(database, area_id)
 
     with pytest.raises(Conflict) as raised:
@@ -103,7 +101,7 @@ def test_replayed_request_returns_stored_assignment(
     assert published_names(database) == ["area_assigned", "area_expiring"]
 
 
-def test_until_accepts_any_time_zone(database: Database, area_id: UUID) -> None:
+def test_assignment_end_time_accepts_any_time_zone(database: Database, area_id: UUID) -> None:
     request = assignment_fields(until=(NOW + 2 * HOUR).astimezone(timezone(timedelta(hours=9))))
     assign(database, area_id, **request)
 
@@ -124,7 +122,7 @@ def test_until_accepts_any_time_zone(database: Database, area_id: UUID) -> None:
         ),
     ],
 )
-def test_until_in_past_or_beyond_ninety_days_is_refused(
+def test_assignment_must_end_within_next_ninety_days(
     database: Database, area_id: UUID, until: datetime, message: str
 ) -> None:
     assert invalid_fields(database, area_id, until=until) == {"until": [message]}
@@ -204,7 +202,9 @@ def test_early_release_frees_area_and_is_idempotent(
     assert assign(database, area_id, assignee="volontär 8")[1]
 
 
-def test_late_release_does_not_affect_newer_assignment(database: Database, area_id: UUID) -> None:
+def test_releasing_old_assignment_again_keeps_newer_one_active(
+    database: Database, area_id: UUID
+) -> None:
     first, _ = assign(database, area_id)
     release(database, area_id)
     second, _ = assign(database, area_id)
@@ -230,7 +230,7 @@ def test_expired_or_unknown_assignment_cannot_be_released(
     assert published_events(database, "area_released") == []
 
 
-def test_assignment_at_works_in_any_time_zone(
+def test_assignment_lookup_works_in_any_time_zone(
     database: Database, area_id: UUID, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     first, _ = assign(database, area_id)
@@ -311,9 +311,7 @@ def test_assignment_can_be_backdated(database: Database, area_id: UUID) -> None:
         assign(database, area_id, **{**request, "assigned_at": NOW - DAY})
 
 
-def test_backdating_cannot_exceed_one_week_or_overlap_previous_assignment(
-    database: Database, area_id: UUID
-) -> None:
+def test_assignment_cannot_be_backdated_too_far(database: Database, area_id: UUID) -> None:
     for instant in (NOW - 7 * DAY - MINUTE, NOW + MINUTE):
         assert set(invalid_fields(database, area_id, assigned_at=instant)) == {"assigned_at"}
     assign(database, area_id, assigned_at=NOW - 7 * DAY, until=NOW - 6 * DAY)

@@ -1,4 +1,4 @@
-"""Tests for areas defined by entrances, where each door is a household."""
+"""Tests for areas defined by building entrances, where each door is a household."""
 
 from dataclasses import asdict, replace
 from typing import Any
@@ -65,7 +65,9 @@ def test_volunteer_gets_all_doors_of_large_area(
     assert len(held.doors) == held.households == 1000
 
 
-def test_held_areas_are_all_listed(database: Database, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_all_areas_assigned_to_volunteer_are_listed(
+    database: Database, monkeypatch: pytest.MonkeyPatch
+) -> None:
     freeze_clock(monkeypatch, NOW)
     for _ in range(21):
         assign(database, submit_area(database, polygon=None)[0].id, assignee="volontär 7")
@@ -101,7 +103,7 @@ def test_doors_cannot_change_once_area_is_assigned_or_visited(
     assert next_doors(database, area_id) == ["1.1.1"]
 
 
-def test_late_visit_to_removed_door_fails_on_area_id(
+def test_late_visit_to_removed_door_returns_area_id_error(
     database: Database, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     """An `area_id` error makes the phone resend the conversation without the area.

@@ -1,4 +1,4 @@
-"""Tests that assignments expire and send reminders exactly once."""
+"""Tests that area assignments get one reminder and expire exactly once."""
 
 from uuid import UUID
 
@@ -74,7 +74,7 @@ def test_released_assignment_gets_no_reminder(any_database: Database) -> None:
     assert published_names(any_database) == ["area_assigned", "area_released"]
 
 
-def test_job_skips_assignment_already_ended_by_reassignment(
+def test_expiry_job_skips_assignment_that_was_already_replaced(
     any_database: Database, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     area_id = make_area(any_database, exclusive=False)

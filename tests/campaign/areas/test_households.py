@@ -41,7 +41,7 @@ def test_households_are_listed_in_order_without_duplicates(database: Database) -
     assert next_doors(database, area_id, limit=2) == ["c", "a"]
 
 
-def test_request_exceeding_household_count_adds_no_households(database: Database) -> None:
+def test_adding_more_households_than_area_has_is_refused(database: Database) -> None:
     area_id = make_assigned_area(database, 3)
     add(database, area_id, ["a", "b"])
 
@@ -77,7 +77,7 @@ def test_next_doors_lists_unvisited_households_before_return_visits(database: Da
     assert next_doors(database, area_id) == ["f", "d"]
 
 
-def test_new_round_offers_all_doors_again(database: Database) -> None:
+def test_new_canvassing_round_lists_all_doors_again(database: Database) -> None:
     with database.transaction() as session:
         area_id = make_area_with_households(session, 3, current=2)
         make_past_assignment(session, area_id)

@@ -146,7 +146,7 @@ def test_find_overlap_returns_point_inside_overlap() -> None:
     assert find_overlap(shape(0), shape(1 - 2e-3)) is not None
 
 
-def test_corner_snapped_to_long_border_is_not_an_overlap() -> None:
+def test_vertex_on_neighbours_long_border_is_not_overlap() -> None:
     # At the midpoint of a 5 km border, a straight line on the map is 25 cm off the border.
     start, end, corner = (13.0, 55.6), (13.05622, 55.63176), (13.02811, 55.6158832)
     one = Polygon([start, end, (13.0, 55.65)])

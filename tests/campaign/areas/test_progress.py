@@ -26,7 +26,7 @@ def sums(database: Database, unit: str) -> UnitProgressResponse:
         return unit_progress(session, units.load_tree(session), unit)
 
 
-def test_each_round_reports_share_of_households_visited(database: Database) -> None:
+def test_progress_shows_fraction_of_households_visited_per_round(database: Database) -> None:
     with database.transaction() as session:
         area_id = make_area_with_households(session, 3, current=2)
         make_past_assignment(session, area_id)
@@ -48,7 +48,7 @@ def test_each_round_reports_share_of_households_visited(database: Database) -> N
     )
 
 
-def test_share_never_exceeds_one_after_area_shrinks(database: Database) -> None:
+def test_visited_fraction_never_exceeds_one_after_area_shrinks(database: Database) -> None:
     area_id = make_assigned_area(database, 2)
     log_batch(database, *(visit_request(area_id, name, "declined") for name in "ab"))
 

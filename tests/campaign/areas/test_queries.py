@@ -47,7 +47,7 @@ def test_area_list_is_paginated(database: Database) -> None:
     assert (result, cursor) == (ids, None)
 
 
-def test_free_filter_separates_free_and_assigned_areas(
+def test_areas_can_be_filtered_by_availability(
     database: Database, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     free, held = make_area(database, 0), make_area(database, 1)

@@ -108,7 +108,7 @@ def test_concurrent_replays_create_one_assignment(any_database: Database) -> Non
     assert {assignment.id for assignment, _ in result} == {request["id"]}
 
 
-def test_concurrent_hand_outs_assign_each_area_once(any_database: Database) -> None:
+def test_concurrent_hand_out_requests_assign_each_area_once(any_database: Database) -> None:
     ids = {make_area(any_database, column) for column in range(30)}
 
     result = run_concurrently(
@@ -120,7 +120,7 @@ def test_concurrent_hand_outs_assign_each_area_once(any_database: Database) -> N
     assert set(assigned_ids) == ids
 
 
-def test_concurrent_activity_and_unit_hand_outs_never_share_areas(any_database: Database) -> None:
+def test_activity_and_unit_requests_never_get_the_same_area(any_database: Database) -> None:
     ids = [make_area(any_database, column) for column in range(20)]
     with any_database.transaction() as session:
         fields: dict[str, Any] = {"unit": "skane", "kind": "door_knocking", "areas": ids}
@@ -136,7 +136,7 @@ def test_concurrent_activity_and_unit_hand_outs_never_share_areas(any_database: 
     assert set(assigned_ids) == set(ids)
 
 
-def test_concurrent_hand_out_replays_assign_one_area(any_database: Database) -> None:
+def test_concurrently_replayed_hand_out_request_assigns_one_area(any_database: Database) -> None:
     for column in range(4):
         make_area(any_database, column)
     request = three_hour_assignment(unit="1280")
@@ -148,7 +148,7 @@ def test_concurrent_hand_out_replays_assign_one_area(any_database: Database) -> 
     assert len(published_events(any_database, "area_assigned")) == 1
 
 
-def test_only_one_of_concurrent_overlapping_areas_is_created(any_database: Database) -> None:
+def test_concurrent_requests_cannot_create_overlapping_areas(any_database: Database) -> None:
     squares = [square(shift / 100) for shift in range(20)]
 
     result = run_concurrently(
@@ -232,7 +232,7 @@ def test_two_replicas_never_expire_the_same_assignment(postgresql: Database) -> 
     assert len(set(released)) == len(released) == 2
 
 
-def test_assignment_racing_with_round_change_gets_new_round(postgresql: Database) -> None:
+def test_assignment_made_during_round_change_belongs_to_new_round(postgresql: Database) -> None:
     area_id = make_area(postgresql)
 
     def begin(session: Any) -> None:

@@ -1,4 +1,4 @@
-"""Tests that rounds begin in sequence, and only while the area is unassigned."""
+"""Tests that an area's door-knocking rounds begin in order, and only while it is free."""
 
 from uuid import UUID
 

@@ -70,7 +70,7 @@ def assignment_body(**changes: Any) -> Row:
     return {**body, **changes}
 
 
-def test_area_lifecycle_from_creation_to_second_round(campaign: Running) -> None:
+def test_area_can_be_created_assigned_released_and_restarted(campaign: Running) -> None:
     body, ask = area_body(unit="1261"), assignment_body(assignee="v-7")
     path = f"/areas/{body['id']}"
     first, again = (post(campaign, "/areas", body) for _ in range(2))
@@ -98,7 +98,7 @@ def test_area_lifecycle_from_creation_to_second_round(campaign: Running) -> None
     assert get(campaign, "/areas?unit=1261&free=true")["items"] == [begun[0][1]]
 
 
-def test_volunteer_gets_area_reports_visits_and_releases_it(campaign: Running) -> None:
+def test_volunteer_can_report_visits_in_assigned_area(campaign: Running) -> None:
     began = clock.today().isoformat()
     text = {"text": "Fråga vad som är viktigt.", "topics": ["skola", "vård"]}
     autumn = {"unit": "1262", "name": "Höst", "method": "door_knocking", "starts_on": began, **text}
@@ -184,7 +184,7 @@ def test_hand_out_returns_409_once_all_areas_are_assigned(campaign: Running) -> 
     assert {answer["area_id"] for _, answer in responses[:2]} == ids
 
 
-def test_activity_hand_out_is_limited_to_its_areas_and_unit(campaign: Running) -> None:
+def test_hand_out_for_activity_uses_only_that_activitys_areas(campaign: Running) -> None:
     area_id, _ = (post_area(campaign, unit="1264") for _ in range(2))
     evening = {
         "unit": "1264",

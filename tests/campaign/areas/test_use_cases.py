@@ -69,7 +69,7 @@ def change(session: Session, area_id: UUID, request: AreaChange) -> None:
     change_area(session, units.load_tree(session), area, request)
 
 
-def test_area_campaign_must_be_ongoing_and_include_its_unit(
+def test_area_cannot_use_ended_unknown_or_other_units_campaign(
     database: Database, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     freeze_clock(monkeypatch, NOW)
@@ -149,7 +149,7 @@ def test_exclusive_areas_of_same_unit_cannot_overlap(database: Database) -> None
         {"exclusive": False},
     ],
 )
-def test_overlap_check_ignores_neighbours_other_units_and_nonexclusive_areas(
+def test_overlap_check_allows_adjacent_nonexclusive_and_other_units_areas(
     database: Database, changes: dict[str, Any]
 ) -> None:
     submit_area(database)
@@ -188,7 +188,7 @@ def test_unknown_area_id_raises_not_found(database: Database) -> None:
         get_row(session, Area, uuid4())
 
 
-def test_visits_mode_requires_entrances(database: Database) -> None:
+def test_area_without_entrances_cannot_switch_to_visits_mode(database: Database) -> None:
     area, _ = submit_area(database)
     with database.transaction() as session, pytest.raises(Invalid) as refused:
         change(session, area.id, AreaChange(mode="visits"))

@@ -29,7 +29,7 @@ def entries_by_title(session: Session, unit: str) -> dict[str, Occasion]:
     return {found.title: found for found in calendar_entries(session, unit_tree_of(session), unit)}
 
 
-def test_published_wheel_entry_appears_as_all_day_event(session: Session) -> None:
+def test_published_yearly_wheel_entry_appears_as_all_day_event(session: Session) -> None:
     plan = make_wheel(session)
     created = make_entry(session, plan.id, units=["skane"])
     assert entries_by_title(session, "1280") == {}
@@ -43,7 +43,7 @@ def test_published_wheel_entry_appears_as_all_day_event(session: Session) -> Non
     assert entries_by_title(session, "0180") == {}
 
 
-def test_wheel_entry_changes_keep_uid_and_increase_sequence(session: Session) -> None:
+def test_changed_calendar_entry_keeps_uid_and_increments_sequence(session: Session) -> None:
     plan = make_wheel(session)
     created = make_entry(session, plan.id)
     publish(session, plan.id)
@@ -128,7 +128,7 @@ def test_full_calendar_keeps_latest_entries_and_adds_notice(
     ]
 
 
-def test_times_use_stockholm_zone_or_utc_when_ambiguous(session: Session) -> None:
+def test_ambiguous_local_times_are_given_in_utc(session: Session) -> None:
     summer = make_wheel_activity(
         session, title="Mars", starts_at=datetime(2027, 3, 28, 0, 30, tzinfo=UTC)
     )

@@ -129,7 +129,7 @@ def test_calendar_request_without_valid_key_is_refused(
     assert response.headers["Content-Type"] == "application/problem+json"
 
 
-def test_unit_scoped_token_is_limited_to_its_own_calendars(campaign: Running) -> None:
+def test_unit_scoped_token_cannot_access_other_units_calendars(campaign: Running) -> None:
     def status(path: str, unit: str, scopes: str = "campaign:read", method: str = "GET") -> int:
         token = campaign.token(scopes, unit)
         body: dict[str, str] | None = None if method == "GET" else {}

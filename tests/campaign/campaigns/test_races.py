@@ -107,7 +107,7 @@ def test_concurrent_reports_from_one_volunteer_are_both_counted(postgresql: Data
     assert progress(postgresql, key).conversations == 5
 
 
-def test_concurrent_voids_subtract_report_once(postgresql: Database) -> None:
+def test_report_voided_twice_concurrently_is_subtracted_once(postgresql: Database) -> None:
     with postgresql.transaction() as session:
         key = make_campaign(session)
         mistake = log_todays_report(session, campaign_id=key, logged_by="a", count=2)

@@ -107,7 +107,7 @@ def test_invalid_campaign_returns_422_with_field_error(call: Any, changes: Row, 
     assert status_and_errors(call("POST", "/campaigns", campaign_body(**changes))) == (422, {field})
 
 
-def test_progress_and_inactive_branches_reflect_reported_conversations(call: Any) -> None:
+def test_campaign_progress_reflects_reported_conversations(call: Any) -> None:
     body = campaign_body()
     call("POST", "/campaigns", body)
     path = f"/campaigns/{body['id']}"

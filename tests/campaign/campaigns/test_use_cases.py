@@ -38,7 +38,7 @@ def invalid_fields(session: Session, **changes: Any) -> set[str]:
     return set(refused.value.errors)
 
 
-def test_campaign_replay_is_idempotent_and_changed_request_conflicts(session: Session) -> None:
+def test_creating_campaign_is_idempotent(session: Session) -> None:
     key = uuid4()
     first, new = submit_campaign(session, id=key)
     replayed, second = submit_campaign(session, id=key)
@@ -66,7 +66,7 @@ def test_campaign_with_invalid_unit_or_period_is_refused(
     assert set(refused.value.errors) == {field}
 
 
-def test_ending_campaign_is_idempotent_and_date_cannot_change(session: Session) -> None:
+def test_ended_campaign_cannot_be_ended_on_another_date(session: Session) -> None:
     stored, _ = submit_campaign(session)
 
     stored.end(TODAY - DAY)
@@ -119,7 +119,7 @@ def test_unknown_campaign_raises_not_found(session: Session) -> None:
         get_row(session, Campaign, uuid4())
 
 
-def test_conversation_unit_must_be_within_campaign_unit(session: Session) -> None:
+def test_conversation_outside_campaigns_unit_is_refused(session: Session) -> None:
     of_party, of_district = make_campaign(session), make_campaign(session, unit="skane")
 
     for unit in ("1280", "1280-rosengard", "skane"):
@@ -173,7 +173,7 @@ def test_unknown_campaign_fails_only_that_report_in_batch(session: Session) -> N
     assert [outcome.created for outcome in outcomes] == [True, False, True]
 
 
-def test_report_without_campaign_or_workplace_skips_their_queries(
+def test_report_without_campaign_or_workplace_does_not_query_either(
     session: Session,
 ) -> None:
     statements: list[str] = []
@@ -196,7 +196,7 @@ def list_ids(session: Session, unit: str, method: str | None = None) -> list[UUI
     return [each.id for each in list_campaigns(session, load_tree(session), query).items]
 
 
-def test_list_includes_campaigns_of_ancestors_and_descendants(
+def test_list_includes_campaigns_of_ancestor_and_descendant_units(
     session: Session,
 ) -> None:
     party = make_campaign(session)

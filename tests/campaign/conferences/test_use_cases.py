@@ -68,14 +68,14 @@ def test_only_one_conference_per_year_is_allowed(session: Session) -> None:
         conference(session, MAY + timedelta(days=90))
 
 
-def test_cancelled_conference_frees_its_year(session: Session) -> None:
+def test_cancelled_conference_can_be_replaced_in_same_year(session: Session) -> None:
     cancel_activity(session, conference(session), "no_venue")
     second = conference(session)
 
     assert conference_for_unit(session).activity_id == second.id
 
 
-def test_rescheduled_conference_reserves_new_year_and_frees_old(session: Session) -> None:
+def test_moving_conference_to_another_year_frees_the_old_year(session: Session) -> None:
     moving, other = conference(session), conference(session, NEXT_YEAR)
     with pytest.raises(Conflict), session.begin_nested():
         move(session, moving, NEXT_YEAR + timedelta(days=1))
@@ -119,7 +119,7 @@ def test_branch_cannot_record_attendance_before_conference_begins(session: Sessi
     cancel_activity(session, today, "no_venue")
 
 
-def test_ongoing_conference_can_be_cancelled_despite_branch_attendance(
+def test_ongoing_conference_can_be_cancelled_after_branch_records_attendance(
     session: Session,
 ) -> None:
     running = conference(session, NOW - timedelta(minutes=1))
@@ -156,7 +156,7 @@ def test_held_conference_cannot_be_rescheduled_or_cancelled(
         cancel_activity(session, activity, "no_venue")
 
 
-def test_conference_lists_present_units_absent_units_and_wheels(
+def test_conference_summary_lists_present_and_absent_units(
     session: Session,
 ) -> None:
     after = DAY + timedelta(days=1)

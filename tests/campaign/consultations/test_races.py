@@ -47,7 +47,7 @@ def answer_action(consultation_id: UUID, **changes: Any) -> Callable[[Session], 
 
 
 def advance_next(session: Session) -> bool:
-    """Open or close the next due consultation, as one step of the scheduled job does."""
+    """Open or close the next consultation that is due, like the scheduled job."""
     return open_or_close_one(session, units.load_tree(session))
 
 

@@ -71,7 +71,7 @@ def test_open_consultation_shows_only_answer_totals(
     }
 
 
-def test_closed_consultation_suppresses_small_unit_and_next_smallest(
+def test_suppressing_small_unit_also_suppresses_next_smallest_unit(
     session: Session, answered_consultation: Consultation, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     make_answers(session, answered_consultation.id, "0002", (3, 1))
@@ -150,7 +150,7 @@ def test_suppressed_counts_are_empty_csv_cells(
     ]
 
 
-def test_list_includes_consultations_of_ancestors_and_descendants(session: Session) -> None:
+def test_list_includes_consultations_of_ancestor_and_descendant_units(session: Session) -> None:
     all_ = make_consultation(session).id
     north = make_consultation(session, unit="norr", opens_at=NOW - 2 * HOUR).id
     some = make_consultation(session, units=["0002", "syd"], opens_at=NOW - 3 * HOUR).id

@@ -49,7 +49,7 @@ def ask(campaign: Running, **changes: Any) -> str:
 def answer(
     campaign: Running, path: str, member_id: UUID | None = None, **changes: Any
 ) -> tuple[int, Row]:
-    """Submit an answer as `member_id`, or by default as a different member on each call."""
+    """Answer the consultation as `member_id`, or as a new sample member if it is None."""
     token = answer_token(member_id or next_member(), path[-36:])
     return post(campaign, f"{path}/answers", {"option": 0, **changes}, token=token)
 
@@ -107,7 +107,7 @@ def test_consultation_is_visible_only_to_involved_units(campaign: Running) -> No
 
 
 @pytest.mark.long
-def test_job_closes_consultation_and_later_answers_are_refused(campaign: Running) -> None:
+def test_answer_is_refused_after_job_closes_consultation(campaign: Running) -> None:
     soon = clock.rfc3339(clock.now() + timedelta(seconds=1))
     path = ask(campaign, closes_at=soon)
     assert answer(campaign, path)[0] == 201
@@ -156,7 +156,7 @@ def test_invalid_consultation_returns_422_with_field_error(
     assert (status, list(refused["errors"])) == (422, [field])
 
 
-def test_branch_sees_answers_only_to_its_own_policy_inputs(campaign: Running) -> None:
+def test_branch_can_list_only_its_own_policy_inputs(campaign: Running) -> None:
     body = {"topic": "skola", "text": "Mindre klasser.", "from": "meeting"}
     inputs = [
         post(campaign, "/policy-inputs", {**body, "unit": unit})[1]["id"]

@@ -45,7 +45,7 @@ def test_consultation_opens_once_when_due(
     assert published_data(session, "consultation_opened") == [opened]
 
 
-def test_closing_publishes_results_for_party_and_districts(
+def test_closing_consultation_publishes_party_and_district_results(
     session: Session, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     consultation = make_consultation(session)
@@ -70,7 +70,7 @@ def test_closing_publishes_results_for_party_and_districts(
     assert published_data(session, "consultation_closed") == [closed]
 
 
-def test_closed_event_omits_small_district_and_next_smallest(
+def test_consultation_closed_event_suppresses_small_districts(
     session: Session, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     consultation = make_consultation(session, options=["Ja", "Nej"])

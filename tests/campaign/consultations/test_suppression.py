@@ -49,20 +49,25 @@ def shown_units(answers: dict[str, int]) -> set[str]:
         pytest.param({"a0": 1, "b0": 6, "b1": 7}, "SE b1", id="branch of suppressed district"),
     ],
 )
-def test_small_unit_is_suppressed_with_next_smallest(answers: dict[str, int], units: str) -> None:
+def test_suppressing_small_unit_also_suppresses_next_smallest_unit(
+    answers: dict[str, int], units: str
+) -> None:
     assert shown_units(answers) == set(units.split())
 
 
 @given(st.dictionaries(st.sampled_from(BRANCHES), st.integers(MIN_PEOPLE, 14)))
 @tried(50)
-def test_nothing_is_suppressed_without_small_units(answers: dict[str, int]) -> None:
+def test_nothing_is_suppressed_when_no_unit_is_small(answers: dict[str, int]) -> None:
     assert shown_units(answers) == {unit for branch in answers for unit in TREE.path(branch)}
 
 
 @given(st.dictionaries(st.sampled_from(BRANCHES), st.integers(1, 14)))
 @tried(200)
 def test_subtracting_results_reveals_no_small_group(answers: dict[str, int]) -> None:
-    """No sum or difference separates answers that are part of exactly the same results."""
+    """Group the answers by the published results that include them.
+
+    Subtracting results can isolate such a group, so each needs at least `MIN_PEOPLE` answers.
+    """
     units = shown_units(answers)
     groups: Counter[frozenset[str]] = Counter()
     for branch, count in answers.items():

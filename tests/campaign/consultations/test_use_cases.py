@@ -97,7 +97,7 @@ def test_invalid_units_or_times_are_refused_with_field_error(
     assert list(refused.value.errors) == [field]
 
 
-def test_answer_is_idempotent_and_its_event_is_anonymous(session: Session) -> None:
+def test_replayed_answer_publishes_one_anonymous_event(session: Session) -> None:
     consultation = make_consultation(session, unit="norr", units=["0001", "0002"])
     request = answer_request(id=uuid4(), unit="0001-by", option=2)
     tree = units.load_tree(session)
@@ -123,7 +123,7 @@ def test_second_answer_from_same_member_conflicts(
     assert len(published_events(session)) == 2
 
 
-def test_other_callers_cannot_discover_an_answer_by_replaying_it(
+def test_other_caller_cannot_guess_members_answer_through_replays(
     session: Session, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     consultation, tree = make_consultation(session), units.load_tree(session)
@@ -187,7 +187,7 @@ def test_answers_are_refused_before_opening_and_after_closing(
         make_answer(session, uuid4())
 
 
-def test_first_answer_publishes_opened_event_if_job_is_late(
+def test_first_answer_opens_consultation_if_scheduled_job_is_late(
     session: Session, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     consultation = make_consultation(session, opens_at=NOW + HOUR, closes_at=NOW + 2 * HOUR)
@@ -199,7 +199,7 @@ def test_first_answer_publishes_opened_event_if_job_is_late(
     assert names == ["consultation_opened", "consultation_answered", "consultation_answered"]
 
 
-def test_erasing_member_keeps_answer_but_anonymises_it(session: Session) -> None:
+def test_erased_members_answer_is_kept_anonymously(session: Session) -> None:
     consultation, member_id = make_consultation(session), next_member()
     make_answer(session, consultation.id, member_id=member_id)
     store_erased(session, {member_id})
@@ -267,7 +267,7 @@ def test_withdrawn_consultation_has_no_answers_or_results(
     assert names == ["consultation_opened", "consultation_answered", "consultation_withdrawn"]
 
 
-def test_consultation_can_be_withdrawn_when_planned_but_not_closed(
+def test_closed_consultation_cannot_be_withdrawn(
     session: Session, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     planned = make_consultation(session, opens_at=NOW + HOUR, closes_at=NOW + 2 * HOUR)

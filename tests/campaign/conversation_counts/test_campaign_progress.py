@@ -42,7 +42,7 @@ def set_unit_goal(session: Session, key: UUID, unit: str, target: int) -> None:
     set_campaign_goal(session, load_tree(session), get_row(session, Campaign, key), unit, target)
 
 
-def test_conversations_of_descendants_count_towards_unit_goal(session: Session) -> None:
+def test_conversations_in_descendant_units_count_towards_goal(session: Session) -> None:
     key = make_campaign(session)
     log_todays_report(session, campaign_id=key, unit="1280-rosengard", count=30)
     log_todays_report(session, campaign_id=key, unit="1280", count=10)
@@ -74,7 +74,7 @@ def test_party_progress_lists_districts_but_not_side_organisations(session: Sess
     assert counts == {"skane": 0, "stockholms-lan": 2}
 
 
-def test_progress_lists_only_children_involved_in_campaign(session: Session) -> None:
+def test_progress_lists_only_child_units_involved_in_campaign(session: Session) -> None:
     key = make_campaign(session, unit="1280")
     log_todays_report(session, campaign_id=key, unit="1280-rosengard", count=4)
 

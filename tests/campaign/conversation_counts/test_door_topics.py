@@ -61,7 +61,7 @@ def counts(database: Database) -> dict[str, int]:
     return {row.topic: row.conversations for row in rows}
 
 
-def test_counts_appear_at_midnight_in_stockholm(any_database: Database, at: SetClock) -> None:
+def test_topic_counts_appear_at_midnight_in_stockholm(any_database: Database, at: SetClock) -> None:
     area_id = make_assigned_area(any_database)
     talk(any_database, area_id, "a", "skola", "vård")
     talk(any_database, area_id, "b", "skola")
@@ -77,7 +77,7 @@ def test_counts_appear_at_midnight_in_stockholm(any_database: Database, at: SetC
     assert counts(any_database) == {"skola": 2, "vård": 4}
 
 
-def test_late_report_counts_the_day_after_it_arrives(any_database: Database, at: SetClock) -> None:
+def test_late_report_is_counted_the_day_after_arrival(any_database: Database, at: SetClock) -> None:
     area_id = make_assigned_area(any_database)
     talk(any_database, area_id, "a", "skola")
     at(EVENING + 3 * DAY)
@@ -108,7 +108,7 @@ def test_stored_topics_cannot_be_traced_to_a_household(any_database: Database) -
     assert {table for table, dump in dumps.items() if "skola" in dump} == {"topic", "group_topic"}
 
 
-def test_replay_does_not_count_or_reveal_topics(any_database: Database, at: SetClock) -> None:
+def test_replayed_visit_does_not_count_topics_again(any_database: Database, at: SetClock) -> None:
     sent = talk(any_database, make_assigned_area(any_database), "a", "skola")
     counted, numbers = make_assigned_area(any_database, mode="tally"), tally(topics=["skola"])
     log_tally(any_database, counted, numbers)
@@ -135,7 +135,7 @@ def test_voiding_one_visit_reveals_no_topics(any_database: Database, at: SetCloc
     assert counts(any_database) == {"skola": 1, "vård": 1}
 
 
-def test_voiding_device_reports_removes_their_topics_next_day(
+def test_voided_devices_topics_are_subtracted_next_day(
     any_database: Database, at: SetClock
 ) -> None:
     area_id = make_assigned_area(any_database, assignee="stolen")

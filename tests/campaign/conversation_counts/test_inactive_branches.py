@@ -30,7 +30,7 @@ def days_inactive(
     return [(row.unit, row.days) for row in branches]
 
 
-def test_branch_is_listed_once_inactive_for_requested_days(session: Session) -> None:
+def test_branch_is_listed_after_given_number_of_inactive_days(session: Session) -> None:
     key = make_campaign(session)
     log_todays_report(session, campaign_id=key, unit="1280", held_on=TODAY - 13 * DAY)
     log_todays_report(session, campaign_id=key, unit="1281", held_on=TODAY - 14 * DAY)
@@ -56,7 +56,7 @@ def test_branch_without_any_conversation_is_listed_first(session: Session) -> No
     ]
 
 
-def test_branch_activity_includes_its_associations_but_not_its_district(session: Session) -> None:
+def test_association_conversation_makes_its_branch_active(session: Session) -> None:
     key = make_campaign(session)
     log_todays_report(session, campaign_id=key, unit="1280-rosengard")
     log_todays_report(session, campaign_id=key, unit="skane")

@@ -95,7 +95,7 @@ def test_topic_counts_are_paginated(session: Session) -> None:
     assert [tuple(row) for row in (*first.items, *rest.items)] == months(session)
 
 
-def test_topic_alias_is_counted_under_its_replacement(session: Session) -> None:
+def test_renamed_topic_is_counted_under_its_new_name(session: Session) -> None:
     log(session, report(topics=["jobb"]), report(topics=["arbete", "jobb", "vård"]))
     next_day()
 

@@ -121,7 +121,7 @@ class Telephones(RuleBasedStateMachine):
         self.looking.__exit__(None, None, None)
 
     def any_of(self, data: st.DataObject) -> Kept:
-        """Draw one of the stored reports."""
+        """Pick a random report from the model."""
         return data.draw(st.sampled_from(list(self.model.kept.values())))
 
     def done(self, work: Any) -> str:
@@ -176,7 +176,7 @@ class Telephones(RuleBasedStateMachine):
     @precondition(lambda self: self.model.kept)
     @rule(data=st.data())
     def correct_with_what_was_sent(self, data: st.DataObject) -> None:
-        """Correct a report by reusing an earlier report or correction as the replacement."""
+        """Correct a report, using an already stored report as the replacement."""
         corrections = [each for each in self.model.kept.values() if each.corrects]
         sent = data.draw(st.sampled_from(corrections)) if corrections else self.any_of(data)
         self.correct_with(self.any_of(data).said.id, sent.said)

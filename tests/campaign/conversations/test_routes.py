@@ -236,7 +236,9 @@ def test_invalid_topic_is_rejected(campaign: Running, words: Any) -> None:
     assert {name.partition(".")[0] for name in problem["errors"]} == {"words"}
 
 
-def test_import_lists_rejected_rows_and_is_idempotent(campaign: Running, tmp_path: Path) -> None:
+def test_repeated_import_skips_stored_rows_and_lists_rejects(
+    campaign: Running, tmp_path: Path
+) -> None:
     good = f"{uuid4()};1281;door;2021-03-01;2;vård|skola;v-1"
     bad = {
         f"{uuid4()};1281;door;2021-03-01;2;vård|070;": "topics.1",

@@ -96,7 +96,7 @@ def test_validation_error_names_the_invalid_field(
     assert published_events(session) == []
 
 
-def test_report_is_stored_without_unknown_topics(session: Session, tree: Tree) -> None:
+def test_unknown_topics_are_dropped_from_stored_report(session: Session, tree: Tree) -> None:
     sent = conversation_request(topics=["solskola", "skola"])
 
     stored, new = log_conversation(session, tree, sent)

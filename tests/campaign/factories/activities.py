@@ -57,7 +57,7 @@ def make_activity(
 
 
 def past_times(**changes: Any) -> Row:
-    """Return the start and end times for an activity yesterday evening."""
+    """Return the start and end times of an activity held yesterday evening."""
     times = {
         "starts_at": datetime(2026, 5, 31, 16, tzinfo=UTC),
         "ends_at": datetime(2026, 5, 31, 18, tzinfo=UTC),
@@ -66,7 +66,7 @@ def past_times(**changes: Any) -> Row:
 
 
 def sign_up(session: Session, activity: Activity, **changes: Any) -> Signup:
-    """Sign up for the activity. A new member is used unless `changes` names a person."""
+    """Sign up a person for the activity. The default is a new member."""
     person = {"member_id": None if changes.get("prospect_id") else uuid4(), "prospect_id": None}
     request = SignupRequest(**{"id": uuid4(), "remote": None, **person, **changes})
     if request.member_id is not None:

@@ -123,7 +123,7 @@ def release(database: Database, area_id: UUID, **changes: Any) -> tuple[AreaAssi
 
 
 def hand_out(database: Database, **changes: Any) -> tuple[AreaAssignment, bool]:
-    """Hand out the next free area of the unit, or of the activity if one is given."""
+    """Assign the next free area of the given activity or unit."""
     defaults = {"unit": None if "activity_id" in changes else "1280", "activity_id": None}
     request = HandOutRequest(**assignment_fields(**{**defaults, **changes}))
     with database.transaction() as session:

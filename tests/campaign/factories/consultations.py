@@ -51,7 +51,7 @@ def add_two_districts(session: Session) -> None:
 
 
 def consultation_request(**changes: Any) -> ConsultationRequest:
-    """Build a party-wide consultation request, open from one hour before NOW to one after."""
+    """Build a request for a party-wide consultation that is open at `NOW`."""
     request = ConsultationRequest(
         id=uuid4(),
         unit="SE",
@@ -75,7 +75,7 @@ def make_consultation(session: Session, **changes: Any) -> Consultation:
 def answer_request(
     unit: str = "0001", member_id: UUID | None = None, **changes: Any
 ) -> tuple[ConsultationAnswerRequest, UUID]:
-    """Return an answer request and a member id, by default the unit's next sample member."""
+    """Return an answer request and the id of the answering member."""
     request = ConsultationAnswerRequest(id=uuid4(), option=0)
     return replace(request, **changes), member_id or next_member(unit)
 

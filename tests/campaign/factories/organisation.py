@@ -44,7 +44,7 @@ def unit_registered(code: str, kind: str, parent: str | None, **changes: Any) ->
 
 
 def add_members(session: Session, *members: UUID, unit: str = "1280") -> None:
-    """Store members in a unit, as if their join events had been handled."""
+    """Store members in a unit, as if their `member_joined` events had been handled."""
     rows = [
         {"member_id": each, "event_id": uuid4(), "since": date(2020, 1, 1), "unit": unit}
         for each in members

@@ -13,7 +13,10 @@ from infra.events.outbox import OutboxRow
 def published_events(
     source: Session | Database, *names: str, skip: int = 0
 ) -> list[tuple[str, dict[str, Any]]]:
-    """Return the name and data of each event after the first `skip`, filtered by any `names`."""
+    """Return (name, data) for each published event.
+
+    `names` limits the result to those event names. `skip` drops the oldest events before filtering.
+    """
     if isinstance(source, Database):
         with source.read_only() as session:
             return published_events(session, *names, skip=skip)

@@ -42,7 +42,10 @@ def make_area_with_households(
     current: int = 1,
     campaign_id: UUID | None = None,
 ) -> UUID:
-    """Create an area with `number` households, in round `current`, and return its id."""
+    """Create an area with `number` households and return its id.
+
+    `current` sets the area's door-knocking round.
+    """
     request = AreaRequest(
         id=uuid4(),
         unit="1280",
@@ -125,7 +128,7 @@ def log_batch(database: Database, *requests: VisitRequest) -> list[Any]:
 
 
 def household_states(database: Database, area_id: UUID) -> dict[str, tuple[int, int, str | None]]:
-    """Map each household reference to its ordinal, latest round and latest outcome."""
+    """Return {household reference: (ordinal, latest round, latest outcome)} for the area."""
     query = select(Household).where(Household.area_id == area_id).order_by(Household.ordinal)
     with database.read_only() as session:
         return {h.reference: (h.ordinal, h.round, h.outcome) for h in session.scalars(query)}
@@ -148,9 +151,9 @@ def round_totals(database: Database, area_id: UUID) -> list[tuple[int, ...]]:
 def published_visit_counts(
     database: Database, area_id: UUID
 ) -> list[tuple[str, int, int, int, int]]:
-    """Return the day and outcome counts of each `visits_logged` event for the area.
+    """Return (day, *counts) for each of the area's `visits_logged` events.
 
-    The counts are in the order of `OUTCOMES`.
+    There is one count per visit outcome, in the order of `OUTCOMES`.
     """
     items = [data for name, data in published_events(database) if name == "visits_logged"]
     return [

@@ -1,4 +1,4 @@
-"""Sample templates, wheels, entries and activities for the wheel tests."""
+"""Sample data and helpers for the tests of the yearly wheel (the activity plan)."""
 
 from dataclasses import replace
 from datetime import UTC, date, datetime, timedelta
@@ -63,7 +63,7 @@ def make_template(session: Session, **changes: Any) -> Template:
 
 
 def wheel_request(**changes: Any) -> WheelRequest:
-    """Build a request for a four-year wheel."""
+    """Build a request for a yearly wheel that covers a four-year term."""
     request = WheelRequest(
         id=uuid4(),
         unit="SE",
@@ -77,13 +77,13 @@ def wheel_request(**changes: Any) -> WheelRequest:
 
 
 def make_wheel(session: Session, **changes: Any) -> Wheel:
-    """Create a draft wheel and return the stored row."""
+    """Create a draft yearly wheel and return the stored row."""
     created, _ = plan_wheel(session, unit_tree_of(session), wheel_request(**changes))
     return session.get_one(Wheel, created.id)
 
 
 def entry_request(template_id: UUID, **changes: Any) -> EntryRequest:
-    """Build a wheel entry request."""
+    """Build a request to add an entry to a yearly wheel."""
     request = EntryRequest(
         id=uuid4(),
         template_id=template_id,
@@ -99,7 +99,7 @@ def entry_request(template_id: UUID, **changes: Any) -> EntryRequest:
 
 
 def make_entry(session: Session, wheel_id: UUID, **changes: Any) -> WheelEntry:
-    """Add an entry to the wheel, with a new template unless `template_id` is given."""
+    """Add an entry to a yearly wheel. Creates a template unless `template_id` is given."""
     template_id = changes.pop("template_id", None) or make_template(session).id
     request = entry_request(template_id, **changes)
     created, _ = add_entry(session, unit_tree_of(session), wheel_id, request)
@@ -107,14 +107,14 @@ def make_entry(session: Session, wheel_id: UUID, **changes: Any) -> WheelEntry:
 
 
 def publish(session: Session, wheel_id: UUID) -> Wheel:
-    """Publish the wheel and return it."""
+    """Publish the yearly wheel and return it."""
     result = publish_wheel(session, wheel_id)
     session.flush()
     return result
 
 
 def adaptation_request(**changes: Any) -> AdaptationRequest:
-    """Build an adaptation request."""
+    """Build a request for a unit's local changes to a yearly wheel entry."""
     request = AdaptationRequest(
         title=None, material=None, links=None, from_on=None, to_on=None, dropped=False
     )
@@ -122,7 +122,7 @@ def adaptation_request(**changes: Any) -> AdaptationRequest:
 
 
 def next_wheel_request(**changes: Any) -> NextWheelRequest:
-    """Build a request to copy a wheel to the next term."""
+    """Build a request to copy a yearly wheel to the next four-year term."""
     request = NextWheelRequest(id=uuid4(), title="Nästa", years=4, conference_id=None)
     return replace(request, **changes)
 

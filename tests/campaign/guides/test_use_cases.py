@@ -1,4 +1,4 @@
-"""Tests for the guides to roles, campaign methods and the digital introduction."""
+"""Tests for the guide texts on volunteer roles, campaign methods and onboarding."""
 
 import pytest
 

@@ -31,7 +31,7 @@ from tests.campaign.factories.campaigns import make_campaign
 pytestmark = pytest.mark.frozen(now=NOW)
 
 
-def test_free_areas_are_handed_out_in_order_until_exhausted(
+def test_free_areas_are_assigned_in_order_until_none_remain(
     database: Database, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     # The areas have the same creation time, so they are handed out in id order.
@@ -58,7 +58,7 @@ def test_oldest_area_is_handed_out_first(
 
 
 def test_untouched_area_is_handed_out_before_unfinished_area(database: Database) -> None:
-    # Without the rule, the lower id would come first.
+    # The unfinished area gets the lower id, so ordering by id alone would fail this test.
     first, second = sorted(make_area(database, column) for column in range(2))
     assign(database, first)
     release(database, first, reason="unfinished")
@@ -66,7 +66,7 @@ def test_untouched_area_is_handed_out_before_unfinished_area(database: Database)
     assert [hand_out(database)[0].area_id for _ in range(2)] == [second, first]
 
 
-def test_assignment_inherits_activity_campaign_until_campaign_ends(
+def test_assignment_inherits_campaign_from_activity_while_campaign_runs(
     database: Database, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     today = clock.today()
@@ -90,7 +90,7 @@ def test_assignment_inherits_activity_campaign_until_campaign_ends(
     assert (elsewhere.campaign_id, late.campaign_id) == (None, None)
 
 
-def test_done_area_is_not_handed_out_until_next_round(database: Database) -> None:
+def test_finished_area_is_not_handed_out_until_next_round(database: Database) -> None:
     first, second = make_area(database, 0), make_area(database, 1)
     assign(database, first)
     release(database, first, reason="done")
@@ -116,7 +116,7 @@ def test_area_in_earlier_round_is_handed_out_first(database: Database) -> None:
     assert [hand_out(database)[0].area_id for _ in range(2)] == [behind, ahead]
 
 
-def test_replayed_hand_out_returns_same_assignment(
+def test_replayed_hand_out_request_returns_same_assignment(
     database: Database, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     make_area(database)
@@ -169,7 +169,7 @@ def test_activity_hands_out_only_its_own_areas(database: Database) -> None:
     assert hand_out(database)[0].activity_id is None
 
 
-def test_cancelled_activity_or_one_without_areas_refuses_hand_out(database: Database) -> None:
+def test_cancelled_or_empty_activity_cannot_hand_out_areas(database: Database) -> None:
     cancelled = plan_door_knocking(database, make_area(database))
 
     def cancel(session: Any) -> None:
@@ -188,7 +188,7 @@ def test_cancelled_activity_or_one_without_areas_refuses_hand_out(database: Data
     ("changes", "field"),
     [({"unit": "nowhere"}, "unit"), ({"unit": "0181"}, "unit"), ({"until": NOW}, "until")],
 )
-def test_invalid_hand_out_is_refused_with_field_error(
+def test_invalid_hand_out_request_raises_field_error(
     database: Database, changes: dict[str, Any], field: str
 ) -> None:
     with pytest.raises(Invalid) as raised:

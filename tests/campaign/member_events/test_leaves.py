@@ -1,4 +1,7 @@
-"""Tests that leaving frees a member's sign-ups and areas, in any event order."""
+"""Tests that a member who leaves the party loses their sign-ups and assigned areas.
+
+The membership events can arrive in any order.
+"""
 
 from datetime import date, timedelta
 from itertools import permutations
@@ -55,22 +58,22 @@ def statuses(signups: list[Signup]) -> list[str]:
     return [each.status for each in signups]
 
 
-def test_duplicate_leave_event_promotes_only_one_waiting_member(
+def test_duplicate_member_left_event_frees_only_one_place(
     session: Session, three_signups: list[Signup]
 ) -> None:
     deliver(session, LEFT, LEFT)
     assert statuses(three_signups) == ["cancelled", "signed_up", "waiting"]
 
 
-def test_freed_place_skips_waiting_member_who_left(
-    session: Session, three_signups: list[Signup]
-) -> None:
+def test_waiting_list_skips_former_members(session: Session, three_signups: list[Signup]) -> None:
     follow_memberships(session, [LEFT, event("member_left", BO, left_on=DAY)])
     assert statuses(three_signups) == ["cancelled", "cancelled", "signed_up"]
 
 
 @pytest.mark.parametrize("join_is_late", [False, True])
-def test_leave_frees_place_taken_as_a_prospect(session: Session, join_is_late: bool) -> None:
+def test_leaving_party_cancels_signup_made_as_prospect(
+    session: Session, join_is_late: bool
+) -> None:
     activity, prospect_id = make_activity(session, limit=1), uuid4()
     line = [sign_up(session, activity, prospect_id=prospect_id)]
     line.append(sign_up(session, activity, member_id=BO))
@@ -81,7 +84,7 @@ def test_leave_frees_place_taken_as_a_prospect(session: Session, join_is_late: b
     assert statuses(line) == ["cancelled", "signed_up"]
 
 
-def test_prospect_who_joins_holds_one_place(session: Session) -> None:
+def test_prospect_who_becomes_member_keeps_only_one_signup(session: Session) -> None:
     activity, prospect_id = make_activity(session, limit=2), uuid4()
     line = [sign_up(session, activity, prospect_id=prospect_id)]
     line += [sign_up(session, activity, member_id=each) for each in (ANNA, BO)]
@@ -92,7 +95,7 @@ def test_prospect_who_joins_holds_one_place(session: Session) -> None:
     assert (line[0].member_id, line[0].prospect_id) == (ANNA, None)
 
 
-def test_former_member_signs_up_only_after_rejoining(session: Session) -> None:
+def test_former_member_cannot_sign_up_until_rejoining(session: Session) -> None:
     activity = make_activity(session)
     deliver(session, LEFT)
     with pytest.raises(Invalid) as refused:
@@ -103,7 +106,7 @@ def test_former_member_signs_up_only_after_rejoining(session: Session) -> None:
     assert sign_up(session, activity, member_id=ANNA).status == "signed_up"
 
 
-def test_backdated_leave_keeps_past_signups_and_attendance(
+def test_backdated_member_left_event_keeps_past_signups(
     session: Session, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     activity = make_activity(session)
@@ -114,7 +117,7 @@ def test_backdated_leave_keeps_past_signups_and_attendance(
     assert (signup.status, attended_ids(session, activity)) == ("signed_up", {ANNA})
 
 
-def test_voided_leave_restores_signups_without_displacing_others(
+def test_voiding_departure_restores_signups_without_displacing_others(
     session: Session, three_signups: list[Signup]
 ) -> None:
     free = sign_up(session, make_activity(session), member_id=ANNA)
@@ -122,7 +125,7 @@ def test_voided_leave_restores_signups_without_displacing_others(
     assert statuses([free, *three_signups]) == ["signed_up", "waiting", "signed_up", "waiting"]
 
 
-def test_rejoining_makes_cancelled_signups_permanent(
+def test_signups_cancelled_in_earlier_membership_are_never_restored(
     session: Session, three_signups: list[Signup]
 ) -> None:
     second_leave = event("member_left", left_on=DAY + timedelta(days=9))
@@ -131,14 +134,14 @@ def test_rejoining_makes_cancelled_signups_permanent(
 
 
 @pytest.mark.parametrize("later", [REJOINED, LEAVE_VOIDED])
-def test_outdated_leave_event_does_not_cancel_signup(
+def test_outdated_member_left_event_does_not_cancel_signup(
     session: Session, three_signups: list[Signup], later: Event
 ) -> None:
     deliver(session, later, LEFT)
     assert statuses(three_signups) == ["signed_up", "waiting", "waiting"]
 
 
-def test_rejoined_member_keeps_place_when_history_is_corrected(
+def test_correcting_earlier_membership_does_not_cancel_current_booking(
     session: Session, three_signups: list[Signup]
 ) -> None:
     old_leave = event("member_left", revision=1, left_on=DAY, rejoined=True)
@@ -150,14 +153,14 @@ def test_rejoined_member_keeps_place_when_history_is_corrected(
     "events",
     list(permutations([LEFT, LEAVE_VOIDED, event("member_left", revision=1, left_on=DAY)])),
 )
-def test_corrected_leave_frees_place_in_any_event_order(
+def test_corrected_departure_cancels_signup_in_any_event_order(
     session: Session, three_signups: list[Signup], events: tuple[Event, ...]
 ) -> None:
     deliver(session, *events)
     assert statuses(three_signups) == ["cancelled", "signed_up", "waiting"]
 
 
-def test_merge_into_former_member_frees_place(
+def test_merging_into_former_member_cancels_signup(
     session: Session, three_signups: list[Signup]
 ) -> None:
     former = uuid4()
@@ -166,7 +169,7 @@ def test_merge_into_former_member_frees_place(
     assert statuses(three_signups) == ["cancelled", "signed_up", "waiting"]
 
 
-def test_erasure_arriving_before_leave_event_frees_place(
+def test_erasure_cancels_signup_before_member_left_event_arrives(
     session: Session, three_signups: list[Signup]
 ) -> None:
     erase_members(session, {ANNA})
@@ -177,7 +180,7 @@ def test_erasure_arriving_before_leave_event_frees_place(
     )
 
 
-def test_erasing_prospect_frees_their_place(session: Session) -> None:
+def test_erasing_prospect_cancels_their_signup(session: Session) -> None:
     activity, prospect_id = make_activity(session, limit=1, open=True), uuid4()
     signups = [sign_up(session, activity, prospect_id=prospect_id), sign_up(session, activity)]
     erase_members(session, {prospect_id})

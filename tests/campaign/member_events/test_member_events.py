@@ -66,7 +66,7 @@ def test_merge_counts_duplicate_attendance_once(session: Session) -> None:
     assert published_names(session)[events_before:] == ["activity_held"]
 
 
-def test_late_attendance_list_resolves_merged_id(session: Session) -> None:
+def test_late_attendance_list_resolves_merged_member_id(session: Session) -> None:
     activity = make_activity(session, **past_times())
     attend(session, activity, BO)
     merge_members(session, ANNA, BO)
@@ -148,7 +148,7 @@ def test_voiding_second_merge_in_chain_keeps_first_merge(session: Session) -> No
     assert attendee_ids(session) == {BO}
 
 
-def test_member_unit_with_higher_revision_wins_over_later_date(session: Session) -> None:
+def test_highest_event_revision_determines_members_unit(session: Session) -> None:
     member_id = uuid4()
     for unit, since, revision in (("1281", "2026-03-01", 1), ("1280", "2026-05-01", 0)):
         data = {"member_id": member_id, "unit": unit, "revision": revision}
@@ -160,7 +160,7 @@ def test_member_unit_with_higher_revision_wins_over_later_date(session: Session)
 
 
 @pytest.mark.parametrize(("first", "second"), [(ANNA, BO), (BO, ANNA)])
-def test_reverse_merge_resolves_to_its_own_target(
+def test_reversed_merge_does_not_create_a_cycle(
     session: Session, first: UUID, second: UUID
 ) -> None:
     store_merge(session, first, second)

@@ -1,4 +1,4 @@
-"""Tests for receiving, taking up, answering and listing policy inputs."""
+"""Tests for receiving, answering and listing policy inputs (suggestions for policy)."""
 
 from dataclasses import replace
 from datetime import date, timedelta
@@ -48,7 +48,7 @@ def list_ids(session: Session, unit: str, **wanted: Any) -> list[Any]:
     return [each.id for each in page.items]
 
 
-def test_input_lifecycle_publishes_events_without_text(session: Session) -> None:
+def test_policy_input_events_omit_the_text(session: Session) -> None:
     policy_input = receive(session)
     states = [policy_input.status]
     states.append(take_up_input(session, policy_input.id).status)
@@ -67,7 +67,7 @@ def test_input_lifecycle_publishes_events_without_text(session: Session) -> None
     ]
 
 
-def test_replay_is_idempotent_and_changed_request_raises_conflict(session: Session) -> None:
+def test_receiving_and_answering_policy_input_are_idempotent(session: Session) -> None:
     tree, request = units.load_tree(session), policy_input_request(id=uuid4())
     _, new = receive_input(session, tree, request)
     policy_input, newer = receive_input(session, tree, request)
@@ -109,7 +109,7 @@ def test_answer_date_must_be_between_receipt_and_today(session: Session, days: i
     assert policy_input.status == "received"
 
 
-def test_unknown_input_raises_not_found(session: Session) -> None:
+def test_unknown_policy_input_raises_not_found(session: Session) -> None:
     with pytest.raises(NotFound):
         answer_input(session, uuid4(), ANSWER, TODAY)
     with pytest.raises(NotFound):

@@ -84,7 +84,7 @@ def test_validation_error_names_the_invalid_field(
     assert set(refused.value.errors) == {field}
 
 
-def test_unit_cannot_review_template_it_cannot_see(session: Session) -> None:
+def test_unit_cannot_review_another_units_private_template(session: Session) -> None:
     created = make_template(session, unit="1281")
     with pytest.raises(Forbidden):
         review(session, created, unit="1280")

@@ -143,7 +143,7 @@ def test_template_is_hidden_from_unrelated_units_until_shared(
     assert template_titles(session, unit="1280", shared=False) == set()
 
 
-def test_unshared_template_stays_in_wheels_that_use_it(
+def test_unsharing_template_does_not_affect_existing_wheel_entries(
     session: Session,
 ) -> None:
     created = make_template(session, unit="0180", title="Torgmöte")

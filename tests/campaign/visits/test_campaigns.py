@@ -1,4 +1,4 @@
-"""Tests that visits and tallies count towards the campaign of their assignment."""
+"""Tests that door visits and tallies count towards the area assignment's campaign."""
 
 from datetime import date
 from uuid import UUID
@@ -38,7 +38,7 @@ def campaign_id(database: Database) -> UUID:
 
 
 def progress(database: Database, campaign_id: UUID) -> tuple[int, list[str]]:
-    """Return Malmö's conversation total and the branches inactive since yesterday."""
+    """Return the conversation total of branch 1280 and the inactive branches' codes."""
     with database.read_only() as session:
         tree, campaign = units.load_tree(session), session.get_one(Campaign, campaign_id)
         silent = list_inactive_branches(session, tree, campaign, "skane", 1)

@@ -112,7 +112,7 @@ def test_concurrent_batches_across_areas_do_not_deadlock(
         assert round_totals(postgresql, area_id) == [(1, VOLUNTEERS * 4, VOLUNTEERS * 4, 0)]
 
 
-def test_concurrent_id_reuse_across_areas_stores_only_one_visit(
+def test_concurrent_visits_with_same_id_store_only_one(
     postgresql: Database,
 ) -> None:
     one, other = make_assigned_area(postgresql), make_assigned_area(postgresql)
@@ -157,7 +157,7 @@ def test_concurrently_added_households_get_consecutive_ordinals(postgresql: Data
     ) == list(range(1, 41))
 
 
-def test_visit_and_erasure_of_its_volunteer_do_not_deadlock(
+def test_logging_visit_while_erasing_volunteer_does_not_deadlock(
     postgresql: Database,
 ) -> None:
     member = uuid4()

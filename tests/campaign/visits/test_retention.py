@@ -32,7 +32,7 @@ END = START + DAY
 
 
 def delete(database: Database, days: int) -> int:
-    """Run the deletion `days` days after `END` and return the number of rounds deleted."""
+    """Run the retention job `days` days after `END`. Return how many rounds it cleared."""
     with database.transaction() as session:
         return delete_outcomes(session, END + days * DAY, 10)
 

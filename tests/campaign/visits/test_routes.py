@@ -33,7 +33,7 @@ Row = dict[str, Any]
 
 @pytest.fixture(scope="module")
 def areas() -> dict[str, str]:
-    """Map names to area ids. The `campaign` fixture fills in the entries."""
+    """Area ids by name. The `campaign` fixture fills in this dictionary."""
     return {}
 
 
@@ -79,7 +79,7 @@ def visit(area_id: str, /, **changes: Any) -> Row:
     return {"id": str(uuid4()), **body, "outcome": "return_later", **changes}
 
 
-def test_visits_update_next_doors_and_progress(campaign: Running, areas: dict[str, str]) -> None:
+def test_logging_visits_updates_area_progress(campaign: Running, areas: dict[str, str]) -> None:
     path = f"/areas/{areas['visits']}"
     listing = {"references": ["hus 3 lgh 1201", "hus 3 lgh 1202"]}
     listed = [call(campaign, "POST", f"{path}/households", listing) for _ in range(2)]
@@ -268,9 +268,7 @@ ROUTES = [
 ]
 
 
-def test_unknown_area_returns_404_and_foreign_area_returns_403(
-    campaign: Running, areas: dict[str, str]
-) -> None:
+def test_unknown_or_other_units_area_is_refused(campaign: Running, areas: dict[str, str]) -> None:
     for method, path, body in ROUTES:
         assert call(campaign, method, path.format(NOBODY), body)[0] == 404
         assert call(campaign, method, path.format(areas["north"]), body, unit="skane")[0] == 403

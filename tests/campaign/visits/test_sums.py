@@ -1,4 +1,7 @@
-"""Property test that area, campaign and goal totals agree after replays and voids."""
+"""Property test: replays and voids keep all conversation totals consistent.
+
+It compares the totals of the area, the campaign and the published events.
+"""
 
 from collections import defaultdict
 from collections.abc import Iterator
@@ -61,7 +64,7 @@ class Evening:
         self.valid: dict[UUID, tuple[int, str, str]] = {}
 
     def visit(self, number: int, outcome: str) -> None:
-        """Log a visit in the current or an earlier round, because phones can report late."""
+        """Log a visit in the current round, or in an earlier one to simulate a late report."""
         door, round_number = DOORS[number % len(DOORS)], 1 + number % self.round
         hours = 24 * (round_number - 1) + 1 + len(self.sent) / 60
         request = visit_request(self.area_id, door, outcome, hours)
@@ -91,7 +94,7 @@ class Evening:
             )
 
     def expected(self) -> list[tuple[int, ...]]:
-        """Return (round, doors, reached, conversations) for each round that has visits."""
+        """Return the expected (round, doors, reached, conversations) for each visited round."""
         outcomes: defaultdict[tuple[int, str], set[str]] = defaultdict(set)
         for round_number, door, outcome in self.valid.values():
             outcomes[round_number, door].add(outcome)
@@ -106,7 +109,7 @@ class Evening:
 @pytest.mark.tried
 @given(actions=ACTIONS)
 @settings(max_examples=examples(60), suppress_health_check=[HealthCheck.too_slow], deadline=None)
-def test_area_campaign_and_goal_totals_agree(
+def test_conversation_totals_stay_consistent_after_replays_and_voids(
     shared_database: Database, actions: list[tuple[str, int, str | None]]
 ) -> None:
     evening = Evening(shared_database)

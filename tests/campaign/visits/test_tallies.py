@@ -95,7 +95,7 @@ def test_large_tally_is_split_into_several_conversation_reports(database: Databa
     assert round_totals(database, area_id) == [(1, 1010, 1006, 1001)]
 
 
-def test_report_kind_must_match_assignment_mode(database: Database) -> None:
+def test_visit_or_tally_must_match_assignment_mode(database: Database) -> None:
     visited, counted = make_assigned_area(database), make_assigned_area(database, mode="tally")
 
     assert invalid_fields(database, visited) == {"on"}
@@ -105,7 +105,7 @@ def test_report_kind_must_match_assignment_mode(database: Database) -> None:
     )
 
 
-def test_tally_requires_tally_assignment_on_its_date(
+def test_tally_date_must_fall_within_tally_mode_assignment(
     database: Database,
 ) -> None:
     with database.transaction() as session:
@@ -122,7 +122,7 @@ def test_tally_requires_tally_assignment_on_its_date(
     assert invalid_fields(database, area_id, on=date(2026, 3, 3)) == {"on"}
 
 
-def test_tally_rejects_future_date_closed_unit_and_excess_doors(
+def test_tally_with_invalid_date_unit_or_count_is_rejected(
     database: Database,
 ) -> None:
     with database.transaction() as session:

@@ -93,7 +93,7 @@ def test_revisited_household_counts_once(any_database: Database) -> None:
     assert next_doors(any_database, area_id) == []
 
 
-def test_second_conversation_at_household_in_round_is_rejected(database: Database) -> None:
+def test_household_can_have_only_one_conversation_per_round(database: Database) -> None:
     area_id = make_assigned_area(database)
     two = [visit_request(area_id, "a", "conversation", hour) for hour in (2, 1)]
 
@@ -106,7 +106,9 @@ def test_second_conversation_at_household_in_round_is_rejected(database: Databas
     assert len(published_conversations(database)) == 1
 
 
-def test_conversation_overrides_return_later_despite_slow_clock(database: Database) -> None:
+def test_conversation_overrides_return_later_even_with_earlier_timestamp(
+    database: Database,
+) -> None:
     area_id = make_assigned_area(database)
 
     assert log_batch(database, visit_request(area_id, "a", "return_later", 2)) == [True]
@@ -116,7 +118,7 @@ def test_conversation_overrides_return_later_despite_slow_clock(database: Databa
     assert next_doors(database, area_id) == []
 
 
-def test_late_visit_counts_in_round_of_its_assignment(
+def test_late_visit_counts_towards_its_original_round(
     any_database: Database,
 ) -> None:
     with any_database.transaction() as session:
@@ -132,7 +134,7 @@ def test_late_visit_counts_in_round_of_its_assignment(
     assert round_totals(any_database, area_id) == [(1, 1, 1, 1), (2, 1, 1, 0)]
 
 
-def test_visit_creates_one_conversation_report_that_can_be_voided(database: Database) -> None:
+def test_visit_with_conversation_creates_one_report(database: Database) -> None:
     area_id = make_assigned_area(database)
     sent = visit_request(area_id, "a", "conversation", 8)
     log_batch(database, sent)
@@ -159,7 +161,7 @@ def test_visits_add_new_households_up_to_area_limit(any_database: Database) -> N
     assert list(household_states(any_database, area_id)) == ["a", "b"]
 
 
-def test_visit_must_fall_within_an_assignment(database: Database) -> None:
+def test_visit_time_must_fall_within_an_assignment(database: Database) -> None:
     with database.transaction() as session:
         area_id, other = make_area_with_households(session, 10), make_area_with_households(session)
         mine = make_past_assignment(session, area_id)
@@ -181,7 +183,7 @@ def test_visit_must_fall_within_an_assignment(database: Database) -> None:
     assert [sent(49), sent(49, counted)] == [{"visited_at"}, {"assignment_id"}]
 
 
-def test_visit_rejects_future_time_unknown_area_and_closed_unit(database: Database) -> None:
+def test_visit_with_invalid_time_or_area_is_rejected(database: Database) -> None:
     with database.transaction() as session:
         closed = make_area_with_households(session, unit="0181")
         make_past_assignment(session, closed)
@@ -197,7 +199,7 @@ def test_visit_rejects_future_time_unknown_area_and_closed_unit(database: Databa
     ) == [{"visited_at"}, {"area_id"}, {"area_id"}, True]
 
 
-def test_fast_clock_near_midnight_does_not_date_visit_tomorrow(
+def test_fast_phone_clock_cannot_date_visit_in_the_future(
     database: Database, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     area_id = make_assigned_area(database)
@@ -224,7 +226,10 @@ STORIES = st.lists(
 def test_household_state_is_independent_of_arrival_order_and_replays(
     database: Database, stories: list[tuple[int, str | None]], data: st.DataObject
 ) -> None:
-    """Each story is one door: a number of `return_later` visits, then an optional outcome."""
+    """Each item in `stories` describes the visits to one household.
+
+    The item holds the number of `return_later` visits and an optional final outcome.
+    """
     area_id = make_assigned_area(database, len(stories))
     histories = [["return_later"] * n + ([last] if last else []) for n, last in stories]
     sent = [

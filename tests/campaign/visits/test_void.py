@@ -61,7 +61,7 @@ def void(database: Database, visit_id: UUID) -> None:
 
 
 def conversations(database: Database, campaign_id: UUID) -> tuple[int, int]:
-    """Return the campaign's conversation total and the net total from the events."""
+    """Return the conversation total twice: from the campaign and from published events."""
     with database.read_only() as session:
         tree, campaign = units.load_tree(session), session.get_one(Campaign, campaign_id)
         progress = campaign_progress(session, tree, campaign, "SE")
@@ -148,7 +148,9 @@ def test_voiding_tally_reverts_totals(database: Database, campaign_id: UUID) -> 
     assert log_tally(database, area_id, mistake)[1] is False
 
 
-def test_bulk_void_is_limited_to_device_unit_and_day(database: Database, campaign_id: UUID) -> None:
+def test_bulk_void_affects_only_matching_device_unit_and_day(
+    database: Database, campaign_id: UUID
+) -> None:
     lost: Any = {"assignee": "lost", "campaign_id": campaign_id}
     visited, counted = (
         make_assigned_area(database, **lost),

@@ -1,4 +1,4 @@
-"""Tests for the limits on phones that use a volunteer link."""
+"""Tests for the quotas on phones that report through a temporary volunteer link."""
 
 from concurrent.futures import ThreadPoolExecutor
 from datetime import datetime, timedelta
@@ -17,7 +17,10 @@ Body = dict[str, Any]
 
 
 class Phone:
-    """A test phone with a new five-hour volunteer link, in its own association."""
+    """A simulated phone whose volunteer link is valid for five hours.
+
+    Each phone belongs to a new unit, so that tests do not affect each other.
+    """
 
     def __init__(self, system: System) -> None:
         self.system, self.subject, self.unit = system, str(uuid4()), f"2418-{uuid4().hex[:8]}"
@@ -69,7 +72,7 @@ class Phone:
         return self.post(f"/areas/{area_id}/tallies", body)
 
     def conversations(self) -> int:
-        """Return the value of the conversations goal for the phone's unit."""
+        """Return the conversation count that the metrics service has for the phone's unit."""
         self.system.settle()
         path = f"/goals/conversations?unit={self.unit}"
         return int(self.system.call("GET", "metrics", path).json()["value"])
@@ -144,7 +147,7 @@ def test_rejected_report_does_not_count_towards_limit(phone: Phone) -> None:
     assert statuses(phone.post("/conversations/batch", batch)) == ["rejected", "created"]
 
 
-def test_voiding_frees_quota_unless_reason_is_withdrawn(phone: Phone) -> None:
+def test_voiding_report_restores_quota_unless_report_was_withdrawn(phone: Phone) -> None:
     mistake = phone.post("/conversations", phone.report(300)).json()
     assert phone.post(f"/conversations/{mistake['id']}/void", {"reason": "mistake"}).ok
     assert phone.post("/conversations", phone.report(300)).status_code == 201
@@ -154,7 +157,7 @@ def test_voiding_frees_quota_unless_reason_is_withdrawn(phone: Phone) -> None:
     assert phone.conversations() == 0
 
 
-def test_voided_doors_still_count_towards_report_limit(phone: Phone) -> None:
+def test_voided_tally_still_counts_towards_daily_report_limit(phone: Phone) -> None:
     tallied, visited = phone.take_area(), phone.take_area("visits")
     tally = phone.tally(tallied, no_answer=400, declined=400, return_later=197).json()
     assert phone.post(f"/tallies/{tally['id']}/void", {"reason": "mistake"}).ok
@@ -166,7 +169,7 @@ def test_voided_doors_still_count_towards_report_limit(phone: Phone) -> None:
     assert refusal(phone.post("/conversations", phone.report(1))) == (422, ["count"])
 
 
-def test_expired_link_can_report_only_days_it_was_valid(phone: Phone) -> None:
+def test_expired_link_accepts_only_reports_from_its_validity_period(phone: Phone) -> None:
     now, day = clock.now(), timedelta(days=1)
     phone.open_link(now - 3 * day, now - 2 * day)
     days = [(clock.today() - clock.day_of(now - ago * day)).days for ago in (3, 2)]
@@ -177,7 +180,7 @@ def test_expired_link_can_report_only_days_it_was_valid(phone: Phone) -> None:
     assert phone.hand_out().status_code == 403
 
 
-def test_visits_and_tallies_outside_link_period_are_rejected(phone: Phone) -> None:
+def test_visits_and_tallies_outside_link_validity_are_rejected(phone: Phone) -> None:
     now = clock.now()
     earlier, tallied, visited = now - timedelta(days=2), phone.add_area(), phone.add_area("visits")
     for area_id in (tallied, visited):
@@ -194,7 +197,7 @@ def test_visits_and_tallies_outside_link_period_are_rejected(phone: Phone) -> No
     assert refusal(phone.post("/visits", late)) == (422, ["visited_at"])
 
 
-def test_phone_cannot_void_reports_of_earlier_links(phone: Phone) -> None:
+def test_phone_cannot_void_reports_older_than_its_link(phone: Phone) -> None:
     report = phone.as_officer("/conversations", {**phone.report(5, 2), "logged_by": phone.subject})
     assert refusal(phone.post(f"/conversations/{report['id']}/void", {})) == (422, ["id"])
 
@@ -215,7 +218,7 @@ def test_phone_can_hold_at_most_two_areas(phone: Phone) -> None:
     assert phone.hand_out().status_code == 201
 
 
-def test_long_link_holds_an_area_for_one_day(phone: Phone) -> None:
+def test_phone_can_hold_area_for_at_most_one_day(phone: Phone) -> None:
     phone.add_area()
     phone.open_link(clock.now(), clock.now() + timedelta(days=89))
     assert refusal(phone.hand_out()) == (422, ["until"])
@@ -238,7 +241,7 @@ def test_area_without_reported_doors_cannot_be_marked_done(phone: Phone) -> None
 
 
 @IN_BOTH_MODES
-def test_take_back_releases_held_areas_and_reopens_finished_ones(system: System) -> None:
+def test_take_back_frees_areas_that_volunteer_holds_or_finished(system: System) -> None:
     phone, since = Phone(system), clock.now().astimezone(clock.STOCKHOLM).isoformat()
     finished, held, others = phone.take_area(), phone.take_area(), phone.add_area()
     assignment = {"assignee": "other", "until": phone.until.isoformat()}

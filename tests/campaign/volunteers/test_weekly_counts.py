@@ -33,7 +33,10 @@ pytestmark = pytest.mark.frozen(today=TODAY)
 
 
 def count_weeks(session: Session, now: datetime = NOW) -> dict[str, dict[str, tuple[int, int]]]:
-    """Count the due weeks and return the new (volunteers, version) pairs by week and unit."""
+    """Run the weekly count and return the newly published counts.
+
+    The result has the form {week: {unit: (volunteers, version)}}.
+    """
     before = len(published_data(session, "volunteers_counted"))
     for week in weeks_to_count(session, now):
         count_week(session, load_tree(session), week)
@@ -44,7 +47,7 @@ def count_weeks(session: Session, now: datetime = NOW) -> dict[str, dict[str, tu
     return counts
 
 
-def test_weekly_count_includes_each_volunteer_once_per_level(session: Session) -> None:
+def test_each_volunteer_counts_once_per_unit_and_week(session: Session) -> None:
     for unit, by in (("1280", "a"), ("1280-rosengard", "b"), ("1281", "a"), ("0180", "c")):
         log_todays_report(session, unit=unit, logged_by=by, held_on=LAST)
         log_todays_report(session, unit=unit, logged_by=by, held_on=LAST - DAY)
@@ -69,7 +72,7 @@ def test_unfinished_week_is_not_published(
     monkeypatch.setattr(clock, "today", lambda: sunday)
     log_todays_report(session, logged_by="a", held_on=sunday)
 
-    # Monday starts at 23:00 UTC. The count waits one more hour for in-flight requests.
+    # Monday starts at 23:00 UTC in Stockholm. The job waits one more hour for requests in progress.
     assert count_weeks(session, datetime(2026, 11, 22, 23, 59, tzinfo=UTC)) == {}
     assert set(count_weeks(session, datetime(2026, 11, 23, 0, 1, tzinfo=UTC))) == {"2026-W47"}
 
@@ -83,7 +86,7 @@ def test_unchanged_count_is_not_republished(session: Session) -> None:
     assert count_weeks(session) == count_weeks(session) == {}
 
 
-def test_late_report_or_void_republishes_count_with_higher_version(
+def test_late_change_republishes_count_with_higher_version(
     session: Session,
 ) -> None:
     log_todays_report(session, logged_by="a", held_on=LAST)
@@ -136,7 +139,7 @@ def test_moved_unit_is_counted_under_its_new_parent(session: Session) -> None:
     }
 
 
-def test_only_past_week_volunteer_reports_trigger_recount(session: Session) -> None:
+def test_only_volunteer_reports_for_past_weeks_trigger_recount(session: Session) -> None:
     log_todays_report(session, logged_by="a", held_on=TODAY)
     log_todays_report(session, logged_by="a", held_on=date(2026, 11, 16))
     log_todays_report(session, held_on=LAST)

@@ -14,7 +14,10 @@ pytestmark = pytest.mark.frozen(today=TODAY)
 
 
 def run_yearly_count(session: Session, year: int = 2026) -> dict[str, tuple[int, int, int]]:
-    """Count a year and return the new (volunteers, workplaces, version) values by unit."""
+    """Run the yearly count and return the newly published counts.
+
+    The result has the form {unit: (volunteers, workplaces, version)}.
+    """
     before = len(published_data(session, "year_counted"))
     count = count_year(session, year)
     events = published_data(session, "year_counted")[before:]
@@ -22,7 +25,7 @@ def run_yearly_count(session: Session, year: int = 2026) -> dict[str, tuple[int,
     return {row["unit"]: (row["volunteers"], row["workplaces"], row["version"]) for row in events}
 
 
-def test_volunteers_and_workplaces_count_once_per_level(session: Session) -> None:
+def test_each_volunteer_and_workplace_counts_once_per_unit(session: Session) -> None:
     for name in ("Hamnen", "Skolan"):
         make_workplace(session, name, "SE")
     log_todays_report(session, unit="1280", logged_by="a", workplace="Hamnen")
@@ -55,7 +58,7 @@ def test_only_changed_counts_are_republished(session: Session) -> None:
     assert run_yearly_count(session) == {"1280": (0, 0, 2)}
 
 
-def test_previous_year_is_counted_in_january_or_if_missing(session: Session) -> None:
+def test_previous_year_is_recounted_in_january_or_when_missing(session: Session) -> None:
     assert years_to_count(session, TODAY) == [2025, 2026]
     log_todays_report(session, logged_by="a", held_on=date(2025, 12, 31))
     run_yearly_count(session, 2025)

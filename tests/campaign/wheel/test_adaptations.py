@@ -1,4 +1,4 @@
-"""Tests for units' adaptations of wheel entries."""
+"""Tests for adaptations: a unit's local changes to an entry in the yearly wheel."""
 
 from datetime import date
 from typing import Any
@@ -31,7 +31,7 @@ pytestmark = pytest.mark.frozen(today=date(2026, 11, 23))
 
 @pytest.fixture
 def plan(session: Session) -> Wheel:
-    """Create a published wheel with one entry for Skåne and the units below it."""
+    """Create a published yearly wheel with one entry for the district Skåne."""
     result = make_wheel(session)
     make_entry(session, result.id, units=["skane"])
     return publish(session, result.id)
@@ -39,7 +39,7 @@ def plan(session: Session) -> Wheel:
 
 @pytest.fixture
 def only_entry(session: Session, plan: Wheel) -> WheelEntry:
-    """Return the wheel's only entry."""
+    """Return the only entry in the yearly wheel."""
     return entries_of_wheel(session, plan.id)[0]
 
 
@@ -76,7 +76,9 @@ def test_adaptation_applies_to_unit_and_its_descendants(
     assert (untouched.title, untouched.adapted_by) == ("Temamöte i mars", None)
 
 
-def test_only_nearest_adaptation_applies(session: Session, only_entry: WheelEntry) -> None:
+def test_adaptation_of_nearest_unit_overrides_ancestors(
+    session: Session, only_entry: WheelEntry
+) -> None:
     adapt(session, only_entry, "skane", title="Skånes", dropped=True)
     adapt(session, only_entry, "1280", from_on=date(2027, 3, 10))
 

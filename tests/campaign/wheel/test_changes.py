@@ -1,4 +1,4 @@
-"""Tests for updating an existing wheel."""
+"""Tests for updating a yearly wheel (the activity plan)."""
 
 from dataclasses import replace
 from datetime import date
@@ -31,7 +31,7 @@ def change(session: Session, changed: Wheel, **changes: Any) -> None:
     change_wheel(session, unit_tree_of(session), changed, WheelChange(**changes))
 
 
-def test_original_request_is_still_a_replay_after_wheel_update(session: Session) -> None:
+def test_create_request_can_be_replayed_after_wheel_is_updated(session: Session) -> None:
     request = wheel_request()
     created = session.get_one(Wheel, plan_wheel(session, unit_tree_of(session), request)[0].id)
     make_entry(session, created.id)
@@ -58,7 +58,7 @@ def test_original_request_is_still_a_replay_after_wheel_update(session: Session)
         ({"ends_on": date(2031, 1, 1)}, "ends_on"),
     ],
 )
-def test_update_that_conflicts_with_entries_or_term_is_rejected(
+def test_invalid_change_to_dates_or_phases_is_rejected(
     session: Session, changes: dict[str, Any], field: str
 ) -> None:
     created = make_wheel(session)

@@ -1,4 +1,4 @@
-"""Tests for copying a wheel to a later term."""
+"""Tests for copying a yearly wheel (the activity plan) to a later term."""
 
 from dataclasses import replace
 from datetime import date
@@ -24,7 +24,7 @@ from tests.campaign.factories.wheel import (
 pytestmark = pytest.mark.frozen(today=date(2026, 11, 23))
 
 
-def test_copy_includes_active_entries_with_latest_template_versions(session: Session) -> None:
+def test_copied_entries_use_latest_template_versions(session: Session) -> None:
     plan, source_template = make_wheel(session), make_template(session)
     active = make_entry(session, plan.id, template_id=source_template.id, unit_kind="branch")
     withdrawn = make_entry(session, plan.id)
@@ -50,7 +50,7 @@ def test_copy_includes_active_entries_with_latest_template_versions(session: Ses
     assert (copied.units, copied.unit_kind, copied.phase) == (["SE"], "branch", "Lyssna")
 
 
-def test_copy_can_shift_one_year_and_link_a_conference(session: Session) -> None:
+def test_wheel_can_be_copied_to_next_year_with_conference(session: Session) -> None:
     conference = make_wheel_activity(
         session, unit="SE", kind="conference", open=False, closed_reason="Ombud"
     )

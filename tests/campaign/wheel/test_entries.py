@@ -1,4 +1,4 @@
-"""Tests for adding and withdrawing entries, and for publishing a wheel."""
+"""Tests for adding and withdrawing a yearly wheel's entries, and for publishing it."""
 
 from dataclasses import replace
 from datetime import date
@@ -110,7 +110,7 @@ def test_entry_requires_visible_template_with_material(session: Session) -> None
         (["1280"], "district", set()),
     ],
 )
-def test_entry_applies_to_its_units_and_descendants_by_kind(
+def test_entry_applies_only_to_matching_units_and_descendants(
     session: Session, units: list[str], kind: str | None, holding: set[str]
 ) -> None:
     created = make_entry(session, make_wheel(session).id, units=units, unit_kind=kind)
@@ -118,7 +118,7 @@ def test_entry_applies_to_its_units_and_descendants_by_kind(
     assert {unit for unit in codes if created.applies_to(unit_tree_of(session), unit)} == holding
 
 
-def test_publishing_requires_active_entry_and_is_idempotent(session: Session) -> None:
+def test_wheel_without_active_entry_cannot_be_published(session: Session) -> None:
     plan = make_wheel(session)
     with pytest.raises(Conflict):
         publish_wheel(session, plan.id)

@@ -1,4 +1,4 @@
-"""Tests for wheel progress by unit."""
+"""Tests for each unit's progress in carrying out the yearly wheel's activities."""
 
 from datetime import date
 from typing import Any
@@ -29,7 +29,10 @@ pytestmark = pytest.mark.frozen(today=date(2026, 11, 23))
 
 @pytest.fixture
 def plan(session: Session) -> Wheel:
-    """Create a published wheel with a branch entry, a Skåne entry and a withdrawn entry."""
+    """Create a published yearly wheel with three entries and some activities.
+
+    One entry is for all branches, one is for the district Skåne, and one is withdrawn.
+    """
     created = make_wheel(session)
     branches = make_entry(session, created.id, unit_kind="branch", title="Torgmöte")
     skane = make_entry(session, created.id, units=["skane"], title="Skånedag")
@@ -61,7 +64,7 @@ def progress_counts(session: Session, plan: Wheel, unit: str) -> dict[str, dict[
     }
 
 
-def test_planned_and_held_counts_roll_up_to_parent_units(session: Session, plan: Wheel) -> None:
+def test_activity_counts_roll_up_to_parent_units(session: Session, plan: Wheel) -> None:
     skane = {
         "entries": 2,
         "planned": 2,

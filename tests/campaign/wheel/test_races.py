@@ -1,4 +1,4 @@
-"""Tests for concurrent changes to templates and wheels on PostgreSQL."""
+"""Tests for concurrent changes to templates and yearly wheels on PostgreSQL."""
 
 from collections.abc import Callable
 from dataclasses import replace

@@ -1,4 +1,4 @@
-"""Tests for the template and wheel routes."""
+"""Tests for the template and yearly wheel routes."""
 
 from datetime import timedelta
 from typing import Any
@@ -35,7 +35,7 @@ def template_body(**changes: Any) -> Row:
 
 
 def wheel_body(**changes: Any) -> Row:
-    """Build a request body for a wheel."""
+    """Build a request body for a yearly wheel."""
     body = {
         "id": str(uuid4()),
         "unit": "SE",
@@ -70,7 +70,7 @@ def create(campaign: Running, path: str, body: Row) -> str:
 
 
 def publish_new_wheel(campaign: Running) -> tuple[str, str, Row]:
-    """Publish a new wheel and return its path, its entry's id and the template's body."""
+    """Publish a new yearly wheel. Return (URL path, entry id, template request body)."""
     template = template_body()
     create(campaign, "/templates", template)
     path = f"/wheels/{create(campaign, '/wheels', wheel_body())}"
@@ -160,7 +160,7 @@ def test_wheel_can_be_published_once_it_has_entries(campaign: Running) -> None:
     assert send(campaign, "GET", f"{path}?unit=0180")[0] == 422
 
 
-def test_adoption_counts_activities_and_copy_starts_at_zero(campaign: Running) -> None:
+def test_adoption_report_counts_planned_activities(campaign: Running) -> None:
     path, entry, _ = publish_new_wheel(campaign)
     body = {
         "unit": "1280",

@@ -1,4 +1,4 @@
-"""Tests for creating, validating and listing wheels."""
+"""Tests for creating, validating and listing yearly wheels (activity plans)."""
 
 from dataclasses import replace
 from datetime import date
@@ -120,7 +120,7 @@ def test_conference_id_must_refer_to_a_conference(session: Session) -> None:
         make_wheel(session, conference_id=make_wheel_activity(session).id)
 
 
-def test_list_hides_other_units_drafts_until_published(
+def test_list_hides_draft_wheels_of_other_units(
     session: Session,
 ) -> None:
     national, regional = make_wheel(session), make_wheel(session, unit="skane", title="Skåne")

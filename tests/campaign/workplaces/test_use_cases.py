@@ -1,4 +1,4 @@
-"""Tests for the workplace list and the count of workplaces reached."""
+"""Tests for the workplace list and for counting workplaces with conversations."""
 
 from dataclasses import replace
 from datetime import date
@@ -82,7 +82,7 @@ def test_workplace_list_includes_ancestor_and_descendant_units(session: Session)
     )
 
 
-def test_reached_count_filters_by_year_and_unit_excluding_voided(
+def test_workplaces_reached_are_counted_by_year_and_unit(
     session: Session,
 ) -> None:
     for name in ("Hamnen", "Skolan"):

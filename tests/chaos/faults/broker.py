@@ -33,7 +33,7 @@ def leader(stage: Stage, queue: str = "metrics.subscription") -> RabbitNode:
 
 
 def is_whole(stage: Stage) -> bool:
-    """Return whether all nodes see each other in one cluster. False if the check fails."""
+    """Return True if all broker nodes see each other. Return False if the check fails."""
     try:
         return stage.broker.ctl("eval", WHOLE.format(count=len(stage.broker.nodes))) == "true\n"
     except (ServerFailed, subprocess.TimeoutExpired):
@@ -96,12 +96,12 @@ def freeze(stage: Stage, node: RabbitNode, seconds: tuple[float, float], chance:
 
 
 def freeze_leader(stage: Stage, chance: Random, pace: float) -> None:
-    """Freeze the leader of the metrics queue for longer than the allowed outage."""
+    """Pause the metrics queue's leader node long enough to force a failover."""
     freeze(stage, leader(stage), (15.0, 30.0) if pace == 1.0 else (12.0, 15.0), chance)
 
 
 def freeze_node(stage: Stage, chance: Random, pace: float) -> None:
-    """Freeze a random broker node."""
+    """Pause a random broker node with SIGSTOP, then resume it."""
     freeze(stage, chance.choice(stage.broker.nodes), (10.0 * pace, 30.0 * pace), chance)
 
 

@@ -48,9 +48,9 @@ def superuser(stage: Stage) -> Iterator[Connection]:
 
 
 def _takes_what_is_free(stage: Stage, held: ExitStack, ours: Connection) -> bool:
-    """Disconnect the services and occupy all free connections.
+    """Disconnect the services and occupy all free database connections.
 
-    Returns whether the services are left without any connection.
+    Returns True if no service managed to reconnect.
     """
     with ours.cursor() as cursor:
         cursor.execute(f"SELECT pg_terminate_backend(pid) {SERVICES}")
@@ -64,7 +64,7 @@ def _takes_what_is_free(stage: Stage, held: ExitStack, ours: Connection) -> bool
 
 
 def fill(stage: Stage, chance: Random, pace: float) -> None:
-    """Fill the database's disk, free it again, and restart PostgreSQL if it stopped."""
+    """Fill the database's disk for a while. Restart PostgreSQL afterwards if it stopped."""
     if stage.disk is None:
         raise LookupError("the database is on no disk that can be filled")
     stage.disk.fill()

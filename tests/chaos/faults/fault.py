@@ -8,18 +8,21 @@ from random import Random
 from tests.chaos.stage import Stage
 
 ALONE = "alone"
-"""The family of faults that never run at the same time as another fault."""
+"""The `family` value for faults that must not overlap with any other fault."""
 
 
 @dataclass(frozen=True)
 class Fault:
-    """An injectable failure. `strike` causes it and repairs it before returning.
+    """A failure that the chaos suite can inject.
 
-    `strike` receives the stage, a random generator and a factor for durations (1.0 is full length).
-    Two faults run concurrently only if their families differ.
+    `strike(stage, random, pace)` causes the failure and repairs it before returning. `pace` scales
+    its duration.
 
-    `limit` is the longest allowed pause in publishing or counting, in seconds. `after` is the
-    longest allowed recovery time, measured from the end of the fault.
+    Faults with the same `family` never run at the same time.
+
+    `limit` is the longest allowed pause in event processing, in seconds.
+
+    `after` is the longest allowed recovery time once the fault ends, in seconds.
     """
 
     name: str
@@ -30,8 +33,8 @@ class Fault:
 
 
 def last(chance: Random, pace: float, low: float, high: float) -> None:
-    """Sleep for a random time between `low` and `high` seconds, scaled by `pace`.
+    """Sleep for a random time between `low` and `high` seconds, multiplied by `pace`.
 
-    This sets how long a fault lasts, so there is no condition to poll for.
+    Faults call this to stay active for a while.
     """
     time.sleep(chance.uniform(low, high) * pace)

@@ -26,7 +26,7 @@ Offered = tuple[str, str, bytes, dict[str, Any]]
 
 
 def publish(stage: Stage, messages: Sequence[Offered]) -> None:
-    """Publish the messages directly to any reachable node. Resend all of them on failure."""
+    """Publish the messages directly to a broker node. Retry until all are confirmed."""
     eventually(lambda: _published(stage, messages), "a stranger's messages are confirmed", 120)
 
 
@@ -94,7 +94,7 @@ def backwards(stage: Stage, chance: Random, pace: float) -> None:
 
 
 def first_backwards(stage: Stage, chance: Random, pace: float) -> None:
-    """Reverse the metrics queue, so that new events are first delivered out of order."""
+    """Reverse the metrics queue, so that unhandled events arrive out of order."""
     stage.stop(stage.running["metrics"])
     last(chance, pace, 1.0, 4.0)
     eventually(lambda: any(map(_turned, stage.broker.nodes)), "the queue is turned round", 120)
@@ -148,7 +148,7 @@ def whole_feed(stage: Stage, source: str) -> Iterator[dict[str, Any]]:
 
 
 def poison(stage: Stage, chance: Random, pace: float) -> None:
-    """Publish malformed and unsupported messages, which must be dead-lettered intact."""
+    """Publish invalid messages that the metrics service must dead-letter unchanged."""
     known = stage.get("campaign", "/events?limit=1")["items"][0]
     unique = str(UUID(int=chance.getrandbits(128))).encode()
     bodies = [

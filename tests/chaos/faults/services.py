@@ -22,7 +22,7 @@ def kill(service: str, stage: Stage, chance: Random, pace: float) -> None:
 
 
 def rolling_restart(stage: Stage, chance: Random, pace: float) -> None:
-    """Stop each service in turn, and restart it while the next one stops."""
+    """Restart the services one by one. Each one starts up while the next one stops."""
     with ThreadPoolExecutor() as pool:
         starts = []
         for service in SERVICES:
@@ -34,7 +34,7 @@ def rolling_restart(stage: Stage, chance: Random, pace: float) -> None:
 
 
 def kill_unconfirmed(stage: Stage, chance: Random, pace: float) -> None:
-    """Kill campaign after it publishes, before the broker's confirmation reaches it."""
+    """Kill the campaign service while it waits for a publisher confirm."""
     with withheld(stage.to_broker, Withheld("broker", b"campaign.events")):
         stage.kill(stage.running["campaign"])
     last(chance, pace, 0.0, 2.0)
@@ -42,7 +42,7 @@ def kill_unconfirmed(stage: Stage, chance: Random, pace: float) -> None:
 
 
 def kill_unacknowledged(stage: Stage, chance: Random, pace: float) -> None:
-    """Kill metrics after it commits a batch, before the broker gets its ack."""
+    """Kill the metrics service between committing a batch and acknowledging it."""
     with withheld(stage.to_broker, Withheld("client", b"metrics.subscription")):
         stage.kill(stage.running["metrics"])
     last(chance, pace, 0.0, 2.0)
@@ -50,7 +50,7 @@ def kill_unacknowledged(stage: Stage, chance: Random, pace: float) -> None:
 
 
 def kill_uncommitted(stage: Stage, chance: Random, pace: float) -> None:
-    """Kill metrics in the middle of a transaction that is blocked on a table lock."""
+    """Kill the metrics service while its transaction waits for a table lock."""
     with closing(psycopg2.connect(stage.database.url("metrics"))) as held:
         cursor = held.cursor()
         cursor.execute("LOCK TABLE handled")
@@ -68,7 +68,7 @@ def is_held_up(cursor: psycopg2.extensions.cursor) -> bool:
 
 
 def kill_three(stage: Stage, chance: Random, pace: float) -> None:
-    """Kill three replicas of metrics at the same time, then restart one."""
+    """Kill three replicas of the metrics service at once, then restart one."""
     more = [stage.replica("metrics"), stage.replica("metrics")]
     last(chance, pace, 0.5, 4.0)
     stage.kill(stage.running["metrics"], *more)
@@ -77,7 +77,7 @@ def kill_three(stage: Stage, chance: Random, pace: float) -> None:
 
 
 def replicas(stage: Stage, chance: Random, pace: float) -> None:
-    """Start two extra replicas of metrics, then kill one and stop the other."""
+    """Start two extra metrics replicas, then kill one and stop the other gracefully."""
     killed, stopped = stage.replica("metrics"), stage.replica("metrics")
     last(chance, pace, 1.0, 4.0)
     stage.kill(killed)

@@ -1,4 +1,4 @@
-"""A bare pika consumer; nothing of Samtal is imported."""
+"""A plain pika consumer that imports nothing from Samtal."""
 
 import sys
 

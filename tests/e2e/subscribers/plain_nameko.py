@@ -1,4 +1,4 @@
-"""A plain nameko service that subscribes; nothing of Samtal is imported."""
+"""A plain nameko subscriber that imports nothing from Samtal."""
 
 import json
 import sys

@@ -1,4 +1,4 @@
-"""A FastStream subscriber; nothing of Samtal is imported."""
+"""A FastStream subscriber that imports nothing from Samtal."""
 
 import asyncio
 import json

@@ -17,7 +17,7 @@ from infra.database import Database
 
 
 def ticks_while(work):
-    """Run `work`, and return its duration and how often another green thread ran."""
+    """Run `work` and return its duration and how often a background thread ran meanwhile."""
     ticks = 0
     done = False
 

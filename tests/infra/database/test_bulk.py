@@ -1,4 +1,4 @@
-"""Tests that bulk writes preserve awkward values on both databases."""
+"""Tests that bulk writes preserve edge-case values on SQLite and PostgreSQL."""
 
 from datetime import UTC, date, datetime
 from typing import Any

@@ -25,7 +25,7 @@ OWN = text("SELECT pg_backend_pid()")
 def database(databases: PostgresServer) -> Iterator[Database]:
     url = databases.url("postgres").replace("postgresql://", "postgresql+psycopg2://")
     found = Database(url, "tests")
-    # Use a wait callback as services do, because psycopg2 then makes extra server calls.
+    # Set a wait callback as the services do, because it makes psycopg2 send extra queries.
     set_wait_callback(wait_select)
     yield found
     set_wait_callback(None)
@@ -37,7 +37,7 @@ def end(databases: PostgresServer, pid: int) -> None:
         cursor.execute("SELECT pg_terminate_backend(%s, 5000)", (pid,))
 
 
-def test_terminated_connection_fails_once_then_reconnects(
+def test_database_reconnects_after_connection_is_terminated(
     database: Database, databases: PostgresServer
 ) -> None:
     with database.transaction() as session:

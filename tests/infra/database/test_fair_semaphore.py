@@ -1,4 +1,4 @@
-"""Tests that FairSemaphore enforces its limit, is FIFO, and survives timeouts."""
+"""Tests FairSemaphore's limit, first-in-first-out order and timeouts."""
 
 from concurrent.futures import Future, ThreadPoolExecutor
 from threading import Event

@@ -1,4 +1,4 @@
-"""Tests that neither database blocks a service's event loop."""
+"""Tests that SQLite and PostgreSQL queries do not block a service's event loop."""
 
 import json
 from pathlib import Path

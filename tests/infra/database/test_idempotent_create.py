@@ -17,7 +17,7 @@ ONE, TWO, THREE = (UUID(int=n) for n in (1, 2, 3))
 
 @dataclass(frozen=True)
 class Thing:
-    """A test object that serves as both the create request and the stored row."""
+    """A minimal object that the tests use as both a create request and a stored row."""
 
     id: UUID
     name: str
@@ -58,7 +58,7 @@ def words(outcomes: list[Outcome[Thing]]) -> list[str]:
     ]
 
 
-def test_replay_succeeds_but_different_request_with_same_id_conflicts() -> None:
+def test_reused_id_conflicts_unless_request_is_identical() -> None:
     shelf = Shelf()
     assert words(shelf.create((ONE, "a"), (TWO, "b"))) == ["created", "created"]
     assert words(shelf.create((ONE, "a"), (TWO, "c"), (THREE, "d"))) == [
@@ -112,7 +112,7 @@ def test_insert_error_is_reported_for_each_identical_request() -> None:
     assert words(shelf.create((ONE, "c"))) == ["created"]
 
 
-def test_create_one_inserts_once_and_returns_row_on_replay(database: Database) -> None:
+def test_create_one_is_idempotent(database: Database) -> None:
     def letter(text: str) -> DeadLetter:
         now = clock.now()
         return DeadLetter(

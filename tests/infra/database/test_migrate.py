@@ -33,7 +33,7 @@ def database_url(kind: str, service: str, tmp_path: Path, request: pytest.Fixtur
 
 
 def differences(database: Database) -> list[Any]:
-    """List the differences between the schema and the models, ignoring other services."""
+    """List the differences between the database schema and this service's models."""
     with database.engine.connect() as connection:
         context = MigrationContext.configure(connection, opts={"compare_type": True})
         tables = set(connection.dialect.get_table_names(connection))
@@ -133,7 +133,7 @@ def with_revision(home: Path, revision: str) -> Database:
     return database
 
 
-def test_schema_of_later_release_is_used_as_it_is(tmp_path: Path) -> None:
+def test_schema_from_newer_release_is_accepted_unchanged(tmp_path: Path) -> None:
     database = with_revision(tmp_path, "v9_0")
     migrate.upgrade(database.engine, "metrics")
     with database.read_only() as session:
@@ -153,7 +153,7 @@ def test_schema_of_earlier_prerelease_is_refused(tmp_path: Path, revision: str) 
 
 
 @pytest.mark.parametrize("name", ["run", "demo"])
-def test_older_folder_is_left_untouched(tmp_path: Path, name: str) -> None:
+def test_outdated_data_folder_is_refused_and_left_unchanged(tmp_path: Path, name: str) -> None:
     with_revision(tmp_path, "0012").close()
     embedded_secrets(tmp_path, Secrets())
     before = {path: path.read_bytes() for path in tmp_path.iterdir()}

@@ -1,4 +1,4 @@
-"""The reference that the tests compare `decode` with."""
+"""A simple reference implementation of `decode`, used to check the optimised one."""
 
 from typing import Any
 from uuid import UUID
@@ -10,7 +10,7 @@ from infra.events.event import Event
 
 
 def plain_decode(body: bytes) -> Event:
-    """As `decode`, slower and simpler. `decode` must refuse the same messages."""
+    """Decode an event in the simplest way. `decode` must reject the same messages."""
     try:
         envelope = orjson.loads(body)
     except orjson.JSONDecodeError as error:

@@ -29,7 +29,10 @@ class UnitMoved(SampleFact, subject="unit/{code}"):
 
 
 def renew(database: Database, version: int) -> tuple[int, bool]:
-    """Raise all units to `version`. Returns the row count and whether the relay is woken."""
+    """Bulk-update all older units to `version`.
+
+    Returns the number of updated rows and whether any events were added to the outbox.
+    """
     table = Unit.__table__
     assert isinstance(table, Table)
     change = update(table).where(table.c.version < version).values(version=version)

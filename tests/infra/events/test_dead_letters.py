@@ -24,7 +24,7 @@ UNREADABLE = b"\x00\xff no event"
 
 
 def kept(database: Database, takes: Takes, *numbers: int) -> list[bytes]:
-    """Make these events fail once and become dead letters. Returns their bodies."""
+    """Create dead letters by making the events fail once, and return their bodies."""
     takes.poison = set(numbers)
     found = bodies(database, *numbers)
     takes.subscription.process(found)
@@ -32,7 +32,7 @@ def kept(database: Database, takes: Takes, *numbers: int) -> list[bytes]:
 
 
 def set_aside(database: Database, takes: Takes, *numbers: int) -> list[bytes]:
-    """Make these events fail until no retries are left. Returns their bodies."""
+    """Make the events fail until their retries run out, and return their bodies."""
     found = kept(database, takes, *numbers)
     for _ in RETRY_DELAYS:
         make_due(database)
@@ -75,7 +75,7 @@ def test_repeated_retry_requests_handle_event_once(database: Database, takes: Ta
     assert letters(database) == []
 
 
-def test_exhausted_letter_stays_exhausted_after_failed_manual_retry(
+def test_failed_manual_retry_does_not_restart_automatic_retries(
     database: Database, takes: Takes
 ) -> None:
     set_aside(database, takes, 1)
@@ -100,7 +100,7 @@ def test_manual_retry_counts_as_a_scheduled_attempt(database: Database, takes: T
     assert letter.retry_at - letter.failed_at == RETRY_DELAYS[1]
 
 
-def test_undecodable_letter_is_handled_once_a_handler_exists(
+def test_dead_letter_succeeds_on_retry_after_handler_is_added(
     database: Database, takes: Takes
 ) -> None:
     (body,) = bodies(database, 1)
@@ -114,7 +114,9 @@ def test_undecodable_letter_is_handled_once_a_handler_exists(
     assert letter.set_aside
 
 
-def test_undecodable_letter_keeps_its_type_only_if_valid(database: Database, takes: Takes) -> None:
+def test_dead_letter_stores_event_type_only_if_well_formed(
+    database: Database, takes: Takes
+) -> None:
     (body,) = bodies(database, 1)
     said = {
         body.replace(b'"number":1', b'"number":"many"'): TYPE,
@@ -163,7 +165,7 @@ def test_database_outage_does_not_count_as_an_attempt(database: Database, takes:
 
 
 @pytest.mark.parametrize("poisoned", [False, True])
-def test_concurrent_retries_of_one_letter_run_handler_once(
+def test_concurrent_retries_run_handler_only_once(
     database: Database, takes: Takes, poisoned: bool
 ) -> None:
     kept(database, takes, 1)
@@ -186,7 +188,7 @@ def test_concurrent_retries_of_one_letter_run_handler_once(
     assert [letter.attempts for letter in letters(database)] == ([2] if poisoned else [])
 
 
-def test_letters_can_be_selected_by_id_type_or_all(database: Database, takes: Takes) -> None:
+def test_dead_letters_can_be_selected_by_id_or_type(database: Database, takes: Takes) -> None:
     set_aside(database, takes, 1, 2, 3)
     takes.subscription.process([UNREADABLE])
     first, second, *_ = (letter.id for letter in listed(database, event_type=TYPE))
@@ -201,7 +203,7 @@ def test_letters_can_be_selected_by_id_type_or_all(database: Database, takes: Ta
     assert discarded(database, Selection()) == 1
 
 
-def test_letters_of_other_subscriptions_are_not_affected(database: Database, takes: Takes) -> None:
+def test_dead_letters_are_isolated_per_subscription(database: Database, takes: Takes) -> None:
     kept(database, takes, 1)
     (letter,) = letters(database)
     for selection in (Selection(), Selection(ids=[letter.id]), Selection(type=TYPE)):
@@ -216,7 +218,7 @@ def test_letters_of_other_subscriptions_are_not_affected(database: Database, tak
             dead_letters.get(session, "other", letter.id)
 
 
-def test_discarded_letter_is_not_retried(database: Database, takes: Takes) -> None:
+def test_discarded_dead_letter_is_not_retried(database: Database, takes: Takes) -> None:
     kept(database, takes, 1)
     ids = [letter.id for letter in letters(database)]
     assert discarded(database, Selection()) == 1
@@ -226,7 +228,7 @@ def test_discarded_letter_is_not_retried(database: Database, takes: Takes) -> No
     assert letters(database) == []
 
 
-def test_discarded_letter_counts_as_handled(database: Database, takes: Takes) -> None:
+def test_discarded_dead_letter_counts_as_handled(database: Database, takes: Takes) -> None:
     feeds = {"sample": LocalFeed(database)}
     freshness, pump = LagReport(takes.subscription, feeds), FeedReader(takes.subscription, feeds)
     set_aside(database, takes, 1)
@@ -241,9 +243,7 @@ def test_discarded_letter_counts_as_handled(database: Database, takes: Takes) ->
     assert takes.taken == []
 
 
-def test_letters_are_listed_newest_first_with_paging_and_filters(
-    database: Database, takes: Takes
-) -> None:
+def test_dead_letters_are_listed_newest_first(database: Database, takes: Takes) -> None:
     kept(database, takes, *range(1, 8))
     takes.subscription.process([UNREADABLE])
     found = listed(database)
@@ -259,7 +259,7 @@ def test_letters_are_listed_newest_first_with_paging_and_filters(
         assert dead_letters.count(session, "sub") == (8, 1)
 
 
-def test_get_returns_letter_with_original_bytes(database: Database, takes: Takes) -> None:
+def test_get_returns_dead_letter_with_original_bytes(database: Database, takes: Takes) -> None:
     takes.subscription.process([UNREADABLE])
     (letter,) = letters(database)
     with database.read_only() as session:

@@ -25,7 +25,7 @@ JSON = VALUES.filter(lambda value: type(value) is not bytes)
 
 
 def decoded(read: Any, body: bytes) -> Any:
-    """Return the decoded event, or the type of the error that caused a DecodeError."""
+    """Decode `body` with `read`, and return the event or the type of the underlying error."""
     try:
         event = read(body)
     except DecodeError as error:

@@ -18,7 +18,7 @@ from tests.infra.values import UUIDS, VALUES
 
 
 class Inner(Data):
-    """A schema to nest in `Everything`."""
+    """The nested schema used by the `Everything` test schema."""
 
     on = Day(required=True)
     open = Flag(load_default=None)
@@ -145,5 +145,5 @@ class Checked(Data):
 
 
 @pytest.mark.parametrize("schema", [Hooked(), Checked()])
-def test_make_fast_returns_schema_with_methods_unchanged(schema: Schema) -> None:
+def test_make_fast_skips_schemas_that_have_hooks(schema: Schema) -> None:
     assert make_fast(schema) is schema

@@ -1,4 +1,4 @@
-"""Tests that a restored feed starts a new epoch, so reused positions stay distinct."""
+"""Tests feed epochs, which keep event positions unambiguous after a database restore."""
 
 from infra.database import Database
 from infra.events import feed_epoch, feed_table, inbox
@@ -15,7 +15,7 @@ def begin_epoch(database: Database) -> str:
         return feed_epoch.begin_epoch(session)
 
 
-def test_only_events_after_restore_get_the_new_epoch(database: Database) -> None:
+def test_new_epoch_applies_only_to_later_events(database: Database) -> None:
     first = published(database, 1, 2)[0].epoch
     second = begin_epoch(database)
     assert [event.epoch for event in published(database, 3)] == [first, first, second]
@@ -80,7 +80,7 @@ def test_only_new_events_are_handled_after_a_restore(
         assert len(inbox.last_positions(session, "sub")) == 2
 
 
-def test_restored_subscription_reads_its_sources_again(database: Database) -> None:
+def test_subscriber_catches_up_from_feeds_after_database_restore(database: Database) -> None:
     takes = Takes(database)
     pump = FeedReader(takes.subscription, {"sample": LocalFeed(database)})
     published(database, 1)

@@ -1,4 +1,4 @@
-"""Tests that a new subscription, or one with a new event type, reads the whole feed."""
+"""Tests how a subscriber catches up by reading a publisher's event feed."""
 
 from dataclasses import dataclass
 from unittest.mock import patch
@@ -50,7 +50,7 @@ def read_all(pump: FeedReader) -> None:
     assert pump.behind() == []
 
 
-def test_reader_yields_to_requests_between_batches(database: Database) -> None:
+def test_reader_lets_requests_run_between_batches(database: Database) -> None:
     takes, steps = Takes(database), list[str]()
     takes.subscription.add(Handler(TYPE, ThingData(), lambda *_: steps.append("batch")))
     published(database, 1, 2, 3)
@@ -84,7 +84,7 @@ def test_new_event_type_is_backfilled_without_duplicates(
     assert takes.taken == [1, 3, 2]
 
 
-def test_dropping_an_event_type_does_not_reread_feed(database: Database) -> None:
+def test_unsubscribing_from_event_type_does_not_reread_feed(database: Database) -> None:
     takes = Takes(database)
     wants(takes, OtherHappened)
     others(database, 1)
@@ -92,7 +92,7 @@ def test_dropping_an_event_type_does_not_reread_feed(database: Database) -> None
     assert pump_of(Takes(database), database).behind() == []
 
 
-def test_new_event_type_is_backfilled_after_fall_behind(database: Database) -> None:
+def test_new_event_type_is_backfilled_when_reader_is_behind(database: Database) -> None:
     takes = Takes(database)
     others(database, 1)
     read_all(pump_of(takes, database))
@@ -103,7 +103,7 @@ def test_new_event_type_is_backfilled_after_fall_behind(database: Database) -> N
     assert takes.taken == [1]
 
 
-def test_unread_events_before_gap_window_count_as_lag(
+def test_old_events_of_newly_subscribed_type_count_as_lag(
     database: Database,
 ) -> None:
     takes = Takes(database)
@@ -133,7 +133,7 @@ def test_reader_finishes_even_if_feed_keeps_growing(database: Database) -> None:
     assert pump.behind() == []
 
 
-def test_filtered_read_skips_other_events_up_to_scan_limit(
+def test_filtered_read_stops_at_scan_limit(
     database: Database, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setattr(feed_table, "SCAN_POSITIONS", 3)
@@ -145,7 +145,7 @@ def test_filtered_read_skips_other_events_up_to_scan_limit(
     assert [page.next for page in pages] == [3, 5, 6, 6]
 
 
-def test_lag_above_max_missing_counts_all_remaining_events(
+def test_large_lag_is_estimated_from_all_remaining_events(
     database: Database, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setattr(lag_report, "BATCH_SIZE", 2)

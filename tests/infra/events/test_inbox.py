@@ -20,18 +20,18 @@ def test_mark_handled_returns_each_event_only_once(database: Database) -> None:
     assert marked(database, 1, 2, 3, 4) == [2, 4]
 
 
-def test_marks_work_at_block_boundaries(database: Database) -> None:
+def test_duplicates_are_detected_at_bitmap_block_boundaries(database: Database) -> None:
     edges = (1, 1024, 1025, 2048, 2049, 16_000_000)
     assert marked(database, *edges) == list(edges)
     assert marked(database, *edges) == []
 
 
-def test_each_epoch_has_separate_marks(database: Database) -> None:
+def test_same_position_in_new_epoch_is_not_a_duplicate(database: Database) -> None:
     assert marked(database, 1, 2) == [1, 2]
     assert marked(database, 1, 2, epoch="after a restore") == [1, 2]
 
 
-def test_marks_roll_back_with_their_transaction(database: Database) -> None:
+def test_event_is_not_marked_handled_after_rollback(database: Database) -> None:
     def fail() -> None:
         with database.transaction() as session:
             inbox.mark_handled(session, "sub", [event(1)])

@@ -5,7 +5,7 @@ from unittest.mock import Mock
 from infra.events.local_bus import Bus, Consumer
 
 
-def test_busy_producer_does_not_starve_retries() -> None:
+def test_continuous_publishing_does_not_block_retries() -> None:
     subscription, bus = Mock(sources=["campaign"]), Bus()
     bus.feeds["campaign"] = Mock()
     consumer = Consumer(subscription, bus)

@@ -1,4 +1,4 @@
-"""Tests for querying handled marks and merging them between subscriptions."""
+"""Tests reading and merging the inbox's deduplication marks."""
 
 from sqlalchemy import select
 
@@ -16,20 +16,20 @@ def mark(database: Database, subscription: str, *positions: int, epoch: str = "e
 
 
 def marked(database: Database, subscription: str, *positions: int, epoch: str = "e") -> list[int]:
-    """Return those of the given positions that are marked handled."""
+    """Return the subset of `positions` that the subscription has already handled."""
     with database.transaction() as session:
         events = [event(position, epoch=epoch) for position in positions]
         return [found.position for found in inbox.handled(session, subscription, events)]
 
 
-def test_marks_are_separate_per_subscription_and_epoch(database: Database) -> None:
+def test_handled_events_are_tracked_per_subscription_and_epoch(database: Database) -> None:
     mark(database, "sub", 2, 9, 700, 1025)
     assert marked(database, "sub", *range(1, 1030), 5000) == [2, 9, 700, 1025]
     assert marked(database, "sub", 2, 9, epoch="after a restore") == []
     assert marked(database, "another", 2, 9) == []
 
 
-def test_last_positions_returns_highest_mark_per_feed(database: Database) -> None:
+def test_last_positions_returns_highest_handled_position_per_feed(database: Database) -> None:
     mark(database, "sub", 3, 1500, 7)
     mark(database, "sub", 1, 2048, epoch="f")
     mark(database, "another", 9999)
@@ -41,7 +41,7 @@ def test_last_positions_returns_highest_mark_per_feed(database: Database) -> Non
         assert inbox.last_positions(session, "a third") == {}
 
 
-def test_merge_marks_adds_to_existing_marks(database: Database) -> None:
+def test_merge_marks_keeps_existing_deduplication_marks(database: Database) -> None:
     mark(database, "copy", 1, 2, 1025)
     mark(database, "sub", 2, 3)
     for _ in range(2):
@@ -56,7 +56,7 @@ def test_merge_marks_adds_to_existing_marks(database: Database) -> None:
     assert marked(database, "copy", 1, 2, 3, 4) == [1, 2]
 
 
-def test_transaction_sees_its_own_marks(database: Database) -> None:
+def test_duplicates_are_detected_within_one_transaction(database: Database) -> None:
     with database.transaction() as session:
         inbox.mark_handled(session, "sub", [event(1)])
         rows = session.scalars(select(Handled)).all()

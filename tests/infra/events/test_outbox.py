@@ -37,7 +37,7 @@ def test_positions_are_consecutive_in_commit_order(database: Database) -> None:
 
 
 @pytest.mark.parametrize("database", ["postgresql"], indirect=True)
-def test_late_commit_gets_position_after_already_published_events(
+def test_event_committed_late_is_appended_to_end_of_feed(
     database: Database,
 ) -> None:
     began, overtaken = threading.Event(), threading.Event()
@@ -95,7 +95,7 @@ def test_anonymous_event_hides_its_origin_and_time_of_day(database: Database) ->
     assert set(times[1:]) == {clock.start_of(clock.today())}
 
 
-def test_envelope_is_a_cloud_event_without_null_fields(
+def test_envelope_follows_cloudevents_format(
     database: Database,
 ) -> None:
     published(database, 4)
@@ -108,7 +108,7 @@ def test_envelope_is_a_cloud_event_without_null_fields(
         assert part in body
 
 
-def test_pending_events_are_counted_only_on_request(database: Database) -> None:
+def test_feed_read_can_skip_counting_pending_events(database: Database) -> None:
     published(database, 1)
     with database.transaction() as session:
         outbox.append(session, ThingHappened(2), ThingHappened(3))
@@ -118,7 +118,7 @@ def test_pending_events_are_counted_only_on_request(database: Database) -> None:
     assert (page.pending, page.head, len(page.entries)) == (0, 1, 1)
 
 
-def test_readers_are_woken_only_if_events_got_positions(database: Database) -> None:
+def test_readers_are_woken_only_when_feed_grows(database: Database) -> None:
     wake = Mock()
     database.after_commit(outbox.SEQUENCED, wake)
     published(database)

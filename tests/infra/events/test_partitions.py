@@ -104,7 +104,7 @@ def test_concurrent_sequencing_across_partitions_leaves_no_gaps(database: Databa
 
 
 @on_postgresql
-def test_partition_creation_neither_blocks_nor_is_blocked(
+def test_creating_partition_does_not_block_readers_or_writers(
     database: Database,
 ) -> None:
     published(database, 1)
@@ -151,7 +151,7 @@ def test_feed_reads_scan_only_the_needed_partitions(
 
 @contextmanager
 def plans(database: Database) -> Iterator[set[str]]:
-    """Collect the partitions that feed queries in the block scan, using EXPLAIN ANALYZE."""
+    """Yield a set that collects the names of all feed partitions scanned by queries."""
     scanned: set[str] = set()
 
     def explain(_conn: Any, cursor: Any, statement: str, parameters: Any, *_: Any) -> None:

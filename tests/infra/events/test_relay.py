@@ -1,4 +1,4 @@
-"""Tests that the relay alternates between assigning positions and publishing."""
+"""Tests that the outbox relay keeps publishing while it works through a backlog."""
 
 import threading
 
@@ -29,7 +29,7 @@ def test_relay_publishes_between_batches_of_a_large_backlog(
     thread = threading.Thread(target=running.run)
     thread.start()
     try:
-        # The relay must continue with the remaining events, although no commit wakes it.
+        # The relay must publish the remaining events without being woken by a commit.
         eventually(lambda: heads and heads[-1] == 5, "all is delivered")
     finally:
         running.stop()

@@ -1,4 +1,4 @@
-"""Tests for a single relay round, and for the backoff after failed rounds."""
+"""Tests one iteration (round) of the outbox relay, and its backoff after failures."""
 
 from collections.abc import Iterator
 from pathlib import Path
@@ -31,7 +31,10 @@ class Waits(list[float]):
         self.woken = False
 
     def wait(self, seconds: float) -> None:
-        """Record the wait, rounded to 1,000 seconds to ignore the round's own duration."""
+        """Record the wait time instead of sleeping.
+
+        The time is rounded to the nearest 1,000 seconds to hide timing noise.
+        """
         self.append(0 if self.woken else round(seconds, -3))
 
 
@@ -47,7 +50,10 @@ def quiet(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Iterator[Database]
 
 
 def run(database: Database, *outcomes: Exception | None) -> list[float]:
-    """Run one relay round per outcome, and return the wait after each round."""
+    """Run the relay once for each outcome, and return how long it waited each time.
+
+    An outcome is an exception for the publisher to raise, or None for success.
+    """
     left = list(outcomes)
 
     def deliver() -> None:
@@ -90,13 +96,13 @@ def test_stop_wakes_the_relay(quiet: Database) -> None:
     assert waiting._signal.woken
 
 
-def test_round_without_publisher_only_assigns_positions(quiet: Database) -> None:
+def test_relay_without_publisher_still_assigns_feed_positions(quiet: Database) -> None:
     with quiet.transaction() as session:
         outbox.append(session, ThingHappened(1))
     assert Relay(quiet).round() == 1
 
 
-def test_declaration_conflict_stops_the_relay(quiet: Database) -> None:
+def test_conflicting_exchange_declaration_stops_the_relay(quiet: Database) -> None:
     with pytest.raises(DeclarationConflict):
         run(quiet, DeclarationConflict("exchange", "events", "type"))
 
@@ -111,7 +117,7 @@ def test_positions_are_assigned_while_broker_is_down(
         assert feed_table.read(session, 0, 10).head == 1
 
 
-def test_round_assigns_all_positions_before_publishing(
+def test_relay_assigns_all_feed_positions_before_publishing(
     quiet: Database, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setattr(relay, "BATCH_SIZE", 2)
@@ -129,7 +135,7 @@ def test_round_assigns_all_positions_before_publishing(
 
 
 @pytest.mark.parametrize(("took", "pause"), [(0.002, 0.006), (0.4, relay.MAX_PAUSE_SECONDS)])
-def test_pause_grows_with_round_duration_up_to_a_limit(
+def test_relay_pauses_longer_after_slow_round(
     quiet: Database, monkeypatch: pytest.MonkeyPatch, took: float, pause: float
 ) -> None:
     clock = Mock(**{"monotonic.return_value": 100.0})

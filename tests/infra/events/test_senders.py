@@ -20,7 +20,10 @@ FORGED_TYPES = [
     "sample.thing_happened.v2",
     "",
 ]
-"""Types implied by the exchange and routing key that contradict the body's TYPE."""
+"""Event types that differ from `TYPE`.
+
+A forged message is routed as one of these but claims `TYPE` in its body.
+"""
 
 
 def changed(body: bytes, **fields: Any) -> bytes:
@@ -43,7 +46,7 @@ def make_all_due(database: Database) -> None:
 
 @pytest.mark.parametrize("sent_as", FORGED_TYPES)
 @pytest.mark.parametrize("data", [{"number": 99}, {"number": "wrong"}])
-def test_forged_event_is_dead_lettered_without_blocking_real_event(
+def test_forged_event_does_not_block_genuine_event(
     database: Database, takes: Takes, sent_as: str, data: dict[str, Any]
 ) -> None:
     (body,) = bodies(database, 1)
@@ -85,7 +88,7 @@ def test_forged_copy_does_not_replace_real_dead_letter(database: Database, takes
     assert takes.taken == [1]
 
 
-def test_event_from_another_services_feed_is_rejected(database: Database, takes: Takes) -> None:
+def test_event_read_from_wrong_feed_is_rejected(database: Database, takes: Takes) -> None:
     (body,) = bodies(database, 1)
     takes.subscription.process_feed("training", [Entry(1, uuid4(), "thing_happened", body, "e")])
     assert takes.taken == []

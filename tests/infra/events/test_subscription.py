@@ -68,9 +68,7 @@ def test_retry_of_already_handled_event_has_no_effect(database: Database, takes:
     assert letters(database) == []
 
 
-def test_commit_counter_counts_retries_but_not_normal_batches(
-    database: Database, takes: Takes
-) -> None:
+def test_commit_counter_increases_only_on_retry(database: Database, takes: Takes) -> None:
     first, second = bodies(database, 1, 2)
     takes.poison = {1}
     takes.subscription.process([first])
@@ -104,7 +102,9 @@ def test_undecodable_message_is_stored_unchanged_and_not_retried(
     assert takes.taken == [1]
 
 
-def test_unknown_version_and_invalid_data_are_not_retried(database: Database, takes: Takes) -> None:
+def test_event_with_unknown_version_or_invalid_data_is_not_retried(
+    database: Database, takes: Takes
+) -> None:
     (body,) = bodies(database, 1)
     unknown = body.replace(b".v1", b".v9")
     wrong = body.replace(b'"number":1', b'"number":"many"')

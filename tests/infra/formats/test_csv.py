@@ -46,7 +46,7 @@ def test_cell_values_survive_a_round_trip() -> None:
         "a;\n＋1",
     ],
 )
-def test_no_cell_starts_a_formula_with_any_separator(text: str, separator: str) -> None:
+def test_formulas_are_escaped_regardless_of_separator(text: str, separator: str) -> None:
     for cell in read([["ett", text, 3]], separator)[0]:
         assert not cell.strip().startswith(tuple("=+-@＝＋－＠"))
 

@@ -18,7 +18,7 @@ class Item:
 
 
 def store(items: Sequence[Any]) -> BatchResponse:
-    """Store the items as a batch, treating odd numbers as already stored."""
+    """Run the items through `store_items`, with odd numbers treated as duplicates."""
 
     def store_part(part: LoadedItems[Item]) -> list[Outcome[Item]]:
         assert len(part.items) <= PART_ITEMS
@@ -39,7 +39,7 @@ def test_results_keep_their_order_across_chunks() -> None:
     assert (response.created, response.exists) == (PART_ITEMS + 1, PART_ITEMS)
 
 
-def test_after_100_errors_only_one_is_reported_per_item() -> None:
+def test_items_report_one_error_each_after_first_100_errors() -> None:
     bad = {str(number): number for number in range(8)}
     good = [{"number": 0}] * PART_ITEMS
     response = store([*[bad] * 11, *good, bad, bad])

@@ -57,7 +57,7 @@ def test_pending_connection_is_dropped_after_timeout(
     assert disconnected(connections) == [True, False, False]
 
 
-def test_body_reader_yields_during_many_small_reads() -> None:
+def test_many_small_body_reads_do_not_block_other_threads() -> None:
     others: list[int] = []
     eventlet.spawn(others.append, 1)
     reader = BodyReader(BytesIO(b"x" * 1000))
@@ -66,7 +66,7 @@ def test_body_reader_yields_during_many_small_reads() -> None:
     assert others == [1]
 
 
-def test_body_reader_stops_after_overlong_chunk_line() -> None:
+def test_body_reader_rejects_overlong_chunk_header() -> None:
     reader = BodyReader(BytesIO(b"5;" + b"x" * 100_000 + b"\r\n"))
     with pytest.raises(OSError, match="too long"):
         reader.readline()

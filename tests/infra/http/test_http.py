@@ -1,4 +1,4 @@
-"""Tests for the HTTP behaviour that all services share, in both modes."""
+"""Tests the HTTP behaviour that all services share, in embedded and real mode."""
 
 import gzip
 import json
@@ -73,8 +73,8 @@ def test_long_response_does_not_wait_for_delayed_tcp_ack(
             times.append(time.perf_counter() - began)
 
     assert len(answer.content) > 20_000
-    # TCP acknowledges immediately on a new connection, so only the later requests would show the 40
-    # ms delay.
+    # Only the later requests can show the 40 ms delay, because TCP does not delay ACKs on a new
+    # connection.
     assert min(times[30:]) < 0.035
 
 
@@ -110,7 +110,7 @@ def test_oversized_chunked_body_returns_413(system: System) -> None:
     problem(post(system, (b" " * 100_000 for _ in range(60))), 413)
 
 
-def test_unfinished_uploads_above_memory_limit_return_503(system: System) -> None:
+def test_uploads_get_503_when_body_memory_is_exhausted(system: System) -> None:
     size = 5_000_000
     beginning = (
         "POST /conversations/batch HTTP/1.1\r\nHost: slow\r\nContent-Type: application/json\r\n"
@@ -157,7 +157,7 @@ def test_malformed_chunks_return_400(embedded: System, chunks: bytes) -> None:
         assert (answer.status, answer.headers["Content-Type"]) == (400, PROBLEM)
 
 
-def test_responses_forbid_caching_and_pages_forbid_framing(system: System) -> None:
+def test_responses_have_cache_and_security_headers(system: System) -> None:
     answer = system.call("GET", "campaign", "/conversations?limit=1")
     assert answer.headers["Cache-Control"] == "no-store"
     assert answer.headers["X-Content-Type-Options"] == "nosniff"
@@ -166,7 +166,7 @@ def test_responses_forbid_caching_and_pages_forbid_framing(system: System) -> No
     assert "'unsafe-inline'" not in page.headers["Content-Security-Policy"].split("style-src")[0]
 
 
-def test_panel_answer_body_is_limited_to_2_kb(system: System) -> None:
+def test_panel_survey_answer_is_limited_to_2_kb(system: System) -> None:
     url = system.url("membership") + "/panel/answers"
     problem(requests.post(url, json={"token": " " * 2000}, timeout=90), 413)
     problem(requests.post(url, json={"token": " " * 1000}, timeout=90), 422)

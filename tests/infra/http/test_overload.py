@@ -44,7 +44,7 @@ def report(running: Running, unit: str = "1280") -> bytes:
 
 @contextmanager
 def paused(others: Sequence[Running]) -> Iterator[None]:
-    """Suspend these processes, because their feed reads would use up request slots."""
+    """Suspend the given services, so that their feed polling takes up no request slots."""
     for running in others:
         running.process.send_signal(signal.SIGSTOP)
     try:

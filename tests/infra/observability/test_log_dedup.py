@@ -49,7 +49,7 @@ def test_repeated_warning_is_logged_once_then_counted(
         "service": "campaign",
         "status": 503,
     }
-    # The ids are logged so that a request id reported by a user can be found.
+    # The summary lists the request ids, so that an operator can find a request that a user reports.
     first = list(range(1, 101))
     assert written[1:] == [{**counted, "times": 999, "correlation_ids": first}]
 
@@ -69,7 +69,7 @@ def test_warning_is_logged_again_after_a_quiet_interval(
 
 
 def fail(text: str) -> None:
-    """Log a ValueError if `text` is not a number, or else a ZeroDivisionError."""
+    """Log a ValueError for non-numeric text, or a ZeroDivisionError for a number."""
     try:
         number = int(text)
         print(number / 0)

@@ -18,7 +18,7 @@ def scraped(system: System, service: str) -> dict[str, Metric]:
 
 
 def value(system: System, at: str, name: str, /, **labels: str) -> float:
-    """Scrape the service `at`, and sum the samples of `name` that have these labels."""
+    """Return the sum of one service's Prometheus samples that match `name` and `labels`."""
     found = scraped(system, at)[name].samples
     return sum(one.value for one in found if labels.items() <= one.labels.items())
 
@@ -30,7 +30,7 @@ def wait_for(expected: float, system: System, at: str, name: str, /, **labels: s
 
 @IN_BOTH_MODES
 @pytest.mark.parametrize("service", SERVICES)
-def test_every_series_is_served_and_documented(system: System, service: str) -> None:
+def test_served_prometheus_metrics_match_documented_ones(system: System, service: str) -> None:
     found = {name for name in scraped(system, service) if name.startswith("samtal_")}
     goals = {"samtal_goal_value", "samtal_goal_target"}
     documented = {each.name for each in metrics()}
@@ -40,7 +40,7 @@ def test_every_series_is_served_and_documented(system: System, service: str) -> 
 
 @IN_BOTH_MODES
 @pytest.mark.long
-def test_conversation_raises_goal_gauge_and_lag_returns_to_zero(system: System) -> None:
+def test_goal_gauge_increases_after_conversation_is_reported(system: System) -> None:
     before = system.call("GET", "metrics", "/goals/conversations?unit=skane").json()["value"]
     today = clock.today().isoformat()
     report = {"unit": "1280", "arena": "door", "held_on": today, "count": 7}

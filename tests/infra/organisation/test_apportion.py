@@ -1,4 +1,4 @@
-"""Tests that `apportion` splits an integer into parts that add up to it."""
+"""Tests that `apportion` splits a total by weight without rounding losses."""
 
 from hypothesis import given
 from hypothesis import strategies as st

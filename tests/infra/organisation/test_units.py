@@ -38,7 +38,7 @@ def add(database: Database, code: str, kind: str, parent: str | None) -> None:
 
 
 def look_while_looking(database: Database, known: Units) -> list[int]:
-    """Read the tree from two overlapping requests, and return the size each one sees."""
+    """Read the unit tree in two overlapping requests, and return both trees' sizes."""
     trees: list[Tree] = []
     with database.read_only() as first, database.read_only() as second:
         slow: Any = Slow(first, lambda: trees.append(known.tree(second)))
@@ -53,7 +53,7 @@ def test_concurrent_request_never_sees_empty_tree_during_first_load(
     assert look_while_looking(database, Units()) == [1, 1]
 
 
-def test_concurrent_requests_see_new_tree_after_invalidate(
+def test_concurrent_requests_see_new_tree_after_cache_invalidation(
     database: Database,
 ) -> None:
     known = Units()
@@ -65,7 +65,7 @@ def test_concurrent_requests_see_new_tree_after_invalidate(
     assert look_while_looking(database, known) == [2, 2]
 
 
-def test_invalidate_during_a_load_makes_next_call_reload(database: Database) -> None:
+def test_tree_is_reloaded_if_invalidated_while_loading(database: Database) -> None:
     known = Units()
     add(database, "SE", "party", None)
     with database.read_only() as session:
@@ -92,7 +92,7 @@ def test_side_organisation_is_known_but_excluded_from_subtree(database: Database
     assert tree.within("ssu", "SE")
 
 
-def test_old_snapshot_does_not_cache_a_stale_tree(database: Database) -> None:
+def test_tree_read_in_old_transaction_is_not_cached(database: Database) -> None:
     known = Units()
     add(database, "SE", "party", None)
     with database.read_only() as old:

@@ -1,7 +1,7 @@
 """A helper script that prints the broker timeout after each connection attempt.
 
-It runs in its own process, monkey-patched like a service. `green_patience.py URIS` makes twenty
-attempts, simulates a million, and then marks the node as working.
+It also prints the timeout after a simulated million attempts, and after the broker has answered.
+Run it in its own process as `green_patience.py URIS`.
 """
 
 import infra.startup.runner  # noqa: F401, I001  it patches the standard library, so it comes first

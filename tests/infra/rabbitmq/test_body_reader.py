@@ -1,4 +1,4 @@
-"""Tests that AMQP frames and bodies are reassembled however the bytes are split."""
+"""Tests that AMQP frames and message bodies are reassembled from partial socket reads."""
 
 import socket
 from collections.abc import Iterator
@@ -85,7 +85,7 @@ def test_read_raises_after_broker_closes_connection(ends: Any) -> None:
     assert not transport.connected
 
 
-def test_body_handler_extracts_bodies_and_delegates_other_frames() -> None:
+def test_body_handler_assembles_message_bodies_from_frames() -> None:
     connection = Mock(bytes_recv=0)
     others = Mock()
     bodies: list[tuple[bytes, Address, bool]] = []

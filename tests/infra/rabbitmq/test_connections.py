@@ -80,7 +80,7 @@ def patience(count: int) -> list[float]:
     return found
 
 
-def test_cluster_timeout_starts_short_and_grows_per_attempt() -> None:
+def test_cluster_connection_timeout_grows_with_each_attempt() -> None:
     *tries, answered = patience(3)
     assert 1.0 < tries[0] < 1.2
     assert tries == sorted(tries)

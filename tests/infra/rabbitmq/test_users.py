@@ -18,7 +18,7 @@ def reaches(pattern: str, *names: str) -> list[str]:
     return [name for name in names if re.search(pattern, name)]
 
 
-def test_service_writes_own_exchange_and_reads_the_others() -> None:
+def test_service_can_publish_only_to_its_own_exchange() -> None:
     user = users.service("campaign")
     exchanges = [f"{name}.events" for name in SERVICES]
     assert reaches(user.write, *exchanges) == ["campaign.events"]
@@ -63,7 +63,7 @@ def test_password_is_stored_as_salted_hash() -> None:
     assert users.hashed("open sesame") != users.hashed("open sesame")
 
 
-def test_definitions_create_only_users_with_a_password(tmp_path: Path) -> None:
+def test_broker_definitions_create_only_users_with_passwords(tmp_path: Path) -> None:
     (tmp_path / "atlas").write_text("open sesame\n", encoding="utf-8")
     arguments = ["broker-definitions", "--passwords", str(tmp_path)]
     document = json.loads(samtal([*arguments, "--subscriber", "atlas"], tmp_path, {}).stdout)

@@ -39,7 +39,7 @@ def test_signed_token_carries_subject_scopes_and_unit() -> None:
     assert holder.scopes == {"campaign:read", "campaign:write", "campaign:report"}
 
 
-def test_resource_token_is_rejected_for_other_resources() -> None:
+def test_token_for_one_resource_is_rejected_for_others() -> None:
     tokens = Tokens(Secrets(token_key=TOKEN_KEY))
     thing = uuid4()
     signed = tokens.sign("kim", "campaign:answer", "SE", 60, resource=str(thing))
@@ -58,7 +58,8 @@ def test_expired_token_is_rejected() -> None:
 
 
 def test_cached_token_expires(monkeypatch: pytest.MonkeyPatch) -> None:
-    # The monotonic time is part of the cache key, so the second call uses the cache.
+    # Freeze the monotonic clock, which is part of the cache key, so that the second call is a cache
+    # hit.
     monkeypatch.setattr(time, "monotonic", lambda: 1000.0)
     tokens = Tokens(Secrets(token_key=TOKEN_KEY))
     header = f"Bearer {tokens.sign('kim', 'campaign:read', 'SE', 60)}"
@@ -103,7 +104,7 @@ def test_only_keys_in_the_jwks_are_accepted(tmp_path: Path) -> None:
             tokens.caller(f"Bearer {token}")
 
 
-def test_service_limited_token_is_rejected_by_other_services() -> None:
+def test_token_is_accepted_only_by_services_it_names() -> None:
     secrets = Secrets(token_key=TOKEN_KEY)
     token = Tokens(secrets).sign("atlas", "events:read", "SE", 60, ["campaign", "training"])
     for service in ("campaign", "training"):
@@ -138,7 +139,7 @@ def publish(jwks: Path, **keys: ec.EllipticCurvePrivateKey | rsa.RSAPrivateKey) 
     jwks.write_text(json.dumps({"keys": entries}))
 
 
-def test_cached_key_survives_issuer_outage_but_not_withdrawal(
+def test_cached_public_key_is_trusted_until_issuer_removes_it(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     old, new = (ec.generate_private_key(ec.SECP256R1()) for _ in range(2))
@@ -178,7 +179,7 @@ def test_token_with_wrong_algorithm_for_its_key_is_rejected(tmp_path: Path) -> N
             tokens.caller(f"Bearer {token}")
 
 
-def test_service_verifies_operator_tokens_but_cannot_sign(
+def test_service_can_verify_tokens_but_not_sign_them(
     tmp_path: Path,
 ) -> None:
     key = ed25519.Ed25519PrivateKey.generate()

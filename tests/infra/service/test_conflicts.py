@@ -1,4 +1,4 @@
-"""Tests that a service with colliding feature classes fails at import time."""
+"""Tests that a service fails at import if two feature mixins share a name or route."""
 
 import pytest
 
@@ -46,6 +46,6 @@ def test_same_name_in_two_features_is_rejected(name: str) -> None:
         type("Both", features, {})
 
 
-def test_distinct_http_methods_and_overridable_names_do_not_conflict() -> None:
+def test_features_can_share_url_with_different_http_methods() -> None:
     features = feature("read", "/areas"), feature("add", "/areas", "POST"), feature("read_gauges")
     assert issubclass(type("All", features, {}), Service)

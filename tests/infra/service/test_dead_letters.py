@@ -1,4 +1,4 @@
-"""Tests for the dead letter routes (list, retry, discard) in both modes."""
+"""Tests the HTTP routes that list, retry and discard dead letters."""
 
 import json
 from base64 import b64decode
@@ -26,7 +26,7 @@ WRONG = {"unit": UNIT, "held_on": "2026-03-03", "count": "many"}
 
 @dataclass
 class Site:
-    """A running system in one mode, with helpers to make events fail."""
+    """A running system, with helpers that create and inspect dead letters."""
 
     system: System
     offer: Callable[[dict[str, Any]], None]
@@ -47,13 +47,13 @@ class Site:
         return result
 
     def kept(self) -> dict[str, Any]:
-        """Wait until there is a dead letter, and return it. There must be only one."""
+        """Wait for exactly one dead letter and return it."""
         (letter,) = eventually(self.letters, "there is a letter")
         result: dict[str, Any] = letter
         return result
 
     def report(self) -> None:
-        """Log three conversations in the unit."""
+        """Report three conversations for the test branch."""
         report = {"id": str(uuid4()), "unit": UNIT, "arena": "door", "count": 3}
         body = {**report, "held_on": "2026-03-03"}
         assert self.system.call("POST", "campaign", "/conversations", body).status_code == 201
@@ -77,7 +77,10 @@ def own(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Site]:
 
 @pytest.fixture
 def shared(real: System, broker: RabbitServer, databases: PostgresServer) -> Site:
-    """The shared real-mode system. Invalid events go straight to the broker, not the feed."""
+    """The shared system on RabbitMQ and PostgreSQL.
+
+    Invalid events are sent straight to the broker, so they never enter the shared event feed.
+    """
 
     def offer(event: dict[str, Any]) -> None:
         body = json.dumps({**event, "position": 2**40, "epoch": "none"}).encode()
@@ -197,8 +200,8 @@ def test_binary_body_is_shown_as_base64(site: Site, broker: RabbitServer) -> Non
     assert site.call("POST", "/retry", {"ids": [letter["id"]]}).json() == {"retried": 1}
     assert site.kept()["attempts"] == 2
     assert site.call("POST", "/discard", {"all": True}).json() == {"discarded": 1}
-    # Membership gets the same message. Discard its letter too, or later tests would see it as
-    # lagging.
+    # The membership service received the same message. Discard that dead letter too, or later tests
+    # would see the service as lagging.
     discard = partial(site.call, "POST", "/discard", {"all": True}, "membership")
     eventually(lambda: discard().json()["discarded"], "membership has discarded its letter")
     site.system.settle()

@@ -58,7 +58,7 @@ def test_unwritable_home_folder_is_rejected(
         preflight.check(config, ["metrics"])
 
 
-def test_home_that_is_a_file_raises_config_error(
+def test_home_path_pointing_to_file_raises_config_error(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     (tmp_path / "file").write_text("")

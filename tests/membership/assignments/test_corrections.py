@@ -1,4 +1,4 @@
-"""Tests for voiding an assignment that was a mistake."""
+"""Tests for voiding a role assignment that was recorded by mistake."""
 
 from uuid import UUID
 
@@ -23,7 +23,7 @@ def void(database: Database, assignment_id: UUID) -> bool:
         return void_assignment(session, assignment_id)[1]
 
 
-def test_voided_assignment_frees_its_post_and_is_not_listed(
+def test_voiding_assignment_frees_elected_post_for_another_member(
     database: Database, vault: Vault
 ) -> None:
     holder, successor = seed_member(database, vault), seed_member(database, vault)
@@ -45,7 +45,9 @@ def test_voided_assignment_frees_its_post_and_is_not_listed(
         assert first_assignment_day(session, holder) is None
 
 
-def test_voiding_first_assignment_marks_next_one_as_first(database: Database, vault: Vault) -> None:
+def test_first_flag_moves_to_next_assignment_after_voiding(
+    database: Database, vault: Vault
+) -> None:
     holder = seed_member(database, vault)
     mistake, real = assignment_request(holder), assignment_request(holder)
     create_assignment(database, mistake)

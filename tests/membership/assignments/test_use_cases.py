@@ -1,4 +1,4 @@
-"""Tests for starting, ending and listing assignments."""
+"""Tests for starting, ending and listing members' role assignments."""
 
 from dataclasses import replace
 from datetime import date, timedelta
@@ -46,13 +46,12 @@ LATER = date(2024, 9, 1)
 
 
 def end(database: Database, assignment: Assignment, on: date) -> tuple[Assignment, bool]:
-    """End an assignment."""
     with database.transaction() as session:
         return end_assignment(session, assignment.id, on)
 
 
 def invalid_fields(database: Database, request: AssignmentRequest) -> set[str]:
-    """Assert that the request is rejected without side effects, and return the bad fields."""
+    """Assert that the request is rejected, and return the names of the invalid fields."""
     with pytest.raises(Invalid) as refused:
         create_assignment(database, request)
     with database.read_only() as session:
@@ -88,7 +87,7 @@ def test_assignment_is_stored_and_published(database: Database, vault: Vault) ->
     ]
 
 
-def test_ending_assignment_publishes_assignment_ended(database: Database, vault: Vault) -> None:
+def test_ending_assignment_publishes_event(database: Database, vault: Vault) -> None:
     assignment, _ = create_assignment(
         database, assignment_request(seed_member(database, vault), role="mentor")
     )
@@ -103,7 +102,7 @@ def test_ending_assignment_publishes_assignment_ended(database: Database, vault:
     assert (data["first"], data["days_since_joined"]) == (True, 26)
 
 
-def test_first_flag_is_set_once_per_member(database: Database, vault: Vault) -> None:
+def test_only_one_assignment_per_member_is_flagged_first(database: Database, vault: Vault) -> None:
     holder, other = seed_member(database, vault), seed_member(database, vault)
     create_assignment(database, assignment_request(holder))
     create_assignment(database, assignment_request(holder, started_on=JOINED))
@@ -152,7 +151,7 @@ def test_ending_twice_conflicts_only_if_dates_differ(database: Database, vault: 
 
 
 @pytest.mark.parametrize("on", [STARTED - timedelta(days=1), TOMORROW])
-def test_end_date_before_start_or_in_future_is_rejected(
+def test_end_date_must_be_between_start_date_and_today(
     database: Database, vault: Vault, on: date
 ) -> None:
     assignment, _ = create_assignment(database, assignment_request(seed_member(database, vault)))
@@ -196,9 +195,7 @@ def test_unknown_or_former_member_cannot_be_assigned(database: Database, vault: 
     assert invalid_fields(database, assignment_request(gone)) == {"member_id"}
 
 
-def test_assignment_rejects_unknown_unit_closed_unit_and_side_organisation(
-    database: Database, vault: Vault
-) -> None:
+def test_assignment_in_ineligible_unit_is_rejected(database: Database, vault: Vault) -> None:
     holder = seed_member(database, vault)
     with database.transaction() as session:
         club = unit_request("1280-x", "club", "1280", on=JOINED)
@@ -212,7 +209,7 @@ def test_assignment_rejects_unknown_unit_closed_unit_and_side_organisation(
 
 
 @pytest.mark.parametrize("day", [JOINED - timedelta(days=1), TOMORROW])
-def test_start_date_before_joining_or_in_future_is_rejected(
+def test_start_date_must_be_between_join_date_and_today(
     database: Database, vault: Vault, day: date
 ) -> None:
     assert invalid_fields(
@@ -334,7 +331,7 @@ def test_assignments_are_exported_and_erased_per_member(database: Database, vaul
     assert "member_id" not in exported
 
 
-def test_merge_moves_assignments_to_target(database: Database, vault: Vault) -> None:
+def test_merge_moves_assignments_to_surviving_member(database: Database, vault: Vault) -> None:
     gone, target = seed_member(database, vault), seed_member(database, vault)
     create_assignment(database, assignment_request(gone))
 

@@ -20,7 +20,7 @@ from tests.membership.factories.members import edition_unit, seed_member, small_
 
 @pytest.fixture
 def small_with_club(empty: Database) -> Database:
-    """A database with the small edition and a club."""
+    """A database with the small test organisation and one club."""
     with empty.transaction() as session:
         edition = [*small_edition(), edition_unit("0001-ssu", "club", "0001")]
         load_edition(session, edition, national=False)

@@ -1,4 +1,4 @@
-"""Tests that events from other services fulfil and reopen commitments."""
+"""Tests that events from other services fulfil or reopen a unit's commitments."""
 
 from dataclasses import replace
 from datetime import date
@@ -40,7 +40,7 @@ HANDLERS = {
 
 
 def fact_event(event_type: str, unit: str, day: date = DAY, **data: Any) -> Event:
-    """Build an event for the given day, with only the fields that membership reads."""
+    """Build an event for the given day, with only the fields that this service reads."""
     data |= {"unit": unit, "completed_on" if "course" in event_type else "held_on": day}
     source, time = event_type.split(".", maxsplit=1)[0], f"{day}T10:00:00Z"
     return Event(uuid4(), source, event_type, time, data, 1, "epoch")
@@ -141,7 +141,7 @@ def test_non_matching_event_does_not_fulfil_commitment(
     assert fulfilled_on(small_database, unit, key) is None
 
 
-def test_previous_year_goal_counts_towards_that_year(small_database: Database) -> None:
+def test_late_goal_event_fulfils_commitment_for_previous_year(small_database: Database) -> None:
     handle(small_database, status_changed("norr", "missed", year=2024))
 
     assert fulfilled_on(small_database, "SE", "campaign.break_down") is None
@@ -174,7 +174,7 @@ def test_voided_course_completion_does_not_fulfil_commitment(small_database: Dat
     assert fulfilled_on(small_database, "SE", "campaign.academy") is None
 
 
-def test_facts_may_arrive_in_any_order(small_database: Database) -> None:
+def test_fulfilment_does_not_depend_on_event_order(small_database: Database) -> None:
     orders = list(
         permutations(
             [conversation_logged, conversation_logged, conversation_voided, conversation_voided]
@@ -188,7 +188,7 @@ def test_facts_may_arrive_in_any_order(small_database: Database) -> None:
         assert fulfilled_on(small_database, "0001", "campaign.run", day.year) == day
 
 
-def test_manual_fulfilment_survives_voided_conversation(small_database: Database) -> None:
+def test_voiding_conversation_keeps_manually_fulfilled_commitment(small_database: Database) -> None:
     with small_database.transaction() as session:
         fulfil_commitment(session, load_tree(session), "0001", "campaign.run", LATER)
 
@@ -207,7 +207,7 @@ def test_manual_fulfilment_survives_voided_conversation(small_database: Database
         ("volunteer_campaign", "organise.delegate_roles"),
     ],
 )
-def test_role_fulfils_commitment_while_it_is_held(
+def test_commitment_is_fulfilled_while_required_role_is_filled(
     database: Database, vault: Vault, role: str, key: str
 ) -> None:
     requests = [assignment_request(seed_member(database, vault), role=role) for _ in "ab"]
@@ -223,7 +223,7 @@ def test_role_fulfils_commitment_while_it_is_held(
     assert fulfilled_on(database, "1280", key, 2024) == STARTED
 
 
-def test_follow_up_by_district_fulfils_weak_areas_commitment(
+def test_weak_areas_commitment_is_fulfilled_by_district_follow_up(
     small_database: Database, vault: Vault
 ) -> None:
     request = FollowUpRequest(id=uuid4(), unit="0001", agreed_on=DAY, until=LATER, text=None)
@@ -257,7 +257,7 @@ def test_conversation_fulfils_commitment_until_voided(system: System) -> None:
     eventually(lambda: not is_fulfilled(), "the void undoes it")
 
 
-def test_repeat_conversation_on_same_day_does_not_trigger_publication(
+def test_second_conversation_on_same_day_publishes_nothing(
     small_database: Database,
 ) -> None:
     def wakes(each: Event) -> bool:

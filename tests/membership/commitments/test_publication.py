@@ -1,4 +1,4 @@
-"""Tests for the events published when facts fulfil or reopen a commitment."""
+"""Tests the events published when a unit's commitment is fulfilled or reopened."""
 
 from datetime import date
 from uuid import UUID
@@ -22,7 +22,7 @@ Change = tuple[str, str, str]
 
 
 def publish_changes(database: Database) -> list[Change]:
-    """Run the publication job, and return (event, key, day) for each new event."""
+    """Run the publishing job and return (event name, commitment key, date) per new event."""
     with database.transaction() as session:
         clear_published(session)
         while publish_commitments(session):
@@ -37,7 +37,7 @@ def count_fact(database: Database, fact: str, day: date, change: int = 1) -> Non
         count_facts(session, [("0001", fact, day)], change)
 
 
-def test_published_fulfilment_follows_earliest_remaining_fact(small_database: Database) -> None:
+def test_published_fulfilment_date_is_earliest_activity_date(small_database: Database) -> None:
     count_fact(small_database, "open_activity", DAY)
     count_fact(small_database, "open_activity", LATER)
     assert publish_changes(small_database) == [
@@ -68,7 +68,7 @@ def test_only_yearly_commitments_are_published_every_year(small_database: Databa
     ]
 
 
-def test_commitments_of_other_levels_are_not_published(small_database: Database) -> None:
+def test_branch_activity_publishes_only_branch_commitments(small_database: Database) -> None:
     count_fact(small_database, "activity.union_meeting", DAY)
 
     assert publish_changes(small_database) == [("fulfilled", "union.activity", "2025-03-01")]
@@ -98,7 +98,9 @@ def test_role_commitment_stays_fulfilled_until_last_assignment_ends(
     assert publish_changes(database) == [("reopened", OFFICER, "2025-10-01")]
 
 
-def test_voided_assignment_does_not_delay_reopening(database: Database, vault: Vault) -> None:
+def test_commitment_reopens_when_only_voided_assignment_remains(
+    database: Database, vault: Vault
+) -> None:
     requests = [
         assignment_request(seed_member(database, vault), role="programme_officer", started_on=day)
         for day in (EARLY, LATER)
@@ -113,7 +115,7 @@ def test_voided_assignment_does_not_delay_reopening(database: Database, vault: V
     assert publish_changes(database) == [("reopened", OFFICER, "2025-03-01")]
 
 
-def test_note_changes_publishes_commitments_for_existing_assignments(
+def test_existing_assignment_is_published_once_marked_as_changed(
     database: Database, vault: Vault
 ) -> None:
     create_assignment(

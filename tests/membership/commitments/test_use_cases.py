@@ -1,4 +1,4 @@
-"""Tests for recording and listing the commitments that units fulfil."""
+"""Tests for recording and listing the reform commitments that party units fulfil."""
 
 import re
 from collections import Counter
@@ -49,7 +49,7 @@ def row(database: Database, unit: str, key: str, year: int = 2025) -> Row:
     return found
 
 
-def test_catalogue_matches_reform_programme() -> None:
+def test_catalogue_lists_all_32_programme_commitments() -> None:
     assert len(CATALOGUE) == 32
     assert REFORMS == ("organise", "planning", "digital", "campaign", "union")
     assert Counter(level for each in CATALOGUE.values() for level in each.levels) == {
@@ -72,7 +72,7 @@ def test_commitments_have_swedish_and_english_text(small_database: Database) -> 
     assert len({each.undertaking_sv for each in CATALOGUE.values()}) == 32
 
 
-def test_commitment_is_fulfilled_and_published_once(small_database: Database) -> None:
+def test_fulfilling_commitment_twice_publishes_one_event(small_database: Database) -> None:
     first, again = fulfil(small_database, "0001", ONCE), fulfil(small_database, "0001", ONCE)
 
     assert first.fulfilled_on == again.fulfilled_on == DAY
@@ -142,7 +142,7 @@ def test_unit_at_wrong_level_cannot_fulfil_commitment(
     assert published_events(small_database) == []
 
 
-def test_future_date_closed_unit_and_unknown_key_are_rejected(small_database: Database) -> None:
+def test_invalid_fulfilment_is_rejected(small_database: Database) -> None:
     with small_database.transaction() as session:
         closing = UnitPatch(on=DAY, open=False, name=None, parent=None)
         change_unit(session, lock_tree(session), "0003", closing)

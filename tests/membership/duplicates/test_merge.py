@@ -35,18 +35,19 @@ def join_in(session: Session, vault: Vault, **changes: Any) -> Member:
 
 
 def leave_in(session: Session, member: Member, left_on: date, reason: str = "unpaid") -> None:
-    """End the membership."""
     end_membership(session, member.id, LeaveRequest(left_on=left_on, reason=reason))
 
 
 def transfer_in(session: Session, member: Member, unit: str, on: date) -> None:
-    """Transfer the member."""
     tree = lock_tree(session)
     transfer_member(session, tree, member.id, TransferRequest(unit=unit, on=on))
 
 
 def merge_in(session: Session, vault: Vault, mistake: UUID, into: UUID, reach: Any = str) -> bool:
-    """Merge `mistake` into `into`. Returns False if they were already merged."""
+    """Merge the duplicate member `mistake` into the member `into`.
+
+    Returns False if the two were already merged.
+    """
     return merge_members(session, vault, mistake, into, reach)[1]
 
 
@@ -63,9 +64,7 @@ def merged(database: Database) -> list[Row]:
     return [data for name, data in published_events(database) if name == "member_merged"]
 
 
-def test_merge_marks_duplicate_and_publishes_member_merged(
-    database: Database, vault: Vault
-) -> None:
+def test_merge_publishes_member_merged_event(database: Database, vault: Vault) -> None:
     with database.transaction() as session:
         mistake, into = join_in(session, vault), join_in(session, vault)
         transfer_in(session, mistake, "0114", date(2024, 6, 1))
@@ -99,7 +98,7 @@ def test_merge_marks_duplicate_and_publishes_member_merged(
         assert get_row(session, Member, into.id).status == "member"
 
 
-def test_merge_event_omits_leave_fields_for_current_member(
+def test_merge_event_for_current_member_has_no_leaving_date(
     database: Database, vault: Vault
 ) -> None:
     with database.transaction() as session:
@@ -112,9 +111,9 @@ def test_merge_event_omits_leave_fields_for_current_member(
 
 
 def rejoined(session: Session, vault: Vault) -> Member:
-    """Create a member with three memberships and one transfer in each.
+    """Create a current member who has left and rejoined twice.
 
-    The last membership is still open.
+    The member transfers to another unit once in each of the three memberships.
     """
     member = join_in(session, vault)
     transfer_in(session, member, "0114", date(2024, 6, 1))
@@ -210,7 +209,7 @@ def test_merge_requires_access_to_both_members(session: Session, vault: Vault) -
     assert (here.status, there.status) == ("member", "member")
 
 
-def test_merge_fills_missing_target_details_from_duplicate(session: Session, vault: Vault) -> None:
+def test_merge_copies_missing_details_from_duplicate(session: Session, vault: Vault) -> None:
     prospect = uuid4()
     mistake = join_in(
         session,
@@ -253,7 +252,7 @@ def test_merge_clears_personal_data_of_duplicate(session: Session, vault: Vault)
     assert mistake.competences == []
 
 
-def test_replayed_join_is_recognised_after_merge(database: Database, vault: Vault) -> None:
+def test_registration_stays_idempotent_after_merge(database: Database, vault: Vault) -> None:
     request = join_request()
     with database.transaction() as session:
         tree = lock_tree(session)
@@ -267,7 +266,9 @@ def test_replayed_join_is_recognised_after_merge(database: Database, vault: Vaul
     assert (again.status, new) == ("merged", False)
 
 
-def test_merge_moves_personal_number_index_to_target(session: Session, vault: Vault) -> None:
+def test_personal_number_identifies_surviving_member_after_merge(
+    session: Session, vault: Vault
+) -> None:
     mistake, into = join_in(session, vault, personal_number=NUMBER), join_in(session, vault)
     mistaken = personal_data_of(session, vault, mistake)
 
@@ -276,7 +277,8 @@ def test_merge_moves_personal_number_index_to_target(session: Session, vault: Va
     with pytest.raises(Duplicate) as refused:
         join_in(session, vault, personal_number=NUMBER)
     assert refused.value.member_id == into.id
-    # The target has a different name and e-mail, so the duplicate's can be registered again.
+    # The duplicate's name and email are free again, because the surviving member has different
+    # ones.
     join_in(session, vault, name=mistaken["name"], email=mistaken["email"])
 
 
@@ -327,7 +329,9 @@ def test_new_member_can_be_merged_into_former_member(database: Database, vault: 
     assert (data["member_id"], data["joined_on"]) == (str(anew.id), clock.today().isoformat())
 
 
-def test_merged_member_keeps_only_identifying_indexes(session: Session, vault: Vault) -> None:
+def test_merge_removes_duplicate_from_probable_match_indexes(
+    session: Session, vault: Vault
+) -> None:
     mistake, into = join_in(session, vault), join_in(session, vault)
     merge_in(session, vault, mistake.id, into.id)
     session.flush()

@@ -34,7 +34,7 @@ def join_all_in(session: Session, vault: Vault, *requests: MemberRequest) -> lis
 
 
 def duplicate_pairs(session: Session, unit: str = "SE", limit: int = 100) -> list[tuple[Any, ...]]:
-    """Return (first, second, reasons) for all of a unit's pairs, across all pages."""
+    """Return (first id, second id, reasons) for each probable duplicate pair in the unit."""
     rows: list[tuple[Any, ...]] = []
     query = UnitPageQuery(unit=unit, limit=limit, cursor=None)
     tree = lock_tree(session)
@@ -57,7 +57,7 @@ def duplicate_pairs(session: Session, unit: str = "SE", limit: int = 100) -> lis
         ({"name": "Anna Andersson", "birth_date": date(1980, 1, 2)}, "name_and_birth_date"),
     ],
 )
-def test_members_sharing_a_detail_are_listed_as_pair(
+def test_members_with_matching_details_are_listed_as_duplicates(
     session: Session, vault: Vault, same: dict[str, Any], reason: str
 ) -> None:
     first, second = join_all_in(session, vault, join_request(**same), join_request(**same))
@@ -68,7 +68,9 @@ def test_members_sharing_a_detail_are_listed_as_pair(
     assert duplicate_pairs(session) == [(first, second, [reason])]
 
 
-def test_birth_date_is_matched_against_personal_number(session: Session, vault: Vault) -> None:
+def test_duplicate_check_derives_birth_date_from_personal_number(
+    session: Session, vault: Vault
+) -> None:
     by_number = {"birth_date": None, "personal_number": personal_number_of("19800102")}
     requests = join_request(name="Anna Andersson"), join_request(name="Anna Andersson", **by_number)
     first, second = join_all_in(session, vault, *requests)
@@ -99,7 +101,7 @@ def test_value_shared_by_too_many_members_is_ignored(session: Session, vault: Va
     assert duplicate_pairs(session) == []
 
 
-def test_sharing_limit_ignores_members_of_other_units(session: Session, vault: Vault) -> None:
+def test_limit_on_shared_values_ignores_other_units(session: Session, vault: Vault) -> None:
     join_all_in(session, vault, *(join_request(**FAMILY) for _ in range(MAX_SHARING)))
     before = duplicate_pairs(session, "1280")
 
@@ -134,7 +136,7 @@ def test_member_with_erased_indexes_is_not_listed(session: Session, vault: Vault
 
 
 def dismiss(session: Session, first: UUID, second: UUID, reach: Any = ANYWHERE) -> None:
-    """Dismiss the pair as two different people."""
+    """Mark two suspected duplicates as different people."""
     dismiss_duplicate(session, DifferentRequest(first=first, second=second), reach)
 
 

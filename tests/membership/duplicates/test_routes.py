@@ -14,7 +14,7 @@ EVERYTHING = "membership:read membership:write membership:personal"
 
 
 def person_body(**changes: Any) -> Row:
-    """Return a join request body for a different person on each call."""
+    """Return a member registration body for a different person on each call."""
     body = {
         "id": str(uuid4()),
         "unit": "1280",
@@ -33,11 +33,11 @@ def post_person(membership: Running, **changes: Any) -> Row:
 
 
 def another_join(body: Row, **changes: Any) -> Row:
-    """Copy a join request body, giving the same person a new id."""
+    """Return a copy of a registration body with a new member id."""
     return {**body, "id": str(uuid4()), **changes}
 
 
-def test_duplicate_join_returns_409_with_field_and_member_id(
+def test_duplicate_registration_returns_409_with_existing_member_id(
     membership: Running,
 ) -> None:
     body = post_person(membership)
@@ -81,7 +81,7 @@ def test_duplicate_check_ignores_case_and_formatting(membership: Running) -> Non
         assert set(problem["errors"]) <= {"personal_number", "phone", "email"}
 
 
-def test_duplicate_error_for_former_member_suggests_rejoin(membership: Running) -> None:
+def test_registering_former_member_again_suggests_rejoining(membership: Running) -> None:
     body = post_person(membership)
     leaving = {"left_on": "2024-09-01", "reason": "unpaid"}
     post(membership, f"/members/{body['id']}/leave", leaving)
@@ -199,7 +199,7 @@ def test_merge_without_personal_scope_copies_no_personal_data(membership: Runnin
     assert stored["personal"]["phone"] is None
 
 
-def test_registering_member_as_prospect_writes_access_log(membership: Running) -> None:
+def test_access_is_logged_when_prospect_matches_existing_member(membership: Running) -> None:
     member = post_person(membership, unit="1082", email="jag@example.se")
     prospect = {"id": str(uuid4()), "unit": "1082", "source": "digital", "email": member["email"]}
     prospect["consent_at"] = "2026-01-01T10:00:00Z"

@@ -77,7 +77,7 @@ def test_voiding_merge_restores_details_and_assignments(database: Database, vaul
     assert names == ["merge_voided", "member_joined", "assignment_voided", "assignment_started"]
 
 
-def test_voiding_merge_reopens_assignments_ended_when_target_left(
+def test_voiding_merge_reopens_assignments_even_if_target_has_left(
     database: Database, vault: Vault
 ) -> None:
     anna, bo = seed_member(database, vault), seed_member(database, vault, phone=None)
@@ -92,7 +92,9 @@ def test_voiding_merge_reopens_assignments_ended_when_target_left(
         assert [each.id for each in lock_open_assignments(session, anna)] == [task.id]
 
 
-def test_voiding_merge_recomputes_first_flag_for_target(database: Database, vault: Vault) -> None:
+def test_voiding_merge_recomputes_which_assignment_is_first(
+    database: Database, vault: Vault
+) -> None:
     anna, bo = seed_member(database, vault), seed_member(database, vault, phone=None)
     create_assignment(database, assignment_request(anna))
     merge(database, vault, anna, bo)
@@ -142,7 +144,7 @@ def test_chained_merges_must_be_voided_in_reverse_order(database: Database, vaul
     assert void(database, vault, anna)
 
 
-def test_erasing_target_deletes_merge_details(database: Database, vault: Vault) -> None:
+def test_merge_cannot_be_voided_after_target_is_erased(database: Database, vault: Vault) -> None:
     anna, bo = seed_member(database, vault), seed_member(database, vault)
     merge(database, vault, anna, bo)
     leave(database, bo, clock.today())
@@ -154,7 +156,7 @@ def test_erasing_target_deletes_merge_details(database: Database, vault: Vault) 
         void(database, vault, anna)
 
 
-def test_merge_into_former_member_ends_tasks_until_voided(database: Database, vault: Vault) -> None:
+def test_merging_into_former_member_ends_open_assignments(database: Database, vault: Vault) -> None:
     anna, bo = seed_member(database, vault), seed_member(database, vault, phone=None)
     create_assignment(database, assignment_request(anna))
     create_mentorship(database, mentorship_request(seed_mentor(database, vault), anna))

@@ -14,7 +14,7 @@ COMPLETED = "training.course_completed.v1"
 
 
 def training_event(event_type: str, **data: Any) -> Event:
-    """Build an event with only the fields that membership reads."""
+    """Build a training event with only the fields that the membership service reads."""
     return Event(uuid4(), "training", event_type, "2024-05-06T10:00:00Z", data, 1, "epoch")
 
 
@@ -33,7 +33,7 @@ def obligation_opened(member_id: UUID, kind: str = "digital_introduction", **cha
 
 
 def obligation_met(before: Event, offered_on: date) -> Event:
-    """Build the `obligation_met` event that follows `before`."""
+    """Build an `obligation_met` event from the obligation's previous event, `before`."""
     later = {"version": before.data["version"] + 1, "offered_on": offered_on}
     return training_event(MET, **{**before.data, **later})
 

@@ -42,13 +42,13 @@ def clear_published(session: Session) -> None:
 
 
 def clear_outbox(database: Database) -> None:
-    """Like `clear_published`, in a transaction of its own."""
+    """Empty the outbox in a separate transaction."""
     with database.transaction() as session:
         clear_published(session)
 
 
 def join_request(**changes: Any) -> MemberRequest:
-    """Build a join request for a different person on each call."""
+    """Build a member registration request for a different person on each call."""
     person = people.somebody()
     request = {
         "id": uuid4(),
@@ -78,7 +78,7 @@ def join_request(**changes: Any) -> MemberRequest:
 def register_member(
     database: Database, vault: Vault, request: MemberRequest
 ) -> tuple[Member, bool]:
-    """Return the member, and False for a replayed request."""
+    """Register a member and return (member, whether the member was newly created)."""
     with database.transaction() as session:
         return join(session, lock_tree(session), request, vault)
 
@@ -138,7 +138,7 @@ def personal_number_of(day: str) -> str:
 
 
 def edition_unit(code: str, kind: str, parent: str | None, name: str = "") -> EditionUnit:
-    """Build an EditionUnit."""
+    """Build one unit entry of an organisation file."""
     return EditionUnit(
         code=code, name=name or code.title(), kind=kind, parent=parent, population=None
     )

@@ -1,4 +1,4 @@
-"""Shared helpers for the member panel tests."""
+"""Shared helpers for the tests of the member panel survey."""
 
 from datetime import date, timedelta
 from typing import Any
@@ -29,7 +29,7 @@ def seed_members(database: Database, vault: Vault, count: int, unit: str) -> lis
 
 
 def create_wave(database: Database, **changes: Any) -> Wave:
-    """Create a wave that is open today."""
+    """Create a survey wave that is open today."""
     request = {
         "id": uuid4(),
         "name": "Våren",
@@ -44,14 +44,17 @@ def create_wave(database: Database, **changes: Any) -> Wave:
 def invite(
     database: Database, wave_id: UUID, size: int, seed: int = 1
 ) -> list[tuple[UUID, str]] | None:
-    """Draw members and return (member id, token) pairs, or None for a replay."""
+    """Invite a random sample of members, and return (member id, token) pairs.
+
+    Returns None if the same request was already made.
+    """
     with database.transaction() as session:
         tree = load_tree(session)
         return invite_sample(session, tree, wave_id, InvitationsRequest(seed=seed, size=size))[1]
 
 
 def draw_tokens(database: Database, wave_id: UUID, size: int, seed: int = 1) -> list[str]:
-    """Draw members and return their tokens."""
+    """Invite a random sample of members to the survey, and return their tokens."""
     invitations = invite(database, wave_id, size, seed)
     assert invitations is not None
     return [token for _, token in invitations]
@@ -71,7 +74,7 @@ def answer_fields(**changes: Any) -> Row:
 
 
 def submit_answer(database: Database, token: str, **changes: Any) -> None:
-    """Submit a panel answer with the token."""
+    """Submit a survey answer using an invitation token."""
     with database.transaction() as session:
         record_answer(session, PanelRequest(token=token, **answer_fields(**changes)))
 
@@ -82,5 +85,5 @@ def end_wave(database: Database, wave_id: UUID) -> Wave:
 
 
 def closing_on(day: date) -> Row:
-    """Return `opens_on` and `closes_on` for a wave that closes on `day`."""
+    """Return `opens_on` and `closes_on` for a survey wave that closes on `day`."""
     return {"opens_on": day - timedelta(days=3), "closes_on": day}

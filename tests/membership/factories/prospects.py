@@ -17,10 +17,7 @@ from services.membership.units.use_cases import lock_tree
 CONSENT = datetime(2024, 3, 1, 12, tzinfo=UTC)
 CONSENT_DAY = date(2024, 3, 1)
 NUMBERS = count(1)
-"""Makes first names unique.
-
-Prospects with the same contact details and first name would be deduplicated.
-"""
+"""A counter for unique first names, so that test prospects are not deduplicated."""
 
 
 def prospect_request(**changes: Any) -> ProspectRequest:

@@ -25,7 +25,7 @@ TODAY = clock.today()
 
 
 def paid_request(days: int | None, **changes: Any) -> MemberRequest:
-    """Build a join request with the fee paid until `days` days from today."""
+    """Build a registration request for a member whose fee expires in `days` days."""
     until = None if days is None else TODAY + timedelta(days=days)
     return join_request(paid_until=until, **changes)
 
@@ -42,7 +42,7 @@ def ids(page: Page[Member]) -> list[UUID]:
     return [member.id for member in page.items]
 
 
-def test_lapsing_members_are_listed_by_earliest_expiry(database: Database, vault: Vault) -> None:
+def test_members_are_listed_by_earliest_fee_expiry(database: Database, vault: Vault) -> None:
     soon, past, last, _, _, today = create_members(
         database,
         vault,

@@ -1,4 +1,4 @@
-"""Tests for recording fee calls and scheduling the next call."""
+"""Tests for recording fee reminder calls and scheduling the next call."""
 
 from datetime import date, timedelta
 from uuid import UUID
@@ -28,7 +28,7 @@ TODAY = clock.today()
 def record_fee_call(
     database: Database, member_id: UUID, answer: str, days_ago: int = 0
 ) -> date | None:
-    """Record a fee call and return the day of the next call."""
+    """Record a fee reminder call and return the date of the next call."""
     request = FeeCallRequest(called_on=TODAY - timedelta(days=days_ago), answer=answer)
     with database.transaction() as session:
         return record_call(session, session.get_one(Member, member_id), request).call_again_on
@@ -67,7 +67,7 @@ def test_call_is_ignored_after_member_pays(database: Database, vault: Vault) -> 
         assert fee_calls(session, [member_id]) == {}
 
 
-def test_call_needs_paying_member_and_no_future_date(database: Database, vault: Vault) -> None:
+def test_invalid_fee_call_is_rejected(database: Database, vault: Vault) -> None:
     gone, never_paid, member_id = create_members(
         database, vault, paid_request(3), paid_request(None), paid_request(3)
     )

@@ -37,7 +37,7 @@ LATELY = TODAY - timedelta(days=20)
 
 
 def needs_by_unit(database: Database, unit: str, today: date = TODAY) -> dict[str, Row]:
-    """Return the support needs of the unit's children by code, greatest need first."""
+    """Return each child unit's support needs, keyed by unit code, greatest need first."""
     with database.read_only() as session:
         tree = load_tree(session)
         return {need.unit: asdict(need) for need in list_support_needs(session, tree, unit, today)}
@@ -94,7 +94,7 @@ def past_membership(member_id: UUID, unit: str, **days: date) -> PastMembership:
     return PastMembership(member_id=member_id, number=1, **where, **days)
 
 
-def test_unit_is_silent_after_90_days_without_activity(
+def test_unit_is_flagged_silent_after_90_inactive_days(
     small_database: Database, vault: Vault
 ) -> None:
     create_member(small_database, vault, unit="0001-by", joined_on=TODAY - INACTIVE_AFTER)
@@ -116,7 +116,7 @@ def test_unit_is_silent_after_90_days_without_activity(
 
 
 @pytest.mark.parametrize("fact", ["conversation", "activity", "course"])
-def test_conversations_activities_and_courses_update_heard_on(
+def test_conversation_activity_or_course_updates_last_activity_date(
     small_database: Database, fact: str
 ) -> None:
     with small_database.transaction() as session:
@@ -131,7 +131,7 @@ def test_conversations_activities_and_courses_update_heard_on(
     assert not needs_by_unit(small_database, "SE")["norr"]["silent"]
 
 
-def test_new_assignment_updates_heard_on(database: Database, vault: Vault) -> None:
+def test_new_assignment_updates_last_activity_date(database: Database, vault: Vault) -> None:
     request = assignment_request(
         create_member(database, vault, unit="1280", joined_on=LONG_AGO).id, started_on=LATELY
     )
@@ -140,7 +140,9 @@ def test_new_assignment_updates_heard_on(database: Database, vault: Vault) -> No
     assert needs_by_unit(database, "skane")["1280"]["heard_on"] == LATELY
 
 
-def test_voided_assignment_does_not_update_heard_on(database: Database, vault: Vault) -> None:
+def test_voided_assignment_does_not_update_last_activity_date(
+    database: Database, vault: Vault
+) -> None:
     request = assignment_request(
         create_member(database, vault, unit="1280", joined_on=LONG_AGO).id, started_on=LATELY
     )
@@ -179,7 +181,7 @@ def test_units_are_sorted_by_need_then_member_loss(
     ]
 
 
-def test_list_omits_closed_units_clubs_and_side_organisations(small_database: Database) -> None:
+def test_closed_units_clubs_and_side_organisations_are_not_listed(small_database: Database) -> None:
     with small_database.transaction() as session:
         tree = lock_tree(session)
         register_unit(session, tree, unit_request("0001-ssu", "club", "0001"))

@@ -1,4 +1,4 @@
-"""HTTP tests for who can read harassment reports, and for the access log."""
+"""HTTP tests for access control and access logging of harassment reports."""
 
 import sqlite3
 from contextlib import closing
@@ -12,7 +12,7 @@ SCOPES = "membership:read membership:personal"
 
 
 def read(membership: Running, subject: str) -> list[str]:
-    """Return the texts of the reports that `subject` can read."""
+    """Return the texts of the reports that the user `subject` can read."""
     headers = {
         "Authorization": f"Bearer {token_of(subject, '1280', SCOPES)}",
         "X-Purpose": "Trakasserier",
@@ -22,7 +22,7 @@ def read(membership: Running, subject: str) -> list[str]:
     return [item["text"] for item in response.json()["items"]]
 
 
-def test_reading_report_is_logged_under_report_id(membership: Running) -> None:
+def test_reading_report_is_recorded_in_access_log(membership: Running) -> None:
     contacts = [post_member(membership)["id"] for _ in range(2)]
     path, body = "/units/SE/harassment-contacts", {"members": contacts}
     of_district = token_of("the office", "skane")

@@ -34,7 +34,7 @@ def name(database: Database, unit: str, *members: UUID) -> None:
 
 
 def report(database: Database, vault: Vault, request: HarassmentReportRequest) -> bool:
-    """Report harassment. Returns False for a replayed request."""
+    """Submit a harassment report. Returns False if the same report already exists."""
     with database.transaction() as session:
         return report_harassment(session, vault, request)[1]
 
@@ -45,7 +45,7 @@ def report_request(unit: str = "SE") -> HarassmentReportRequest:
 
 
 def readable(database: Database, subject: object) -> list[UUID]:
-    """Return the ids of the reports that `subject` can read."""
+    """Return the ids of the reports that the user `subject` can read."""
     with database.read_only() as session:
         return [each.id for each in list_reports(session, str(subject), ALL).items]
 
@@ -86,7 +86,9 @@ def test_report_to_unit_without_contacts_is_rejected(database: Database, vault: 
         assert set(refused.value.errors) == {"unit"}
 
 
-def test_naming_contacts_rejects_branch_or_unknown_member(database: Database, vault: Vault) -> None:
+def test_contacts_with_invalid_unit_or_member_are_rejected(
+    database: Database, vault: Vault
+) -> None:
     one, other = seed_member(database, vault), seed_member(database, vault)
 
     for unit, members, field in (("1280", (one, other), "unit"), ("SE", (one, uuid4()), "members")):
@@ -95,7 +97,7 @@ def test_naming_contacts_rejects_branch_or_unknown_member(database: Database, va
         assert set(refused.value.errors) == {field}
 
 
-def test_unit_with_departed_contact_is_not_listed(database: Database, vault: Vault) -> None:
+def test_unit_is_not_listed_after_its_contact_leaves(database: Database, vault: Vault) -> None:
     one, other, third = (seed_member(database, vault) for _ in range(3))
     name(database, "skane", one, other)
     name(database, "SE", third, other)
@@ -106,7 +108,7 @@ def test_unit_with_departed_contact_is_not_listed(database: Database, vault: Vau
 
 
 @pytest.mark.parametrize("then", ["rejoin", "erase"])
-def test_former_contact_never_becomes_recipient_again(
+def test_contact_who_leaves_permanently_loses_access_to_reports(
     database: Database, vault: Vault, then: str
 ) -> None:
     one, other = seed_member(database, vault), seed_member(database, vault)

@@ -80,7 +80,7 @@ def curious_people(system: System, activity_id: str) -> int:
     return counts[activity_id]
 
 
-def test_activity_signup_counts_until_withdrawn_or_discarded(embedded: System) -> None:
+def test_withdrawn_or_discarded_signup_is_no_longer_counted(embedded: System) -> None:
     tomorrow = today() + timedelta(days=1)
     times = {"starts_at": f"{tomorrow}T17:00:00Z", "ends_at": f"{tomorrow}T19:00:00Z"}
     meeting = {"unit": UNIT, "kind": "theme_meeting", "title": "Skolan", "mode": "physical"}
@@ -103,7 +103,7 @@ def test_activity_signup_counts_until_withdrawn_or_discarded(embedded: System) -
     assert [curious_people(embedded, each) for each in (first, second)] == [0, 0]
 
 
-def test_withdrawing_form_with_member_id_does_not_erase_member(embedded: System) -> None:
+def test_form_cannot_erase_member_by_reusing_member_id(embedded: System) -> None:
     member = {"unit": UNIT, "joined_on": str(today()), "source": "digital", "name": "Kim Öst"}
     member_id = embedded.call("POST", "membership", "/members", member).json()["id"]
     form = register(embedded, name="Kim Dahl", id=member_id)
@@ -118,7 +118,7 @@ def test_withdrawing_form_with_member_id_does_not_erase_member(embedded: System)
     assert response.status_code == 201, response.text
 
 
-def test_funnel_does_not_reveal_whether_phone_belongs_to_member(embedded: System) -> None:
+def test_recruitment_statistics_do_not_reveal_member_phone_numbers(embedded: System) -> None:
     member = {"unit": "1287", "joined_on": "2024-05-06", "source": "digital", "name": "Eva Ek"}
     assert embedded.call("POST", "membership", "/members", {**member, "phone": "+46701740691"}).ok
 

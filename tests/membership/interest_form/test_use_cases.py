@@ -1,6 +1,6 @@
-"""Tests that a stranger cannot delete, alter or flood another person's request.
+"""Tests that an attacker cannot tamper with another person's interest form request.
 
-The stranger is assumed to know the person's name and phone number.
+The attacker is assumed to know the person's name and phone number.
 """
 
 from dataclasses import replace
@@ -60,7 +60,7 @@ class Form:
             discard_requests(session, session.get_one(Prospect, prospect_id))
 
     def wishes(self) -> dict[UUID, list[str]]:
-        """Return the wishes of each open prospect by id."""
+        """Return the wishes that each open prospect chose on the form, keyed by prospect id."""
         with self.database.read_only() as session:
             query = select(Prospect.id).where(Prospect.status.in_(OPEN_STATUSES))
             wishes = wishes_of(session, session.scalars(query).all())
@@ -76,7 +76,7 @@ def form(database: Database, vault: Vault) -> Form:
     return Form(database, vault)
 
 
-def test_wish_to_join_outranks_later_wishes(form: Form) -> None:
+def test_wish_to_join_takes_priority_over_later_form_choices(form: Form) -> None:
     for wish in ("know_more", "join", "come", "know_more"):
         form.send(wish=wish)
 
@@ -86,7 +86,7 @@ def test_wish_to_join_outranks_later_wishes(form: Form) -> None:
 
 
 @pytest.mark.parametrize("stranger_is_first", [True, False])
-def test_key_withdraws_only_its_own_request(form: Form, stranger_is_first: bool) -> None:
+def test_withdrawal_key_removes_only_its_own_request(form: Form, stranger_is_first: bool) -> None:
     wishes = ["join", "come"] if stranger_is_first else ["come", "join"]
     requests = {wish: form.send(wish=wish) for wish in wishes}
 
@@ -118,7 +118,7 @@ def test_withdrawal_keeps_prospect_registered_by_officer(form: Form) -> None:
     assert (form.wishes(), form.in_funnel()) == ({prospect.id: []}, 1)
 
 
-def test_signup_is_withdrawn_with_its_last_request(form: Form) -> None:
+def test_signup_remains_until_all_its_requests_are_withdrawn(form: Form) -> None:
     def withdrawn() -> list[object]:
         events = published_events(form.database)
         return [data["signup_id"] for name, data in events if name == "prospect_signup_withdrawn"]
@@ -135,7 +135,7 @@ def test_signup_is_withdrawn_with_its_last_request(form: Form) -> None:
 
 
 @pytest.mark.parametrize("contact", [{}, {"phone": None, "email": "kim@example.org"}])
-def test_phone_limit_caps_prospects_without_dropping_requests(
+def test_flooding_one_phone_number_does_not_drop_genuine_request(
     form: Form, contact: dict[str, Any]
 ) -> None:
     flood = [form.send(name=f"Namn {n}", wish="know_more", **contact) for n in range(12)]
@@ -147,7 +147,7 @@ def test_phone_limit_caps_prospects_without_dropping_requests(
     assert list(form.wishes().values()) == [["join"]]
 
 
-def test_unit_limit_refuses_known_and_unknown_people_alike(
+def test_daily_unit_limit_applies_equally_to_known_people(
     form: Form, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setattr("services.membership.interest_form.limits.MAX_DAILY_REQUESTS_PER_UNIT", 2)
@@ -168,7 +168,7 @@ def test_reusing_key_for_different_request_conflicts(form: Form) -> None:
         form.send_again(replace(form.send(wish="come"), wish="join"))
 
 
-def test_discard_erases_prospect_and_removes_it_from_funnel(form: Form) -> None:
+def test_discarding_prospect_erases_personal_data(form: Form) -> None:
     form.send()
     form.send(wish="come")
     (spam,) = form.wishes()
@@ -184,7 +184,7 @@ def test_discard_erases_prospect_and_removes_it_from_funnel(form: Form) -> None:
             claim_prospect(lock_prospects(session, {spam}, lambda _: True), spam, uuid4())
 
 
-def test_discard_rejects_prospect_registered_by_officer(form: Form) -> None:
+def test_prospect_registered_by_officer_cannot_be_discarded(form: Form) -> None:
     with pytest.raises(Conflict):
         form.discard(create_prospect(form.database, form.vault).id)
 

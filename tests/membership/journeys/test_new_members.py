@@ -78,7 +78,7 @@ def test_new_members_are_sorted_by_nearest_deadline(database: Database, vault: V
     assert rows[0]["education"]["due_on"] == ahead(90)
 
 
-def test_member_stays_listed_while_training_is_owed(database: Database, vault: Vault) -> None:
+def test_member_stays_listed_until_training_is_offered(database: Database, vault: Vault) -> None:
     owed, done = new(database, vault, 300), new(database, vault, 300)
     introduction = obligation_opened(done)
     handle_obligations(
@@ -89,7 +89,7 @@ def test_member_stays_listed_while_training_is_owed(database: Database, vault: V
 
 
 @pytest.mark.parametrize("source", ["import", "digital"])
-def test_join_date_decides_listing_regardless_of_source(
+def test_only_recently_joined_members_are_listed_regardless_of_source(
     database: Database, vault: Vault, source: str
 ) -> None:
     recent, veteran = (new(database, vault, days, source=source) for days in (10, 400))

@@ -1,4 +1,4 @@
-"""End-to-end tests that training events update a new member's journey."""
+"""End-to-end tests that training events update a new member's onboarding journey."""
 
 from uuid import uuid4
 

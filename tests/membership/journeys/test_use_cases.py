@@ -1,4 +1,4 @@
-"""Tests that a journey does not depend on the order or batching of its events."""
+"""Tests that a member's onboarding journey does not depend on event order."""
 
 from dataclasses import asdict
 from datetime import date
@@ -84,7 +84,7 @@ def test_journey_shows_dates_of_each_step(database: Database, vault: Vault) -> N
     assert nearest(database, new) == EDUCATION
 
 
-def test_member_without_events_has_empty_steps(database: Database, vault: Vault) -> None:
+def test_journey_is_empty_for_member_without_events(database: Database, vault: Vault) -> None:
     result = steps(database, seed_member(database, vault))
 
     assert result == {"introduction": None, "education": None, "first_activity_on": None}
@@ -117,7 +117,7 @@ def test_batch_can_hold_several_events_for_one_member(database: Database) -> Non
     assert nearest(database, other) == date(2024, 6, 6)
 
 
-def test_next_due_on_is_earliest_open_deadline(database: Database) -> None:
+def test_next_due_date_is_earliest_open_deadline(database: Database) -> None:
     new = uuid4()
     education = obligation_opened(new, "member_education", due_on=EDUCATION)
     handle_obligations(database, education)
@@ -127,7 +127,7 @@ def test_next_due_on_is_earliest_open_deadline(database: Database) -> None:
     assert nearest(database, new) == date(2024, 6, 6)
 
 
-def test_training_that_is_not_a_step_is_ignored(database: Database) -> None:
+def test_training_outside_onboarding_journey_is_ignored(database: Database) -> None:
     handle_obligations(database, obligation_opened(uuid4(), "leader_education"))
     handle_completions(database, course_completed(uuid4(), DONE, "academy"))
 
@@ -142,7 +142,7 @@ def test_attendance_by_unknown_member_creates_no_journey(database: Database) -> 
     assert rows(database) == 0
 
 
-def test_journey_keeps_earliest_completion_and_activity(database: Database, vault: Vault) -> None:
+def test_journey_keeps_earliest_course_and_activity_dates(database: Database, vault: Vault) -> None:
     new = seed_member(database, vault)
     for day in (date(2024, 8, 1), DONE, date(2024, 9, 1)):
         handle_completions(
@@ -158,7 +158,9 @@ def test_journey_keeps_earliest_completion_and_activity(database: Database, vaul
     assert result["first_activity_on"] == DONE
 
 
-def test_voided_completion_falls_back_to_next_completion(database: Database, vault: Vault) -> None:
+def test_journey_uses_next_completion_when_first_is_voided(
+    database: Database, vault: Vault
+) -> None:
     steps_in_order = [(DONE, 1), (DONE, -1), (EDUCATION, 1)]
     for order in permutations(steps_in_order):
         new = seed_member(database, vault)

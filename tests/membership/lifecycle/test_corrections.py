@@ -1,4 +1,4 @@
-"""Tests for voiding leaves and correcting memberships."""
+"""Tests for correcting memberships and undoing a member's departure."""
 
 from datetime import date, timedelta
 from typing import Any
@@ -43,7 +43,10 @@ LATER = date(2024, 10, 1)
 def stay(
     database: Database, member_id: UUID, left_on: date = LEFT, reach: Any = str
 ) -> dict[UUID, str]:
-    """Void a leave, and return the reason for each row that could not be reopened."""
+    """Undo a member's departure.
+
+    Returns a map of id to reason for the assignments and mentorships that could not be reopened.
+    """
     with database.transaction() as session:
         row = get_row(session, Member, member_id, lock=True)
         return void_leave(session, lock_tree(session), row, left_on, reach)
@@ -66,9 +69,7 @@ def event_names(database: Database) -> list[str]:
     return [name for name, _ in published_events(database)]
 
 
-def test_voiding_leave_restores_membership_assignments_and_mentorships(
-    database: Database, vault: Vault
-) -> None:
+def test_undoing_departure_restores_membership_and_roles(database: Database, vault: Vault) -> None:
     holder, mentee = seed_mentor(database, vault), seed_member(database, vault)
     post = elected_post_request(holder)
     create_assignment(database, post)
@@ -95,7 +96,9 @@ def test_voiding_leave_restores_membership_assignments_and_mentorships(
     assert published_events(database) == []
 
 
-def test_voiding_leave_reports_post_taken_by_successor(database: Database, vault: Vault) -> None:
+def test_undoing_departure_reports_that_elected_post_is_taken(
+    database: Database, vault: Vault
+) -> None:
     former, successor = seed_member(database, vault), seed_member(database, vault)
     post, task = elected_post_request(former), assignment_request(former)
     create_assignment(database, post)
@@ -111,7 +114,9 @@ def test_voiding_leave_reports_post_taken_by_successor(database: Database, vault
         assert [each.id for each in lock_open_assignments(session, former)] == [task.id]
 
 
-def test_voiding_leave_after_rejoin_combines_memberships(database: Database, vault: Vault) -> None:
+def test_undoing_departure_of_rejoined_member_combines_both_memberships(
+    database: Database, vault: Vault
+) -> None:
     holder = seed_member(database, vault)
     create_assignment(database, assignment_request(holder))
     leave(database, holder, LEFT)
@@ -132,7 +137,9 @@ def test_voiding_leave_after_rejoin_combines_memberships(database: Database, vau
     ]
 
 
-def test_voiding_leave_requires_access_to_previous_unit(database: Database, vault: Vault) -> None:
+def test_undoing_departure_requires_access_to_previous_unit(
+    database: Database, vault: Vault
+) -> None:
     holder = seed_member(database, vault)
     leave(database, holder, LEFT)
     rejoin(database, holder, "1281")
@@ -145,7 +152,7 @@ def test_voiding_leave_requires_access_to_previous_unit(database: Database, vaul
         stay(database, holder, reach=reach)
 
 
-def test_voiding_leave_with_wrong_date_is_rejected(database: Database, vault: Vault) -> None:
+def test_undoing_departure_with_wrong_date_is_rejected(database: Database, vault: Vault) -> None:
     former = seed_member(database, vault)
     leave(database, former, LEFT)
 
@@ -155,7 +162,7 @@ def test_voiding_leave_with_wrong_date_is_rejected(database: Database, vault: Va
     assert set(refused.value.errors) == {"left_on"}
 
 
-def test_leave_date_and_reason_can_be_corrected(database: Database, vault: Vault) -> None:
+def test_leaving_date_and_reason_can_be_corrected(database: Database, vault: Vault) -> None:
     former = seed_member(database, vault)
     create_assignment(database, assignment_request(former))
     leave(database, former, LEFT)
@@ -193,9 +200,7 @@ def test_join_date_and_unit_can_be_corrected(database: Database, vault: Vault) -
     assert published_events(database) == []
 
 
-def test_correcting_join_unit_updates_origin_of_first_transfer(
-    database: Database, vault: Vault
-) -> None:
+def test_correcting_original_unit_updates_first_transfer(database: Database, vault: Vault) -> None:
     moved = seed_member(database, vault)
     transfer(database, moved, "1281", LEFT)
     clear_outbox(database)
@@ -216,7 +221,7 @@ def test_correcting_join_unit_updates_origin_of_first_transfer(
         ({"left_on": LEFT}, "left_on"),
     ],
 )
-def test_invalid_correction_is_rejected_naming_field(
+def test_invalid_correction_error_names_the_field(
     database: Database, vault: Vault, changes: dict[str, Any], field: str
 ) -> None:
     holder = seed_member(database, vault)
@@ -230,7 +235,9 @@ def test_invalid_correction_is_rejected_naming_field(
     assert published_events(database) == []
 
 
-def test_unit_correction_conflicts_with_post_in_old_unit(database: Database, vault: Vault) -> None:
+def test_unit_cannot_be_corrected_while_member_holds_elected_post(
+    database: Database, vault: Vault
+) -> None:
     holder = seed_member(database, vault)
     create_assignment(database, elected_post_request(holder))
 
@@ -238,7 +245,7 @@ def test_unit_correction_conflicts_with_post_in_old_unit(database: Database, vau
         correct(database, holder, unit="1281")
 
 
-def test_imported_former_member_is_published_only_when_restored(
+def test_imported_leaver_publishes_no_events_until_reinstated(
     database: Database, vault: Vault
 ) -> None:
     imported = seed_member(database, vault, left_on=LEFT, reason="unpaid")
@@ -250,7 +257,7 @@ def test_imported_former_member_is_published_only_when_restored(
     assert event_names(database) == ["member_joined"]
 
 
-def test_corrections_do_not_publish_imported_past_membership(
+def test_corrections_publish_no_events_for_imported_past_membership(
     database: Database, vault: Vault
 ) -> None:
     imported = seed_member(database, vault, left_on=LEFT, reason="unpaid")

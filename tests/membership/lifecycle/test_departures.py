@@ -29,7 +29,7 @@ LEFT = date(2024, 9, 1)
 
 
 def ended(database: Database) -> dict[str, str]:
-    """Return the end date of each published `assignment_ended` event by assignment id."""
+    """Return the end dates of published `assignment_ended` events by assignment id."""
     facts = [data for name, data in published_events(database) if name == "assignment_ended"]
     return {data["assignment_id"]: data["ended_on"] for data in facts}
 
@@ -39,7 +39,7 @@ def ids(*requests: AssignmentRequest) -> set[str]:
     return {str(request.id) for request in requests}
 
 
-def test_leave_ends_all_assignments_and_mentorships(database: Database, vault: Vault) -> None:
+def test_leaving_ends_all_assignments_and_mentorships(database: Database, vault: Vault) -> None:
     holder = seed_mentor(database, vault)
     post, task = elected_post_request(holder, unit="skane"), assignment_request(holder)
     create_assignment(database, post)
@@ -71,7 +71,7 @@ def test_mentorship_ends_when_mentee_leaves(database: Database, vault: Vault) ->
         assert len(lock_open_assignments(session, one)) == 1
 
 
-def test_backdated_leave_ends_later_assignment_on_its_start_date(
+def test_backdated_departure_never_ends_assignment_before_it_started(
     database: Database, vault: Vault
 ) -> None:
     holder = seed_member(database, vault)
@@ -82,7 +82,9 @@ def test_backdated_leave_ends_later_assignment_on_its_start_date(
     assert list(ended(database).values()) == ["2024-10-01"]
 
 
-def test_leave_does_not_change_ended_assignments(database: Database, vault: Vault) -> None:
+def test_leaving_does_not_change_already_ended_assignments(
+    database: Database, vault: Vault
+) -> None:
     holder = seed_member(database, vault)
     assignment, _ = create_assignment(database, assignment_request(holder))
     with database.transaction() as session:
@@ -94,7 +96,7 @@ def test_leave_does_not_change_ended_assignments(database: Database, vault: Vaul
     assert [name for name, _ in published_events(database)] == ["member_left"]
 
 
-def test_transfer_ends_assignments_in_units_left_behind(database: Database, vault: Vault) -> None:
+def test_transfer_ends_assignments_in_former_units(database: Database, vault: Vault) -> None:
     holder = seed_member(database, vault)
     branch, district = elected_post_request(holder), elected_post_request(holder, unit="skane")
     party = elected_post_request(holder, unit="SE")

@@ -55,7 +55,9 @@ def close_branch(session: Session) -> Any:
     return change_unit(session, lock_tree(session), "0003", CLOSING)
 
 
-def test_join_fails_if_unit_closes_concurrently(small_postgresql: Database, vault: Vault) -> None:
+def test_registration_fails_if_unit_closes_concurrently(
+    small_postgresql: Database, vault: Vault
+) -> None:
     refused = during(small_postgresql, close_branch, join_work(vault)).exception()
 
     assert isinstance(refused, Invalid)
@@ -71,7 +73,7 @@ def test_closing_unit_fails_if_member_joins_concurrently(
     assert [name for name, _ in published_events(small_postgresql)] == ["member_joined"]
 
 
-def test_concurrent_joins_with_same_id_create_one_member(
+def test_concurrent_registrations_with_same_id_create_one_member(
     small_postgresql: Database, vault: Vault
 ) -> None:
     work = join_work(vault)
@@ -85,7 +87,7 @@ def test_concurrent_joins_with_same_id_create_one_member(
 NUMBER = "198001021230"
 
 
-def test_concurrent_joins_of_same_person_create_one_member(
+def test_concurrent_registrations_of_same_person_create_one_member(
     small_postgresql: Database, vault: Vault
 ) -> None:
     first, second = (join_work(vault, id=uuid4(), personal_number=NUMBER) for _ in range(2))
@@ -97,7 +99,7 @@ def test_concurrent_joins_of_same_person_create_one_member(
     assert [name for name, _ in published_events(small_postgresql)] == ["member_joined"]
 
 
-def test_concurrent_batches_reject_only_the_shared_person(
+def test_concurrent_batches_reject_only_person_present_in_both(
     small_postgresql: Database, vault: Vault
 ) -> None:
     def batch(session: Session) -> Any:
@@ -113,7 +115,7 @@ def test_concurrent_batches_reject_only_the_shared_person(
     assert len(published_events(small_postgresql)) == 5
 
 
-def test_concurrent_updates_to_same_personal_number_conflict(
+def test_two_members_cannot_concurrently_get_same_personal_number(
     small_postgresql: Database, vault: Vault
 ) -> None:
     with small_postgresql.transaction() as session:
@@ -207,7 +209,7 @@ def test_concurrent_requests_add_vocabulary_word_once(small_postgresql: Database
     assert not new
 
 
-def test_concurrent_edition_loads_are_serialised(small_postgresql: Database) -> None:
+def test_concurrent_organisation_imports_apply_changes_once(small_postgresql: Database) -> None:
     edition = [*small_edition(), edition_unit("0004", "branch", "syd")]
 
     def load(session: Session) -> EditionResponse:

@@ -61,7 +61,7 @@ def past_memberships(database: Database, former_member: Member) -> list[PastMemb
         return list(session.scalars(query.order_by(PastMembership.number)))
 
 
-def test_rejoin_publishes_member_joined_with_previous_left_on(
+def test_rejoin_event_includes_previous_leaving_date(
     database: Database, former_member: Member
 ) -> None:
     back, new = rejoin(database, former_member)
@@ -150,7 +150,7 @@ def test_unknown_member_cannot_rejoin(database: Database) -> None:
 
 
 @pytest.mark.parametrize("reason", LEAVE_REASONS)
-def test_rejoin_is_allowed_for_every_leave_reason(
+def test_member_can_rejoin_regardless_of_reason_for_leaving(
     database: Database, vault: Vault, reason: str
 ) -> None:
     with database.transaction() as session:
@@ -161,7 +161,7 @@ def test_rejoin_is_allowed_for_every_leave_reason(
 
 
 @pytest.mark.parametrize("day", [LEFT - timedelta(days=1), TOMORROW])
-def test_rejoin_date_before_leave_or_in_future_is_rejected(
+def test_rejoin_date_must_be_between_leaving_date_and_today(
     database: Database, former_member: Member, day: date
 ) -> None:
     with pytest.raises(Invalid) as refused:
@@ -173,7 +173,7 @@ def test_rejoin_date_before_leave_or_in_future_is_rejected(
 
 
 @pytest.mark.parametrize("unit", ["nowhere", "SE", "skane"])
-def test_rejoin_rejects_party_district_or_unknown_unit(
+def test_member_cannot_rejoin_unknown_or_non_local_unit(
     database: Database, former_member: Member, unit: str
 ) -> None:
     with pytest.raises(Invalid) as refused:
@@ -195,7 +195,7 @@ def test_member_cannot_leave_twice_on_same_day(database: Database, former_member
     assert leave(database, former_member.id, LEFT + timedelta(days=1), "death")[1]
 
 
-def test_replayed_old_leave_does_not_end_current_membership(
+def test_replaying_old_leave_request_does_not_end_current_membership(
     database: Database, former_member: Member
 ) -> None:
     rejoin(database, former_member, joined_on=LEFT)
@@ -206,7 +206,7 @@ def test_replayed_old_leave_does_not_end_current_membership(
         assert get_row(session, Member, former_member.id).status == "member"
 
 
-def test_replayed_old_rejoin_does_not_start_new_membership(
+def test_replaying_old_rejoin_request_does_not_start_new_membership(
     database: Database, former_member: Member
 ) -> None:
     rejoin(database, former_member)
@@ -239,7 +239,9 @@ def test_member_can_leave_and_rejoin_repeatedly(database: Database, former_membe
     assert [data["previous_left_on"] for name, data in facts if "joined" in name] == left[:-1]
 
 
-def test_replayed_join_after_rejoin_returns_stored_member(database: Database, vault: Vault) -> None:
+def test_registration_stays_idempotent_after_member_rejoins(
+    database: Database, vault: Vault
+) -> None:
     request = join_request()
     with database.transaction() as session:
         created, _ = join(session, lock_tree(session), request, vault)

@@ -74,9 +74,7 @@ def test_every_transfer_is_stored(database: Database, member: Member) -> None:
     ]
 
 
-def test_replayed_join_after_transfer_returns_stored_member(
-    database: Database, vault: Vault
-) -> None:
+def test_registration_stays_idempotent_after_transfer(database: Database, vault: Vault) -> None:
     request = join_request()
     with database.transaction() as session:
         created, _ = join(session, lock_tree(session), request, vault)
@@ -101,7 +99,7 @@ def test_former_member_cannot_be_transferred(database: Database, member: Member)
 
 
 @pytest.mark.parametrize("unit", ["nowhere", "SE", "skane"])
-def test_transfer_rejects_party_district_or_unknown_unit(
+def test_transfer_to_unknown_or_non_local_unit_is_rejected(
     database: Database, member: Member, unit: str
 ) -> None:
     with pytest.raises(Invalid) as refused:
@@ -120,7 +118,7 @@ def test_transfer_to_closed_unit_is_rejected(database: Database, member: Member)
 
 
 @pytest.mark.parametrize("on", [date(2024, 5, 5), clock.today() + timedelta(days=1)])
-def test_transfer_before_joining_or_in_future_is_rejected(
+def test_transfer_date_must_be_between_join_date_and_today(
     database: Database, member: Member, on: date
 ) -> None:
     with pytest.raises(Invalid) as refused:
@@ -130,7 +128,9 @@ def test_transfer_before_joining_or_in_future_is_rejected(
     assert published_events(database) == []
 
 
-def test_transfer_or_leave_cannot_predate_last_transfer(database: Database, member: Member) -> None:
+def test_transfer_or_departure_cannot_predate_last_transfer(
+    database: Database, member: Member
+) -> None:
     transfer(database, member.id, "0114", DAY)
 
     with pytest.raises(Invalid) as moving:
@@ -142,7 +142,7 @@ def test_transfer_or_leave_cannot_predate_last_transfer(database: Database, memb
     assert set(leaving.value.errors) == {"left_on"}
 
 
-def test_leave_after_transfer_is_published_with_new_unit(
+def test_member_left_event_names_new_unit_after_transfer(
     database: Database, member: Member
 ) -> None:
     transfer(database, member.id, "0114", DAY)

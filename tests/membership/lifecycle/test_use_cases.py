@@ -34,7 +34,9 @@ from tests.membership.factories.members import (
 TOMORROW = clock.today() + timedelta(days=1)
 
 
-def test_join_stores_member_and_publishes_member_joined(database: Database, vault: Vault) -> None:
+def test_registration_stores_member_and_publishes_member_joined(
+    database: Database, vault: Vault
+) -> None:
     request = join_request()
 
     member, new = register_member(database, vault, request)
@@ -55,14 +57,14 @@ def test_join_stores_member_and_publishes_member_joined(database: Database, vaul
     ]
 
 
-def test_join_without_id_generates_one(database: Database, vault: Vault) -> None:
+def test_registration_generates_missing_member_id(database: Database, vault: Vault) -> None:
     first, _ = register_member(database, vault, join_request(id=None))
     second, _ = register_member(database, vault, join_request(id=None))
 
     assert first.id != second.id
 
 
-def test_replayed_join_returns_stored_member(database: Database, vault: Vault) -> None:
+def test_replayed_registration_returns_stored_member(database: Database, vault: Vault) -> None:
     consent_at = datetime(2024, 5, 6, 12, tzinfo=UTC)
     union = UnionRequest(organisation="Kommunal", official=True, consent_at=consent_at)
     request = join_request(
@@ -111,7 +113,9 @@ def test_reusing_member_id_with_different_fields_conflicts(
     assert len(published_events(database)) == 1
 
 
-def test_replayed_join_after_leave_returns_former_member(database: Database, vault: Vault) -> None:
+def test_replayed_registration_does_not_reactivate_former_member(
+    database: Database, vault: Vault
+) -> None:
     request = join_request()
     member, _ = register_member(database, vault, request)
     leave(database, member.id, date(2025, 1, 1), "unpaid")
@@ -122,7 +126,7 @@ def test_replayed_join_after_leave_returns_former_member(database: Database, vau
 
 
 @pytest.mark.parametrize("code", ["nowhere", "SE", "skane"])
-def test_join_rejects_party_district_or_unknown_unit(
+def test_member_cannot_join_party_district_or_unknown_unit_directly(
     database: Database, vault: Vault, code: str
 ) -> None:
     with pytest.raises(Invalid) as refused:
@@ -133,7 +137,7 @@ def test_join_rejects_party_district_or_unknown_unit(
     assert published_events(database) == []
 
 
-def test_join_accepts_associations_and_clubs_but_not_side_organisations(
+def test_member_can_join_association_or_club_not_side_organisation(
     database: Database, vault: Vault
 ) -> None:
     kinds = [("a", "association", "1280"), ("c", "club", "1280"), ("s", "side_organisation", "SE")]
@@ -147,7 +151,7 @@ def test_join_accepts_associations_and_clubs_but_not_side_organisations(
         register_member(database, vault, join_request(unit="s"))
 
 
-def test_join_rejects_closed_unit(database: Database, vault: Vault) -> None:
+def test_member_cannot_join_closed_unit(database: Database, vault: Vault) -> None:
     with database.transaction() as session:
         request = UnitPatch(on=clock.today(), open=False, name=None, parent=None)
         change_unit(session, lock_tree(session), "1280", request)
@@ -176,7 +180,7 @@ def test_join_rejects_closed_unit(database: Database, vault: Vault) -> None:
         ),
     ],
 )
-def test_join_rejects_impossible_dates(
+def test_registration_rejects_impossible_dates(
     database: Database, vault: Vault, changes: Row, field: str
 ) -> None:
     with pytest.raises(Invalid) as refused:
@@ -203,9 +207,7 @@ def test_personal_data_is_not_stored_in_plaintext(database: Database, vault: Vau
     assert vault.decrypt(member.personal)["name"] == "Sigbritt"
 
 
-def test_batch_returns_ordered_outcomes_despite_invalid_items(
-    database: Database, vault: Vault
-) -> None:
+def test_batch_reports_outcome_of_each_item_in_order(database: Database, vault: Vault) -> None:
     stored, twice, bad, reused_id = (
         join_request(),
         join_request(),
@@ -244,7 +246,7 @@ def test_replayed_batch_creates_nothing(database: Database, vault: Vault) -> Non
     assert len(published_events(database)) == 20
 
 
-def test_batch_accepts_one_thousand_joins(database: Database, vault: Vault) -> None:
+def test_batch_registers_one_thousand_members(database: Database, vault: Vault) -> None:
     batch = [join_request(interests=["skola", "vård"]) for _ in range(1000)]
 
     outcomes = register_members(database, vault, batch)
@@ -252,7 +254,9 @@ def test_batch_accepts_one_thousand_joins(database: Database, vault: Vault) -> N
     assert all(outcome.created for outcome in outcomes)
 
 
-def test_leave_ends_membership_and_publishes_member_left(database: Database, vault: Vault) -> None:
+def test_leaving_ends_membership_and_publishes_member_left(
+    database: Database, vault: Vault
+) -> None:
     member, _ = register_member(database, vault, join_request())
     with database.transaction() as session:
         clear_published(session)
@@ -269,7 +273,7 @@ def test_leave_ends_membership_and_publishes_member_left(database: Database, vau
     assert published_events(database) == [("member_left", {**data, "reason": "own_request"})]
 
 
-def test_leave_is_idempotent(database: Database, vault: Vault) -> None:
+def test_leaving_is_idempotent(database: Database, vault: Vault) -> None:
     member, _ = register_member(database, vault, join_request())
     leave(database, member.id, date(2024, 9, 1), "unpaid")
 
@@ -280,7 +284,7 @@ def test_leave_is_idempotent(database: Database, vault: Vault) -> None:
 @pytest.mark.parametrize(
     ("left_on", "reason"), [(date(2024, 9, 2), "unpaid"), (date(2024, 9, 1), "death")]
 )
-def test_second_leave_with_different_date_or_reason_conflicts(
+def test_leaving_again_with_different_date_or_reason_raises_conflict(
     database: Database, vault: Vault, left_on: date, reason: str
 ) -> None:
     member, _ = register_member(database, vault, join_request())
@@ -291,7 +295,7 @@ def test_second_leave_with_different_date_or_reason_conflicts(
 
 
 @pytest.mark.parametrize("left_on", [date(2024, 5, 5), TOMORROW])
-def test_leave_before_joining_or_in_future_is_rejected(
+def test_leave_date_must_be_between_join_date_and_today(
     database: Database, vault: Vault, left_on: date
 ) -> None:
     member, _ = register_member(database, vault, join_request())
@@ -326,6 +330,6 @@ def test_erased_or_merged_member_cannot_leave_or_transfer(
     assert len(published_events(database)) == 1
 
 
-def test_leave_of_unknown_member_raises_not_found(database: Database) -> None:
+def test_ending_membership_of_unknown_member_raises_not_found(database: Database) -> None:
     with pytest.raises(NotFound), database.transaction() as session:
         end_membership(session, uuid4(), LeaveRequest(left_on=date(2024, 9, 1), reason="unpaid"))

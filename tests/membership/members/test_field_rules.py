@@ -1,4 +1,4 @@
-"""Tests that the table of a member's fields agrees with the model, requests and responses."""
+"""Tests that the declared member fields match the model, requests and responses."""
 
 from dataclasses import fields
 from typing import Any
@@ -26,7 +26,7 @@ SET_BY_JOIN_ONLY = {"id", "unit", "joined_on", "source", "prospect_id", "left_on
 
 
 def field_names(schema: Any) -> set[str]:
-    """Return the schema's field names, with `reason` under the name of its column."""
+    """Return the schema's field names, with `reason` renamed to `leave_reason`."""
     return {"leave_reason" if each.name == "reason" else each.name for each in fields(schema)}
 
 
@@ -34,7 +34,7 @@ def test_every_column_is_declared() -> None:
     assert set(COLUMNS) == {column.key for column in Member.__table__.columns}
 
 
-def test_every_typed_personal_key_is_declared() -> None:
+def test_every_personal_data_field_is_declared_as_encrypted() -> None:
     assert set(PersonalData.__annotations__) <= set(ENCRYPTED)
 
 
@@ -56,7 +56,7 @@ def test_responses_show_every_updatable_field() -> None:
     assert {*UPDATABLE_COLUMNS, *hidden_values()} - field_names(MemberResponse) == {"protected"}
 
 
-def test_only_binary_columns_are_left_out_of_export() -> None:
+def test_export_omits_only_binary_columns() -> None:
     binary = {each.key for each in Member.__table__.columns if isinstance(each.type, LargeBinary)}
 
     assert {name for name, rule in COLUMNS.items() if not rule.exported} == binary

@@ -1,4 +1,4 @@
-"""Tests that a person cannot be registered twice, by single joins or in a batch."""
+"""Tests that a person cannot be registered twice, individually or in a batch."""
 
 from collections.abc import Iterator
 from dataclasses import replace
@@ -52,7 +52,7 @@ NUMBER = "198001021230"
 
 
 def refused(database: Database, vault: Vault, request: MemberRequest) -> Duplicate:
-    """Assert that the join raises Duplicate without side effects, and return the error."""
+    """Assert that registration raises Duplicate and changes nothing. Return the error."""
     before = count_members(database), published_events(database)
     with pytest.raises(Duplicate) as found:
         register_member(database, vault, request)
@@ -82,7 +82,7 @@ def test_same_person_cannot_join_twice(
         assert told not in str(duplicate) + str(duplicate.errors)
 
 
-def test_duplicate_error_names_only_personal_number_when_several_match(
+def test_duplicate_error_prefers_personal_number_over_other_matching_fields(
     database: Database, vault: Vault
 ) -> None:
     other = join_request()
@@ -91,8 +91,7 @@ def test_duplicate_error_names_only_personal_number_when_several_match(
 
     duplicate = refused(database, vault, replace(other, id=uuid4(), personal_number=NUMBER))
 
-    # The other matching fields belong to a person with a different number, so they must not be
-    # revealed.
+    # The name and contact details match a different member, so the error must not mention them.
     assert set(duplicate.errors) == {"personal_number"}
     assert duplicate.member_id == member.id
 
@@ -158,7 +157,9 @@ def test_duplicate_error_is_identical_for_current_and_former_members(
     assert duplicate.member_id == member.id
 
 
-def test_replayed_join_is_not_rejected_as_duplicate(database: Database, vault: Vault) -> None:
+def test_replayed_registration_is_not_rejected_as_duplicate(
+    database: Database, vault: Vault
+) -> None:
     request = join_request(personal_number=NUMBER)
     register_member(database, vault, request)
 
@@ -197,7 +198,7 @@ def test_rejected_batch_item_does_not_block_later_items(database: Database, vaul
     assert [o.created for o in outcomes] == [False, True]
 
 
-def test_join_rejected_for_used_id_stores_no_indexes(database: Database, vault: Vault) -> None:
+def test_rejected_registration_stores_no_blind_indexes(database: Database, vault: Vault) -> None:
     taken, other = join_request(), join_request()
     register_member(database, vault, taken)
 
@@ -269,7 +270,7 @@ def joined_by(told: list[Row]) -> list[bool]:
 
 @tried(150)
 @given(told=some_people(), data=st.data())
-def test_batch_accepts_same_people_as_sequential_joins(
+def test_batch_accepts_same_people_as_individual_registrations(
     shared: Database, told: list[Row], data: st.DataObject
 ) -> None:
     stored = data.draw(st.integers(0, len(told)))
@@ -374,7 +375,7 @@ def test_duplicate_personal_number_is_reported_without_request_id(
         assert not members_joins.join_all(session, load_tree(session), [first], vault)[0].created
 
 
-def test_erased_person_joining_again_gets_new_id(database: Database, vault: Vault) -> None:
+def test_erased_person_gets_new_id_when_joining_again(database: Database, vault: Vault) -> None:
     request = join_request(personal_number="198001021230", id=None)
     with database.transaction() as session:
         member, _ = members_joins.join(session, load_tree(session), request, vault)

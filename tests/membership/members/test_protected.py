@@ -52,7 +52,7 @@ def test_lists_and_search_hide_protected_member_from_other_units(
     assert seen == {"SE": False, "1280": True}
 
 
-def test_only_own_unit_reads_or_exports_protected_personal_data(
+def test_protected_personal_data_is_visible_only_to_members_unit(
     membership: Running, vera: Row
 ) -> None:
     path = f"/members/{vera['id']}"
@@ -74,7 +74,7 @@ def test_other_units_cannot_remove_protection(membership: Running, vera: Row) ->
     assert "own unit" in answer.json()["detail"]
 
 
-def test_union_filter_and_duplicate_error_hide_protected_member(
+def test_protected_member_is_not_revealed_by_filter_or_error(
     membership: Running, vera: Row
 ) -> None:
     by_union = "/members?union=Kommunal&limit=500"
@@ -89,7 +89,7 @@ def test_union_filter_and_duplicate_error_hide_protected_member(
     assert (refusal.status_code, "member_id" in refusal.json()) == (409, False)
 
 
-def test_only_own_unit_can_move_or_merge_protected_member(membership: Running, vera: Row) -> None:
+def test_other_units_cannot_move_or_merge_protected_member(membership: Running, vera: Row) -> None:
     other = {"unit": "1281", "source": "digital", "joined_on": "2024-05-06", "name": "Bo Ny"}
     other_id = send_from(membership, "SE", "/members", {**other, "phone": "+46701740628"}).json()[
         "id"
@@ -103,7 +103,7 @@ def test_only_own_unit_can_move_or_merge_protected_member(membership: Running, v
         assert send_from(membership, "SE", f"{path}/{action}", body).status_code == 403, action
 
 
-def test_leave_and_rejoin_cannot_move_protected_member(membership: Running) -> None:
+def test_protected_member_cannot_be_moved_by_leaving_and_rejoining(membership: Running) -> None:
     club = {"code": "1280-skydd", "name": "Skydd", "kind": "association", "parent": "1280"}
     assert post(membership, "/units", club)[0] == 201
     path = f"/members/{post_member(membership, unit=club['code'], protected=True)['id']}"
@@ -143,7 +143,7 @@ def test_write_responses_do_not_reveal_protected_members_interests(membership: R
     assert send_from(membership, "1280", path).json()["interests"] == ["skola"]
 
 
-def test_only_own_unit_can_void_merge_into_protected_member(membership: Running) -> None:
+def test_other_units_cannot_undo_merge_into_protected_member(membership: Running) -> None:
     duplicate, member = post_member(membership), post_member(membership, protected=True)
     path = f"/members/{duplicate['id']}/merge"
     assert send_from(membership, "1280", path, {"into": member["id"]}).ok

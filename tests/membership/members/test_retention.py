@@ -1,4 +1,4 @@
-"""Tests for counting members who leave within a year, by period of joining."""
+"""Tests for counting members who leave within a year, grouped by when they joined."""
 
 from collections import defaultdict
 from datetime import date
@@ -48,7 +48,7 @@ def cohorts(database: Database, unit: str = "SE") -> list[YearResponse]:
 
 
 def year(found: list[YearResponse], wanted: int) -> tuple[int, int, float | None, bool]:
-    """Return (joined, left, share, complete) for one year."""
+    """Return one year's figures as (joined, left, share who left, complete)."""
     (one,) = (each for each in found if each.year == wanted)
     return one.joined, one.left, one.share, one.complete
 
@@ -66,7 +66,7 @@ def year(found: list[YearResponse], wanted: int) -> tuple[int, int, float | None
         (date(2024, 1, 1), date(2026, 1, 1), 0),
     ],
 )
-def test_leave_counts_only_before_first_anniversary(
+def test_only_members_leaving_within_first_year_count_as_left(
     database: Database, vault: Vault, joined_on: date, left_on: date, left: int
 ) -> None:
     leave(database, create_member(database, vault, joined_on=joined_on).id, left_on, "unpaid")
@@ -74,7 +74,7 @@ def test_leave_counts_only_before_first_anniversary(
     assert year(cohorts(database), joined_on.year) == (1, left, float(left), True)
 
 
-def test_share_is_leaves_divided_by_joins(database: Database, vault: Vault) -> None:
+def test_share_equals_leavers_divided_by_new_members(database: Database, vault: Vault) -> None:
     for day in (date(2024, 1, 1), date(2024, 6, 1), date(2024, 12, 31)):
         create_member(database, vault, joined_on=day)
     leave(
@@ -87,7 +87,9 @@ def test_share_is_leaves_divided_by_joins(database: Database, vault: Vault) -> N
     assert year(cohorts(database), 2024) == (4, 1, 0.25, True)
 
 
-def test_year_without_joins_is_listed_with_null_share(database: Database, vault: Vault) -> None:
+def test_year_without_new_members_is_listed_with_null_share(
+    database: Database, vault: Vault
+) -> None:
     create_member(database, vault, joined_on=date(2022, 5, 1))
     create_member(database, vault, joined_on=date(2024, 5, 1))
 
@@ -97,11 +99,11 @@ def test_year_without_joins_is_listed_with_null_share(database: Database, vault:
     assert year(result, 2023) == (0, 0, None, True)
 
 
-def test_unit_without_joins_has_no_cohorts(database: Database) -> None:
+def test_unit_without_new_members_has_no_cohorts(database: Database) -> None:
     assert cohorts(database) == []
 
 
-def test_year_is_complete_twelve_months_after_it_ends(
+def test_cohort_is_complete_twelve_months_after_year_end(
     database: Database, vault: Vault, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     create_member(database, vault, joined_on=date(2024, 12, 31))
@@ -156,7 +158,7 @@ def test_membership_counts_in_unit_where_it_began(database: Database, vault: Vau
     assert cohorts(database, "0184") == []
 
 
-def test_rejoin_counts_as_separate_membership(database: Database, vault: Vault) -> None:
+def test_rejoining_counts_as_separate_membership(database: Database, vault: Vault) -> None:
     member = create_member(database, vault, joined_on=date(2023, 5, 6))
     leave(database, member.id, date(2023, 9, 1), "unpaid")
     with database.transaction() as session:
@@ -170,7 +172,7 @@ def test_rejoin_counts_as_separate_membership(database: Database, vault: Vault) 
     assert [each.joined for each in cohorts(database, "0184")] == [0, 0, 1]
 
 
-def test_merged_member_is_not_counted_as_join(database: Database, vault: Vault) -> None:
+def test_merged_duplicate_is_not_counted_as_new_member(database: Database, vault: Vault) -> None:
     kept, mistake = (create_member(database, vault, joined_on=date(2024, 5, 6)) for _ in range(2))
     with database.transaction() as session:
         get_row(session, Member, mistake.id).status = "merged"
@@ -207,9 +209,9 @@ Lives = list[tuple[str, list[tuple[date, date | None]]]]
 
 @st.composite
 def lives(draw: st.DrawFn) -> Lives:
-    """Generate members as (unit, list of join and leave dates).
+    """Generate members as (unit, [(joined_on, left_on), ...]).
 
-    A member's last membership may still be open.
+    The last `left_on` is None for a current member.
     """
     days = st.dates(date(2022, 12, 1), TODAY)
     result: Lives = []

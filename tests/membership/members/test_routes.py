@@ -1,4 +1,4 @@
-"""HTTP tests for vocabulary, rejoins, member updates, lapsing fees and retention."""
+"""HTTP tests for vocabulary, rejoining, member updates, expiring fees and retention."""
 
 from datetime import timedelta
 from typing import Any
@@ -36,7 +36,7 @@ def patch(
 
 
 def post_former_member(membership: Running, **changes: Any) -> Row:
-    """Create a member who has left, and return the leave response."""
+    """Create a member, end the membership and return the former member."""
     member = post_member(membership, **changes)
     leaving = {"left_on": "2024-09-01", "reason": "exclusion"}
     status, left = post(membership, f"/members/{member['id']}/leave", leaving)
@@ -271,7 +271,7 @@ def test_invalid_patch_returns_422_and_changes_nothing(
     assert get(membership, f"/members/{member['id']}") == member
 
 
-def test_lapsing_members_are_listed_without_personal_data(membership: Running) -> None:
+def test_members_with_expiring_fees_are_listed_without_personal_data(membership: Running) -> None:
     until = [(TODAY + timedelta(days=days)).isoformat() for days in (20, 3, 90)]
     late, soon, _ = (post_member(membership, unit="2403", paid_until=day) for day in until)
 

@@ -163,7 +163,7 @@ def test_one_invalid_field_rejects_whole_update(
     assert (after.personal, after.recruited_by) == (before.personal, "m-7")
 
 
-def test_birth_date_cannot_be_after_first_join(
+def test_birth_date_cannot_be_after_first_join_date(
     database: Database, vault: Vault, member: Member
 ) -> None:
     with database.transaction() as session:
@@ -200,7 +200,7 @@ def test_updating_unknown_member_raises_not_found(database: Database, vault: Vau
         patch(database, vault, Member(id=uuid4()), name="Nobody")
 
 
-def test_every_patch_field_is_classified_personal_or_public() -> None:
+def test_changes_personal_data_is_true_only_for_personal_fields() -> None:
     patches: list[Row] = [{name: None, "interests": []} for name in PERSONAL_FIELDS]
     public: Row = dict.fromkeys(UPDATABLE_COLUMNS)
 

@@ -104,7 +104,7 @@ def test_former_member_cannot_be_mentor_or_mentee(database: Database, vault: Vau
     assert invalid_fields(database, mentorship_request(one, uuid4())) == {"mentee_id"}
 
 
-def test_mentor_must_hold_role_in_unit_or_ancestor(database: Database, vault: Vault) -> None:
+def test_mentor_needs_mentor_role_in_same_or_higher_unit(database: Database, vault: Vault) -> None:
     mentee, plain = seed_member(database, vault), seed_member(database, vault)
     create_assignment(database, assignment_request(plain, role="activity_leader"))
     late, above = (
@@ -142,7 +142,7 @@ def test_mentee_must_belong_to_unit(database: Database, vault: Vault) -> None:
 
 
 @pytest.mark.parametrize("day", [JOINED - timedelta(days=1), TOMORROW])
-def test_start_date_before_joining_or_in_future_is_rejected(
+def test_start_date_must_be_between_join_date_and_today(
     database: Database, vault: Vault, day: date
 ) -> None:
     request = mentorship_request(
@@ -153,7 +153,7 @@ def test_start_date_before_joining_or_in_future_is_rejected(
 
 
 @pytest.mark.parametrize("on", [STARTED - timedelta(days=1), TOMORROW])
-def test_end_date_before_start_or_in_future_is_rejected(
+def test_end_date_must_be_between_start_date_and_today(
     database: Database, vault: Vault, on: date
 ) -> None:
     mentorship, _ = create_mentorship(
@@ -210,9 +210,7 @@ def test_list_filters_by_unit_member_and_state(database: Database, vault: Vault)
     assert listed_ids(database, open=False) == [first.id]
 
 
-def test_mentorships_are_exported_without_member_ids_and_erased(
-    database: Database, vault: Vault
-) -> None:
+def test_mentorship_export_omits_member_ids(database: Database, vault: Vault) -> None:
     one, other = seed_mentor(database, vault), seed_member(database, vault)
     create_mentorship(database, mentorship_request(one, other))
 
@@ -232,7 +230,7 @@ def open_with(database: Database, member_id: UUID) -> list[tuple[UUID, UUID]]:
         return [(each.mentor_id, each.mentee_id) for each in mentorships]
 
 
-def test_merge_moves_mentorships_to_target(database: Database, vault: Vault) -> None:
+def test_merge_moves_mentorships_to_surviving_member(database: Database, vault: Vault) -> None:
     one, gone, target = (
         seed_mentor(database, vault),
         seed_member(database, vault),

@@ -1,4 +1,4 @@
-"""Tests that no small group of panel answers is published or derivable by subtraction."""
+"""Tests that published survey results never reveal a small group's answers."""
 
 from collections import Counter
 from uuid import uuid4

@@ -1,4 +1,4 @@
-"""Tests concurrent panel answers, draws and wave closing on PostgreSQL."""
+"""Tests for race conditions in answering, sampling and closing a survey wave."""
 
 from collections.abc import Callable
 from datetime import timedelta
@@ -56,7 +56,9 @@ def test_concurrent_answers_in_one_district_are_all_counted(with_members: Databa
     assert answered(with_members, panel_wave) == 2
 
 
-def test_answer_racing_with_close_is_published_or_rejected(with_members: Database) -> None:
+def test_answer_submitted_while_wave_closes_is_published_or_rejected(
+    with_members: Database,
+) -> None:
     panel_wave = create_wave(with_members)
     first, *others = draw_tokens(with_members, panel_wave.id, 20)
     submit_answers(with_members, *others[:9])
@@ -71,7 +73,7 @@ def test_answer_racing_with_close_is_published_or_rejected(with_members: Databas
     assert len(published_events(with_members)) == 10
 
 
-def test_concurrent_closes_publish_wave_once(with_members: Database) -> None:
+def test_closing_wave_twice_concurrently_publishes_answers_once(with_members: Database) -> None:
     panel_wave = create_wave(with_members)
     submit_answers(with_members, *draw_tokens(with_members, panel_wave.id, 20)[:10])
 
@@ -89,7 +91,7 @@ def test_replica_skips_wave_that_another_replica_is_closing(with_members: Databa
             assert not close_finished_wave(other, tomorrow)
 
 
-def test_second_of_two_identical_concurrent_draws_gets_no_tokens(with_members: Database) -> None:
+def test_concurrent_identical_sampling_requests_issue_tokens_once(with_members: Database) -> None:
     panel_wave = create_wave(with_members)
 
     def draw(session: Session) -> Any:

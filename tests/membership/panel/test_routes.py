@@ -1,4 +1,4 @@
-"""Tests the panel over HTTP. Answers need only a token and are never logged."""
+"""HTTP tests for the member survey panel."""
 
 import sqlite3
 from contextlib import closing
@@ -51,7 +51,7 @@ def post_wave(membership: Running, **changes: Any) -> str:
 
 
 def post_invitations(membership: Running, path: str, size: int) -> list[str]:
-    """Draw members and return their tokens."""
+    """Invite a random sample of members to the survey, and return their tokens."""
     status, made = post(membership, f"{path}/invitations", {"seed": 1, "size": size})
     assert status == 201
     return [each["token"] for each in made["invitations"]]
@@ -63,7 +63,7 @@ def post_answer(membership: Running, body: Any, **headers: str) -> requests.Resp
     return requests.post(url, json=body, headers=headers, timeout=90)
 
 
-def test_wave_can_be_planned_drawn_answered_and_closed(membership: Running) -> None:
+def test_survey_wave_works_from_creation_to_closing(membership: Running) -> None:
     post_members(membership, 12)
     body = wave_body(id=str(uuid4()), sample=1000)
     first, again = (post(membership, "/panel/waves", body) for _ in range(2))
@@ -136,7 +136,10 @@ def test_answer_request_is_untraceable_in_logs_and_events(
 
 
 def wave_events(membership: Running, path: str, after: int) -> list[Row]:
-    """Return the wave's events after feed position `after`, or [] while any are pending."""
+    """Return the wave's events after feed position `after`.
+
+    Returns an empty list while the feed still has pending events.
+    """
     feed = membership.call("GET", "membership", f"/events?after={after}&limit=5000").json()
     wave_id = path.rsplit("/", 1)[1]
     events = [e for e in feed["items"] if e["data"].get("wave_id") == wave_id]
@@ -215,7 +218,7 @@ def test_invalid_answer_names_field_and_does_not_consume_token(
         ("/close", {"on": str(TODAY)}, {"on"}),
     ],
 )
-def test_invalid_wave_or_draw_request_names_the_field(
+def test_invalid_wave_or_invitation_request_returns_422(
     membership: Running, path: str, body: Row, fields: set[str]
 ) -> None:
     where = post_wave(membership, sample=10) + path if path else "/panel/waves"
@@ -225,7 +228,7 @@ def test_invalid_wave_or_draw_request_names_the_field(
     assert (status, set(problem["errors"])) == (422, fields)
 
 
-def test_drawing_invitations_requires_panel_scope(membership: Running) -> None:
+def test_creating_invitations_requires_panel_scope(membership: Running) -> None:
     path = f"{post_wave(membership)}/invitations"
     others = membership.token(" ".join(set(SCOPES) - {"membership:panel"}))
 

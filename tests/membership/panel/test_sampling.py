@@ -27,7 +27,7 @@ from tests.membership.factories.panel import (
 from tests.switches import count_switches
 
 
-def test_seed_draws_same_members_regardless_of_input_order() -> None:
+def test_same_seed_gives_same_sample_regardless_of_input_order() -> None:
     of = {"norr": [uuid4() for _ in range(60)], "syd": [uuid4() for _ in range(40)]}
     turned = {code: ids[::-1] for code, ids in of.items()}
 
@@ -39,18 +39,19 @@ def test_seed_draws_same_members_regardless_of_input_order() -> None:
     assert draw_members(8, 20, of) != first
 
 
-def test_members_are_drawn_with_roughly_equal_frequency() -> None:
+def test_members_are_sampled_with_roughly_equal_frequency() -> None:
     ids = [UUID(int=number) for number in range(50)]
     times = dict.fromkeys(ids, 0)
     for seed in range(400):
         for member_id in draw_members(seed, 10, {"norr": ids})["norr"]:
             times[member_id] += 1
 
-    # The expected count is 80 with a standard deviation of 8, so this allows five deviations.
+    # Each member is sampled about 80 times (standard deviation 8). The bounds allow five standard
+    # deviations.
     assert all(40 < count < 120 for count in times.values())
 
 
-def test_draw_is_stratified_and_returns_tokens_only_once(database: Database, vault: Vault) -> None:
+def test_sample_is_proportional_to_district_size(database: Database, vault: Vault) -> None:
     seed_members(database, vault, 60, "1280")
     seed_members(database, vault, 40, "0180")
     panel_wave = create_wave(database)
@@ -70,7 +71,7 @@ def test_draw_is_stratified_and_returns_tokens_only_once(database: Database, vau
     assert [tuple(row) for row in tallies] == [("skane", 30), ("stockholms-arbetarekommun", 20)]
 
 
-def test_same_seed_draws_same_members_for_another_wave(database: Database, vault: Vault) -> None:
+def test_same_seed_samples_same_members_for_another_wave(database: Database, vault: Vault) -> None:
     seed_members(database, vault, 40, "1280")
     first, second = (invite(database, create_wave(database).id, 10, seed=3) for _ in range(2))
 
@@ -80,7 +81,9 @@ def test_same_seed_draws_same_members_for_another_wave(database: Database, vault
     assert {token for _, token in first}.isdisjoint({token for _, token in second})
 
 
-def test_draw_skips_former_and_already_drawn_members(database: Database, vault: Vault) -> None:
+def test_sampling_skips_former_and_already_invited_members(
+    database: Database, vault: Vault
+) -> None:
     member_ids = seed_members(database, vault, 20, "1280")
     (gone,) = seed_members(database, vault, 1, "1280")
     with database.transaction() as session:
@@ -96,7 +99,9 @@ def test_draw_skips_former_and_already_drawn_members(database: Database, vault: 
     assert sorted(drawn_ids) == sorted(member_ids)
 
 
-def test_draw_rejects_reused_seed_and_size_above_sample(database: Database, vault: Vault) -> None:
+def test_sampling_rejects_reused_seed_or_too_many_invitations(
+    database: Database, vault: Vault
+) -> None:
     seed_members(database, vault, 30, "1280")
     panel_wave = create_wave(database, sample=20)
     draw_tokens(database, panel_wave.id, 15)
@@ -110,7 +115,7 @@ def test_draw_rejects_reused_seed_and_size_above_sample(database: Database, vaul
     assert len(draw_tokens(database, panel_wave.id, 5, seed=2)) == 5
 
 
-def test_draw_rejects_closed_expired_or_unknown_wave(
+def test_sampling_rejects_closed_expired_or_unknown_wave(
     database: Database, vault: Vault, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     seed_members(database, vault, 5, "1280")
@@ -156,7 +161,7 @@ def test_row_order_does_not_link_tokens_to_members(database: Database, vault: Va
     assert drawn_ids == sorted(drawn_ids)
 
 
-def test_district_with_few_invitations_is_tallied_under_party(
+def test_district_with_few_invitations_is_counted_at_party_level(
     database: Database, vault: Vault
 ) -> None:
     seed_members(database, vault, 9, "0980")
@@ -182,7 +187,7 @@ def test_members_registered_by_district_token_count_for_their_district(
     assert dict(invited) == {"skane": 20}
 
 
-def test_chunked_draw_stores_rows_in_key_order(
+def test_sampling_in_chunks_stores_rows_in_key_order(
     database: Database, vault: Vault, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setattr("services.membership.panel.sampling.MEMBERS_PER_PART", 10)
@@ -190,7 +195,7 @@ def test_chunked_draw_stores_rows_in_key_order(
     with count_switches() as switches:
         invite(database, create_wave(database).id, 30)
 
-    # Members, drawn rows and invitations each take three chunks, with two switches between them.
+    # Sampling has three steps. Each step handles three chunks and yields to other threads twice.
     assert switches.call_count == 3 * 2
     with database.read_only() as session:
         members = session.scalars(select(Drawn.member_id).order_by(text("rowid"))).all()

@@ -101,7 +101,7 @@ def test_answer_is_counted_but_publishes_no_event(database: Database, vault: Vau
     assert published_events(database) == []
 
 
-def test_used_early_and_late_tokens_get_the_same_error(
+def test_tokens_used_twice_early_or_late_get_same_error(
     database: Database, vault: Vault, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     seed_members(database, vault, 12, "1280")
@@ -263,7 +263,9 @@ def test_waves_are_listed_newest_first_with_counts(database: Database, vault: Va
     assert [(row.invited, row.answered) for row in shown] == [(0, 0), (7, 3)]
 
 
-def test_drawn_record_is_exported_and_erased(database: Database, vault: Vault) -> None:
+def test_members_survey_invitation_can_be_exported_and_erased(
+    database: Database, vault: Vault
+) -> None:
     (member_id,) = seed_members(database, vault, 1, "1280")
     panel_wave = create_wave(database)
     invite(database, panel_wave.id, 1)

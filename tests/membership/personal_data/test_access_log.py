@@ -110,7 +110,7 @@ def test_read_without_purpose_omits_personal_data_and_logs_nothing(membership: R
     assert log_of(membership, member_id) == []
 
 
-def test_purpose_without_personal_scope_is_forbidden(membership: Running) -> None:
+def test_purpose_header_without_personal_scope_returns_403(membership: Running) -> None:
     member_id = post_with_personal_data(membership)
 
     for path in (f"/members/{member_id}", "/members?unit=1280"):
@@ -130,7 +130,7 @@ def test_purpose_without_personal_scope_is_forbidden(membership: Running) -> Non
         "om ٠٧٠١٢٣٤",
     ],
 )
-def test_purpose_that_is_malformed_or_contains_personal_data_fails(
+def test_purpose_is_rejected_if_malformed_or_containing_personal_data(
     membership: Running, why: str
 ) -> None:
     member_id = post_with_personal_data(membership)
@@ -180,7 +180,7 @@ def test_reading_access_log_is_itself_logged(membership: Running) -> None:
     assert len(second["items"]) == 2
 
 
-def test_read_outside_token_unit_is_forbidden_and_not_logged(membership: Running) -> None:
+def test_reading_member_of_another_unit_is_forbidden(membership: Running) -> None:
     member_id = post_with_personal_data(membership, "0114")
 
     for path in ("", "/access-log", "/export"):
@@ -267,7 +267,7 @@ def test_every_access_kind_fits_in_its_column(any_database: Database, vault: Vau
     assert [row["what"] for row in entries] == list(ACCESS_KINDS)
 
 
-def test_duplicate_error_is_logged_for_existing_member(membership: Running) -> None:
+def test_duplicate_error_is_recorded_in_existing_members_access_log(membership: Running) -> None:
     person = people.somebody()
     member_id = post_with_personal_data(membership, **person)
     other, dummy = (

@@ -1,4 +1,4 @@
-"""Tests that work lists include contact details only when a purpose is stated."""
+"""Tests that lists include contact details only when the caller states a purpose."""
 
 from typing import Any
 
@@ -36,7 +36,7 @@ def tyra(membership: Running) -> Row:
     return member
 
 
-def test_contact_is_omitted_for_member_who_moved_away(membership: Running) -> None:
+def test_contact_details_are_omitted_for_member_who_moved_away(membership: Running) -> None:
     today = str(clock.today())
     person = {"name": "Ulla Provsson", "phone": "+46701740626", "email": "ulla@example.org"}
     body = {"unit": "1280", "source": "digital", "joined_on": "2024-05-06", **person}

@@ -52,7 +52,7 @@ def refusal(home: Path, env: dict[str, str]) -> str:
     return result.stderr
 
 
-def test_lost_secrets_file_is_not_replaced(home: Path) -> None:
+def test_missing_secrets_file_is_not_regenerated(home: Path) -> None:
     (home / "secrets.json").unlink()
     assert "Restore the file from your backup" in refusal(home, STORED_KEY)
     assert not (home / "secrets.json").exists()
@@ -79,7 +79,7 @@ def test_wrong_key_prevents_startup_and_changes_nothing(home: Path) -> None:
         assert running.call("POST", "membership", "/members", JOIN).status_code == 201
 
 
-def test_data_encrypted_with_another_key_fails_readiness_and_reads(home: Path) -> None:
+def test_service_returns_503_if_data_uses_another_encryption_key(home: Path) -> None:
     with running_membership(home) as running:
         with closing(sqlite3.connect(home / "membership.db", timeout=90)) as database, database:
             foreign = [Cipher([OTHER_KEY]).encrypt({})]

@@ -1,4 +1,4 @@
-"""Tests that a request digest only matches for the sender of the original request."""
+"""Tests that other callers cannot guess personal data by replaying a request."""
 
 from uuid import uuid4
 
@@ -29,7 +29,7 @@ from tests.process import Running
         ),
     ],
 )
-def test_replay_matches_only_for_original_sender(
+def test_only_original_sender_can_replay_request(
     membership: Running, path: str, body: Row, wrong: Row
 ) -> None:
     request = {"id": str(uuid4()), "unit": "1280", **body}

@@ -26,7 +26,7 @@ def union_request(organisation: str, *, official: bool) -> UnionRequest:
 
 
 def prospect_pages(database: Database, vault: Vault | None, **changes: Any) -> list[list[Prospect]]:
-    """Return the prospect ids of every page, with a page size of two."""
+    """Return the prospect ids grouped by page, with two prospects per page."""
     query = request_of(ProspectsQuery, {"unit": "1280", "limit": 2, **changes})
     pages = []
     with database.read_only() as session:

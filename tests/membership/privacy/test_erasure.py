@@ -1,4 +1,4 @@
-"""Tests that erasing a former member is permanent and keeps the data for statistics."""
+"""Tests that erasure permanently removes personal data but preserves statistics."""
 
 from dataclasses import replace
 from datetime import date
@@ -68,7 +68,7 @@ def become(database: Database, member_id: UUID, **changes: Any) -> None:
 
 
 def erasures(database: Database, *ids: UUID) -> list[str]:
-    """Return which of these ids have a `member_erased` event, in publication order."""
+    """Return the ids in `ids` that have a `member_erased` event, in publication order."""
     erased_ids = [
         data["member_id"] for name, data in published_events(database) if name == "member_erased"
     ]
@@ -119,7 +119,7 @@ def test_erasing_unknown_member_raises_not_found(database: Database) -> None:
         erase(database, uuid4())
 
 
-def test_replayed_join_does_not_restore_erased_member(
+def test_replayed_registration_does_not_restore_erased_member(
     database: Database, vault: Vault, request_to_join: MemberRequest
 ) -> None:
     member_id = create_former_member(database, vault, request_to_join)
@@ -162,7 +162,9 @@ def test_erasure_keeps_transfers_for_statistics(database: Database, vault: Vault
     assert (row.from_unit, row.to_unit) == ("1280", "0114")
 
 
-def test_erasure_also_erases_merged_members(any_database: Database, vault: Vault) -> None:
+def test_erasure_also_erases_members_merged_duplicates(
+    any_database: Database, vault: Vault
+) -> None:
     member_id, mistake, older = (create_former_member(any_database, vault) for _ in range(3))
     become(any_database, mistake, status="merged", merged_into=member_id)
     become(any_database, older, status="merged", merged_into=mistake)
@@ -194,7 +196,9 @@ def test_erasing_merged_duplicate_leaves_target_member_intact(
     assert erasures(database, member_id, mistake) == [str(mistake)]
 
 
-def test_erasure_clears_join_digest_of_merged_member(database: Database, vault: Vault) -> None:
+def test_erasure_clears_request_digest_of_merged_duplicate(
+    database: Database, vault: Vault
+) -> None:
     member_id, mistake = (
         create_former_member(database, vault),
         create_former_member(database, vault),

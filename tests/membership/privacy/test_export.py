@@ -141,7 +141,7 @@ def test_exporting_unknown_member_raises_not_found(database: Database, vault: Va
         exported(database, vault, uuid4())
 
 
-def test_export_route_returns_personal_data_and_logs_itself(membership: Running) -> None:
+def test_export_route_returns_personal_data_and_logs_access(membership: Running) -> None:
     member_id = post_with_personal_data(membership)
 
     result = get_with_purpose(membership, f"/members/{member_id}/export").json()

@@ -143,7 +143,10 @@ def test_rotation_does_not_change_blind_indexes(database: Database) -> None:
 
 @pytest.fixture
 def unused(any_database: Database) -> Iterator[Database]:
-    """Other tests share the database on PostgreSQL, so no key stays in it."""
+    """Yield the database, and delete its blind index key afterwards.
+
+    On PostgreSQL, other tests share this database.
+    """
     yield any_database
     with any_database.transaction() as session:
         session.execute(delete(BlindKey))

@@ -27,7 +27,7 @@ def funnel_of(database: Database, unit: str = "SE") -> dict[str, Any]:
 
 
 def after(days: int) -> date:
-    """Return the date `days` days after the consent."""
+    """Return CONSENT_DAY plus the given number of days."""
     return CONSENT_DAY + timedelta(days=days)
 
 
@@ -40,9 +40,9 @@ def come(
     by: str = "v-1",
     **changes: Any,
 ) -> None:
-    """Register a prospect, and optionally record that they were asked and joined.
+    """Register a prospect, and optionally record a recruitment contact and a membership.
 
-    `asked` and `joined` are numbers of days after the consent.
+    `asked` and `joined` give the dates of these two steps, in days after the prospect's consent.
     """
     prospect = create_prospect(database, vault, **changes)
     if asked is not None:
@@ -67,7 +67,7 @@ def test_funnel_is_empty_without_prospects(database: Database) -> None:
     assert set(funnel["remainder"].values()) == {0}
 
 
-def test_each_source_has_step_counts_and_median_days(database: Database, vault: Vault) -> None:
+def test_funnel_reports_counts_and_median_days_per_source(database: Database, vault: Vault) -> None:
     come(database, vault, source="digital")
     come(database, vault, source="digital", asked=2)
     come(database, vault, source="digital", asked=4, joined=14)
@@ -98,13 +98,13 @@ def test_each_source_has_step_counts_and_median_days(database: Database, vault: 
     ]
 
 
-def test_join_before_being_asked_counts_as_zero_days(database: Database, vault: Vault) -> None:
+def test_days_to_join_is_zero_if_prospect_joined_first(database: Database, vault: Vault) -> None:
     come(database, vault, asked=9, joined=7)
 
     assert funnel_of(database)["sources"][0]["days_to_join"] == 0
 
 
-def test_children_count_their_subtrees_and_remainder_counts_the_rest(
+def test_prospects_are_counted_under_child_unit_or_as_remainder(
     database: Database, vault: Vault
 ) -> None:
     come(database, vault, unit="SE")

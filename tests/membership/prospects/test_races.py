@@ -37,7 +37,7 @@ TODAY = date(2025, 6, 1)
 NOW = datetime(2025, 6, 1, 1, tzinfo=UTC)
 
 
-def test_only_one_concurrent_join_can_claim_prospect(
+def test_concurrent_registrations_cannot_link_to_same_prospect(
     small_postgresql: Database, vault: Vault
 ) -> None:
     prospect = create_prospect(small_postgresql, vault, unit="0003")
@@ -65,7 +65,7 @@ def test_concurrent_registrations_of_same_person_create_one_prospect(
     assert ids == [second.result()]
 
 
-def test_asking_prospect_during_their_join_conflicts(
+def test_contacting_prospect_who_is_joining_concurrently_raises_conflict(
     small_postgresql: Database, vault: Vault
 ) -> None:
     prospect = create_prospect(small_postgresql, vault, unit="0003")
@@ -83,7 +83,9 @@ def test_asking_prospect_during_their_join_conflicts(
     assert stored_prospect(small_postgresql, prospect.id).asks == 0
 
 
-def test_concurrent_asks_are_both_counted(small_postgresql: Database, vault: Vault) -> None:
+def test_concurrent_recruitment_contacts_are_both_counted(
+    small_postgresql: Database, vault: Vault
+) -> None:
     prospect = create_prospect(small_postgresql, vault, unit="0003")
 
     def ask(session: Session) -> None:
@@ -103,9 +105,7 @@ def test_two_replicas_delete_different_prospects(small_postgresql: Database, vau
     assert counts == [3, 1]
 
 
-def test_prospect_join_list_funnel_and_deletion_work_on_postgresql(
-    small_postgresql: Database, vault: Vault
-) -> None:
+def test_prospect_lifecycle_works_on_postgresql(small_postgresql: Database, vault: Vault) -> None:
     found = [create_prospect(small_postgresql, vault, unit="0003") for _ in range(6)]
     waiting = create_prospect(
         small_postgresql, vault, unit="0001", email="kvar@example.se", phone=None

@@ -1,4 +1,4 @@
-"""Tests prospect retention, and the erasure of prospects together with their member."""
+"""Tests deleting prospect data when it expires or the linked member is erased."""
 
 from datetime import date, timedelta
 from uuid import uuid4
@@ -57,7 +57,7 @@ def test_inactive_prospect_is_deleted_once(database: Database, vault: Vault) -> 
     assert (after.interests, after.unit, after.source) == ([], "1280", "conversation")
 
 
-def test_asking_prospect_restarts_retention_period(database: Database, vault: Vault) -> None:
+def test_contacting_prospect_restarts_retention_period(database: Database, vault: Vault) -> None:
     prospect = create_prospect(database, vault)
     ask_prospect(database, prospect.id, SPRING)
 
@@ -141,7 +141,9 @@ def test_prospect_export_is_json_and_omits_recruiter(database: Database, vault: 
     ]
 
 
-def test_erased_members_prospect_keeps_only_funnel_data(database: Database, vault: Vault) -> None:
+def test_erasing_member_removes_personal_data_from_linked_prospect(
+    database: Database, vault: Vault
+) -> None:
     prospect = create_prospect(database, vault, interests=["skola"], conversation_id=uuid4())
     member = create_member(database, vault, prospect_id=prospect.id)
 
@@ -158,7 +160,7 @@ def test_erased_members_prospect_keeps_only_funnel_data(database: Database, vaul
     assert set(refused.value.errors) == {"prospect_id"}
 
 
-def test_delete_same_person_deletes_only_matching_reachable_prospects(
+def test_delete_same_person_deletes_matching_prospects_in_permitted_units(
     database: Database, vault: Vault
 ) -> None:
     same, other = (

@@ -46,7 +46,7 @@ def events(running: Running, name: str) -> list[Row]:
     return [event["data"] for event in items if event["type"] == f"membership.{name}.v1"]
 
 
-def test_prospect_can_be_registered_asked_and_joined(membership: Running) -> None:
+def test_prospect_can_be_registered_contacted_and_become_member(membership: Running) -> None:
     prospect = post_prospect(membership, name="Nyfiken", email="ny@example.se", interests=["skola"])
     assert prospect == {
         "id": prospect["id"],
@@ -89,7 +89,7 @@ def test_prospect_can_be_registered_asked_and_joined(membership: Running) -> Non
     assert (found["joined_on"], found["asks"]) == ("2024-05-01", 1)
 
 
-def test_decline_is_idempotent_but_conflicts_on_another_date(membership: Running) -> None:
+def test_declining_is_idempotent_only_for_same_date(membership: Running) -> None:
     path = f"/prospects/{post_prospect(membership)['id']}/decline"
 
     first = post(membership, path, {"declined_on": "2024-04-01"})
@@ -129,7 +129,7 @@ def test_caller_without_read_scope_always_gets_new_prospect(membership: Running)
 
 
 @pytest.mark.parametrize("is_known", [False, True])
-def test_website_token_cannot_detect_known_person_through_later_requests(
+def test_website_token_cannot_detect_whether_prospect_already_exists(
     membership: Running, is_known: bool
 ) -> None:
     body = prospect_body(id=str(uuid4()), phone=f"070-174 06 3{2 + is_known}")
@@ -151,7 +151,7 @@ def test_website_token_cannot_detect_known_person_through_later_requests(
     assert statuses == [201, 200, 409, 201]
 
 
-def test_join_cannot_claim_prospect_of_another_unit(membership: Running) -> None:
+def test_new_member_cannot_link_to_prospect_of_another_unit(membership: Running) -> None:
     prospect = post_prospect(membership, unit="0114", name="Nyfiken")
     joining = {"unit": "1280", "joined_on": "2024-05-01", "source": "digital", "name": "Bo"}
     taking = {**joining, "prospect_id": prospect["id"]}
@@ -197,7 +197,7 @@ BAD_PROSPECTS: list[tuple[str, Any]] = [
 ]
 
 
-def test_invalid_field_is_named_and_nothing_is_stored(membership: Running) -> None:
+def test_invalid_prospect_returns_422_and_is_not_stored(membership: Running) -> None:
     before = len(events(membership, "prospect_registered"))
     for field, value in BAD_PROSPECTS:
         status, problem = post(membership, "/prospects", prospect_body(**{field: value}))
@@ -224,7 +224,7 @@ def test_invalid_field_is_named_and_nothing_is_stored(membership: Running) -> No
         ("decline", {"declined_on": TOMORROW}, {"declined_on"}),
     ],
 )
-def test_invalid_ask_or_decline_names_the_field(
+def test_invalid_ask_or_decline_request_returns_422(
     membership: Running, path: str, body: Row, fields: set[str]
 ) -> None:
     prospect = post_prospect(membership, unit="0180")
@@ -344,9 +344,7 @@ def batch_item(name: str, birth_date: str, unit: str) -> Row:
 @pytest.mark.parametrize(
     "told", [{"email": "Utesluten@Example.se"}, {"phone": "0046 70-998 11 22"}]
 )
-def test_excluded_member_is_not_listed_regardless_of_contact_formatting(
-    membership: Running, told: Row
-) -> None:
+def test_expelled_member_is_not_listed_as_prospect(membership: Running, told: Row) -> None:
     member = {**batch_item("Utesluten", "1960-01-01", "2580"), "email": "utesluten@example.se"}
     post(membership, "/members", {**member, "id": EXCLUDED, "phone": "070-998 11 22"})
     leaving = {"left_on": "2024-09-01", "reason": "exclusion"}

@@ -52,7 +52,7 @@ def test_different_name_unit_or_email_creates_new_prospect(
     assert create_prospect(database, vault, **{**ANNA, **changes}).id != first.id
 
 
-def test_declined_person_can_register_as_new_prospect(database: Database, vault: Vault) -> None:
+def test_person_who_declined_can_register_as_new_prospect(database: Database, vault: Vault) -> None:
     first = create_prospect(database, vault, **ANNA)
     decline_prospect(database, first.id, date(2024, 3, 2))
     assert create_prospect(database, vault, **ANNA, consent_at=LATER).id != first.id

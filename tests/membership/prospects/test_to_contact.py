@@ -1,4 +1,4 @@
-"""Tests that the contact list has open prospects and omits the unit's former members."""
+"""Tests the list of prospects to contact, which omits the unit's former members."""
 
 from datetime import UTC, date, datetime
 from uuid import UUID
@@ -99,7 +99,7 @@ def test_email_index_does_not_match_phone_index(database: Database, vault: Vault
 
 
 @pytest.mark.parametrize("unit", ["1280", "SE"])
-def test_member_of_another_unit_does_not_hide_prospect(
+def test_prospect_matching_former_member_of_another_unit_is_listed(
     database: Database, vault: Vault, unit: str
 ) -> None:
     prospect = create_prospect(database, vault)
@@ -112,7 +112,7 @@ def test_member_of_another_unit_does_not_hide_prospect(
 
 
 @pytest.mark.parametrize("unit", ["1280-rosengard", "1280", "skane", "SE"])
-def test_member_of_sub_unit_hides_matching_prospect(
+def test_prospect_matching_former_member_of_sub_unit_is_hidden(
     database: Database, vault: Vault, unit: str
 ) -> None:
     with database.transaction() as session:

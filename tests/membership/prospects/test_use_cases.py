@@ -1,4 +1,4 @@
-"""Tests registering, asking, declining and joining prospects, and their encryption."""
+"""Tests registering and contacting prospects, who then join or decline."""
 
 from dataclasses import replace
 from datetime import UTC, date, datetime, timedelta
@@ -150,7 +150,9 @@ def test_invalid_registration_is_rejected_and_publishes_nothing(
     assert published_events(database) == []
 
 
-def test_ask_is_recorded_and_published(database: Database, vault: Vault) -> None:
+def test_recruitment_contact_is_stored_and_publishes_prospect_asked(
+    database: Database, vault: Vault
+) -> None:
     prospect = create_prospect(database, vault)
     with database.transaction() as session:
         clear_published(session)
@@ -165,7 +167,7 @@ def test_ask_is_recorded_and_published(database: Database, vault: Vault) -> None
     assert published_events(database) == [("prospect_asked", data)]
 
 
-def test_multiple_asks_keep_earliest_date_and_latest_answer(
+def test_repeated_contacts_keep_earliest_date_and_latest_answer(
     database: Database, vault: Vault
 ) -> None:
     prospect = create_prospect(database, vault)
@@ -179,7 +181,7 @@ def test_multiple_asks_keep_earliest_date_and_latest_answer(
     assert (after.status, after.answer, after.heard_on) == ("asked", "later", AUTUMN)
 
 
-def test_ask_replay_is_idempotent_but_changed_request_conflicts(
+def test_recruitment_contact_is_idempotent_only_for_identical_request(
     database: Database, vault: Vault
 ) -> None:
     prospect, other = create_prospect(database, vault), create_prospect(database, vault)
@@ -202,7 +204,7 @@ def test_ask_replay_is_idempotent_but_changed_request_conflicts(
 
 
 @pytest.mark.parametrize("day", [CONSENT_DAY - timedelta(days=1), TOMORROW])
-def test_ask_before_consent_or_in_future_is_rejected(
+def test_contact_date_before_consent_or_in_future_is_rejected(
     database: Database, vault: Vault, day: date
 ) -> None:
     prospect = create_prospect(database, vault)
@@ -225,9 +227,7 @@ def test_declined_answer_marks_prospect_as_declined(database: Database, vault: V
         ask_prospect(database, prospect.id, SUMMER)
 
 
-def test_decline_is_idempotent_but_conflicts_on_another_date(
-    database: Database, vault: Vault
-) -> None:
+def test_declining_is_idempotent_only_for_same_date(database: Database, vault: Vault) -> None:
     prospect = create_prospect(database, vault)
 
     assert decline_prospect(database, prospect.id, SPRING)[1]
@@ -237,7 +237,7 @@ def test_decline_is_idempotent_but_conflicts_on_another_date(
 
 
 @pytest.mark.parametrize("day", [SPRING - timedelta(days=1), TOMORROW])
-def test_decline_before_last_ask_or_in_future_is_rejected(
+def test_decline_date_must_be_between_last_contact_and_today(
     database: Database, vault: Vault, day: date
 ) -> None:
     prospect = create_prospect(database, vault)
@@ -256,7 +256,7 @@ def test_asking_or_declining_unknown_prospect_raises_not_found(database: Databas
         decline_prospect(database, uuid4(), SPRING)
 
 
-def test_join_marks_prospect_joined_and_erases_personal_data(
+def test_joining_marks_prospect_as_joined_and_erases_personal_data(
     database: Database, vault: Vault
 ) -> None:
     prospect = create_prospect(database, vault)
@@ -276,7 +276,9 @@ def test_join_marks_prospect_joined_and_erases_personal_data(
         decline_prospect(database, prospect.id, AUTUMN)
 
 
-def test_batch_join_links_each_prospect_to_its_member(database: Database, vault: Vault) -> None:
+def test_batch_registration_links_each_prospect_to_new_member(
+    database: Database, vault: Vault
+) -> None:
     prospects = [create_prospect(database, vault) for _ in range(20)]
     requests = [join_request(prospect_id=prospect.id) for prospect in prospects]
 
@@ -287,7 +289,9 @@ def test_batch_join_links_each_prospect_to_its_member(database: Database, vault:
         assert stored_prospect(database, prospect.id).member_id == became[prospect.id]
 
 
-def test_unknown_prospect_rejects_only_its_own_batch_item(database: Database, vault: Vault) -> None:
+def test_unknown_prospect_id_does_not_fail_other_batch_items(
+    database: Database, vault: Vault
+) -> None:
     bad, good = register_members(
         database, vault, [join_request(prospect_id=uuid4()), join_request()]
     )
@@ -310,7 +314,9 @@ def test_prospect_can_become_only_one_member(database: Database, vault: Vault) -
     assert stored_prospect(database, prospect.id).member_id == first.id
 
 
-def test_repeated_join_with_added_prospect_id_conflicts(database: Database, vault: Vault) -> None:
+def test_replaying_registration_with_added_prospect_id_raises_conflict(
+    database: Database, vault: Vault
+) -> None:
     prospect, request = create_prospect(database, vault), join_request()
     register_members(database, vault, [request])
 
@@ -330,7 +336,7 @@ def test_declined_prospect_can_still_join(database: Database, vault: Vault) -> N
     assert (after.status, after.declined_on) == ("joined", None)
 
 
-def test_ask_row_stores_only_the_expected_columns(database: Database, vault: Vault) -> None:
+def test_recruitment_contact_stores_only_expected_columns(database: Database, vault: Vault) -> None:
     prospect = create_prospect(database, vault, name="Sigbritt")
     ask_prospect(database, prospect.id, SPRING)
 

@@ -85,7 +85,7 @@ def test_dry_run_returns_random_ids_for_new_members(membership: Running) -> None
 
 def test_dry_run_does_not_reveal_existing_members(membership: Running) -> None:
     def answers(name: str, phone: str) -> list[Row]:
-        """Dry-run repeated joins with a made-up personal number, and return the results."""
+        """Dry-run a batch that registers the same person three times. Return the results."""
         person = {**SVEA, "member_number": None, "name": name, "phone": phone}
         person["personal_number"] = "19800102-9811"
         items = [person, person, {**person, "source": "digital"}]
@@ -100,7 +100,7 @@ def test_dry_run_does_not_reveal_existing_members(membership: Running) -> None:
     assert answers("Siv Ek", "070-174 06 24") == answers("Ingen Alls", "070-174 06 25")
 
 
-def test_match_is_logged_even_if_nothing_changes(membership: Running) -> None:
+def test_import_logs_access_to_member_even_if_nothing_changes(membership: Running) -> None:
     row = {**SVEA, "member_number": "11", "name": "Ida Ek", "phone": "070-174 06 23"}
     assert post_rows(membership, row) == ["created"]
     assert post_rows(membership, row, dry_run=True) == ["exists"]
@@ -111,7 +111,9 @@ def test_match_is_logged_even_if_nothing_changes(membership: Running) -> None:
 
 
 @pytest.mark.parametrize("dry_run", [False, True])
-def test_match_is_logged_even_if_row_is_rejected(membership: Running, dry_run: bool) -> None:
+def test_import_logs_access_to_member_even_for_rejected_row(
+    membership: Running, dry_run: bool
+) -> None:
     row = {**SVEA, "member_number": f"12-{dry_run}", "phone": None}
     member = send_json(membership, "POST", "/members", row)
     early = {**row, "paid_until": "2001-12-31"}
@@ -148,7 +150,9 @@ def test_importing_former_member_publishes_no_events(membership: Running) -> Non
 
 
 @pytest.mark.parametrize("changes", [{"left_on": "2022-01-31"}, {"reason": "death"}])
-def test_leave_requires_both_date_and_reason(membership: Running, changes: Row) -> None:
+def test_row_for_former_member_requires_leave_date_and_reason(
+    membership: Running, changes: Row
+) -> None:
     assert post_rows(membership, {**SVEA, **changes}) == ["rejected"]
 
 

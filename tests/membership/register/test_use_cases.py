@@ -1,4 +1,4 @@
-"""Tests that each imported row is applied, rejected with a reason, or already matches."""
+"""Tests how the register import creates members, updates them and rejects rows."""
 
 from dataclasses import dataclass
 from datetime import date, timedelta
@@ -116,9 +116,7 @@ def test_difference_fixtures_cover_every_row_field() -> None:
 
 
 @pytest.mark.parametrize("changes", DIFFERENCES, ids="-".join)
-def test_differing_row_is_reported_by_compare_and_applied_once(
-    register: Register, changes: Row
-) -> None:
+def test_changed_field_is_applied_only_in_update_mode(register: Register, changes: Row) -> None:
     register.add(person())
 
     assert register.errors(person(**changes), update=False) == {name: [DIFFERS] for name in changes}
@@ -193,7 +191,7 @@ def test_member_number_alone_identifies_member_for_update(register: Register) ->
     ],
     ids=["leave", "move_and_leave", "joining_day", "return", "return_and_leave", "other_leave"],
 )
-def test_update_publishes_the_events_of_its_change(
+def test_each_kind_of_update_publishes_expected_events(
     any_database: Database,
     vault: Vault,
     before: Row,
@@ -213,7 +211,7 @@ def test_update_publishes_the_events_of_its_change(
     assert register.status(person(**number, **row)) == "exists"
 
 
-def test_row_with_only_the_branch_keeps_the_association(register: Register) -> None:
+def test_row_naming_parent_branch_keeps_member_in_association(register: Register) -> None:
     with register.database.transaction() as session:
         register_unit(session, lock_tree(session), unit_request("1266-by", "association", "1266"))
     member = register.add(person(unit="1266-by"))
@@ -230,7 +228,9 @@ def test_same_move_twice_on_one_day_is_rejected(register: Register) -> None:
 
 @pytest.mark.parametrize("update", [False, True])
 @pytest.mark.parametrize("row", [person(), {"member_number": "7003", "paid_until": "2030-12-31"}])
-def test_outdated_row_does_not_undo_leave(register: Register, row: Row, update: bool) -> None:
+def test_outdated_row_does_not_reactivate_former_member(
+    register: Register, row: Row, update: bool
+) -> None:
     member = register.add(person())
     register.store(person(**LEAVE))
 
@@ -239,7 +239,7 @@ def test_outdated_row_does_not_undo_leave(register: Register, row: Row, update: 
 
 
 @pytest.mark.parametrize("row", [person(), person(**LEAVE), {"member_number": "7003", **LEAVE}])
-def test_outdated_row_does_not_undo_rejoin(register: Register, row: Row) -> None:
+def test_outdated_row_is_rejected_after_member_rejoins(register: Register, row: Row) -> None:
     register.add(person(**LEAVE))
     assert register.status(person(joined_on="2025-03-03")) == "changed"
 
@@ -271,7 +271,7 @@ def test_invalid_row_is_rejected_and_names_the_field(
     assert list(register.errors(person(**row))) == [field]
 
 
-def test_row_with_numbers_of_two_members_is_rejected(register: Register) -> None:
+def test_row_matching_two_different_members_is_rejected(register: Register) -> None:
     number = personal_number_of("19600101")
     register.store(person(), person(member_number="8", personal_number=number))
 
@@ -332,12 +332,14 @@ def test_merged_duplicate_is_rejected_before_and_after_erasure(register: Registe
 
 
 @pytest.mark.parametrize("contact", [{"email": "ulf@example.org"}, {"phone": "070-174 06 20"}])
-def test_erased_person_stays_out_of_lists_without_numbers(register: Register, contact: Row) -> None:
+def test_erased_person_cannot_be_reimported_without_member_number(
+    register: Register, contact: Row
+) -> None:
     register.erase(register.add(person(**contact, **LEAVE)))
     assert "was erased" in str(register.errors(person(member_number=None, **contact)))
 
 
-def test_merged_duplicate_stays_out_with_another_joining_day(register: Register) -> None:
+def test_merged_duplicate_cannot_be_reimported_with_different_join_date(register: Register) -> None:
     register.merge(register.add(person(member_number="8")), register.add(person()))
     assert "was merged" in str(register.errors(person(member_number="8", joined_on="2021-01-01")))
 
@@ -354,7 +356,7 @@ def test_merged_duplicate_stays_out_with_another_joining_day(register: Register)
     ],
     ids=["same_surname", "number_of_former_member", "same_name"],
 )
-def test_reused_member_number_overwrites_nobody(
+def test_reused_member_number_does_not_overwrite_existing_member(
     register: Register, stored: Row, other: Row
 ) -> None:
     register.add(person(**stored))

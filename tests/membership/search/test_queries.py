@@ -61,7 +61,7 @@ def test_reregistered_prospect_is_found_by_new_name(database: Database, vault: V
     assert search(database, vault, "Ek") == set()
 
 
-def test_join_and_retention_remove_the_prospect_name_index(
+def test_prospect_is_removed_from_name_index_after_joining_or_expiring(
     database: Database, vault: Vault
 ) -> None:
     def indexed() -> set[UUID]:

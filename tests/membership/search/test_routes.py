@@ -76,7 +76,7 @@ def test_search_excludes_non_matches_and_other_units(membership: Running, svea: 
     assert set(search(membership, name="?")[1]["errors"]) == {"name"}
 
 
-def test_search_is_logged_and_requires_its_scope(membership: Running, svea: Row) -> None:
+def test_search_is_logged_and_requires_personal_scope(membership: Running, svea: Row) -> None:
     names(membership, name="Sigrun")
     log = send_from(membership, "GET", f"/members/{svea['id']}/access-log", "1280").json()["items"]
     assert ("search", "Medlemmen ringer") in [(each["what"], each["purpose"]) for each in log]

@@ -1,7 +1,6 @@
-"""Simulates a differencing attack on the published segment counts.
+"""Simulates an attacker who compares daily segment counts (a differencing attack).
 
-The attacker reads the counts of every day. The attack succeeds if they are consistent with only one
-union status for a member.
+The attack succeeds if the published counts reveal whether a member belongs to a trade union.
 """
 
 from collections import defaultdict
@@ -78,9 +77,9 @@ def is_learned(members: Sequence[Member], index: int) -> bool:
 
 
 def other_worlds(members: Sequence[Member], index: int) -> Iterator[list[Member]]:
-    """Yield alternative member lists in which this member's union status is flipped.
+    """Yield copies of `members` in which `members[index]` has the opposite union status.
 
-    Either no other member changes, or one member swaps status with them.
+    Some copies also flip a second member's status, which keeps the totals unchanged.
     """
     member = members[index]
     is_in_union = member.union != NONE
@@ -135,7 +134,7 @@ def alike(times: int, union: int, joined: int = 1, left: int = LAST_DAY) -> list
 
 
 def weakened(accepts: Callable[[Numbers, Numbers], bool]) -> Callable[..., bool]:
-    """Return a `can_replace` that only asks `accepts(current, change)`."""
+    """Return a weaker `can_replace` that checks only `accepts(current, change)`."""
 
     def can_replace(published: Iterable[Numbers], current: Numbers, _: int) -> bool:
         return bool(current) and accepts(current, subtract(current, published))

@@ -62,7 +62,9 @@ def test_job_counts_all_members(service: Any, database: Database) -> None:
     assert young(database) == 15
 
 
-def test_run_aborted_by_shutdown_can_restart_immediately(service: Any, database: Database) -> None:
+def test_job_can_restart_immediately_after_being_interrupted_by_shutdown(
+    service: Any, database: Database
+) -> None:
     answers = iter([False, False, False, True])
     service.stopping = lambda: next(answers)
     service.count_segments()
@@ -128,7 +130,7 @@ def test_segments_are_counted_once_after_member_count_stabilises(
     assert published_events(database) == events
 
 
-def test_early_count_is_not_triggered_without_members(database: Database) -> None:
+def test_segment_count_is_not_triggered_without_members(database: Database) -> None:
     standstill = StandstillProvider()
     standstill.setup()
     with database.read_only() as session:

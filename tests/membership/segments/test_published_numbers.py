@@ -14,7 +14,7 @@ NumbersByDistrict = dict[str, Numbers]
 def counted(
     earlier: NumbersByDistrict, recruited: NumbersByDistrict | None = None
 ) -> dict[Cell, NumbersByDistrict]:
-    """Return the cells of a daily run: the given counts plus each district's total."""
+    """Build the input for `Publication.update` from the counts, adding district totals."""
     cells = {EARLIER: earlier, RECRUITED: recruited or {}}
     everybody: dict[Cell, NumbersByDistrict] = {
         Cell(cell.population, ""): {code: (sum(parts),) for code, parts in numbers.items()}
@@ -32,7 +32,7 @@ def test_separately_published_district_survives_storage_round_trip() -> None:
     assert stored.sums("a", EARLIER) == (600, 600)
 
 
-def test_new_recruits_do_not_trigger_publishing_earlier_members() -> None:
+def test_new_recruits_do_not_unsuppress_count_of_earlier_members() -> None:
     publication = Publication()
     publication.update(counted({"a": (4, 20)}))
 
@@ -55,8 +55,11 @@ def test_large_district_with_small_segment_is_not_published_separately() -> None
     assert publication.sums("b", EARLIER) == publication.sums("c", EARLIER) == ()
 
 
-def test_count_is_suppressed_if_it_reveals_all_new_members() -> None:
-    """The first count was suppressed, so 14 would show that all ten new members are in a union."""
+def test_count_is_suppressed_if_revealing_new_members_union_status() -> None:
+    """A suppressed count is at most 4.
+
+    If ten members join and the count becomes 14, all ten must be in a union.
+    """
     for current, published in (((14, 18), ()), ((13, 19), (13, 19))):
         publication = Publication()
         publication.update(counted({"a": (4, 18)}))

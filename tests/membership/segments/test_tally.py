@@ -1,4 +1,4 @@
-"""Tests the daily counting, small-cell suppression and publication of segments."""
+"""Tests the daily count of members per segment, including small-cell suppression."""
 
 from collections import Counter
 from contextlib import AbstractContextManager
@@ -167,7 +167,9 @@ def test_large_district_is_published_separately_but_branches_are_not(
     assert facts(database) == {("SE", "young"): 27, ("skane", "young"): 15}
 
 
-def test_small_segment_or_small_complement_is_suppressed(database: Database, vault: Vault) -> None:
+def test_very_small_or_nearly_universal_segment_is_suppressed(
+    database: Database, vault: Vault
+) -> None:
     join(database, vault, 4, unit="1280", **YOUNG, union=ACTIVE)
     join(database, vault, 5, union=ACTIVE)
 
@@ -210,7 +212,7 @@ def test_former_members_are_not_counted(database: Database, vault: Vault) -> Non
         (None, None),
     ],
 )
-def test_age_falls_back_to_personal_number(
+def test_age_comes_from_personal_number_without_birth_date(
     database: Database, vault: Vault, number: str | None, young: int | None
 ) -> None:
     join(database, vault, 4)
@@ -253,7 +255,9 @@ def test_this_years_recruits_are_published_separately(database: Database, vault:
     assert published_events(database)[0][1]["on"] == "2025-06-01"
 
 
-def test_member_who_rejoins_in_same_year_is_not_recruit(database: Database, vault: Vault) -> None:
+def test_member_rejoining_in_year_of_leaving_is_not_recruit(
+    database: Database, vault: Vault
+) -> None:
     join(database, vault, 5, **THIS_YEAR)
     join(database, vault, 5, joined_on=date(2024, 12, 31), **OLD)
     back = join(database, vault, 4, **THIS_YEAR, **YOUNG)
@@ -276,7 +280,9 @@ def test_each_day_is_counted_and_published_once(database: Database, vault: Vault
     assert Counter(name for name, _ in published_events(database))["segment_counted"] == 1
 
 
-def test_count_is_frozen_until_enough_members_join(database: Database, vault: Vault) -> None:
+def test_published_count_changes_only_after_enough_members_join(
+    database: Database, vault: Vault
+) -> None:
     born = {"birth_date": date(2000, 1, 1)}
     join(database, vault, 4)
     join(database, vault, 2, **born)

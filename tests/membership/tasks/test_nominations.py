@@ -1,4 +1,4 @@
-"""Tests the nominating committee's lists of mandates, candidates and office holders."""
+"""Tests the nominating committee's lists of expiring terms, candidates and officers."""
 
 from dataclasses import asdict
 from datetime import UTC, date, datetime, timedelta
@@ -39,7 +39,7 @@ UNION = UnionRequest(organisation="Kommunal", official=False, consent_at=CONSENT
 
 
 def mandates(database: Database, **query: Any) -> Page[Assignment]:
-    """Return a page of ending mandates."""
+    """Return a page of elected posts whose term of office ends soon."""
     request = NominationsQuery(
         **{"unit": "SE", "months": 12, "limit": 100, "cursor": None, **query}
     )
@@ -48,7 +48,7 @@ def mandates(database: Database, **query: Any) -> Page[Assignment]:
 
 
 def holders(database: Database, unit: str = "SE") -> Row:
-    """Return the unit's office holder count and shares as a dict."""
+    """Return the unit's number of elected officers and their demographic shares."""
     with database.read_only() as session:
         return asdict(office_holders(session, load_tree(session), unit))
 
@@ -65,7 +65,7 @@ def candidates(database: Database, unit: str = "SE") -> list[Row]:
 
 
 def holder(database: Database, vault: Vault, title: str, **told: Any) -> UUID:
-    """Create a member with an elected post."""
+    """Create a member who holds an elected office."""
     found = seed_member(database, vault, **told)
     create_assignment(
         database, elected_post_request(found, title=title, unit=told.get("unit", "1280"))
@@ -136,7 +136,9 @@ def count_segments(database: Database, vault: Vault, day: date = TODAY) -> None:
         assert finish_run(session, run, day, tally.numbers(load_tree(session)))
 
 
-def test_holder_shares_come_from_daily_segment_count(database: Database, vault: Vault) -> None:
+def test_officer_demographics_come_from_daily_segment_count(
+    database: Database, vault: Vault
+) -> None:
     for number in range(6):
         for unit in BRANCHES:
             union = UNION if number < 3 else None
@@ -150,7 +152,7 @@ def test_holder_shares_come_from_daily_segment_count(database: Database, vault: 
     assert holders(database, "1280") == {"members": 6, "young": None, "union": None, "women": None}
 
 
-def test_mass_appointments_and_dismissals_do_not_reveal_one_holder(
+def test_mass_appointments_cannot_reveal_one_officers_union_status(
     database: Database, vault: Vault
 ) -> None:
     for unit in BRANCHES:
@@ -185,7 +187,7 @@ def test_mass_appointments_and_dismissals_do_not_reveal_one_holder(
     assert holders(database)["union"] == 0.5
 
 
-def test_share_of_women_counts_only_holders_with_stated_gender(
+def test_share_of_women_ignores_officers_without_stated_gender(
     database: Database, vault: Vault
 ) -> None:
     members = [

@@ -1,4 +1,4 @@
-"""Tests local tasks, which have one holder at a time, and their suggested members."""
+"""Tests local volunteer tasks and the members suggested for each task."""
 
 from dataclasses import replace
 from datetime import UTC, date, datetime, timedelta
@@ -53,7 +53,7 @@ def willing(database: Database, vault: Vault, *interests: str, **changes: Any) -
 
 
 def give_consent(database: Database, member_id: UUID, **changes: Any) -> TaskConsent:
-    """Store the member's consent to be considered for tasks or posts."""
+    """Store the member's consent to be suggested for tasks or elected office."""
     request = WillingnessRequest(
         **{"tasks": False, "posts": False, "consent_at": CONSENT, **changes}
     )
@@ -119,7 +119,7 @@ def test_task_of_another_unit_cannot_be_assigned(database: Database, vault: Vaul
     assert set(refused.value.errors) == {"task_id"}
 
 
-def test_task_suggests_willing_unit_members_with_shared_interest(
+def test_suggested_members_need_consent_same_unit_and_matching_interest(
     database: Database, vault: Vault
 ) -> None:
     task, _ = add(database, interests=["skola", "vård"])
@@ -137,7 +137,7 @@ def test_task_suggests_willing_unit_members_with_shared_interest(
     assert len(found) == 2
 
 
-def test_suggested_members_are_truncated_to_most_recently_joined(
+def test_suggestions_are_limited_to_newest_members(
     database: Database, vault: Vault, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setattr("services.membership.tasks.open_tasks.MAX_MEMBERS", 2)
@@ -206,7 +206,7 @@ def test_merge_keeps_more_recent_consent(database: Database, vault: Vault) -> No
     assert (found["tasks"], found["posts"]) == (True, False)
 
 
-def test_tasks_filter_by_interest_and_members_by_competence(
+def test_open_tasks_can_be_filtered_by_interest_or_competence(
     database: Database, vault: Vault
 ) -> None:
     school, care = add(database)[0], add(database, interests=["vård"])[0]
@@ -233,7 +233,9 @@ def withdraw(database: Database, task_id: UUID) -> None:
         withdraw_task(session, session.get_one(LocalTask, task_id))
 
 
-def test_assignment_keeps_task_title_from_its_start(database: Database, vault: Vault) -> None:
+def test_renaming_task_does_not_change_existing_assignment_title(
+    database: Database, vault: Vault
+) -> None:
     task, _ = add(database)
     request = assignment_request(seed_member(database, vault), role="local", task_id=task.id)
 

@@ -1,4 +1,4 @@
-"""Tests concurrent starts of assignments and mentorships on PostgreSQL."""
+"""Tests race conditions when assignments and mentorships start, on PostgreSQL."""
 
 from collections.abc import Callable
 from datetime import date
@@ -50,11 +50,11 @@ def starts(request: AssignmentRequest) -> Callable[[Session], Any]:
 
 
 def branch_officer_request(holder: UUID) -> AssignmentRequest:
-    """Build a request for the branch's single welcome officer post."""
+    """Build a request to make the member the branch's welcome officer."""
     return assignment_request(holder, unit="0003", role="welcome_officer")
 
 
-def test_only_one_concurrent_request_gets_single_holder_post(
+def test_concurrent_requests_cannot_both_fill_one_officer_role(
     small_postgresql: Database, vault: Vault
 ) -> None:
     one, other = (
@@ -107,7 +107,7 @@ def test_assignment_is_rejected_while_member_is_leaving(
     assert [name for name, _ in published_events(small_postgresql)] == ["member_left"]
 
 
-def test_leave_ends_concurrently_started_assignment(
+def test_leaving_ends_assignment_that_starts_concurrently(
     small_postgresql: Database, vault: Vault
 ) -> None:
     holder = seed_branch_member(small_postgresql, vault)
@@ -121,7 +121,7 @@ def test_leave_ends_concurrently_started_assignment(
     assert names == ["assignment_started", "member_left", "assignment_ended"]
 
 
-def test_concurrent_mentorships_for_one_mentee_conflict(
+def test_concurrent_requests_cannot_give_mentee_two_mentors(
     small_postgresql: Database, vault: Vault
 ) -> None:
     mentee = seed_branch_member(small_postgresql, vault)
@@ -143,7 +143,7 @@ def test_concurrent_mentorships_for_one_mentee_conflict(
     assert isinstance(refused, Conflict)
 
 
-def test_batch_of_journey_events_keeps_latest_versions(
+def test_older_obligation_events_do_not_overwrite_newer_versions(
     small_postgresql: Database, vault: Vault
 ) -> None:
     members = [seed_branch_member(small_postgresql, vault) for _ in range(5)]

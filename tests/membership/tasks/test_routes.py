@@ -144,7 +144,7 @@ BAD_ASSIGNMENTS: list[tuple[Row, set[str]]] = [
 ]
 
 
-def test_invalid_assignment_names_fields_and_stores_nothing(
+def test_invalid_assignment_returns_422_and_is_not_stored(
     membership: Running,
 ) -> None:
     member = post_member_id(membership)

@@ -1,4 +1,4 @@
-"""Tests parsing an organisation file, and that any error rejects the whole edition."""
+"""Tests parsing and validating the organisation file, which lists all units."""
 
 from collections import Counter
 from collections.abc import Sequence
@@ -31,13 +31,13 @@ def read(*rows: Sequence[str]) -> list[EditionUnit]:
 
 
 def wrong_with(edition: list[EditionUnit], *, national: bool = False) -> dict[str, list[str]]:
-    """Assert that `check_organisation` rejects the edition, and return its errors."""
+    """Assert that `check_organisation` rejects the units, and return the errors."""
     with pytest.raises(Invalid) as refused:
         check_organisation(edition, national=national)
     return refused.value.errors
 
 
-def test_reference_file_is_national_edition_with_summed_populations() -> None:
+def test_reference_file_contains_complete_national_organisation() -> None:
     found = reference_units()
 
     check_organisation(found, national=True)
@@ -86,11 +86,11 @@ def test_invalid_row_is_reported_by_number_and_column(
     assert found.startswith(message)
 
 
-def test_edition_with_every_unit_kind_is_valid() -> None:
+def test_file_with_every_unit_kind_is_valid() -> None:
     check_organisation([*small_edition(), edition_unit("0001-ssu", "club", "0001")], national=False)
 
 
-def test_edition_must_have_exactly_one_root() -> None:
+def test_file_must_have_exactly_one_root_unit() -> None:
     two = [*small_edition(), edition_unit("NO", "party", None)]
     other = [edition_unit("NO", "party", None)]
 
@@ -112,7 +112,7 @@ def test_unit_with_unknown_parent_is_rejected() -> None:
     assert wrong_with(edition) == {"units.8.parent": ["There is no such unit in the edition."]}
 
 
-def test_cycle_is_rejected_and_its_units_are_named() -> None:
+def test_cycle_error_lists_every_unit_in_cycle() -> None:
     edition = [*small_edition(), edition_unit("a", "branch", "b"), edition_unit("b", "branch", "a")]
     edition.append(edition_unit("own", "branch", "own"))
 
@@ -153,7 +153,7 @@ def test_parent_of_wrong_kind_is_rejected(kind: str, parent: str) -> None:
 
 
 @pytest.mark.parametrize("without", ["skane", "1280"])
-def test_national_edition_missing_district_or_branch_is_rejected(without: str) -> None:
+def test_national_file_must_contain_every_district_and_branch(without: str) -> None:
     edition = [row for row in reference_units() if row.code != without]
 
     errors = wrong_with(edition, national=True)
@@ -189,9 +189,7 @@ def add_a_root(edition: list[EditionUnit]) -> None:
 @pytest.mark.parametrize(
     "spoil", [drop_a_district, make_a_cycle, make_an_orphan, repeat_one, add_a_root]
 )
-def test_invalid_edition_keeps_old_tree_and_publishes_nothing(
-    database: Database, spoil: Any
-) -> None:
+def test_invalid_file_leaves_unit_tree_unchanged(database: Database, spoil: Any) -> None:
     edition = reference_units()
     edition[30] = replace(edition[30], name="Renamed")
     spoil(edition)

@@ -1,4 +1,4 @@
-"""Tests changing the unit tree by edition or one unit at a time, and the events sent."""
+"""Tests changing the unit tree, from an organisation file or one unit at a time."""
 
 from collections import Counter
 from dataclasses import replace
@@ -44,7 +44,7 @@ DAY = date(2025, 3, 1)
 
 
 def load(database: Database, edition: list[EditionUnit]) -> EditionResponse:
-    """Load the edition without the national completeness check."""
+    """Load an organisation file without requiring all districts and branches."""
     with database.transaction() as session:
         return load_edition(session, edition, national=False)
 
@@ -73,7 +73,7 @@ def tree_version(database: Database) -> int:
         return session.scalars(select(TreeVersion.version)).one()
 
 
-def test_first_edition_registers_all_units_valid_from_1900(empty: Database) -> None:
+def test_first_organisation_file_registers_units_as_valid_from_1900(empty: Database) -> None:
     with empty.transaction() as session:
         counts = load_edition(session, reference_units(), national=True)
 
@@ -100,7 +100,7 @@ def test_parents_are_published_before_their_children(empty: Database) -> None:
         assert parents[code] is None or parents[code] in codes[:place]
 
 
-def test_loading_same_edition_twice_changes_nothing(database: Database) -> None:
+def test_loading_same_organisation_file_twice_changes_nothing(database: Database) -> None:
     before = tree_version(database)
 
     with database.transaction() as session:
@@ -111,7 +111,9 @@ def test_loading_same_edition_twice_changes_nothing(database: Database) -> None:
     assert tree_version(database) == before
 
 
-def test_later_edition_publishes_only_differences_dated_today(small_database: Database) -> None:
+def test_updated_organisation_file_publishes_events_only_for_changed_units(
+    small_database: Database,
+) -> None:
     edition = small_edition()
     edition[3] = replace(edition[3], name="Nytt namn")
     edition[5] = replace(edition[5], parent="norr")
@@ -129,7 +131,7 @@ def test_later_edition_publishes_only_differences_dated_today(small_database: Da
     assert facts["0001"][1]["version"] == 2
 
 
-def test_edition_closes_omitted_branch_but_keeps_omitted_association(
+def test_organisation_file_closes_unlisted_branches_but_not_associations(
     small_database: Database,
 ) -> None:
     edition = [row for row in small_edition() if row.code not in ("0003", "0001-by", "ssu")]
@@ -144,7 +146,7 @@ def test_edition_closes_omitted_branch_but_keeps_omitted_association(
     assert stored_unit(small_database, "ssu").open
 
 
-def test_edition_reopens_closed_unit_that_it_lists(small_database: Database) -> None:
+def test_closed_unit_reopens_when_listed_in_organisation_file(small_database: Database) -> None:
     change(small_database, "0003", open=False)
 
     assert load(small_database, small_edition()).changed == 1
@@ -152,7 +154,7 @@ def test_edition_reopens_closed_unit_that_it_lists(small_database: Database) -> 
 
 
 @pytest.mark.parametrize("left_out", ["0001", "0002"])
-def test_edition_that_closes_non_empty_unit_is_rejected(
+def test_organisation_file_cannot_close_non_empty_unit(
     small_database: Database, vault: Vault, left_out: str
 ) -> None:
     create_member(small_database, vault, unit="0002")
@@ -169,7 +171,9 @@ def test_edition_that_closes_non_empty_unit_is_rejected(
     assert published_events(small_database) == []
 
 
-def test_edition_can_close_district_after_moving_its_branches(small_database: Database) -> None:
+def test_organisation_file_can_close_district_after_moving_its_branches(
+    small_database: Database,
+) -> None:
     edition = [
         replace(row, parent="norr") if row.code == "0003" else row
         for row in small_edition()
@@ -181,7 +185,7 @@ def test_edition_can_close_district_after_moving_its_branches(small_database: Da
     )
 
 
-def test_edition_cannot_change_unit_kind(small_database: Database) -> None:
+def test_organisation_file_cannot_change_unit_kind(small_database: Database) -> None:
     edition = [row for row in small_edition() if row.code != "0001-by"]
     edition.append(edition_unit("0001-by", "club", "0001"))
 
@@ -268,7 +272,7 @@ def test_future_dated_registration_or_change_is_rejected(small_database: Databas
     assert set(registering.value.errors) == set(changing.value.errors) == {"on"}
 
 
-def test_combined_rename_and_move_publish_one_event(small_database: Database) -> None:
+def test_renaming_and_moving_unit_together_publishes_one_event(small_database: Database) -> None:
     changed, new = change(small_database, "0003", name="Sydby", parent="norr")
 
     assert new
@@ -289,7 +293,7 @@ def test_combined_rename_and_move_publish_one_event(small_database: Database) ->
     ]
 
 
-def test_move_can_be_backdated_before_members_joined(
+def test_unit_move_can_be_dated_before_its_members_joined(
     small_database: Database, vault: Vault
 ) -> None:
     create_member(small_database, vault, unit="0003")
@@ -356,7 +360,7 @@ def test_move_to_invalid_parent_is_rejected(
     assert stored_unit(small_database, code).version == 1
 
 
-def test_move_backdated_before_rename_keeps_current_name(
+def test_backdated_move_does_not_undo_later_rename(
     small_database: Database,
 ) -> None:
     change(small_database, "0003", name="Sydby")
@@ -368,7 +372,7 @@ def test_move_backdated_before_rename_keeps_current_name(
     assert len(published_events(small_database)) == 2
 
 
-def test_backdated_move_lasts_until_next_move_and_republishes_it(small_database: Database) -> None:
+def test_backdated_move_does_not_override_later_move(small_database: Database) -> None:
     create_unit(small_database, code="mitt", name="Mitt", kind="district", parent="SE", on=DAY)
     change(small_database, "0003", parent="norr")
     with small_database.transaction() as session:
@@ -393,7 +397,7 @@ def test_existing_move_can_be_backdated(small_database: Database) -> None:
     assert (new, moved.parent, moved.valid_from) == (True, "norr", DAY - timedelta(days=30))
 
 
-def test_backdated_rename_takes_effect_from_latest_change(small_database: Database) -> None:
+def test_backdated_rename_takes_date_of_units_latest_change(small_database: Database) -> None:
     change(small_database, "0003", parent="norr")
 
     renamed, _ = change(small_database, "0003", on=DAY - timedelta(days=30), name="Sydby")
@@ -452,7 +456,7 @@ def test_changing_unknown_unit_raises_not_found(small_database: Database, code: 
         change(small_database, code, name="N")
 
 
-def test_cached_tree_follows_transaction_and_rollback(small_database: Database) -> None:
+def test_tree_cache_discards_changes_after_rollback(small_database: Database) -> None:
     exact = VersionCache(load_tree)
     with small_database.read_only() as session:
         assert exact.get(session).get("0001-x") is None
@@ -489,13 +493,13 @@ def test_closing_unit_ends_its_assignments(database: Database, vault: Vault) -> 
         assert get_row(session, Assignment, kept.id).ended_on is None
 
 
-def test_loading_large_edition_yields_to_other_requests(small_database: Database) -> None:
+def test_loading_large_organisation_file_yields_to_other_requests(small_database: Database) -> None:
     new = [edition_unit(f"f-{n}", "association", "0001") for n in range(201)]
     renamed = [replace(each, name="Nyare") for each in new]
     with count_switches() as switches:
         assert load(small_database, [*small_edition(), *new]).registered == 201
         assert switches.call_count == 2
         assert load(small_database, [*small_edition(), *renamed]).changed == 201
-        # The second load also reads the stored units in three chunks, which adds two switches.
+        # The second load yields twice more, because it also reads the stored units in three chunks.
         assert switches.call_count == 2 + 2 + 2
     assert {stored_unit(small_database, each.code).name for each in new} == {"Nyare"}

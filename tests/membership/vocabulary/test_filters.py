@@ -29,7 +29,7 @@ LISTS = (
 )
 
 
-def test_member_lists_filter_by_interest_competence_and_mapped(
+def test_member_lists_can_be_filtered_by_interest_and_competence(
     any_database: Database, vault: Vault
 ) -> None:
     recent = {"unit": "1281", "joined_on": clock.today(), "paid_until": clock.today()}

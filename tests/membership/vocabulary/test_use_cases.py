@@ -87,7 +87,7 @@ def test_adding_word_is_idempotent_but_different_label_conflicts(database: Datab
 @pytest.mark.parametrize(
     "word", ["å", "eu-frågor", "mänskliga rättigheter", "c_64", "سكن", "आवास", "住房", "x" * 50]
 )
-def test_word_can_use_any_script(word: str) -> None:
+def test_word_can_use_any_alphabet(word: str) -> None:
     loaded = load(WordRequest, {"kind": "interest", "word": word})
 
     assert loaded == WordRequest(kind="interest", word=word, label=None)
@@ -107,7 +107,7 @@ def test_malformed_word_is_rejected(word: str) -> None:
     assert set(refused.value.errors) == {"word"}
 
 
-def test_unknown_word_rejects_only_its_own_batch_item(database: Database, vault: Vault) -> None:
+def test_unknown_word_does_not_fail_other_batch_items(database: Database, vault: Vault) -> None:
     rows = [
         join_request(interests=["skola"], competences=["ekonomi"]),
         join_request(interests=["skola", "finns inte"]),

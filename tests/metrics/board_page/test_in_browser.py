@@ -23,15 +23,15 @@ SIZES = {"smallest": (320, 600), "phone": (390, 844), "desktop": (1440, 900), "w
 WCAG = ["wcag2a", "wcag2aa", "wcag21a", "wcag21aa", "wcag22aa", "best-practice"]
 ARENAS = ("door", "workplace", "phone", "online")
 QUIET = "2523"
-"""The code of Gällivare, a branch that no other test reports conversations from."""
+"""The unit code of the Gällivare branch. No other test reports conversations there."""
 
-# A busy machine is slow.
+# Use a long timeout, because pages load slowly on a busy machine.
 expect.set_options(timeout=30_000)
 
 
 @pytest.fixture(scope="module")
 def browser() -> Iterator[Browser]:
-    """A browser shared by all tests in the module. Each test gets its own session."""
+    """A browser shared by all tests in the module. Each test gets its own browser context."""
     if installed() is None and "CI" not in os.environ:
         pytest.skip("needs Chromium or Chrome")
     with launched() as result:
@@ -40,7 +40,7 @@ def browser() -> Iterator[Browser]:
 
 @pytest.fixture
 def page(browser: Browser) -> Iterator[Page]:
-    """A page in a fresh browser session. Any JavaScript error fails the test."""
+    """A page in a fresh browser context. Any JavaScript error fails the test."""
     context = browser.new_context(locale="sv-SE", reduced_motion="reduce")
     page = context.new_page()
     page.set_default_timeout(30_000)
@@ -77,7 +77,7 @@ def test_live_update_keeps_focus_and_scroll_position(page: Page, embedded: Syste
     assert page.evaluate("scrollY") == 120
 
 
-def test_units_behind_say_how_many_there_are(page: Page, embedded: System) -> None:
+def test_heading_shows_number_of_units_behind_target(page: Page, embedded: System) -> None:
     year = embedded.call("GET", "metrics", "/goals").json()["year"]
     for unit in ("2303", "2305", "2309", "2313", "2321", "2326"):
         path = f"/targets/members_recruited/{year - 1}/{unit}"
@@ -87,7 +87,7 @@ def test_units_behind_say_how_many_there_are(page: Page, embedded: System) -> No
     expect(page.locator("#units-behind li")).to_have_count(5)
 
 
-def test_table_map_and_breadcrumbs_navigate_between_units(page: Page, embedded: System) -> None:
+def test_user_can_navigate_units_by_table_map_and_breadcrumbs(page: Page, embedded: System) -> None:
     page.set_viewport_size({"width": 1440, "height": 900})
     visit(page, embedded)
     unit = page.locator("h1#unit")
@@ -108,7 +108,7 @@ def test_table_map_and_breadcrumbs_navigate_between_units(page: Page, embedded: 
     ("own", "unit", "coloured"),
     [("skane", "skane", 33), ("skane", "1280", 33), ("1280", "1280", 1)],
 )
-def test_members_left_map_colours_only_callers_branches(
+def test_map_of_leavers_colours_only_callers_branches(
     page: Page, embedded: System, own: str, unit: str, coloured: int
 ) -> None:
     token = embedded.token(LEADER, own)
@@ -117,7 +117,7 @@ def test_members_left_map_colours_only_callers_branches(
     expect(page.locator("#map path[data-state]")).to_have_count(coloured)
 
 
-def test_link_to_forbidden_goal_shows_first_goal(page: Page, embedded: System) -> None:
+def test_link_to_forbidden_goal_falls_back_to_first_goal(page: Page, embedded: System) -> None:
     token = embedded.token("metrics:read", "1280")
     page.goto(f"{embedded.url('metrics')}/?goal=members_left#token={token}")
     expect(page.locator("#map path[data-state]").first).to_be_visible()
@@ -142,7 +142,7 @@ def test_keyboard_can_select_branch_and_goal(page: Page, embedded: System) -> No
     expect(page.locator("#goal-name")).to_have_text("Medlemmar")
 
 
-def test_token_signs_in_and_sign_out_clears_it(page: Page, embedded: System) -> None:
+def test_user_can_sign_in_with_token_and_sign_out(page: Page, embedded: System) -> None:
     page.goto(embedded.url("metrics"))
     field = page.get_by_label("Din nyckel")
     field.fill("wrong")
@@ -160,7 +160,9 @@ def test_token_signs_in_and_sign_out_clears_it(page: Page, embedded: System) -> 
     assert "token" not in page.url
 
 
-def test_token_link_replaces_session_only_after_confirmation(page: Page, embedded: System) -> None:
+def test_link_with_new_token_asks_before_replacing_stored_token(
+    page: Page, embedded: System
+) -> None:
     visit(page, embedded)
     stored = "sessionStorage.getItem('token')"
     before, other = page.evaluate(stored), embedded.token("metrics:read", "skane")
@@ -180,7 +182,7 @@ def test_token_link_replaces_session_only_after_confirmation(page: Page, embedde
     assert page.evaluate(stored) == other
 
 
-def test_panel_wave_shows_share_and_answer_count(page: Page, embedded: System) -> None:
+def test_survey_result_shows_percentage_and_number_of_answers(page: Page, embedded: System) -> None:
     key = run_panel_wave(embedded, 12)
     visit(page, embedded, "?goal=voice_matters")
     wave = page.locator(f"#waves li[data-key='{key}']")
@@ -200,7 +202,7 @@ def test_board_stays_visible_while_server_is_unreachable(page: Page, embedded: S
 
 
 @pytest.mark.long
-def test_switch_to_english_survives_reload(page: Page, embedded: System) -> None:
+def test_language_choice_survives_reload(page: Page, embedded: System) -> None:
     visit(page, embedded)
     page.get_by_role("button", name="English").click()
     expect(page.locator("#goals-title")).to_have_text("The goals")
@@ -232,7 +234,7 @@ def test_board_is_accessible_and_fits_all_screen_sizes(
 
 
 def run_panel_wave(system: System, members: int) -> str:
-    """Create and close a panel wave with only positive grades, and return its id."""
+    """Run and close a survey wave with only positive answers. Return the wave's id."""
     wave_id = answered_wave(system, "2523", members, participated=False)
     assert system.call("POST", "membership", f"/panel/waves/{wave_id}/close", {}).ok
     system.settle()

@@ -8,8 +8,6 @@ from tests.browser import launched
 from tests.conftest import System
 from tests.metrics.picture import draw
 
-"""The maximum screenshot size in bytes, kept small for readers on phones."""
-
 
 @pytest.mark.long
 def test_board_screenshot_can_be_taken(embedded: System, tmp_path: Path) -> None:

@@ -1,4 +1,4 @@
-"""A unit's open commitments."""
+"""The commitments that a unit has not fulfilled yet."""
 
 from datetime import date
 
@@ -13,7 +13,7 @@ from tests.metrics.factories import (
 from tests.metrics.feeds import Metrics
 
 
-def test_open_commitments_include_expired_yearly_commitment(metrics: Metrics) -> None:
+def test_yearly_commitment_is_open_again_in_next_year(metrics: Metrics) -> None:
     deliver(metrics, fulfilled("1001", YEARLY, DAYS[0]), fulfilled("1001", ONCE, DAYS[0]))
     with metrics.database.read_only() as session:
         same_year = open_commitments(session, "1001", "branch", DAYS[0])

@@ -36,9 +36,9 @@ def apply_unit_events(session: Session, events: list[Event]) -> None:
 
 @st.composite
 def histories(draw: st.DrawFn) -> tuple[list[Any], list[Any]]:
-    """Generate increments, and a shuffled list of them mixed with unit events.
+    """Generate (increments, the same increments shuffled together with unit events).
 
-    A unit's parent always precedes it in UNITS, which prevents cycles.
+    A unit's parent always comes earlier in UNITS, which prevents cycles.
     """
     places = [unit_event("SE", 1, None, DAYS[0])]
     for index, code in enumerate(UNITS[1:], start=1):
@@ -62,7 +62,7 @@ def histories(draw: st.DrawFn) -> tuple[list[Any], list[Any]]:
 
 
 def model_path(history: list[Event], unit: str, day: date) -> list[str]:
-    """Return the unit and its ancestors on `day`, using each one's latest applicable move."""
+    """Return the unit and its ancestors on `day`, according to the events in `history`."""
     path: list[str] = []
     at: str | None = unit
     while at is not None:

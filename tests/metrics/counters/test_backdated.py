@@ -81,8 +81,8 @@ class Story:
     def expected(self) -> dict[tuple[str, str, int], int]:
         """Return the counters that the reference model expects.
 
-        Flows count under the unit's ancestors on the event day. Stocks count under its ancestors at
-        year end.
+        Conversations count for the unit's ancestors on the day they were held. Members count for
+        the unit's ancestors at the end of each year.
         """
         totals: dict[tuple[str, str, int], int] = {}
         for code, measure, day in self.facts:
@@ -173,7 +173,7 @@ def test_move_backdated_before_rename_applies_from_move_date(story: Story) -> No
     assert counted["norr", "conversations.door", 2024] == 1
 
 
-def test_closing_date_may_precede_rename_but_not_latest_move(story: Story) -> None:
+def test_unit_closure_cannot_be_dated_before_latest_move(story: Story) -> None:
     story.change("0003", date(2024, 1, 1), parent="norr")
     story.change("0003", date(2025, 3, 1), name="Nytt namn")
 

@@ -84,7 +84,7 @@ def test_counters_match_recount_for_any_order_and_batch_size(
     assert totals == recount(facts, [x for x in arrivals if isinstance(x, Event)])
 
 
-def test_counts_of_unknown_unit_reach_ancestors_after_registration(
+def test_counts_roll_up_to_ancestors_once_unit_is_registered(
     database: Database,
 ) -> None:
     known = VersionCache(load_history)
@@ -103,7 +103,7 @@ def test_counts_of_unknown_unit_reach_ancestors_after_registration(
     }
 
 
-def test_branch_move_transfers_members_but_not_past_conversations(database: Database) -> None:
+def test_moving_branch_transfers_members_but_not_past_conversations(database: Database) -> None:
     known = VersionCache(load_history)
     with database.transaction() as session:
         apply_unit_events(

@@ -68,7 +68,7 @@ def report(campaign: Database, count: int) -> None:
 
 
 @pytest.mark.long
-def test_partitioned_feed_supports_counting_new_events_and_rebuild(
+def test_counting_and_rebuilding_work_with_partitioned_feed(
     databases: PostgresServer, stack: ExitStack, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setattr(partitions, "PARTITION_POSITIONS", COUNT // 16)

@@ -64,7 +64,7 @@ def test_reopened_commitment_stops_counting_on_reopening_day(metrics: Metrics) -
     assert values(metrics, "SE", 2024, 2025, 2026, 2027) == [0, 1, 0, 1]
 
 
-def test_commitment_reopened_on_same_day_never_counts(metrics: Metrics) -> None:
+def test_commitment_fulfilled_and_reopened_same_day_is_not_counted(metrics: Metrics) -> None:
     day, later = date(2025, 3, 1), date(2025, 6, 1)
     deliver(metrics, fulfilled("1001", YEARLY, day), reopened("1001", YEARLY, day))
     assert values(metrics, "SE", 2025) == [0]
@@ -119,7 +119,7 @@ def test_commitments_stop_counting_when_unit_closes(metrics: Metrics) -> None:
 
 @st.composite
 def histories(draw: st.DrawFn) -> tuple[list[SampleEvent], list[SampleEvent], list[int]]:
-    """Generate events, a shuffled copy of them, and the indexes of events to redeliver."""
+    """Generate (events, the same events shuffled, indexes of events to deliver twice)."""
     events = draw(organisations())
     for _ in range(draw(st.integers(1, 8))):
         place = draw(st.sampled_from(sorted(UNITS))), draw(st.sampled_from(KEYS))
@@ -200,7 +200,7 @@ def test_concurrent_fulfilments_of_one_commitment_count_once(databases: Postgres
         assert values(metrics, "SE", 2026, 2027) == [1, 0]
 
 
-def test_fulfilled_commitment_appears_on_board(system: System) -> None:
+def test_fulfilled_commitment_appears_on_goal_board(system: System) -> None:
     unit, today = "1273", clock.today() - timedelta(days=1)
     before = fetch_goal(system, GOAL, unit, today.year)
     path = f"/units/{unit}/commitments/{ONCE}"

@@ -1,4 +1,4 @@
-"""Tests the board figures that have no target, with unit moves and any event order."""
+"""Tests the goal board's figures that have no target, such as prospect counts."""
 
 from collections import defaultdict
 from datetime import date
@@ -46,7 +46,7 @@ Row = tuple[str, str, date, int]
 
 
 def numbers(metrics: Metrics, unit: str, year: int = 2026, day: date = TODAY) -> dict[str, Any]:
-    """Return the board's counters, with their splits under the key `splits`."""
+    """Return the goal board's counters, with their breakdowns under the key `splits`."""
     with metrics.database.read_only() as session:
         period = Period(year, day, past=day < TODAY)
         result = GoalReader(session, units.load_tree(session), period).board(unit)
@@ -76,7 +76,7 @@ def year(unit: str, version: int, volunteers: int, workplaces: int) -> SampleEve
     return "year_counted", {"unit": unit, "year": 2026, **result}
 
 
-def test_withdrawn_prospect_leaves_the_figures(metrics: Metrics) -> None:
+def test_withdrawn_prospect_is_no_longer_counted(metrics: Metrics) -> None:
     curious = {"unit": "1001", "source": "digital", "registered_on": "2026-02-01"}
     deliver(
         metrics,
@@ -89,7 +89,7 @@ def test_withdrawn_prospect_leaves_the_figures(metrics: Metrics) -> None:
     assert (figures["prospects"], figures["prospects_asked"]) == (1, 0)
 
 
-def test_board_counts_registered_asked_and_joined_prospects(metrics: Metrics) -> None:
+def test_prospects_are_counted_at_each_recruitment_stage(metrics: Metrics) -> None:
     curious = {"unit": "1001", "source": "conversation", "registered_on": "2026-02-01"}
     joined = {"unit": "1001", "joined_on": "2026-04-01", "source": "recruiter"}
     deliver(
@@ -153,13 +153,14 @@ def test_segment_missing_from_latest_report_is_suppressed(
         segment("SE", "2026-05-02", "young_recruited", 19),
     )
     assert numbers(metrics, "SE")["young_recruited"] == 19
-    # The latest report suppresses this small count, and showing the earlier value would reveal it.
+    # The latest report omits this count because it is too small. Showing the older count instead
+    # would let readers infer it.
     assert numbers(metrics, "north")["young_recruited"] is None
     assert numbers(metrics, "north", day=date(2026, 5, 1))["young_recruited"] == 7
     assert "young_recruited" not in numbers(metrics, "1001")
 
 
-def test_volunteers_and_workplaces_come_from_latest_report(metrics: Metrics) -> None:
+def test_volunteer_and_workplace_counts_come_from_latest_report(metrics: Metrics) -> None:
     deliver(metrics, year("north", 2, 12, 3), year("north", 1, 10, 2), year("1001", 1, 4, 1))
     result = numbers(metrics, "north")
     assert (result["volunteers"], result["workplaces_reached"]) == (12, 3)
@@ -168,7 +169,7 @@ def test_volunteers_and_workplaces_come_from_latest_report(metrics: Metrics) -> 
 
 
 def _facts(draw: st.DrawFn) -> tuple[SampleEvent, list[Row]]:
-    """Draw a random event and the increments that it should cause."""
+    """Generate a random event and the counter increments that it should cause."""
     unit, day = draw(st.sampled_from(sorted(UNITS))), draw(st.sampled_from(DAYS))
     kind = draw(
         st.sampled_from(
@@ -205,7 +206,11 @@ def _facts(draw: st.DrawFn) -> tuple[SampleEvent, list[Row]]:
 
 @st.composite
 def histories(draw: st.DrawFn) -> tuple[list[SampleEvent], list[Row], list[SampleEvent], list[int]]:
-    """Generate unit events, expected increments, shuffled events and indexes to redeliver."""
+    """Generate a random event history.
+
+    Returns (unit events, expected increments, all events shuffled, indexes of events to deliver
+    twice).
+    """
     organisation = draw(organisations(closing=False))
     result = [_facts(draw) for _ in range(draw(st.integers(0, 10)))]
     added = [row for _, some in result for row in some]
@@ -232,8 +237,8 @@ def recount(
 ) -> dict[tuple[str, str], int]:
     """Return the expected totals by unit and measure.
 
-    Flows in the year of `day` count under the unit's ancestors on the event day. Stocks count under
-    its ancestors on `day`.
+    Mentorships are a running total and count for the unit's ancestors on `day`. Other measures
+    cover one year and count for the unit's ancestors on the date of the event.
     """
     result: dict[tuple[str, str], int] = defaultdict(int)
     for unit, measure, on, amount in added:
@@ -263,7 +268,7 @@ def test_figures_match_recount_despite_reordering_duplicates_and_moves(
 
 @tried(30)
 @given(st.data())
-def test_median_covers_all_first_tasks_in_subtree(data: st.DataObject) -> None:
+def test_median_days_to_first_task_includes_sub_units(data: st.DataObject) -> None:
     organisation = data.draw(organisations(closing=False))
     task = st.tuples(st.sampled_from(sorted(UNITS)), st.sampled_from(DAYS), st.integers(0, 9))
     tasks = data.draw(st.lists(task, max_size=8))
@@ -302,7 +307,7 @@ def test_rebuild_reproduces_figures(metrics: Metrics) -> None:
     assert rows(metrics.database) == before
 
 
-def test_prospect_counts_once_for_concurrent_ask_events(postgresql: Metrics) -> None:
+def test_concurrent_prospect_asked_events_count_prospect_once(postgresql: Metrics) -> None:
     first, second = (
         handler_call(postgresql, asked(IDS[0], "1001", day)) for day in (DAYS[14], DAYS[13])
     )
@@ -310,7 +315,7 @@ def test_prospect_counts_once_for_concurrent_ask_events(postgresql: Metrics) -> 
     assert numbers(postgresql, "SE")["prospects_asked"] == 1
 
 
-def test_prospect_and_task_api_calls_update_board_figures(system: System) -> None:
+def test_goal_board_reflects_prospects_and_tasks_created_through_api(system: System) -> None:
     unit, today = "1285", str(clock.today())
     consent = {"consent_at": f"{today}T00:00:00Z", "source": "conversation"}
     curious = {"unit": unit, **consent, "name": "Nyfiken Nilsson", "email": "n@example.se"}

@@ -1,4 +1,4 @@
-"""Tests the share of elected post holders who have been offered leader education."""
+"""Tests the share of elected officers who have been offered leader education."""
 
 from collections import Counter
 from datetime import date, timedelta
@@ -59,7 +59,7 @@ def leader_obligation(
     return f"obligation_{name}", data
 
 
-def test_share_counts_only_current_post_holders(metrics: Metrics) -> None:
+def test_education_share_counts_only_current_elected_officers(metrics: Metrics) -> None:
     assert board(metrics, "SE")[GOAL].value is None
     assert board(metrics, "SE")[GOAL].status == "no_target"
 
@@ -83,7 +83,7 @@ def test_share_counts_only_current_post_holders(metrics: Metrics) -> None:
     assert board(metrics, "SE")[GOAL].value is None
 
 
-def test_member_counts_once_in_unit_of_longest_held_post(
+def test_officer_counts_only_in_unit_of_longest_held_role(
     metrics: Metrics,
 ) -> None:
     deliver(metrics, elected(POSTS[0], ANNA, "1001", DAYS[0]))
@@ -101,7 +101,7 @@ def test_member_counts_once_in_unit_of_longest_held_post(
     ]
 
 
-def test_withdrawn_offer_is_not_counted(metrics: Metrics) -> None:
+def test_withdrawn_training_offer_is_not_counted(metrics: Metrics) -> None:
     deliver(metrics, elected(POSTS[0], ANNA, "1001", DAYS[0]))
     deliver(
         metrics,
@@ -124,7 +124,7 @@ def test_other_roles_are_ignored(metrics: Metrics) -> None:
     assert leader_split(metrics, "SE") == {}
 
 
-def test_merged_post_holders_count_as_one_member(metrics: Metrics) -> None:
+def test_merged_officers_count_as_one_member(metrics: Metrics) -> None:
     deliver(
         metrics,
         elected(POSTS[0], ANNA, "1001", DAYS[0]),
@@ -162,7 +162,7 @@ def test_series_shows_share_at_end_of_each_month(metrics: Metrics) -> None:
 
 @st.composite
 def histories(draw: st.DrawFn) -> tuple[list[SampleEvent], list[SampleEvent], list[int]]:
-    """Generate events, a shuffled copy of them, and the indexes of events to redeliver."""
+    """Generate (events, the same events shuffled, indexes of events to deliver twice)."""
     events = draw(organisations(closing=False))
     members = sorted(OBLIGATIONS)
     for key in POSTS:
@@ -183,7 +183,7 @@ def histories(draw: st.DrawFn) -> tuple[list[SampleEvent], list[SampleEvent], li
 
 
 def recount(events: list[SampleEvent], day: date) -> dict[tuple[str, str], int]:
-    """Return the expected numbers of post holders and offers on `day`, by unit."""
+    """Return the expected numbers of elected officers and training offers on `day`."""
     into = {data["member_id"]: data["into_id"] for name, data in events if "into_id" in data}
     ends = {d["assignment_id"]: d["ended_on"] for name, d in events if "ended_on" in d}
     offers = {}
@@ -240,14 +240,14 @@ def test_rebuild_reproduces_leader_education_shares(metrics: Metrics) -> None:
     assert leader_split(metrics, "SE") == leader_split(metrics, "north") == {"due": 1, "on_time": 1}
 
 
-def test_merge_cycle_counts_as_one_member(metrics: Metrics) -> None:
+def test_members_merged_into_each_other_count_as_one(metrics: Metrics) -> None:
     deliver(metrics, merged(ANNA, BO), merged(BO, ANNA), merged(CLAES, CLAES))
     for key, member in zip(POSTS, (ANNA, BO, CLAES), strict=False):
         deliver(metrics, elected(key, member, "1001", DAYS[0]))
     assert leader_split(metrics, "SE") == {"due": 2}
 
 
-def test_concurrent_post_events_count_member_once(
+def test_concurrent_assignment_events_count_officer_once(
     databases: PostgresServer,
 ) -> None:
     with on_postgresql(databases) as metrics:
@@ -262,7 +262,7 @@ def test_concurrent_post_events_count_member_once(
         assert leader_split(metrics, "SE") == {"due": 1, "on_time": 1}
 
 
-def test_elected_post_and_offer_update_board(system: System) -> None:
+def test_offering_training_to_elected_officer_updates_goal_board(system: System) -> None:
     unit, year = "1275", clock.today().year
     day = str(clock.today() - timedelta(days=1))
     person = people.somebody() | {"unit": unit, "joined_on": "2025-01-01", "source": "digital"}

@@ -1,4 +1,4 @@
-"""Tests that a merged duplicate member leaves no trace in the counters, in any order."""
+"""Tests that merging a duplicate member removes the duplicate from all counters."""
 
 import random
 from collections.abc import Iterator
@@ -31,7 +31,7 @@ COUNTERS = (DayCounter, YearCounter)
 
 @st.composite
 def member_histories(draw: st.DrawFn) -> tuple[list[SampleEvent], list[SampleEvent]]:
-    """Generate one member's joins, transfers and leaves, and the merges that reverse them."""
+    """Generate one member's events, and the `member_merged` events that cancel them out."""
     day, previous = date(2024, 11, 1), None
     events: list[SampleEvent] = []
     undone: list[SampleEvent] = []
@@ -68,14 +68,14 @@ def unit_events() -> Iterator[SampleEvent]:
 
 
 class CountedFeed:
-    """Create a metrics service with its own database and the test units."""
+    """A metrics service with its own database, fed with membership events."""
 
     def __init__(self, folder: str, name: str) -> None:
         self.database = new_database(f"sqlite:///{folder}/{name}.db", "metrics")
         self.metrics = Metrics(self.database)
 
     def handle(self, facts: list[SampleEvent], duplicates: list[int] = []) -> "CountedFeed":  # noqa: B006
-        """Publish and handle the events, then redeliver those at the indexes in `duplicates`."""
+        """Publish and handle the events. `duplicates` lists the indexes to deliver twice."""
         feed = self.metrics.feeds["membership"]
         for name, data in facts:
             both = {"member_id": str(uuid4()), "into_id": str(uuid4())}
@@ -132,7 +132,7 @@ def test_rebuild_excludes_merged_members(tmp_path: Path) -> None:
 
 
 @pytest.mark.parametrize(("same_year", "recruited"), [("2025-03-01", 0), ("2024-12-31", 1)])
-def test_merging_rejoined_member_reverses_only_what_was_counted(
+def test_merging_rejoined_member_returns_counters_to_zero(
     tmp_path: Path, same_year: str, recruited: int
 ) -> None:
     duplicates = {"unit": "1001", "joined_on": "2025-05-01", "source": "digital"}
@@ -151,7 +151,7 @@ def test_merging_rejoined_member_reverses_only_what_was_counted(
 
 
 def member_goals(system: System, unit: str) -> list[Any]:
-    """Return the branch's member totals for 2025 and 2026, and its 2025 joins and leaves."""
+    """Return the branch's member totals for 2025 and 2026, and its 2025 recruits and leavers."""
     system.settle()
     shown = [fetch_goal(system, "members_total", unit, year)["value"] for year in (2025, 2026)]
     for key in ("members_recruited", "members_left"):
@@ -160,7 +160,7 @@ def member_goals(system: System, unit: str) -> list[Any]:
     return shown
 
 
-def test_merge_corrects_boards_and_cancels_obligations_of_duplicate(system: System) -> None:
+def test_merge_removes_duplicate_member_from_goal_board(system: System) -> None:
     before = [member_goals(system, unit) for unit in ("1762", "1763")]
     ids = []
     for source in ("union", "digital"):

@@ -66,7 +66,7 @@ def test_same_day_handover_leaves_no_gap() -> None:
     assert list(interval_steps([(first, first), (last, middle), (last, None)])) == [(last, 1)]
 
 
-def test_target_is_number_of_units_requiring_an_officer(metrics: Metrics) -> None:
+def test_target_equals_number_of_units_requiring_officer(metrics: Metrics) -> None:
     keys = [key for key, _ in ROLES.values()]
     result = {unit: [board(metrics, unit)[key].target for key in keys] for unit in UNITS}
     assert result == {
@@ -80,7 +80,7 @@ def test_target_is_number_of_units_requiring_an_officer(metrics: Metrics) -> Non
     }
 
 
-def test_officer_counts_only_in_unit_kinds_requiring_one(metrics: Metrics) -> None:
+def test_officer_is_counted_only_where_role_is_required(metrics: Metrics) -> None:
     for number, (unit, role) in enumerate([(unit, role) for unit in UNITS for role in ROLES], 10):
         deliver(metrics, assignment_started(UUID(int=number), unit, role, DAYS[0]))
     shown = board(metrics, "SE")
@@ -93,7 +93,7 @@ def test_officer_counts_only_in_unit_kinds_requiring_one(metrics: Metrics) -> No
     assert board(metrics, "1001-c")["welcome_officers"].value == 0
 
 
-def test_end_event_arriving_before_start_still_ends_assignment(metrics: Metrics) -> None:
+def test_assignment_ends_even_if_end_event_arrives_first(metrics: Metrics) -> None:
     key, place = IDS[0], ("1001", "union_leader")
     deliver(metrics, assignment_ended(key, *place, DAYS[10]))
     assert board(metrics, "SE")["union_leaders"].value == 0
@@ -133,7 +133,7 @@ def test_officer_of_unknown_unit_counts_after_unit_registration(tmp_path: Path) 
 
 @st.composite
 def histories(draw: st.DrawFn) -> tuple[list[SampleEvent], list[SampleEvent], list[int]]:
-    """Generate events, a shuffled copy of them, and the indexes of events to redeliver."""
+    """Generate (events, the same events shuffled, indexes of events to deliver twice)."""
     events = draw(organisations())
     for key in IDS:
         place = draw(st.sampled_from(sorted(UNITS))), draw(st.sampled_from(sorted(ROLES)))
@@ -218,7 +218,7 @@ def test_officer_counts_once_when_unit_is_registered_concurrently(
     assert board(postgresql, "SE")["union_leaders"].value == 1
 
 
-def test_officer_counts_on_board_until_assignment_ends(system: System) -> None:
+def test_goal_board_counts_officer_until_assignment_ends(system: System) -> None:
     unit, role = "1272", "programme_officer"
     person = people.somebody() | {"unit": unit, "joined_on": "2025-01-01", "source": "digital"}
     member = system.call("POST", "membership", "/members", person).json()["id"]

@@ -1,6 +1,6 @@
 """Tests the counting of members who leave and rejoin.
 
-A rejoin counts as a recruitment unless the member left in the same year.
+A returning member counts as a recruit, unless they left in the same year.
 """
 
 import pytest
@@ -44,7 +44,7 @@ def yearly_counters(
     ]
 
 
-def test_same_year_rejoin_counts_as_member_but_not_recruit(
+def test_member_rejoining_in_same_year_is_not_recruit(
     database: Database,
 ) -> None:
     (year,) = yearly_counters(database, [JOINED, LEFT, SOON_BACK], 2024)
@@ -57,7 +57,7 @@ def test_same_year_rejoin_counts_as_member_but_not_recruit(
     }
 
 
-def test_rejoin_in_later_year_counts_as_recruit(database: Database) -> None:
+def test_member_rejoining_in_later_year_counts_as_recruit(database: Database) -> None:
     before, after = yearly_counters(database, [JOINED, LEFT, LATE_BACK], 2024, 2025)
 
     assert before["SE"] == before["1001"] == {"left.unpaid": 1}
@@ -65,7 +65,7 @@ def test_rejoin_in_later_year_counts_as_recruit(database: Database) -> None:
     assert after["1001"] == {}
 
 
-def test_second_leave_is_also_counted(database: Database) -> None:
+def test_member_leaving_second_time_is_counted_again(database: Database) -> None:
     (year,) = yearly_counters(database, [JOINED, LEFT, SOON_BACK, LEFT_AGAIN], 2025)
 
     assert year["SE"] == year["1002"] == {"left.own_request": 1}

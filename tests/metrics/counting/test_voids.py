@@ -56,7 +56,7 @@ def test_voided_assignment_does_not_count_as_first_task(metrics: Metrics) -> Non
 
 
 @pytest.mark.parametrize("order", range(6))
-def test_voiding_merge_restores_each_members_posts(metrics: Metrics, order: int) -> None:
+def test_voiding_merge_counts_both_officers_separately_again(metrics: Metrics, order: int) -> None:
     deliver(metrics, elected(POSTS[0], ANNA, "1001", DAYS[0]))
     merge = merged(ANNA, BO)
     void = {"member_id": str(ANNA), "into_id": str(BO), "revision": 1}

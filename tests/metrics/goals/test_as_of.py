@@ -1,4 +1,4 @@
-"""Tests that the board as of a past day matches a recount of the events up to then."""
+"""Tests reading the goal board as of a past date."""
 
 from collections.abc import Iterator
 from datetime import date, timedelta
@@ -85,7 +85,7 @@ def test_board_as_of_any_day_matches_recount(
 
 @pytest.fixture
 def filled_session(database: Database) -> Iterator[Session]:
-    """A session with one branch that has conversations in February, May and October 2025."""
+    """A database session with one branch's conversations from February, May and October 2025."""
     with database.transaction() as session:
         days = ((date(2025, 2, 1), 100), (date(2025, 5, 1), 20), (date(2025, 10, 1), 300))
         facts = [Increment("1001", SPLIT, day, amount) for day, amount in days]
@@ -94,7 +94,7 @@ def filled_session(database: Database) -> Iterator[Session]:
         yield session
 
 
-def test_status_and_pace_follow_as_of_date(filled_session: Session) -> None:
+def test_status_and_expected_value_depend_on_as_of_date(filled_session: Session) -> None:
     tree = units.load_tree(filled_session)
 
     def seen(day: date) -> tuple[Any, ...]:
@@ -135,7 +135,7 @@ def test_breakdown_accepts_as_of_date(running: Running) -> None:
     assert (result["year"], len(result["children"])) == (2021, 26)
 
 
-def test_board_accepts_as_of_today(running: Running) -> None:
+def test_as_of_date_can_be_today(running: Running) -> None:
     path = f"/goals?as_of={clock.today().isoformat()}"
     assert running.call("GET", "metrics", path).status_code == 200
 

@@ -40,7 +40,7 @@ def test_conversation_counts_at_all_four_unit_levels(system: System) -> None:
     assert Counter(split) - split_before == {"door": 5, "phone": 3, "online": 2, "in_person": 5}
 
 
-def test_voided_report_is_subtracted_from_its_original_year(system: System) -> None:
+def test_voided_conversation_report_is_subtracted_from_original_year(system: System) -> None:
     before = fetch_goal(system, "conversations", "0180", 2017)["value"]
     report = {"id": str(uuid4()), "unit": "0180", "arena": "door", "held_on": "2017-05-01"}
     system.call("POST", "campaign", "/conversations", {**report, "count": 9})
@@ -53,7 +53,7 @@ def test_voided_report_is_subtracted_from_its_original_year(system: System) -> N
     assert fetch_goal(system, "conversations", "0180", 2017)["value"] == before
 
 
-def test_joins_leaves_and_transfers_update_member_counts(system: System) -> None:
+def test_member_counts_update_when_members_join_leave_or_transfer(system: System) -> None:
     units = ("1480", "1481")
     system.settle()
     before = [fetch_goal(system, "members_total", unit, 2026)["value"] for unit in units]
@@ -74,7 +74,7 @@ def test_joins_leaves_and_transfers_update_member_counts(system: System) -> None
     assert fetch_goal(system, "members_left", "1481", 2026)["value"] == left_before + 1
 
 
-def test_on_time_offer_counts_in_its_due_year(system: System) -> None:
+def test_timely_training_offer_counts_in_year_of_deadline(system: System) -> None:
     unit = "2584"
     member = str(uuid4())
     body = {"id": member, "unit": unit, "joined_on": "2021-08-31", "source": "digital"}
@@ -114,7 +114,7 @@ def test_unit_can_have_both_assigned_and_local_target(system: System) -> None:
     assert (item["target"], item["local_target"]) == (120, 150)
 
 
-def test_members_left_target_is_derived_from_baseline(system: System) -> None:
+def test_target_for_leavers_is_derived_from_baseline(system: System) -> None:
     assert fetch_goal(system, "members_left", "0114", 2024)["status"] == "no_baseline"
     body = {"value": 50, "source": "the branch's own count", "unit": "0114"}
     assert system.call("PUT", "metrics", "/baselines/members_left", body).status_code == 200
@@ -122,7 +122,7 @@ def test_members_left_target_is_derived_from_baseline(system: System) -> None:
     assert (result["baseline"], result["target"], result["status"]) == (50, 40, "met")
 
 
-def test_party_defaults_to_programme_targets_and_baselines(system: System) -> None:
+def test_party_targets_and_baselines_default_to_programme_values(system: System) -> None:
     targets = {
         goal["key"]: (goal["target"], goal["baseline"])
         for goal in system.call("GET", "metrics", "/goals?year=2027").json()["goals"]
@@ -180,7 +180,7 @@ def test_unknown_units_goals_and_years_are_refused(system: System) -> None:
     assert "unit" in response.json()["errors"]
 
 
-def test_unit_token_can_read_but_not_set_others_targets(
+def test_unit_token_cannot_set_targets_of_other_units(
     system: System,
 ) -> None:
     token = system.token("metrics:read metrics:targets", "0114")
@@ -192,7 +192,7 @@ def test_unit_token_can_read_but_not_set_others_targets(
     assert system.call("PUT", "metrics", path, own, token).status_code == 200
 
 
-def test_board_reports_current_when_all_events_are_handled(
+def test_goal_board_is_current_once_all_events_are_handled(
     system: System,
 ) -> None:
     for path in ("/goals", "/goals/conversations"):

@@ -53,7 +53,7 @@ def test_stale_board_is_served_during_background_refresh(cache: CountingCache) -
     eventually(lambda: cache.get(policy=RENEWED) > 1, "the new one is given")
 
 
-def test_handled_event_triggers_refresh_with_follows_events(
+def test_handled_event_refreshes_cache_if_policy_follows_events(
     database: Database, cache: CountingCache
 ) -> None:
     following = LONG._replace(follows_events=True)
@@ -76,7 +76,7 @@ def test_commit_invalidates_cached_board(database: Database, cache: CountingCach
     assert cache.get() == 3
 
 
-def test_handler_commit_keeps_cached_board_until_invalidated(
+def test_commit_by_event_handler_does_not_invalidate_cache(
     database: Database, cache: CountingCache
 ) -> None:
     cache.get()

@@ -82,7 +82,7 @@ def test_unreachable_source_keeps_its_last_known_lag(metrics: Metrics, watch: La
     assert watch.look().current
 
 
-def test_events_handled_before_restore_do_not_count_as_lag(
+def test_events_handled_before_database_restore_are_not_lag(
     metrics: Metrics, watch: LagWatch
 ) -> None:
     feed = metrics.feeds["membership"]

@@ -1,4 +1,4 @@
-"""Tests access to `members_left`, which could reveal why a specific member left."""
+"""Tests who can read the count of leavers, which could reveal why one member left."""
 
 import csv
 import json
@@ -34,7 +34,7 @@ def goals(system: System, unit: str, scopes: str, token_unit: str) -> set[str]:
         ("metrics:read", "SE", {"SE", "skane", "1280", "1281"}),
     ],
 )
-def test_members_left_needs_membership_scope_or_party_wide_token(
+def test_reading_leavers_needs_membership_scope_or_party_wide_token(
     system: System, scopes: str, token_unit: str, read: set[str]
 ) -> None:
     units = ("SE", "skane", "1280", "1281")
@@ -52,7 +52,7 @@ def test_members_left_needs_membership_scope_or_party_wide_token(
     assert exported & set(units) == read - {"SE"}
 
 
-def test_members_left_comparison_needs_party_wide_token(system: System) -> None:
+def test_comparing_leavers_between_units_needs_party_wide_token(system: System) -> None:
     for path in UNITS_BELOW:
         refused = get(system, path.format("SE"), OFFICER, "skane")
         assert refused.status_code == 403
@@ -67,13 +67,13 @@ def test_members_left_comparison_needs_party_wide_token(system: System) -> None:
         assert "membership:read" not in refused.json()["detail"]
 
 
-def test_grafana_offers_only_goals_exported_for_districts() -> None:
+def test_grafana_lists_only_goals_with_district_data() -> None:
     dashboard = json.loads((PROJECT / "infra/deploy/grafana/dashboards/goals.json").read_bytes())
     queries = {each["name"]: each["query"] for each in dashboard["templating"]["list"]}
     assert 'unit!="SE"' in queries["goal"]
 
 
-def test_prometheus_exports_members_left_only_for_party(system: System) -> None:
+def test_prometheus_exports_leaver_count_only_for_whole_party(system: System) -> None:
     gauges = system.call("GET", "metrics", "/prometheus").text.splitlines()
     values = [line for line in gauges if line.startswith("samtal_goal_value")]
     assert {'unit="SE"' in line for line in values if "members_left" in line} == {True}

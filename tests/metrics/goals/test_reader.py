@@ -4,7 +4,7 @@ from tests.metrics.factories import board, deliver
 from tests.metrics.feeds import Metrics
 
 
-def test_leave_reasons_are_shown_only_for_party_and_districts(metrics: Metrics) -> None:
+def test_reasons_for_leaving_are_shown_only_above_branch_level(metrics: Metrics) -> None:
     left = {"unit": "1001", "left_on": "2026-02-01"}
     deliver(
         metrics, *(("member_left", {**left, "reason": each}) for each in ("unpaid", "exclusion"))

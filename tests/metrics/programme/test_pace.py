@@ -1,4 +1,4 @@
-"""Tests goal status and pace at the boundaries between statuses."""
+"""Tests the values at which a goal's status changes, such as from behind to on pace."""
 
 from datetime import date
 
@@ -58,22 +58,22 @@ def test_members_total_must_exceed_target(value: int, today: date, status: str) 
         (801, NEXT_YEAR, "missed"),
     ],
 )
-def test_ceiling_is_met_only_after_year_ends(value: int, today: date, status: str) -> None:
+def test_upper_limit_goal_is_not_met_until_year_ends(value: int, today: date, status: str) -> None:
     assert pace_of_goal(LEFT, value, 800, 2025, today).status == status
 
 
-def test_missing_target_gives_no_baseline_or_no_target_status() -> None:
+def test_goal_without_target_is_not_rated() -> None:
     assert pace_of_goal(LEFT, 5, None, 2025, MIDDLE).status == "no_baseline"
     assert pace_of_goal(GOALS["conversations"], 5, None, 2026, MIDDLE).status == "no_target"
 
 
-def test_share_below_target_is_behind_then_missed_after_year() -> None:
+def test_percentage_goal_below_target_is_missed_once_year_ends() -> None:
     assert pace_of_goal(OFFERED, 0.99, 1.0, 2025, MIDDLE).status == "behind"
     assert pace_of_goal(OFFERED, 1.0, 1.0, 2025, MIDDLE).status == "met"
     assert pace_of_goal(OFFERED, 0.99, 1.0, 2025, NEXT_YEAR).status == "missed"
 
 
-def test_share_without_value_has_no_target_status() -> None:
+def test_percentage_goal_without_value_is_not_rated() -> None:
     for today in (MIDDLE, NEXT_YEAR):
         pace = pace_of_goal(OFFERED, None, 1.0, 2025, today)
         assert (pace.status, pace.gap) == ("no_target", None)
@@ -86,7 +86,7 @@ def test_goal_value_sums_only_its_own_measures() -> None:
     assert RECRUITED.value({"recruited.union": 1, "recruited.digital": 2, "recruit": 9}) == 3
 
 
-def test_pace_reports_expected_value_gap_needed_rate_and_forecast() -> None:
+def test_pace_calculation_includes_gap_and_forecast() -> None:
     pace = pace_of_goal(RECRUITED, 4_000, 10_000, 2025, MIDDLE)
     assert pace.expected == 5_013.7
     assert pace.gap == 1_013.7
@@ -119,7 +119,7 @@ def test_election_year_has_no_conversation_target() -> None:
     assert party_target(conversations, 2026) is None
 
 
-def test_default_targets_apply_only_to_party_except_for_shares() -> None:
+def test_default_count_targets_apply_only_at_party_level() -> None:
     targets = EffectiveTargets(Tree(()), 2025, [], [], {}, {})
     assert targets.target(RECRUITED, "SE") == 10_000
     assert targets.target(RECRUITED, "skane") is None
@@ -129,13 +129,13 @@ def test_default_targets_apply_only_to_party_except_for_shares() -> None:
     assert targets.target(LEFT, "SE") is None
 
 
-def test_leaving_ceiling_is_20_percent_below_baseline() -> None:
+def test_limit_on_leavers_is_20_percent_below_baseline() -> None:
     assert leaving_ceiling(1_000) == 800
     assert leaving_ceiling(1_001) == 800
 
 
 @pytest.mark.parametrize("key", GOALS)
-def test_zero_target_gives_no_target_status(key: str) -> None:
+def test_goal_with_zero_target_is_not_rated(key: str) -> None:
     for value, today in ((0, MIDDLE), (1, MIDDLE), (0, NEXT_YEAR), (1, NEXT_YEAR)):
         pace = pace_of_goal(GOALS[key], value, 0, 2025, today)
         assert (pace.status, pace.expected, pace.gap) == ("no_target", None, None)

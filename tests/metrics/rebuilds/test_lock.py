@@ -7,8 +7,8 @@ from tests.metrics.feeds import Metrics
 
 
 def test_released_lock_can_be_acquired_immediately(postgresql: Metrics) -> None:
-    # Use an already open connection, which can request the lock before the server has finished
-    # closing the old one.
+    # Open the second connection first. It can then request the lock before the server has finished
+    # closing the lock holder's connection.
     with postgresql.database.engine.connect() as other:
         for _ in range(30):
             release = lock.acquire(postgresql.database)

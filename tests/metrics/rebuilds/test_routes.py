@@ -45,9 +45,9 @@ def empty_metrics(request: pytest.FixtureRequest, tmp_path: Path) -> Iterator[Me
 FEEDS_ALONE = pytest.mark.parametrize(
     "empty_metrics", [pytest.param("sqlite", marks=pytest.mark.long), "postgresql"], indirect=True
 )
-"""Marks tests that do not depend on the database engine.
+"""Marks tests that behave the same on SQLite and PostgreSQL.
 
-Their SQLite variant runs only with the long tests.
+Their SQLite variant runs only in the long test suite.
 """
 
 
@@ -90,7 +90,7 @@ def publish_facts(metrics: Metrics, count: int, seed: int) -> None:
 
 
 def publish_tasks(metrics: Metrics, rng: random.Random) -> None:
-    """Publish events for an officer, an elected post, an offer and a commitment."""
+    """Publish random events about officer roles, training offers and commitments."""
     feed, member = metrics.feeds["membership"], str(UUID(int=rng.randrange(20)))
     for role in ("union_leader", "elected_post"):
         task = {"assignment_id": str(uuid4()), "member_id": member, "role": role}
@@ -135,7 +135,7 @@ def briefly_counted(empty_metrics: Metrics) -> Metrics:
 
 
 def rebuilds(metrics: Metrics) -> Rebuilds:
-    """Return a rebuild runner that completes synchronously inside `begin`."""
+    """Return a rebuild runner whose `begin` blocks until the rebuild has finished."""
     return Rebuilds(metrics.database, metrics.plan, run_inline)
 
 
@@ -258,7 +258,8 @@ def test_rebuild_includes_events_handled_just_before_table_swap(
             publish_facts(counted, 5, next(seeds))
             counted.deliver()
 
-    # The training feed is checked last, so these events arrive after the other feeds were checked.
+    # The rebuild checks the training feed last, so these events arrive after it has checked the
+    # other feeds.
     counted.feeds["training"].before_read = go_on
     assert_done(rebuild(counted))
     assert rows(counted.database) == expected_rows(counted, tmp_path)
@@ -354,7 +355,7 @@ def test_state_is_idle_before_first_rebuild(empty_metrics: Metrics) -> None:
     assert rebuilds(empty_metrics).status().state == "idle"
 
 
-def test_crashed_rebuild_is_marked_failed_and_allows_next(
+def test_crashed_rebuild_does_not_block_next_rebuild(
     briefly_counted: Metrics,
 ) -> None:
     before = rows(briefly_counted.database)
@@ -403,7 +404,7 @@ def test_rebuild_fails_if_previously_counted_event_now_raises(
 
 
 @FEEDS_ALONE
-def test_rebuild_skips_event_that_also_failed_live(empty_metrics: Metrics) -> None:
+def test_rebuild_skips_event_that_failed_on_original_delivery(empty_metrics: Metrics) -> None:
     kind = "campaign.conversation_voided.v1"
     good = empty_metrics.failing_once(kind, RuntimeError("broken"))
     publish_units(empty_metrics)
@@ -418,7 +419,7 @@ def test_rebuild_skips_event_that_also_failed_live(empty_metrics: Metrics) -> No
 
 
 @FEEDS_ALONE
-def test_rebuild_fails_if_feed_lacks_counted_events(
+def test_rebuild_fails_if_counted_events_are_missing_from_feed(
     briefly_counted: Metrics,
 ) -> None:
     assert_rebuild_fails(
@@ -472,7 +473,7 @@ def test_stopped_rebuild_changes_nothing(briefly_counted: Metrics) -> None:
 
 
 @FEEDS_ALONE
-def test_rebuild_keeps_handled_marks_of_lost_epoch(briefly_counted: Metrics) -> None:
+def test_rebuild_still_deduplicates_events_from_old_feed_epoch(briefly_counted: Metrics) -> None:
     lost = [
         entry.body.replace(b'"first"', b'"lost"')
         for entry in briefly_counted.feeds["campaign"].entries

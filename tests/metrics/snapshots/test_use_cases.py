@@ -67,7 +67,7 @@ def test_checksum_is_sha256_of_canonical_content(system: System) -> None:
     ("scopes", "unit", "readable"),
     [("", "skane", set()), ("membership:read", "1280", {"1280"})],
 )
-def test_snapshot_omits_members_left_for_unauthorised_units(
+def test_snapshot_hides_leaver_counts_from_unauthorised_callers(
     system: System, scopes: str, unit: str, readable: set[str]
 ) -> None:
     name = f"kongress-{uuid4().hex}"
@@ -83,7 +83,7 @@ def test_snapshot_omits_members_left_for_unauthorised_units(
     assert snapshot["checksum"] == sha256(plain.encode()).hexdigest()
 
 
-def test_snapshot_stores_members_left_even_if_hidden_from_creator(system: System) -> None:
+def test_snapshot_stores_leaver_counts_that_creator_cannot_see(system: System) -> None:
     body = {"name": f"kongress-{uuid4().hex}", "year": 2023, "unit": "1280"}
     token = system.token("metrics:targets", "1280")
     first, replay = (system.call("POST", "metrics", "/snapshots", body, token) for _ in range(2))
@@ -122,16 +122,14 @@ def test_snapshot_name_is_unique_within_its_unit(system: System) -> None:
         ("as_of", "2099-01-01"),
     ],
 )
-def test_invalid_snapshot_request_returns_422_naming_field(
-    system: System, field: str, value: object
-) -> None:
+def test_invalid_snapshot_field_returns_422(system: System, field: str, value: object) -> None:
     body = {"name": f"kongress-{uuid4().hex}", "year": 2023, field: value}
     response = system.call("POST", "metrics", "/snapshots", body)
     assert response.status_code == 422
     assert set(response.json()["errors"]) == {field}
 
 
-def test_taking_snapshot_needs_targets_scope_for_unit(system: System) -> None:
+def test_creating_snapshot_requires_targets_scope(system: System) -> None:
     body = {"name": f"kongress-{uuid4().hex}", "year": 2023, "unit": "1280"}
     for scope, unit in (("metrics:read", "SE"), ("metrics:targets", "0114")):
         token = system.token(scope, unit)

@@ -90,7 +90,7 @@ def test_status_change_is_published_once_with_previous_status(any_database: Data
     ]
 
 
-def test_passing_time_alone_changes_status(any_database: Database) -> None:
+def test_status_changes_over_time_without_new_events(any_database: Database) -> None:
     set_recruitment_target(any_database, 365)
     recruit(any_database, 200, date(2025, 1, 2))
     run_status_job(any_database, date(2025, 7, 19))
@@ -130,7 +130,7 @@ def test_concurrent_replicas_publish_change_once(empty_postgresql: Database) -> 
     assert len(published_events(empty_postgresql)) == 1
 
 
-def test_reverted_status_publishes_second_event(any_database: Database) -> None:
+def test_returning_to_earlier_status_publishes_another_event(any_database: Database) -> None:
     set_recruitment_target(any_database, 100)
     run_status_job(any_database, JUNE)
     recruit(any_database, 100, JUNE)
@@ -141,7 +141,7 @@ def test_reverted_status_publishes_second_event(any_database: Database) -> None:
     assert [fact["version"] for fact in published_events(any_database)] == [2, 3]
 
 
-def test_only_party_and_open_districts_and_branches_are_watched() -> None:
+def test_status_job_skips_associations_and_closed_units() -> None:
     day = date(2000, 1, 1)
     tree = Tree(
         [
@@ -160,7 +160,7 @@ def test_goal_status_table_is_not_rebuilt() -> None:
 
 
 def test_statuses_are_not_recorded_while_counters_lag(database: Database) -> None:
-    """While a new installation catches up on the feeds, its counters give false statuses."""
+    """Statuses would be wrong while a new installation is still reading old events."""
     deliver(Metrics(database), registered("1001"))
     service = cast("Any", MetricsService())
     service.database, service.units = database, Units()

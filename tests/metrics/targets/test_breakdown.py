@@ -131,7 +131,7 @@ def test_unchanged_breakdown_publishes_no_event(database: Database) -> None:
     assert names.count("target_broken_down") == 1
 
 
-def test_target_above_parent_remainder_needs_force(any_database: Database) -> None:
+def test_exceeding_parents_unallocated_target_requires_force(any_database: Database) -> None:
     break_down(any_database, "SE", "population")
     assign_target(any_database, "north", 5_000)
     with pytest.raises(Conflict) as refused:
@@ -178,9 +178,9 @@ def test_concurrent_targets_cannot_overallocate_parent(empty_postgresql: Databas
 def test_impossible_breakdown_is_refused(
     database: Database, goal: str, unit: str, key: str, error: type[Exception]
 ) -> None:
-    """The cases cover missing members, target, population or child units.
+    """A breakdown needs a divisible goal, a target, child units and weighting data.
 
-    They also cover conversations in an election year, and goals that cannot be divided.
+    The conversations goal has no target in an election year.
     """
     for code in ("1001", "1001-a"):
         assign_target(database, code, 10)

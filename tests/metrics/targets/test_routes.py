@@ -15,7 +15,7 @@ def put(running: Running, unit: str, body: dict[str, Any], token_unit: str = "SE
     return running.call("PUT", "metrics", path, body, token).status_code
 
 
-def test_unit_sets_local_target_but_only_parent_assigns_target(
+def test_unit_can_set_only_its_local_target(
     running: Running,
 ) -> None:
     assigned, own = {"target": 40}, {"target": 60, "local": True}
@@ -35,7 +35,7 @@ def test_only_parent_unit_can_set_baseline(running: Running) -> None:
     assert [response.status_code for response in responses] == [403, 200]
 
 
-def test_party_breakdown_divides_target_and_tracks_remainder(
+def test_party_target_is_divided_among_districts(
     running: Running,
 ) -> None:
     path = f"{RECRUITED}/SE/break-down"
@@ -105,7 +105,7 @@ def test_invalid_breakdown_request_is_refused_with_reason(
     assert field is None or list(response.json()["errors"]) == [field]
 
 
-def test_panel_target_is_refused_for_branch(running: Running) -> None:
+def test_branch_cannot_have_target_for_survey_goal(running: Running) -> None:
     for unit, status in (("1280", 422), ("skane", 200)):
         path = f"/targets/voice_matters/2027/{unit}"
         response = running.call("PUT", "metrics", path, {"target": 0.6})
@@ -131,7 +131,7 @@ def test_target_is_refused_for_years_after_unit_closed(
     assert not refused(2024)
 
 
-def test_breakdown_level_lists_all_branches_in_subtree(running: Running) -> None:
+def test_breakdown_by_branch_lists_all_branches_in_subtree(running: Running) -> None:
     path = "/goals/members_recruited/breakdown?year=2027&level={}"
     result = {
         level: running.call("GET", "metrics", path.format(level)).json()["children"]

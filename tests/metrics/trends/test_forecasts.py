@@ -50,19 +50,19 @@ def test_forecast_follows_previous_years_seasonal_pattern() -> None:
     assert forecast_year(RECRUITED, amounts, 2025, APRIL) == Forecast(150, "shape", None, None)
 
 
-def test_forecast_range_spans_patterns_of_earlier_years() -> None:
+def test_forecast_range_is_based_on_earlier_years() -> None:
     amounts = {**wave(2023, 30, 70), **wave(2024, 10, 90), **wave(2025, 30, 0)}
     assert forecast_year(RECRUITED, amounts, 2025, APRIL) == Forecast(150, "shape", 100, 300)
 
 
-def test_election_year_conversation_forecast_uses_only_election_years() -> None:
+def test_conversations_in_election_year_are_forecast_from_election_years() -> None:
     amounts = {**wave(2022, 10, 90), **wave(2025, 50, 50), **wave(2026, 10, 0)}
     assert forecast_year(CONVERSATIONS, amounts, 2026, date(2026, 4, 1)).value == 100
     assert forecast_year(RECRUITED, amounts, 2026, date(2026, 4, 1)).value == 33.3
 
 
 @pytest.mark.parametrize("before", [wave(2024, 0, 80), {date(2024, 2, 1): 0}])
-def test_forecast_is_linear_if_earlier_year_had_nothing_yet(before: dict[date, int]) -> None:
+def test_forecast_is_linear_without_usable_data_from_earlier_years(before: dict[date, int]) -> None:
     assert forecast_year(RECRUITED, {**before, **wave(2025, 10, 0)}, 2025, APRIL).by == "line"
 
 

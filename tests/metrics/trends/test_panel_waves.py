@@ -1,4 +1,4 @@
-"""Tests panel goals: shares per wave, small-cell suppression and significance."""
+"""Tests the goals measured by the member survey, including small-cell suppression."""
 
 from collections import defaultdict
 from collections.abc import Iterable
@@ -32,7 +32,10 @@ FIRST, SECOND, THIRD = WAVES
 OTHERS = ("voice_matters", "influence_local", "influence_regional", "influence_national")
 
 Given = tuple[UUID, str, int]
-"""A wave, a unit and the grade for all questions. Grade 1 means did not participate."""
+"""One survey answer: the wave id, the unit and the grade given to every question.
+
+Grade 1 also means that the member took part in no activity.
+"""
 
 
 def answered(metrics: Metrics, wave: UUID, unit: str, grade: int) -> Entry:
@@ -58,7 +61,7 @@ def by_wave(metrics: Metrics, unit: str, key: str = "voice_matters") -> list[Wav
         return panel_waves(session, units.load_tree(session), GOALS[key], unit).waves
 
 
-def test_latest_wave_is_value_and_first_wave_is_target(metrics: Metrics) -> None:
+def test_latest_survey_wave_is_compared_with_first_wave(metrics: Metrics) -> None:
     answer(metrics, FIRST, north=[4] * 10 + [3] * 10, south=[5] * 5 + [2] * 15)
     shown = board(metrics, "SE", today=date(2025, 9, 1), year=2025)["voice_matters"]
     assert (shown.value, shown.target, shown.status) == (0.375, None, "no_baseline")
@@ -77,7 +80,7 @@ def test_latest_wave_is_value_and_first_wave_is_target(metrics: Metrics) -> None
     assert past.value == 0.375
 
 
-def test_participation_has_fixed_baseline_and_rewarding_counts_only_participants(
+def test_rewarding_conversation_goal_counts_only_participants(
     metrics: Metrics,
 ) -> None:
     answer(metrics, FIRST, north=[1] * 20 + [2] * 10 + [5] * 10)
@@ -101,10 +104,11 @@ def test_branches_have_no_panel_goals(metrics: Metrics) -> None:
         assert set(refused.value.errors) == {"key" if unit == "SE" else "unit"}
 
 
-def test_smallest_district_is_suppressed_to_protect_small_remainder(
+def test_smallest_district_is_suppressed_to_prevent_inference_by_subtraction(
     metrics: Metrics,
 ) -> None:
-    # Membership reports the answers from a district with few respondents under the party.
+    # If a district has few respondents, the membership service reports their answers at party level
+    # (SE).
     answer(metrics, FIRST, north=[4] * 12, south=[4] * 30, SE=[1] * 4)
     hidden, shown = by_wave(metrics, "north"), by_wave(metrics, "south")
     assert [(wave.hidden, wave.answers, wave.share) for wave in hidden + shown] == [
@@ -224,11 +228,11 @@ def test_suppression_accounts_for_concurrent_batches(
     during(postgresql.database, first, second).result()
     assert by_wave(postgresql, "SE")[0].answers == 41
     assert not by_wave(postgresql, "south")[0].hidden
-    # North's ten answers are suppressed to protect the single answer reported under the party.
+    # North is suppressed too. Otherwise subtraction would reveal the single answer at party level.
     assert by_wave(postgresql, "north")[0].hidden
 
 
-def test_panel_answers_appear_on_board_after_wave_closes(system: System) -> None:
+def test_closing_survey_wave_updates_goal_board(system: System) -> None:
     today = clock.today()
     wave_id = answered_wave(system, "1280", 12, participated=True, rewarding=5)
     assert system.call("POST", "membership", f"/panel/waves/{wave_id}/close", {}).ok

@@ -26,9 +26,7 @@ EVERY_DAY = "/goals/conversations/series"
         ("/weak-units?goal=conversations&limit=501", "limit"),
     ],
 )
-def test_invalid_query_parameter_returns_422_naming_field(
-    running: Running, path: str, field: str
-) -> None:
+def test_invalid_query_parameter_returns_422(running: Running, path: str, field: str) -> None:
     response = running.call("GET", "metrics", path)
     assert response.status_code == 422
     assert list(response.json()["errors"]) == [field]

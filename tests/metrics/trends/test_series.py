@@ -36,7 +36,7 @@ def points(
     return goal_series(session, TREE, GOALS[key], unit, span, TODAY).points
 
 
-def test_flow_series_has_daily_value_and_yearly_running_total(session: Session) -> None:
+def test_conversation_series_has_running_total_that_resets_yearly(session: Session) -> None:
     count(
         session,
         ("conversations.door", "2025-12-01", 40),
@@ -54,7 +54,7 @@ def test_flow_series_has_daily_value_and_yearly_running_total(session: Session) 
     ]
 
 
-def test_stock_series_includes_earlier_years_and_stops_today(session: Session) -> None:
+def test_member_count_series_carries_over_from_earlier_years(session: Session) -> None:
     count(
         session,
         ("members", "2019-05-05", 10),
@@ -67,7 +67,7 @@ def test_stock_series_includes_earlier_years_and_stops_today(session: Session) -
     assert [p.value for p in week] == [9]
 
 
-def test_share_series_has_due_and_on_time_counts(session: Session) -> None:
+def test_percentage_series_includes_numerator_and_denominator(session: Session) -> None:
     count(
         session,
         ("member_education.due", "2026-01-05", 3),

@@ -90,7 +90,7 @@ def test_unit_is_behind_when_too_many_members_leave(session: Session) -> None:
     ]
 
 
-def test_level_searches_whole_subtree_and_respects_limit(session: Session) -> None:
+def test_level_filter_searches_whole_subtree(session: Session) -> None:
     for code in BRANCHES:
         set_goal_target(session, "members_recruited", code, 100)
     assert [row.unit for row in units_behind(session, "members_recruited", unit="SE")] == []
@@ -105,7 +105,7 @@ def test_unknown_unit_is_refused(session: Session) -> None:
         compare_with_peers(goal_reader(session), GOALS["conversations"], "nowhere")
 
 
-def test_unit_is_compared_with_size_class_and_previous_year(session: Session) -> None:
+def test_unit_is_compared_with_units_of_similar_size(session: Session) -> None:
     increment(session, "1003", "conversations.door", TODAY, 30)
     increment(session, "1004", "conversations.door", TODAY, 80)
     increment(session, "1003", "conversations.door", date(2024, 7, 2), 7)
@@ -140,7 +140,7 @@ def test_unit_without_members_has_no_rate_or_rank(session: Session) -> None:
     assert (result.per_1000_members, result.rank, result.members) == (None, None, 0)
 
 
-def test_size_classes_have_near_equal_sizes() -> None:
+def test_units_are_split_evenly_into_size_classes() -> None:
     units = {str(n): UnitNumbers(n, None, None) for n in range(6)}
     assert [list(result) for result in split_by_size(units)] == [
         ["0", "1"],

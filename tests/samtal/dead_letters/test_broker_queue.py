@@ -103,7 +103,7 @@ def test_discard_deletes_message(site: Site) -> None:
     assert (site.waiting(DEAD), site.waiting(QUEUE)) == (0, 0)
 
 
-def test_list_counts_messages_dead_lettered_by_broker(site: Site) -> None:
+def test_list_includes_count_of_broker_dead_letters(site: Site) -> None:
     site.dead_letter(POISON)
     result = fork_server.samtal(
         ["dead-letters", "list", "--subscription", "training"], site.home, site.env, ok=False

@@ -80,11 +80,11 @@ def on_a_terminal(running: Running, answer: str, *arguments: str) -> tuple[int, 
     return started.returncode, output
 
 
-def test_list_reports_no_dead_letters(running: Running) -> None:
+def test_list_says_when_there_are_no_dead_letters(running: Running) -> None:
     assert samtal(running, "list").stdout == "There are no dead letters.\n"
 
 
-def test_list_filters_by_subscription_type_and_exhausted_retries(running: Running) -> None:
+def test_list_can_be_filtered(running: Running) -> None:
     (letter_id,) = poisoned(running)
     shown = samtal(running, "list").stdout
     assert letter_id in shown
@@ -175,7 +175,7 @@ def test_doctor_reports_dead_letters_with_exhausted_retries(running: Running) ->
     assert "samtal dead-letters list --subscription metrics" in result.stdout
 
 
-def test_list_names_unreachable_service_and_shows_others(
+def test_list_continues_when_one_service_is_unreachable(
     running: Running,
 ) -> None:
     (letter_id,) = poisoned(running)

@@ -32,14 +32,14 @@ def test_elections_are_second_sunday_of_september_every_fourth_year() -> None:
 
 
 @pytest.mark.parametrize("total", [0, 1, 7, 364, 365, 1_600_000])
-def test_spread_daily_amounts_add_up_to_total(total: int) -> None:
+def test_spreading_total_over_year_preserves_sum(total: int) -> None:
     parts = calendar.spread(total, 2026, calendar.conversation_weight)
     assert list(parts) == calendar.days_of(2026)
     assert sum(parts.values()) == total
     assert min(parts.values()) >= 0
 
 
-def test_most_election_year_conversations_fall_just_before_election() -> None:
+def test_conversations_peak_in_weeks_before_election() -> None:
     parts = calendar.spread(100_000, 2026, calendar.conversation_weight)
     election = calendar.election_day(2026)
     last_weeks = [election - timedelta(days=n) for n in range(57)]

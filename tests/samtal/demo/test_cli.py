@@ -70,7 +70,7 @@ def serve_and_stop(home: Path, number: signal.Signals) -> str:
 
 @pytest.fixture(scope="module")
 def first_run(tmp_path_factory: pytest.TempPathFactory) -> Path:
-    """The home folder of a first demo run that ended with Ctrl-C. Tests use copies of it."""
+    """The SAMTAL_HOME folder left by one completed demo run. Tests work on copies."""
     home = tmp_path_factory.mktemp("first_run")
     assert PARTY_AS_PLAYED in serve_and_stop(home, signal.SIGINT)
     return home
@@ -90,7 +90,7 @@ def home_of(running: Running) -> Path:
 
 
 @pytest.mark.long
-def test_demo_with_exit_starts_and_stops_services(
+def test_exit_option_stops_services_after_demo(
     tmp_path: Path, addresses: Mapping[str, str]
 ) -> None:
     for _ in range(2):
@@ -108,7 +108,7 @@ def test_second_run_serves_until_sigterm(first_run: Path, tmp_path: Path) -> Non
 
 
 def facts(played: Running) -> Counter[str]:
-    """Count the published events of the types that only the demo causes, not timers."""
+    """Count the demo's published events by type, ignoring types that timers also publish."""
     result: Counter[str] = Counter()
     for service in ("membership", "campaign", "training"):
         page = played.call("GET", service, "/events?limit=5000").json()
@@ -124,14 +124,14 @@ def test_second_run_publishes_no_new_events(played: Running) -> None:
     assert facts(played) == before
 
 
-def test_run_without_new_data_shows_board_without_comparing(played: Running) -> None:
+def test_repeated_run_shows_goals_without_verifying_them(played: Running) -> None:
     output = fork_server.samtal(SMALL, home_of(played), played.env).stdout
     assert "Members recruited" in output
     assert "Samtal was running already" in output
     assert "every number" not in output
 
 
-def test_second_run_does_not_break_down_targets_again(played: Running) -> None:
+def test_second_run_keeps_manually_changed_targets(played: Running) -> None:
     year = clock.today().year
 
     def given(unit: str) -> dict[str, float]:
@@ -160,7 +160,7 @@ def test_different_seed_is_refused(played: Running) -> None:
 
 
 @pytest.mark.long
-def test_demo_reports_numbers_that_differ_from_its_data(played: Running) -> None:
+def test_demo_fails_if_counters_differ_from_expected(played: Running) -> None:
     year = clock.today().year - 1
     body = {"unit": "1280", "arena": "door", "held_on": f"{year}-01-15", "count": 3}
     logged = played.call("POST", "campaign", "/conversations", body).json()
@@ -174,7 +174,7 @@ def test_demo_reports_numbers_that_differ_from_its_data(played: Running) -> None
 
 
 @pytest.mark.long
-def test_demo_without_exit_reports_party_level_differences(tmp_path: Path) -> None:
+def test_demo_verifies_party_totals_even_without_exit_option(tmp_path: Path) -> None:
     running = fork_server.start(SERVICES, tmp_path)
     year = clock.today().year - 1
     body = {"unit": "1280", "arena": "door", "held_on": f"{year}-01-15", "count": 3}
@@ -202,7 +202,7 @@ def test_demo_refuses_installation_with_real_member(tmp_path: Path) -> None:
     assert f"SAMTAL_HOME={tmp_path}-demo make run" in result.stderr
 
 
-def test_demo_refuses_installation_with_declined_prospect(tmp_path: Path) -> None:
+def test_demo_refuses_installation_with_real_prospect(tmp_path: Path) -> None:
     body = {"unit": "1280", "source": "conversation", "name": "Ada Provsson", "phone": "0701740605"}
     body |= {"consent_at": clock.now().isoformat()}
     with closing(fork_server.start(SERVICES, tmp_path)) as running:
@@ -267,7 +267,7 @@ def test_demo_refuses_port_used_by_another_installation(
 
 
 @pytest.mark.parametrize("status", [200, 401, 403, 404])
-def test_demo_reports_other_web_server_on_its_port(tmp_path: Path, status: int) -> None:
+def test_demo_fails_if_another_web_server_uses_port(tmp_path: Path, status: int) -> None:
     class Page(BaseHTTPRequestHandler):
         def do_GET(self) -> None:
             self.send_response(status)

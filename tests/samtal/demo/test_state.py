@@ -37,7 +37,7 @@ def test_scale_and_seed_default_to_first_run(tmp_path: Path) -> None:
 
 
 def test_state_of_another_demo_version_is_refused(tmp_path: Path) -> None:
-    """Another version generates different data with the same ids."""
+    """Another version of the demo would generate different data under the same ids."""
     old = '{"scale": 0.05, "seed": 1, "first_year": 2025, "imported_on": "2026-11-23"}'
     (tmp_path / DEMO_FILE).write_text(old)
     with pytest.raises(click.ClickException, match="Delete that folder"):

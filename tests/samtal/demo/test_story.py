@@ -46,14 +46,14 @@ def test_different_seed_generates_different_member_ids() -> None:
     assert ids[0].isdisjoint(ids[1])
 
 
-def test_later_day_only_adds_facts() -> None:
-    """A later run skips days that were already played, so it must not add data to them."""
+def test_later_run_only_adds_events() -> None:
+    """A later run skips days that are already loaded, so their data must not change."""
     earlier = played(Story(plan(today=SUMMER, imported=SUMMER)), SUMMER)
     story = Story(plan(today=AUTUMN, imported=SUMMER))
     assert played(story, SUMMER) <= earlier < played(story, AUTUMN)
 
 
-def test_new_year_only_adds_facts(story: Story) -> None:
+def test_run_in_next_year_only_adds_events(story: Story) -> None:
     later = Story(plan(today=date(2027, 2, 1), imported=AUTUMN))
     assert played(later, AUTUMN) <= played(story, AUTUMN) < played(later, date(2027, 2, 1))
 
@@ -85,14 +85,15 @@ def test_members_are_distributed_by_population(story: Story) -> None:
     assert by_branch == {"1280": 475, "1281": 95, "2584": 380}
 
 
-def test_facts_happen_in_open_branches_only(story: Story) -> None:
+def test_closed_branches_get_no_demo_data(story: Story) -> None:
     units = {m.branch.code for m in story.members} | {r.branch.code for r in story.reports}
     assert units == {"1280", "1281", "2584"}
 
 
 @pytest.mark.parametrize("year", [2025, 2026])
 def test_expected_totals_add_up_across_unit_levels(story: Story, year: int) -> None:
-    # Skip the goals to which the party and the districts also contribute directly.
+    # Skip goals that also count a district's or the party's own activity, because their totals
+    # exceed the sum of the branches.
     own = {"local_activities", "conference_attendance", "commitments_fulfilled", "welcome_officers"}
 
     def goals(*units: str) -> Counter[str]:
@@ -110,7 +111,7 @@ def test_expected_totals_add_up_across_unit_levels(story: Story, year: int) -> N
     assert sum(arenas) == goals("SE")["conversations"]
 
 
-def test_members_total_is_joins_minus_leaves(story: Story) -> None:
+def test_member_count_equals_registrations_minus_leavers(story: Story) -> None:
     def members(day: date) -> int:
         joined = sum(m.joined_on <= day for m in story.members)
         return joined - sum(m.left_on is not None and m.left_on <= day for m in story.members)
@@ -119,13 +120,13 @@ def test_members_total_is_joins_minus_leaves(story: Story) -> None:
     assert story.expected.value("members_total", "SE", 2026) == members(AUTUMN)
 
 
-def test_only_own_request_and_unpaid_count_as_left(story: Story) -> None:
+def test_leaver_count_includes_only_resignations_and_unpaid_fees(story: Story) -> None:
     left = Counter(m.reason for m in story.members if m.left_on and m.left_on.year == 2025)
     counted = left["own_request"] + left["unpaid"]
     assert story.expected.value("members_left", "SE", 2025) == counted < left.total()
 
 
-def test_joins_imports_and_posts_open_different_obligations(story: Story) -> None:
+def test_training_obligations_depend_on_member_origin_and_role(story: Story) -> None:
     kinds = Counter((owed.member.imported, owed.kind) for owed in story.obligations)
     joined = sum(not member.imported for member in story.members)
     posts = sum(each.role == "elected_post" for each in story.assignments)
@@ -142,7 +143,7 @@ def test_education_is_due_six_months_after_member_import(story: Story) -> None:
     assert {owed.due_on for owed in imported} == {date(2027, 5, 23)}
 
 
-def test_on_time_share_excludes_cancelled_obligations(story: Story) -> None:
+def test_on_time_rate_excludes_cancelled_obligations(story: Story) -> None:
     kind = [o for o in story.obligations if o.kind == INTRODUCTION]
     due = [o for o in kind if o.due_on is not None and o.due_on.year == 2025 and not o.cancelled]
     on_time = [o for o in due if o.on_time]
@@ -162,7 +163,7 @@ def test_only_non_election_years_have_conversation_target() -> None:
 
 
 def test_assignments_start_soon_after_joining(story: Story) -> None:
-    """The board shows the median time to a first task, which old members must not skew."""
+    """Long-standing members would skew the median time from joining to a first task."""
     assert story.assignments
     for each in story.assignments:
         assert timedelta(14) <= each.started_on - each.member.joined_on <= timedelta(120)
@@ -179,14 +180,14 @@ def test_prospects_are_registered_and_asked_before_joining(story: Story) -> None
         assert prospect.registered_on < prospect.asked_on < members[prospect.id].joined_on
 
 
-def test_second_panel_wave_has_higher_id_and_share(story: Story) -> None:
+def test_second_survey_wave_scores_higher_than_first(story: Story) -> None:
     first, second = story.waves
     assert first.id < second.id
     assert first.share("voice_matters") == pytest.approx(0.41, abs=0.02)
     assert second.share("voice_matters") == pytest.approx(0.52, abs=0.02)
 
 
-def test_only_recently_joined_imported_members_are_owed_introduction() -> None:
+def test_imported_members_need_introduction_only_if_recently_joined() -> None:
     first_run = date(2026, 2, 1)
     story = Story(replace(plan(today=first_run, imported=first_run), first_year=2026))
 

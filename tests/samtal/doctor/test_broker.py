@@ -53,7 +53,10 @@ class Site:
         return self.uri.replace("guest:guest", f"{name}:secret")
 
     def says(self, *things: str, ok: bool, uri: str = "", api: bool = True) -> str:
-        """Run the doctor until the named checks pass or fail as expected. Returns their lines."""
+        """Run `samtal doctor` until the named checks have the result `ok`.
+
+        Returns the output lines of those checks.
+        """
         heads = [f"{'ok    ' if ok else 'not ok'}  {what:<{NAME_WIDTH}}  " for what in things]
         return eventually(lambda: self._lines(heads, uri or self.uri, api), f"it says {heads}", 90)
 
@@ -107,7 +110,7 @@ def test_bindings_check_is_skipped_without_management_api(site: Site) -> None:
     assert "SAMTAL_BROKER_API" in site.says("bindings", ok=True, api=False)
 
 
-def test_token_expiring_within_a_month_is_reported(site: Site) -> None:
+def test_token_close_to_expiry_is_reported(site: Site) -> None:
     assert "reads events until" in site.says("campaign token", ok=True)
     assert "Renew it with scripts/secrets" in site.says("metrics token", ok=False)
 

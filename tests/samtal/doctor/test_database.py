@@ -32,7 +32,8 @@ class Site(NamedTuple):
         """Run the doctor and return its output line for the check named `what`."""
         url = url or self.server.url("aches_{service}")
         variables = {"SAMTAL_AMQP_URI": NOBODY, "SAMTAL_DATABASE_URL": url, **env}
-        # A fork keeps its parent's clock, so another clock needs a new process.
+        # A forked process inherits its parent's fake clock, so start a new process to change the
+        # clock.
         samtal = process.samtal if MACHINE_CLOCK.keys() <= env.keys() else fork_server.samtal
         output = samtal(["doctor"], self.home, variables, ok=False).stdout.splitlines()
         return next(line for line in output if f"  {what:<{NAME_WIDTH}}  " in line)
@@ -125,7 +126,7 @@ def late(tmp_path: Path) -> Iterator[Running]:
     """Running services whose clock is one hour behind."""
     ours = Clock(tmp_path)
     with ours.moved(-1):
-        # Start a new process, because a fork would keep its parent's clock.
+        # Start a new process, because a forked process would inherit its parent's clock.
         running = process.start(SERVICES, tmp_path / "home", ours.env)
         yield running
         running.close()

@@ -45,18 +45,18 @@ def management(
 
 
 def allow(management: ManagementApi, *everyone: User) -> None:
-    """Import the users' broker definitions, as the doctor's advice describes."""
+    """Give the users their broker permissions by importing RabbitMQ definitions."""
     passwords = {user.name: f"of {user.name}" for user in everyone if user.name != "guest"}
     management.load(users.definitions(VHOST, everyone, passwords))
 
 
 def said(*, ok: bool) -> dict[str, str]:
-    """Return the texts of the passing or failing permission findings, by name."""
+    """Return the message of each permission check that has the result `ok`, by check name."""
     result = [each for each in doctor.findings(config.load()) if "permissions" in each.name]
     return {each.name: each.text for each in result if each.ok == ok}
 
 
-def test_permissions_are_not_checked_with_one_shared_user(management: ManagementApi) -> None:
+def test_permissions_check_is_skipped_if_services_share_user(management: ManagementApi) -> None:
     assert said(ok=True) == said(ok=False) == {}
     allow(management, *own_users())
     assert said(ok=True) == RIGHT
@@ -76,7 +76,7 @@ def test_extra_or_missing_permissions_are_reported(management: ManagementApi) ->
     assert said(ok=True) == RIGHT
 
 
-def test_advice_clears_unexpected_topic_permissions_before_import(
+def test_suggested_fix_clears_unexpected_topic_permissions(
     management: ManagementApi, broker: RabbitServer
 ) -> None:
     allow(management, *own_users())

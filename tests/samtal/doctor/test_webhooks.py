@@ -57,7 +57,7 @@ def test_stopped_webhook_is_reported(
 
 
 @pytest.mark.parametrize("settings", ["embedded"], indirect=True)
-def test_unreachable_webhook_database_is_reported_ok(
+def test_unreachable_webhook_database_does_not_fail_check(
     settings: Config,
 ) -> None:
     away = replace(settings, amqp_uri="x", database_url="postgresql://a@127.0.0.1:1/{service}")

@@ -7,14 +7,14 @@ from xml.sax.saxutils import escape
 from zipfile import ZipFile
 
 Cell = str | int | date
-"""A cell value. In .xlsx, text starting with = becomes a formula without a result."""
+"""A cell value. In .xlsx files, text that starts with "=" is written as an uncalculated formula."""
 
 SAVED = Path(__file__).parent / "files"
-"""Sample files with fictional members, saved by LibreOffice.
+"""The folder of sample spreadsheets with fictional members, saved by LibreOffice.
 
 `members` has a cover sheet, a hidden sheet and the member list, and uses the 1904 date system.
-`two_lists` is the same with no sheet hidden. `opened_csv` is a UTF-8 CSV file that was opened as
-Windows-1252.
+`two_lists` is a copy in which all sheets are visible. `opened_csv` was made by opening a UTF-8 CSV
+file as Windows-1252.
 """
 
 CONTENT_TYPES = """<Types xmlns="http://schemas.openxmlformats.org/package/2006/content-types">

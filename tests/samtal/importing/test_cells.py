@@ -46,7 +46,7 @@ def test_restore_undoes_number_formatting(field: str, text: str, value: str) -> 
 
 
 @pytest.mark.parametrize("text", ["701740605", "701740605.0", "46701740605", "070 174 06 05"])
-def test_swedish_phone_survives_lost_zero_or_plus(text: str) -> None:
+def test_phone_number_without_leading_zero_or_plus_is_restored(text: str) -> None:
     assert normalise_phone(restore("phone", text)) == "+46701740605"
 
 
@@ -91,7 +91,7 @@ def test_csv_saved_as_xlsx_is_repaired_or_refused() -> None:
         ("3/1/2024 1:45 PM", "mdy"),
     ],
 )
-def test_iso_day_reads_unambiguous_days(text: str, order: DateOrder | None) -> None:
+def test_iso_day_parses_unambiguous_dates(text: str, order: DateOrder | None) -> None:
     assert iso_day(text, order) == "2024-03-01"
 
 
@@ -106,6 +106,6 @@ def test_iso_day_reads_unambiguous_days(text: str, order: DateOrder | None) -> N
         ("våren 2024", "YYYY-MM-DD"),
     ],
 )
-def test_iso_day_refuses_ambiguous_days(text: str, sentence: str) -> None:
+def test_iso_day_refuses_ambiguous_dates(text: str, sentence: str) -> None:
     with pytest.raises(ValueError, match=sentence):
         iso_day(text)

@@ -58,7 +58,7 @@ def test_swedish_column_headers_are_recognised(tmp_path: Path) -> None:
     }
 
 
-def test_unknown_columns_are_prompted_for_and_remembered(tmp_path: Path) -> None:
+def test_answers_about_unknown_columns_are_remembered(tmp_path: Path) -> None:
     members = table(tmp_path, "Namn;Nr;Anteckning", "Svea Provsson;0701740630;Ny")
     with pytest.raises(click.ClickException, match="not known: Nr, Anteckning"):
         choose(members, tmp_path)
@@ -91,7 +91,7 @@ def test_invalid_columns_file_is_refused_with_reason(
         choose(table(tmp_path, header, "a;b"), tmp_path, file)
 
 
-def test_columns_file_extends_recognised_headers(tmp_path: Path) -> None:
+def test_columns_file_supplements_automatic_mapping(tmp_path: Path) -> None:
     file = tmp_path / "columns.toml"
     file.write_text('"Nr" = "phone"\n"Mobil" = ""', encoding="utf-8-sig")
     columns = choose(table(tmp_path, "Namn;Mobil;Nr", "a;b;c"), tmp_path, file)
@@ -101,7 +101,7 @@ def test_columns_file_extends_recognised_headers(tmp_path: Path) -> None:
     ]
 
 
-def test_mapping_in_error_message_works_as_columns_file(tmp_path: Path) -> None:
+def test_error_message_suggests_valid_columns_file(tmp_path: Path) -> None:
     members = table(tmp_path, "Medlem;Förnamn;Efternamn;Telefon;Mobil;Lag", "a;b;c;d;e;f")
     with pytest.raises(click.ClickException, match="not known: Medlem, Mobil, Lag") as raised:
         choose(members, tmp_path)
@@ -111,7 +111,7 @@ def test_mapping_in_error_message_works_as_columns_file(tmp_path: Path) -> None:
     assert fields_of_row(row, choose(members, tmp_path, file)) == {"name": "b c", "phone": "d"}
 
 
-def test_name_parts_are_unknown_without_name_field(tmp_path: Path) -> None:
+def test_first_name_column_is_refused_if_import_takes_no_names(tmp_path: Path) -> None:
     participants = table(tmp_path, "Medlemsnr;Förnamn", "7;Svea")
     with pytest.raises(click.ClickException, match="not known: Förnamn"):
         choose_columns(participants, ["member_number"], None, tmp_path / "none", is_terminal=False)

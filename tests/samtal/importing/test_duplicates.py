@@ -1,4 +1,4 @@
-"""Tests the detection of duplicate people and reports within one file."""
+"""Tests the detection of duplicate rows within one import file."""
 
 import pytest
 

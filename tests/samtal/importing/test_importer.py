@@ -30,7 +30,10 @@ def personal_number(number: int) -> str:
 
 
 def register(folder: Path, unit: str, rows: int, first: int = 0) -> Path:
-    """Write an Excel-style CSV file of members without ids who joined in 2023 and 2024."""
+    """Write a CSV file of members in Excel's format, and return its path.
+
+    The members have no ids, and their join dates alternate between 2023 and 2024.
+    """
     path = folder / "members.csv"
     lines = ["unit;joined_on;source;name;personal_number"]
     lines += [
@@ -100,7 +103,7 @@ def test_creating_member_by_personal_number_is_idempotent(running: Running, tmp_
     assert "1 created" in import_members(running, path)
 
 
-def test_completions_are_imported_by_member_number(running: Running, tmp_path: Path) -> None:
+def test_course_completions_are_matched_by_member_number(running: Running, tmp_path: Path) -> None:
     course = {"kind": "digital_introduction", "title": "Välkommen", "always_open": True}
     session = running.call("POST", "training", "/courses", course).json()["id"]
     member = {"unit": "0183", "joined_on": "2025-01-02", "source": "digital", "name": "Cia Ek"}
@@ -149,7 +152,7 @@ def test_unit_option_sets_unit_for_whole_file(running: Running, tmp_path: Path) 
     assert (member["joined_on"], member["source"]) == ("2025-01-02", "import")
 
 
-def test_conversation_import_accepts_unit_names_and_rejects_duplicate_ids(
+def test_conversation_import_rejects_duplicate_ids_and_outside_units(
     running: Running, tmp_path: Path
 ) -> None:
     path, first, second = tmp_path / "samtal.csv", uuid4(), uuid4()
@@ -170,7 +173,9 @@ def test_duplicate_member_row_does_not_overwrite_first(running: Running, tmp_pat
     assert "twice.csv: 0 created, 0 changed, 1 exists, 1 rejected" in lines
 
 
-def test_rejects_file_keeps_one_problem_column(running: Running, tmp_path: Path) -> None:
+def test_reimporting_rejects_file_does_not_duplicate_problem_column(
+    running: Running, tmp_path: Path
+) -> None:
     path, first, second = (tmp_path / name for name in ("a.csv", "b.csv", "c.csv"))
     path.write_text("Medlemsnr;Namn;Kommun\nR-1;Åsa\nR-2;Bo;1280;x\n", encoding="utf-8")
     run_import(running, "members", path, "--rejects", first, ok=False)
@@ -197,9 +202,7 @@ def test_units_import_lists_ignored_columns(running: Running) -> None:
     assert "Columns without a field are not imported: “county_code”, “county_name”." in lines
 
 
-def test_update_applies_newer_file_but_rejects_outdated_rows(
-    running: Running, tmp_path: Path
-) -> None:
+def test_update_option_applies_only_newer_data(running: Running, tmp_path: Path) -> None:
     def file(name: str, *rows: str) -> Path:
         header = "Medlemsnr;Namn;Kommunkod;Medlem sedan;Utträdesdatum;Orsak"
         (tmp_path / name).write_text("\n".join([header, *rows]), encoding="utf-8")
@@ -235,7 +238,7 @@ def test_update_applies_newer_file_but_rejects_outdated_rows(
     assert "old.csv: 0 created, 1 changed, 0 exists, 2 rejected" in lines
 
 
-def test_update_needs_only_member_number_and_paid_until(running: Running, tmp_path: Path) -> None:
+def test_update_accepts_file_with_only_some_columns(running: Running, tmp_path: Path) -> None:
     member = {"unit": "1267", "joined_on": "2025-01-02", "source": "digital", "name": "Di Ek"}
     running.call("POST", "membership", "/members", {**member, "member_number": "P-1"})
     path = tmp_path / "fees.csv"
@@ -247,9 +250,7 @@ def test_update_needs_only_member_number_and_paid_until(running: Running, tmp_pa
     assert (stored["paid_until"], stored["source"]) == ("2030-12-31", "digital")
 
 
-def test_rows_with_different_numbers_of_one_member_apply_once(
-    running: Running, tmp_path: Path
-) -> None:
+def test_second_row_for_same_member_is_rejected(running: Running, tmp_path: Path) -> None:
     member = {"unit": "1270", "joined_on": "2025-01-02", "source": "digital", "name": "Di Ek"}
     numbers = {"member_number": "D-1", "personal_number": personal_number(ROWS + 2)}
     running.call("POST", "membership", "/members", member | numbers)
@@ -265,7 +266,7 @@ def test_rows_with_different_numbers_of_one_member_apply_once(
     assert stored["paid_until"] == "2030-12-31"
 
 
-def test_half_a_name_never_replaces_the_whole_one(running: Running, tmp_path: Path) -> None:
+def test_update_rejects_last_name_without_first_name(running: Running, tmp_path: Path) -> None:
     member = {"unit": "1272", "joined_on": "2025-01-02", "source": "digital", "name": "Di Ek"}
     running.call("POST", "membership", "/members", {**member, "member_number": "H-1"})
     path = tmp_path / "names.csv"

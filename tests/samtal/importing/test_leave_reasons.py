@@ -15,7 +15,7 @@ from services.membership.members.events import LEAVE_REASONS
         ("Utesluten", "exclusion"),
     ],
 )
-def test_common_spellings_of_leave_reasons_are_recognised(text: str, reason: str) -> None:
+def test_common_spellings_of_reasons_for_leaving_are_recognised(text: str, reason: str) -> None:
     assert leave_reason(text) == reason
 
 

@@ -1,4 +1,4 @@
-"""Tests reading a file of branches as an edition of the unit tree."""
+"""Tests building the unit tree from an organisation file with one row per branch."""
 
 from dataclasses import asdict
 from pathlib import Path
@@ -41,11 +41,11 @@ def test_branch_populations_add_up_to_district_and_party(tmp_path: Path) -> None
         ("0114,Väsby,10,a,A\n0115,X,1,a,B", "district_name: Row 3: the district has two names"),
     ],
 )
-def test_error_names_invalid_row(tmp_path: Path, row: str, sentence: str) -> None:
+def test_error_includes_number_of_invalid_row(tmp_path: Path, row: str, sentence: str) -> None:
     with pytest.raises(click.ClickException, match=sentence):
         edition(tmp_path, row)
 
 
-def test_spreadsheet_formatted_numbers_give_same_units(tmp_path: Path) -> None:
+def test_spreadsheet_number_formatting_is_ignored(tmp_path: Path) -> None:
     saved = edition(tmp_path, "114,Väsby,50\xa0323,a,A\n")
     assert saved == edition(tmp_path, "0114,Väsby,50323,a,A\n")

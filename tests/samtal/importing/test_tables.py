@@ -1,4 +1,4 @@
-"""Tests that all file content is either read as a table row or reported in a note."""
+"""Tests reading CSV and spreadsheet files, and reporting any skipped content."""
 
 from datetime import date
 from pathlib import Path
@@ -59,7 +59,7 @@ def test_swedish_names_are_decoded_in_every_excel_encoding(tmp_path: Path, encod
     assert [row.cells["name"] for row in rows if row.cells] == NAMES
 
 
-def test_ambiguous_encoding_error_shows_sample_per_encoding(tmp_path: Path) -> None:
+def test_ambiguous_encoding_error_suggests_encodings_with_samples(tmp_path: Path) -> None:
     with pytest.raises(click.ClickException) as raised:
         write(tmp_path, "name\nÇelik\nŠimić\n".encode("cp1252", "replace"))
     assert "--encoding cp1252: Çelik" in raised.value.message
@@ -108,7 +108,7 @@ def test_unusable_file_gives_readable_error(tmp_path: Path, content: bytes, sent
         write(tmp_path, content)
 
 
-def test_error_names_missing_column(tmp_path: Path) -> None:
+def test_missing_column_is_named_in_error(tmp_path: Path) -> None:
     with pytest.raises(click.ClickException, match="lacks the column unit"):
         write(tmp_path, b"id,name\n").require("id", "unit")
 
@@ -136,7 +136,7 @@ def test_header_row_option_overrides_detection(tmp_path: Path) -> None:
     assert write(tmp_path, content, header_row=2).columns == ["Vorname", "Ort"]
 
 
-def test_duplicate_headers_stay_two_columns(tmp_path: Path) -> None:
+def test_columns_with_same_header_are_kept_separate(tmp_path: Path) -> None:
     (row,) = write(tmp_path, b"Telefon;Telefon\n1;2\n").rows()
     assert row.cells == {"Telefon": "1", "Telefon (2)": "2"}
 
@@ -156,9 +156,7 @@ def test_column_without_header_is_reported(tmp_path: Path) -> None:
         ("Bo;1;1280;x", "more cells than the header"),
     ],
 )
-def test_totals_repeated_headers_and_malformed_rows_are_flagged(
-    tmp_path: Path, lines: str, problem: str
-) -> None:
+def test_non_data_and_malformed_rows_are_flagged(tmp_path: Path, lines: str, problem: str) -> None:
     person, other = write(tmp_path, f"name;id;unit\nSumma;1;Lund\n{lines}\n".encode()).rows()
     assert not person.problem
     assert problem in other.problem
@@ -170,7 +168,7 @@ def test_unknown_encoding_is_refused(tmp_path: Path) -> None:
 
 
 @pytest.mark.parametrize("suffix", ["xlsx", "xls", "ods"])
-def test_visible_table_is_read_and_other_sheets_are_reported(suffix: str) -> None:
+def test_skipped_sheets_are_reported(suffix: str) -> None:
     table = read(SAVED / f"members.{suffix}")
     first = next(table.rows())
     assert (first.number, first.cells["Namn"]) == (5, "Aktuell Provsson")

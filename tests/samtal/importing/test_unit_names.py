@@ -55,7 +55,7 @@ def test_every_branch_is_found_by_its_name(form: str) -> None:
             assert NAMES.code_of(form.format(name)) == unit["code"], name
 
 
-def test_district_code_matches_only_if_districts_are_allowed() -> None:
+def test_districts_are_matched_only_when_allowed() -> None:
     anywhere = UnitNames(UNITS, KINDS)
     assert (anywhere.code_of("gotland"), anywhere.code_of("Gotland")) == ("gotland", "0980")
     assert anywhere.code_of("Skånes partidistrikt") == "skane"

@@ -1,4 +1,4 @@
-"""Tests `samtal import wheel`, which creates the national wheel and its templates."""
+"""Tests `samtal import wheel`, which creates the national yearly plan."""
 
 from collections.abc import Iterator
 from pathlib import Path
@@ -25,9 +25,7 @@ def import_wheel(running: Running, *arguments: str, ok: bool = True) -> str:
     return result.stdout + result.stderr
 
 
-def test_starter_wheel_is_created_once_and_visible_to_branches(
-    running: Running, tmp_path: Path
-) -> None:
+def test_default_yearly_plan_is_created_only_once(running: Running, tmp_path: Path) -> None:
     refused = tmp_path / "wheel.toml"
     refused.write_text(TEMPLATE.replace("social", "party"))
     assert "kind" in import_wheel(running, str(refused), ok=False)
@@ -43,7 +41,7 @@ def test_starter_wheel_is_created_once_and_visible_to_branches(
     assert len({entry["template_id"] for entry in entries}) == 13
 
 
-def test_error_names_template_and_missing_keys(running: Running, tmp_path: Path) -> None:
+def test_missing_template_keys_are_named_in_error(running: Running, tmp_path: Path) -> None:
     file = tmp_path / "wheel.toml"
     file.write_text('[[templates]]\nkind = "social"\ntitle = "Fika"\n')
     assert "template 1 lacks material, months" in import_wheel(running, str(file), ok=False)
@@ -67,7 +65,7 @@ TEMPLATE = (
         ("templates = 5", "has no"),
     ],
 )
-def test_invalid_wheel_file_is_refused(tmp_path: Path, text: str, sentence: str) -> None:
+def test_invalid_yearly_plan_file_is_refused(tmp_path: Path, text: str, sentence: str) -> None:
     file = tmp_path / "wheel.toml"
     file.write_text(text)
     with pytest.raises(click.ClickException, match=sentence):

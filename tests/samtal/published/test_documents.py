@@ -91,7 +91,7 @@ def test_breaking_change_fails_check_and_writes_nothing(tree: Path) -> None:
 
 
 @pytest.mark.long
-def test_new_field_fails_check_until_documents_are_regenerated(tree: Path) -> None:
+def test_adding_field_requires_regenerating_documents(tree: Path) -> None:
     changed(
         tree,
         OBLIGATION_EVENTS,

@@ -19,7 +19,7 @@ LOGGED = "campaign.conversation_logged.v1"
 
 
 def with_atlas(database_url: str, cipher: Cipher, url: str = "https://atlas.example/") -> Database:
-    """Create a database with one webhook, "atlas", at the start of the campaign feed."""
+    """Create a database with one webhook, named "atlas", that has delivered no events yet."""
     database = Database(database_url, "webhooks")
     Base.metadata.create_all(database.engine, tables=[Webhook.__table__, FeedPosition.__table__])  # type: ignore[list-item]
     encrypted = cipher.encrypt({"secret": SECRET})

@@ -39,7 +39,7 @@ def delivering(env: dict[str, str], tmp_path: Path) -> Iterator[None]:
     assert running.wait(90) == 0, (tmp_path / "log").read_text("utf-8")
 
 
-def test_webhook_receives_event_and_again_after_replay(
+def test_replay_delivers_event_to_webhook_again(
     embedded: System, env: dict[str, str], delivering: None, site: Site
 ) -> None:
     home = Path(env["SAMTAL_HOME"])

@@ -106,7 +106,7 @@ def test_failed_delivery_is_retried_with_backoff_then_stopped(
     assert (place(database).failures, len(site.events)) == (0, 1)
 
 
-def test_slowly_dripping_response_times_out(monkeypatch: pytest.MonkeyPatch) -> None:
+def test_response_sent_byte_by_byte_times_out(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(sender, "RESPONSE_SECONDS", 0.5)
     is_over = Event()
 
@@ -301,7 +301,7 @@ def certificate(folder: Path, name: str) -> Path:
     """Write a self-signed certificate and its key for `name`, and return the file's path."""
     key = ec.generate_private_key(ec.SECP256R1())
     subject = x509.Name([x509.NameAttribute(NameOID.COMMON_NAME, name)])
-    # OpenSSL checks the dates against the machine's clock.
+    # Undo the test clock's offset, because OpenSSL checks validity against the real time.
     now = datetime.now(UTC) - timedelta(seconds=offset_seconds())
     signed = (
         x509.CertificateBuilder()
@@ -352,7 +352,7 @@ def test_certificate_is_verified_against_host_name(
         "hooks.example",
     ],
 )
-def test_only_https_urls_without_credentials_are_accepted(url: str) -> None:
+def test_non_https_malformed_or_credential_urls_are_refused(url: str) -> None:
     with pytest.raises(UrlRefused):
         parse(url, [])
 

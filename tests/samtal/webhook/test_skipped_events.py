@@ -13,7 +13,7 @@ from tests.samtal.webhook.sample_site import with_atlas
 FEED = Key("atlas", "campaign")
 
 
-def test_position_advances_past_trailing_unsubscribed_events(tmp_path: Path) -> None:
+def test_feed_position_advances_even_if_no_event_is_delivered(tmp_path: Path) -> None:
     cipher = Cipher([Fernet.generate_key().decode()])
     database = with_atlas(f"sqlite:///{tmp_path}/webhooks.db", cipher)
     events = [

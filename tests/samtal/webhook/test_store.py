@@ -15,7 +15,7 @@ TOGETHER = 8
 
 
 @pytest.mark.parametrize("kind", ["sqlite", "postgresql"])
-def test_concurrent_first_opens_create_tables_without_error(
+def test_opening_new_database_concurrently_succeeds(
     kind: str, tmp_path: Path, request: pytest.FixtureRequest
 ) -> None:
     url = f"sqlite:///{tmp_path}/webhooks.db"

@@ -28,7 +28,7 @@ LINK = "https://mote.example.se/kurs"
 
 @pytest.fixture(scope="module", autouse=True)
 def _enrolled_members(module_database: Database) -> None:
-    """Store three members and a session with enrolments."""
+    """Store three members, and a course session with enrolments."""
     with module_database.transaction() as session:
         factories.join(session, *people(3))
         tree = units.load_tree(session)
@@ -72,13 +72,13 @@ def test_calendar_shows_session_only_to_enrolled_members(training: Running) -> N
     ).events
 
 
-def test_merged_member_calendar_shows_target_members_sessions(training: Running) -> None:
+def test_calendar_of_merged_member_shows_surviving_members_sessions(training: Running) -> None:
     response = get_calendar(training, post_calendar(training, DOUBLE)["address"])
 
     assert len(Calendar.from_ical(response.content).events) == 1
 
 
-def test_address_is_returned_once_and_stops_working_when_revoked(training: Running) -> None:
+def test_calendar_url_stops_working_when_revoked(training: Running) -> None:
     key = str(uuid4())
     calendar = post_calendar(training, ANNA, id=key)
     again = training.call("POST", "training", f"/members/{ANNA}/calendar", {"id": key})
@@ -90,7 +90,7 @@ def test_address_is_returned_once_and_stops_working_when_revoked(training: Runni
     assert get_calendar(training, calendar["address"]).status_code == 401
 
 
-def test_calendar_rejects_wrong_key_and_other_units_token(training: Running) -> None:
+def test_calendar_rejects_unauthorised_requests(training: Running) -> None:
     first, second = post_calendar(training, ANNA), post_calendar(training, BO)
     path = f"/calendars/{first['id']}/sessions.ics"
     key = second["address"].partition("key=")[2]

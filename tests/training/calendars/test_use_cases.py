@@ -1,4 +1,4 @@
-"""Tests for permission to create a member's calendar, and for when its key expires."""
+"""Tests which units can create a member's calendar, and when its access key expires."""
 
 from datetime import date
 from uuid import UUID, uuid4
@@ -21,7 +21,7 @@ LEFT = date(2026, 3, 1)
 def create(
     session: Session, tree: Tree, unit: str, member_id: UUID = MEMBER
 ) -> tuple[ParticipantCalendar, str]:
-    """Create a calendar with a token scoped to `unit`, and return it with its key."""
+    """Create a calendar as `unit`, and return the calendar and its access key."""
     calendar, key = create_calendar(session, tree, unit, member_id, uuid4())
     assert key is not None
     return calendar, key
@@ -31,7 +31,7 @@ def rejoin_elsewhere(session: Session) -> None:
     deliver(session, [joined(LEFT, unit="0180", previous_left_on=LEFT), left(LEFT)])
 
 
-def test_only_members_current_unit_can_create_calendar(session: Session, tree: Tree) -> None:
+def test_former_unit_cannot_create_calendar_for_member(session: Session, tree: Tree) -> None:
     deliver(session, [joined(JOINED)])
     create(session, tree, "1280")
     rejoin_elsewhere(session)
@@ -42,7 +42,7 @@ def test_only_members_current_unit_can_create_calendar(session: Session, tree: T
             create(session, tree, unit)
 
 
-def test_merged_member_calendar_is_authorised_by_target_members_unit(
+def test_calendar_permission_follows_surviving_member_after_merge(
     session: Session, tree: Tree
 ) -> None:
     deliver(session, [joined(JOINED), joined(JOINED, OTHER, unit="0180")])
@@ -53,7 +53,7 @@ def test_merged_member_calendar_is_authorised_by_target_members_unit(
         create(session, tree, "1280")
 
 
-def test_last_branch_keeps_access_to_former_member(session: Session, tree: Tree) -> None:
+def test_branch_can_still_access_its_former_member(session: Session, tree: Tree) -> None:
     deliver(session, [joined(JOINED), left(LEFT)])
 
     check_member_within(session, tree, MEMBER, "1280")
@@ -61,7 +61,7 @@ def test_last_branch_keeps_access_to_former_member(session: Session, tree: Tree)
         check_member_within(session, tree, OTHER, "1280")
 
 
-def test_key_stops_working_when_member_leaves_creating_unit(session: Session, tree: Tree) -> None:
+def test_key_expires_when_member_moves_out_of_issuing_unit(session: Session, tree: Tree) -> None:
     deliver(session, [joined(JOINED)])
     of_branch, of_district, of_party = (
         create(session, tree, unit) for unit in ("1280", "skane", "SE")

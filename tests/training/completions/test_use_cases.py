@@ -45,7 +45,7 @@ KEY = UUID(int=7)
 
 @pytest.fixture
 def booked_session(session: Session, tree: Tree, basic_course: Course) -> CourseSession:
-    """A session in which a member is enrolled."""
+    """A course session with one enrolled member."""
     deliver(session, [joined(JOINED), joined(JOINED, OTHER)])
     course_session = plan_day(session, tree, basic_course, STARTS)
     enrol(session, course_session, MEMBER)
@@ -56,7 +56,7 @@ def completions_published(session: Session) -> list[str]:
     return [name for name, _ in published(session) if name == "course_completed"]
 
 
-def test_completion_event_has_the_sessions_unit(
+def test_completion_event_includes_unit_that_held_course(
     session: Session, basic_course: Course, booked_session: CourseSession
 ) -> None:
     assert record_completion(session, booked_session, MEMBER, ENDS)[1]
@@ -103,7 +103,7 @@ def test_reusing_id_for_different_completion_conflicts(
         record_completion(session, booked_session, OTHER, ENDS, KEY)
 
 
-def test_completion_meets_obligation_without_offer(
+def test_completing_course_fulfils_obligation_without_prior_offer(
     session: Session, booked_session: CourseSession
 ) -> None:
     record_completion(session, booked_session, MEMBER, ENDS)
@@ -128,7 +128,7 @@ def test_obligation_shows_unit_where_course_was_completed(
 
 
 @pytest.mark.parametrize("offered_first", [True, False])
-def test_offer_date_takes_precedence_over_completion_date(
+def test_obligation_uses_training_offer_date_over_completion_date(
     session: Session, booked_session: CourseSession, offered_first: bool
 ) -> None:
     day = date(2026, 3, 1)
@@ -142,7 +142,7 @@ def test_offer_date_takes_precedence_over_completion_date(
     assert (name, last["offered_on"]) == ("obligation_met", "2026-03-01")
 
 
-def test_completion_after_leaving_is_recorded_but_obligation_stays_cancelled(
+def test_obligation_stays_cancelled_if_former_member_completes_course(
     session: Session, booked_session: CourseSession
 ) -> None:
     deliver(session, [left(date(2026, 2, 15))])
@@ -161,7 +161,7 @@ def test_completion_dated_before_session_or_in_future_is_rejected(
     assert completions_published(session) == []
 
 
-def test_withdrawn_waiting_or_unknown_member_cannot_complete_course(
+def test_only_enrolled_members_can_complete_course(
     session: Session, tree: Tree, basic_course: Course, booked_session: CourseSession
 ) -> None:
     full = plan_day(session, tree, basic_course, STARTS, capacity=1)
@@ -198,7 +198,7 @@ def test_session_with_completions_cannot_be_postponed(
         fit_capacity(session, booked_session)
 
 
-def test_completion_for_merged_member_goes_to_target_member(
+def test_completion_after_merge_is_credited_to_surviving_member(
     session: Session, booked_session: CourseSession
 ) -> None:
     deliver(session, [merged()])

@@ -42,7 +42,7 @@ def void(session: Session, completion_id: UUID, unit: str = "1280") -> None:
     void_completion(session, lambda each: each == unit, completion_id)
 
 
-def test_voiding_completion_publishes_once_and_reopens_obligation(
+def test_voiding_completion_reopens_obligation(
     session: Session, attended_session: CourseSession
 ) -> None:
     completion, _ = record_completion(session, attended_session, MEMBER, ENDS)
@@ -67,7 +67,7 @@ def test_course_can_be_completed_again_after_void(
     assert right.id != wrong.id
 
 
-def test_voiding_rejects_other_units_and_unknown_ids(
+def test_other_unit_cannot_void_completion(
     session: Session, attended_session: CourseSession
 ) -> None:
     completion, _ = record_completion(session, attended_session, MEMBER, ENDS)
@@ -78,7 +78,7 @@ def test_voiding_rejects_other_units_and_unknown_ids(
     assert obligation_statuses(session)[EDUCATION] == "met"
 
 
-def test_voiding_merged_members_completion_reopens_target_members_obligation(
+def test_voiding_completion_after_merge_reopens_surviving_members_obligation(
     session: Session, attended_session: CourseSession
 ) -> None:
     completion, _ = record_completion(session, attended_session, MEMBER, ENDS)

@@ -50,7 +50,10 @@ def travel(monkeypatch: pytest.MonkeyPatch, days: timedelta) -> None:
 
 @pytest.fixture
 def introduction(session: Session, tree: Tree, monkeypatch: pytest.MonkeyPatch) -> CourseSession:
-    """The session of an always-open introduction, created a year before two members join."""
+    """The session of an always-open introduction course. Also creates two members.
+
+    The course is created a year before the members join.
+    """
     travel(monkeypatch, -A_YEAR)
     open_course = course(session, tree, kind=INTRODUCTION, always_open=True)
     travel(monkeypatch, timedelta())
@@ -64,7 +67,7 @@ def change(session: Session, open_course: CourseSession, **changes: Any) -> Cour
     return changed
 
 
-def test_enrolment_meets_obligation_and_course_can_be_completed_yearly(
+def test_always_open_course_can_be_completed_again_next_year(
     session: Session, introduction: CourseSession, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     assert enrol(session, introduction, MEMBER) == ["enrolled"]
@@ -78,7 +81,7 @@ def test_enrolment_meets_obligation_and_course_can_be_completed_yearly(
     assert [each["session_id"] for each in events] == [str(introduction.course_id)] * 2
 
 
-def test_completion_requires_token_for_members_unit(
+def test_other_unit_cannot_record_members_completion(
     session: Session, introduction: CourseSession
 ) -> None:
     def complete(member_id: UUID) -> None:
@@ -98,7 +101,7 @@ def test_former_member_cannot_enrol(session: Session, introduction: CourseSessio
         enrol(session, introduction, MEMBER)
 
 
-def test_session_has_no_calendar_entry_and_cannot_be_changed(
+def test_always_open_session_cannot_be_edited_or_cancelled(
     session: Session, tree: Tree, introduction: CourseSession
 ) -> None:
     enrol(session, introduction, MEMBER)
@@ -109,7 +112,7 @@ def test_session_has_no_calendar_entry_and_cannot_be_changed(
         introduction.cancel("weather")
 
 
-def test_coverage_lists_course_as_available_remotely_today(
+def test_always_open_course_is_available_remotely_today(
     session: Session, tree: Tree, introduction: CourseSession
 ) -> None:
     query = request_of(CoverageQuery, {"unit": "1280"})

@@ -31,17 +31,13 @@ def listed(session: Session, tree: Tree, unit: str, kind: str | None = None) -> 
 
 
 @pytest.mark.parametrize("unit", ["9999", "0181", "ssu"])
-def test_unknown_closed_or_side_organisation_unit_cannot_create_course(
-    session: Session, tree: Tree, unit: str
-) -> None:
+def test_ineligible_unit_cannot_create_course(session: Session, tree: Tree, unit: str) -> None:
     with pytest.raises(Invalid) as refused:
         course(session, tree, unit=unit)
     assert list(refused.value.errors) == ["unit"]
 
 
-def test_course_creation_is_idempotent_and_rejects_different_values(
-    session: Session, tree: Tree
-) -> None:
+def test_course_creation_is_idempotent(session: Session, tree: Tree) -> None:
     first, second = course(session, tree), course(session, tree)
     fields = {"id": uuid4(), "kind": "academy", "title": "Akademi", "unit": "SE"}
     body = {**fields, "required": [first.id]}
@@ -52,7 +48,7 @@ def test_course_creation_is_idempotent_and_rejects_different_values(
             create_course(session, tree, request_of(CourseRequest, {**body, **other}))
 
 
-def test_academy_stores_its_parts_as_prerequisites(session: Session, tree: Tree) -> None:
+def test_academy_course_stores_multiple_prerequisites(session: Session, tree: Tree) -> None:
     parts = [course(session, tree) for _ in range(2)]
     academy = course(session, tree, *(part.id for part in parts), kind="academy")
     assert required(session, academy) == {part.id for part in parts}
@@ -92,9 +88,7 @@ def test_replacing_prerequisites_is_idempotent(session: Session, tree: Tree) -> 
     )
 
 
-def test_list_includes_courses_of_unit_ancestors_and_descendants(
-    session: Session, tree: Tree
-) -> None:
+def test_course_list_includes_parent_and_child_units(session: Session, tree: Tree) -> None:
     for unit in ("SE", "skane", "1280", "0180"):
         course(session, tree, title=unit, unit=unit)
     course(session, tree, title="cirkel", unit="1281", kind="study_circle")

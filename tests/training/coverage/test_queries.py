@@ -1,4 +1,4 @@
-"""Tests for finding each branch's nearest and remote course sessions."""
+"""Tests which course sessions are available to each branch, nearby or remotely."""
 
 from datetime import date
 from typing import Any
@@ -23,7 +23,7 @@ LATER = date(2026, 9, 1)
 
 
 def covered(session: Session, tree: Tree, unit: str = "SE", **more: Any) -> dict[str, Any]:
-    """Return the (session id, km, remote) tuples available to each branch."""
+    """Map each branch to its available course sessions, as (id, km, remote) tuples."""
     page = find_coverage(session, tree, request_of(CoverageQuery, {"unit": unit, **more}))
     return {
         each.unit: [(offer.session_id, offer.km, offer.remote) for offer in each.offers]
@@ -56,7 +56,7 @@ def test_coverage_picks_earliest_session_at_nearest_place(
     assert covered(session, tree, "1280") == {"1280": [(first, 0, False)]}
 
 
-def test_distance_uses_session_place_not_organising_unit(
+def test_distance_is_measured_to_venue_instead_of_organiser(
     session: Session, tree: Tree, basic_course: Course
 ) -> None:
     course_session = factories.plan_day(

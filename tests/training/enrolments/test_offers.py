@@ -1,4 +1,4 @@
-"""Tests that an enrolment counts as an offer of the training that a member is owed."""
+"""Tests that enrolling a member in a course counts as offering them that training."""
 
 from datetime import timedelta
 
@@ -36,13 +36,13 @@ TODAY = NOW.date()
 def one_seat_session(
     session: Session, tree: Tree, monkeypatch: pytest.MonkeyPatch
 ) -> CourseSession:
-    """A member education session with capacity for one member."""
+    """A session of the member education course, with one seat."""
     monkeypatch.setattr(clock, "now", lambda: NOW)
     deliver(session, [joined(TODAY - timedelta(days=10), each) for each in (MEMBER, OTHER)])
     return plan(session, tree, course(session, tree), capacity=1)
 
 
-def test_waiting_member_gets_offer_only_once_enrolled(
+def test_waitlisted_member_gets_training_offer_only_when_enrolled(
     session: Session, one_seat_session: CourseSession
 ) -> None:
     enrol(session, one_seat_session, MEMBER, OTHER)
@@ -54,7 +54,7 @@ def test_waiting_member_gets_offer_only_once_enrolled(
     assert obligation_statuses(session, OTHER)[EDUCATION] == "met"
 
 
-def test_withdrawing_enrolments_offer_reopens_obligation(
+def test_withdrawing_offer_created_by_enrolment_reopens_obligation(
     session: Session, one_seat_session: CourseSession
 ) -> None:
     (enrolment,) = enrol_members(session, one_seat_session, [MEMBER])
@@ -63,7 +63,7 @@ def test_withdrawing_enrolments_offer_reopens_obligation(
     assert obligation_statuses(session)[EDUCATION] == "open"
 
 
-def test_enrolment_in_past_session_records_no_offer(
+def test_enrolling_in_past_session_creates_no_training_offer(
     session: Session, tree: Tree, one_seat_session: CourseSession
 ) -> None:
     past = plan_day(session, tree, course(session, tree), TODAY - timedelta(days=5))
@@ -79,7 +79,7 @@ def test_bulk_enrolment_yields_to_other_requests(session: Session, tree: Tree) -
     planned = plan(session, tree, course(session, tree), capacity=201)
     with count_switches() as switches:
         assert enrol(session, planned, *members) == [*["enrolled"] * 201, "waiting"]
-    # The code yields between chunks: two chunks of enrolments, three of offers, then two of
-    # enrolment updates.
+    # There is one pause between consecutive chunks. Enrolments take two chunks, offers three and
+    # enrolment updates two.
     assert switches.call_count == 1 + 2 + 1
     assert len(set(session.scalars(select(Enrolment.offer_id))) - {None}) == 201

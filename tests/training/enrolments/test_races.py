@@ -57,7 +57,10 @@ def create_session(database: Database, capacity: int) -> UUID:
 
 
 def enrolling(session_id: UUID, member_id: UUID) -> Callable[[Session], str]:
-    """Return a function that enrols a member as the route does and returns the state."""
+    """Return a function that enrols the member and returns the enrolment state.
+
+    The function takes the same locks as the HTTP route.
+    """
 
     def work(session: Session) -> str:
         current_ids = lock_known_members(session, [member_id])
@@ -68,7 +71,7 @@ def enrolling(session_id: UUID, member_id: UUID) -> Callable[[Session], str]:
 
 
 def withdrawing(session_id: UUID, member_id: UUID) -> Callable[[Session], str]:
-    """Return a function that withdraws a member as the route does."""
+    """Return a function that withdraws the member, with the same lock as the HTTP route."""
 
     def work(session: Session) -> str:
         course_session = get_row(session, CourseSession, session_id, lock=True)
@@ -82,7 +85,7 @@ def stored_states(database: Database, session_id: UUID) -> dict[UUID | None, str
         return enrolment_states(session, get_row(session, CourseSession, session_id))
 
 
-def test_race_for_last_place_puts_loser_on_waiting_list(race_database: Database) -> None:
+def test_race_for_last_seat_puts_loser_on_waiting_list(race_database: Database) -> None:
     session_id = create_session(race_database, 1)
 
     second = during(race_database, enrolling(session_id, ANNA), enrolling(session_id, BO))
@@ -108,7 +111,7 @@ def test_concurrent_requests_do_not_exceed_capacity(race_database: Database) -> 
     )
 
 
-def test_freed_place_goes_to_waiting_list_before_concurrent_request(
+def test_waiting_list_gets_freed_seat_before_concurrent_request(
     race_database: Database,
 ) -> None:
     session_id = create_session(race_database, 1)
@@ -125,7 +128,7 @@ def test_freed_place_goes_to_waiting_list_before_concurrent_request(
     }
 
 
-def test_leave_during_enrolment_withdraws_member(race_database: Database) -> None:
+def test_member_who_leaves_while_enrolling_is_withdrawn(race_database: Database) -> None:
     session_id = create_session(race_database, 1)
     leave = left(NOW.date(), ANNA)
 
@@ -136,7 +139,7 @@ def test_leave_during_enrolment_withdraws_member(race_database: Database) -> Non
     assert stored_states(race_database, session_id) == {ANNA: "withdrawn"}
 
 
-def test_merge_during_enrolment_leaves_one_enrolment(race_database: Database) -> None:
+def test_concurrent_merge_and_enrolment_keep_only_one_seat(race_database: Database) -> None:
     session_id = create_session(race_database, 2)
     with race_database.transaction() as session:
         enrol(session, get_row(session, CourseSession, session_id), BO)
@@ -148,7 +151,7 @@ def test_merge_during_enrolment_leaves_one_enrolment(race_database: Database) ->
 
 
 @pytest.mark.parametrize("post_first", [True, False])
-def test_completion_concurrent_with_election_meets_leader_obligation(
+def test_leader_course_counts_when_member_is_elected_concurrently(
     race_database: Database, post_first: bool
 ) -> None:
     with race_database.transaction() as session:

@@ -1,4 +1,4 @@
-"""Tests that each participant grades once and that the mean reveals no single grade."""
+"""Tests grading of course sessions, and that individual grades stay private."""
 
 from datetime import date
 from uuid import UUID, uuid4
@@ -30,7 +30,7 @@ DAY = {"starts_on": date(2026, 5, 20), "starts_at": None, "ends_at": None}
 
 @pytest.fixture
 def past_session(session: Session, tree: Tree) -> CourseSession:
-    """Create twelve members, and return a past session."""
+    """Create twelve members, and return a past course session."""
     join(session, *people(12))
     return plan(session, tree, course(session, tree), **DAY)
 
@@ -42,7 +42,7 @@ def review(
     grade: int,
     key: UUID | None = None,
 ) -> bool:
-    """Grade a session, and return whether the grade is new."""
+    """Submit the member's grade for a course session. Returns False for a repeated request."""
     request = SessionReviewRequest(id=key or uuid4(), member_id=member_id, grade=grade)
     return grade_session(session, course_session, request)[1]
 
@@ -108,7 +108,7 @@ def test_mean_updates_only_after_five_new_grades(
     assert grade_of_session(past_session) == Grade(3.0, 10)
 
 
-def test_grades_sent_with_branch_token_are_shown(
+def test_mean_includes_grades_submitted_with_branch_token(
     session: Session, past_session: CourseSession
 ) -> None:
     with working_on(Context(caller="bo", unit="1280")):

@@ -25,7 +25,7 @@ pytestmark = pytest.mark.usefixtures("fixed_now")
 ANNA, BO, CIA, DAG = people(4)
 
 
-def test_freed_place_skips_waiting_member_who_left(session: Session, tree: Tree) -> None:
+def test_waiting_list_skips_former_members(session: Session, tree: Tree) -> None:
     join(session, ANNA, BO, CIA, DAG)
     course_session = plan(session, tree, course(session, tree), capacity=2)
     enrol(session, course_session, ANNA, BO, CIA, DAG)
@@ -39,7 +39,7 @@ def test_freed_place_skips_waiting_member_who_left(session: Session, tree: Tree)
     }
 
 
-def test_merge_moves_old_enrolments_to_target_member(session: Session, tree: Tree) -> None:
+def test_merge_moves_old_enrolments_to_surviving_member(session: Session, tree: Tree) -> None:
     join(session, ANNA, BO)
     course_session = plan_day(session, tree, course(session, tree), date(2023, 5, 20))
     enrol(session, course_session, ANNA)

@@ -48,7 +48,7 @@ PAST = {"starts_on": date(2026, 5, 20), "starts_at": None, "ends_at": None}
 
 @pytest.fixture
 def two_seat_session(session: Session, tree: Tree) -> CourseSession:
-    """Create four members, and return a session with two places."""
+    """Create four members, and return a course session with two seats."""
     join(session, ANNA, BO, CIA, DAG)
     return plan(session, tree, course(session, tree), capacity=2)
 
@@ -92,7 +92,7 @@ def test_withdrawing_unenrolled_member_raises_not_found(
         withdraw_enrolment(session, two_seat_session, ANNA)
 
 
-def test_capacity_can_grow_but_not_drop_below_enrolled_count(
+def test_capacity_cannot_drop_below_number_enrolled(
     session: Session, tree: Tree, two_seat_session: CourseSession
 ) -> None:
     enrol(session, two_seat_session, ANNA, BO, CIA, DAG)
@@ -107,7 +107,7 @@ def test_capacity_can_grow_but_not_drop_below_enrolled_count(
 
 
 @pytest.mark.parametrize("gone", [True, False], ids=["left", "unknown"])
-def test_former_or_unknown_member_fails_whole_enrolment_request(
+def test_whole_enrolment_request_fails_if_one_member_is_invalid(
     session: Session, two_seat_session: CourseSession, gone: bool
 ) -> None:
     if gone:
@@ -120,7 +120,7 @@ def test_former_or_unknown_member_fails_whole_enrolment_request(
     assert enrolment_states(session, two_seat_session) == {}
 
 
-def test_enrolment_error_names_missing_prerequisite(session: Session, tree: Tree) -> None:
+def test_missing_prerequisite_is_named_in_enrolment_error(session: Session, tree: Tree) -> None:
     join(session, ANNA)
     first = course(session, tree)
     before = plan(session, tree, first, **PAST, mode="physical")
@@ -148,9 +148,7 @@ def test_cancelling_session_withdraws_everyone_and_blocks_enrolment(
         cancel_session(session, two_seat_session, "illness")
 
 
-def test_completion_blocks_withdrawal_and_session_cancellation(
-    session: Session, tree: Tree
-) -> None:
+def test_completed_enrolment_cannot_be_withdrawn_or_cancelled(session: Session, tree: Tree) -> None:
     join(session, ANNA)
     course_session = plan(session, tree, course(session, tree), **PAST)
     enrol(session, course_session, ANNA)
@@ -161,7 +159,7 @@ def test_completion_blocks_withdrawal_and_session_cancellation(
         cancel_session(session, course_session, "other")
 
 
-def test_leave_frees_upcoming_places_for_waiting_list(
+def test_upcoming_seats_are_freed_when_member_leaves(
     session: Session, tree: Tree, two_seat_session: CourseSession
 ) -> None:
     past = plan(session, tree, course(session, tree), **PAST)
@@ -177,7 +175,7 @@ def test_leave_frees_upcoming_places_for_waiting_list(
     assert enrolment_states(session, past) == {ANNA: "enrolled"}
 
 
-def test_late_leave_event_keeps_rejoined_member_enrolled(
+def test_delayed_member_left_event_keeps_rejoined_member_enrolled(
     session: Session, two_seat_session: CourseSession
 ) -> None:
     before = date(2026, 3, 1)
@@ -197,7 +195,7 @@ def test_former_member_can_enrol_in_session_held_before_leaving(
         enrol(session, past, BO)
 
 
-def test_merge_frees_duplicate_place_for_waiting_list(
+def test_merging_two_enrolled_members_frees_one_seat(
     session: Session, two_seat_session: CourseSession
 ) -> None:
     enrol(session, two_seat_session, ANNA, BO, CIA, DAG)
@@ -209,7 +207,7 @@ def test_merge_frees_duplicate_place_for_waiting_list(
     }
 
 
-def test_merge_moves_enrolments_and_completions_to_target_member(
+def test_merge_moves_enrolments_and_completions_to_surviving_member(
     session: Session, tree: Tree, two_seat_session: CourseSession
 ) -> None:
     past = plan(session, tree, get_row(session, Course, two_seat_session.course_id), **PAST)
@@ -230,7 +228,7 @@ def test_merge_moves_enrolments_and_completions_to_target_member(
     assert enrolment_states(session, two_seat_session) == {BO: "withdrawn"}
 
 
-def test_merge_into_former_member_frees_the_place(
+def test_merging_into_former_member_frees_seat(
     session: Session, two_seat_session: CourseSession
 ) -> None:
     enrol(session, two_seat_session, ANNA, CIA, DAG)
@@ -276,7 +274,7 @@ def test_enrolments_are_listed_in_enrolment_order(
     assert [each.member_id for each in waiting.items] == [BO]
 
 
-def test_enrolling_both_ids_of_merged_member_uses_one_place(
+def test_merged_member_takes_one_seat_despite_two_ids(
     session: Session, two_seat_session: CourseSession
 ) -> None:
     deliver(session, [merged(ANNA, BO)])

@@ -42,7 +42,7 @@ def unmerged(member_id: UUID = MEMBER, into_id: UUID = OTHER) -> Event:
 
 
 @pytest.mark.parametrize("order", list(permutations(range(3))))
-def test_voided_leave_keeps_obligations_open_in_any_order(
+def test_obligations_stay_open_if_departure_is_voided(
     session: Session, order: tuple[int, ...]
 ) -> None:
     facts = [joined(JOINED), left(LEFT), revised(joined(JOINED))]
@@ -53,7 +53,7 @@ def test_voided_leave_keeps_obligations_open_in_any_order(
 
 
 @pytest.mark.parametrize("order", list(permutations(range(3))))
-def test_corrected_leave_cancels_obligations_in_any_order(
+def test_obligations_stay_cancelled_if_departure_is_only_corrected(
     session: Session, order: tuple[int, ...]
 ) -> None:
     facts = [left(LEFT), revised(joined(JOINED)), revised(left(LEFT))]
@@ -63,7 +63,7 @@ def test_corrected_leave_cancels_obligations_in_any_order(
     assert set(obligation_statuses(session).values()) == {"cancelled"}
 
 
-def test_corrected_join_updates_obligation_unit_and_date(session: Session) -> None:
+def test_correcting_registration_updates_obligations(session: Session) -> None:
     deliver(session, [joined(JOINED)])
     offer_training(session, date(2026, 2, 1))
 
@@ -82,7 +82,7 @@ def test_corrected_join_updates_obligation_unit_and_date(session: Session) -> No
     }
 
 
-def test_voiding_leave_restores_enrolments(session: Session, tree: Tree) -> None:
+def test_voiding_departure_restores_enrolments(session: Session, tree: Tree) -> None:
     deliver(session, [joined(JOINED), joined(JOINED, OTHER)])
     course = factories.course(session, tree)
     day = clock.today() + timedelta(days=20)
@@ -100,7 +100,7 @@ def test_voiding_leave_restores_enrolments(session: Session, tree: Tree) -> None
     assert factories.enrolment_states(session, full) == {MEMBER: "waiting", OTHER: "enrolled"}
 
 
-def test_correcting_leave_date_does_not_restore_enrolment(session: Session, tree: Tree) -> None:
+def test_correcting_departure_date_does_not_restore_enrolment(session: Session, tree: Tree) -> None:
     deliver(session, [joined(JOINED)])
     course = factories.course(session, tree)
     course_session = factories.plan_day(session, tree, course, clock.today() + timedelta(days=20))
@@ -131,7 +131,7 @@ def test_voiding_merge_restores_both_members_obligations(session: Session, tree:
     assert session.query(Enrolment).one().member_id == MEMBER
 
 
-def test_voided_post_cancels_leader_education_until_republished(session: Session) -> None:
+def test_voiding_elected_role_cancels_leader_education(session: Session) -> None:
     post = elected(JOINED, POST)
     deliver(session, [post, resigned(LEFT, POST)])
     void = {**post.data, "revision": 1}

@@ -1,4 +1,4 @@
-"""Tests that erasing a member keeps only ids, dates and kinds of training."""
+"""Tests that erasing a member removes free text but keeps the training records."""
 
 from datetime import date
 from itertools import permutations
@@ -30,7 +30,7 @@ JOINED, LEFT = date(2026, 1, 31), date(2026, 3, 1)
 
 
 def offer(session: Session, member_id: UUID = MEMBER) -> Offer:
-    """Record an offer that has free text in `via`."""
+    """Record a training offer with personal data in its free-text `via` field."""
     fields: dict[str, Any] = {
         "id": uuid4(),
         "member_id": member_id,
@@ -42,12 +42,12 @@ def offer(session: Session, member_id: UUID = MEMBER) -> Offer:
 
 
 def vias(session: Session) -> dict[UUID, str | None]:
-    """Return the `via` text of each member's offer."""
+    """Map each member to the free-text `via` field of their training offer."""
     rows = session.execute(select(Offer.member_id, Offer.via))
     return {row.member_id: row.via for row in rows}
 
 
-def test_erasure_clears_via_text_but_keeps_offer(session: Session) -> None:
+def test_erasure_clears_free_text_from_training_offer(session: Session) -> None:
     deliver(session, [joined(JOINED), joined(JOINED, OTHER)])
     offer(session)
     offer(session, OTHER)
@@ -63,7 +63,7 @@ def test_erasure_clears_via_text_but_keeps_offer(session: Session) -> None:
 
 
 @pytest.mark.parametrize("order", list(permutations(range(3))))
-def test_erasure_order_does_not_affect_obligations(
+def test_erased_members_obligations_are_cancelled_in_any_event_order(
     session: Session, order: tuple[int, ...]
 ) -> None:
     events = [joined(JOINED), left(LEFT), erased()]

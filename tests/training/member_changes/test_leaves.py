@@ -44,9 +44,7 @@ def begun(session: Session, tree: Tree) -> CourseSession:
     return plan(session, tree, course(session, tree), capacity=1, **BEGUN)
 
 
-def test_leave_during_session_frees_place_and_blocks_reenrolment(
-    session: Session, begun: CourseSession
-) -> None:
+def test_member_who_leaves_mid_course_loses_seat(session: Session, begun: CourseSession) -> None:
     enrol(session, begun, ANNA, BO)
     deliver(session, [left(TODAY, ANNA)])
 
@@ -55,14 +53,16 @@ def test_leave_during_session_frees_place_and_blocks_reenrolment(
         enrol(session, begun, ANNA)
 
 
-def test_backdated_leave_keeps_completed_enrolment(session: Session, begun: CourseSession) -> None:
+def test_completed_enrolment_survives_backdated_departure(
+    session: Session, begun: CourseSession
+) -> None:
     enrol(session, begun, ANNA)
     record_completion(session, begun, ANNA, TODAY)
     deliver(session, [left(date(2026, 1, 1), ANNA)])
     assert enrolment_states(session, begun) == {ANNA: "enrolled"}
 
 
-def test_rejoined_member_keeps_place_when_history_is_corrected(
+def test_correcting_earlier_membership_does_not_cancel_current_booking(
     session: Session, tree: Tree
 ) -> None:
     left_on = date(2025, 1, 1)
@@ -77,9 +77,7 @@ def test_rejoined_member_keeps_place_when_history_is_corrected(
     assert enrolment_states(session, planned) == {ANNA: "enrolled", BO: "waiting"}
 
 
-def test_rejoin_does_not_restore_enrolment_even_after_correction(
-    session: Session, tree: Tree
-) -> None:
+def test_rejoining_does_not_restore_enrolment(session: Session, tree: Tree) -> None:
     planned = plan(session, tree, course(session, tree))
     enrol(session, planned, ANNA)
     rejoin = joined(TODAY, ANNA, previous_left_on=TODAY)
@@ -88,7 +86,7 @@ def test_rejoin_does_not_restore_enrolment_even_after_correction(
     assert enrolment_states(session, planned) == {ANNA: "withdrawn"}
 
 
-def test_calendar_is_closed_until_leave_is_voided(session: Session, tree: Tree) -> None:
+def test_voiding_departure_restores_calendar_access(session: Session, tree: Tree) -> None:
     calendar, key = create_calendar(session, tree, "SE", ANNA, uuid4())
     deliver(session, [left(TODAY, ANNA)])
     with pytest.raises(Unauthorized):
@@ -100,7 +98,7 @@ def test_calendar_is_closed_until_leave_is_voided(session: Session, tree: Tree) 
     check_key(session, tree, calendar, str(key))
 
 
-def test_rejoin_does_not_reopen_old_calendar(session: Session, tree: Tree) -> None:
+def test_rejoining_does_not_restore_old_calendar(session: Session, tree: Tree) -> None:
     create_calendar(session, tree, "SE", ANNA, uuid4())
     for event in (left(TODAY, ANNA), joined(TODAY, ANNA, previous_left_on=TODAY)):
         deliver(session, [event])

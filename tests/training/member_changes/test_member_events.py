@@ -1,4 +1,4 @@
-"""Tests for obligations after transfers, elected posts and merges."""
+"""Tests training obligations when a member is transferred, elected or merged."""
 
 from datetime import date
 from uuid import UUID
@@ -43,7 +43,7 @@ def test_transfer_moves_obligation_and_publishes_event(session: Session) -> None
     assert list(envelopes(session))[-1]["causationid"] == str(move.id)
 
 
-def test_transfer_publishes_moves_for_met_but_not_cancelled_obligations(session: Session) -> None:
+def test_transfer_publishes_no_event_for_cancelled_obligations(session: Session) -> None:
     deliver(session, [joined(JOINED), joined(JOINED, OTHER), left(date(2026, 2, 1), OTHER)])
     offer_training(session, date(2026, 2, 1))
     before = len(published(session))
@@ -55,7 +55,7 @@ def test_transfer_publishes_moves_for_met_but_not_cancelled_obligations(session:
     assert [name for name, _ in published(session)[before:]] == ["obligation_moved"] * 2
 
 
-def test_late_transfer_affects_only_earlier_membership(session: Session) -> None:
+def test_delayed_transfer_event_does_not_affect_newer_membership(session: Session) -> None:
     deliver(session, [joined(JOINED), left(date(2026, 2, 10))])
     deliver(session, [joined(date(2026, 5, 1), previous_left_on=date(2026, 2, 10), unit="1281")])
     deliver(session, [transferred(date(2026, 2, 5), "0180")])
@@ -70,8 +70,8 @@ def test_late_transfer_affects_only_earlier_membership(session: Session) -> None
 
 
 def test_same_day_transfers_are_ordered_by_event_id(session: Session) -> None:
-    # Both transfers have the same day and feed position, as after a restore, so only the event id
-    # orders them.
+    # Both transfers have the same day and feed position, which can happen after a database restore.
+    # Only the event id can order them.
     day = date(2026, 2, 3)
     deliver(session, [joined(JOINED), transferred(day, "0180", number=8)])
     deliver(session, [transferred(day, "1281", number=7)])
@@ -79,7 +79,7 @@ def test_same_day_transfers_are_ordered_by_event_id(session: Session) -> None:
     assert get_obligation(session, EDUCATION).unit == "0180"
 
 
-def test_several_posts_open_one_leader_education_without_deadline(
+def test_member_elected_twice_gets_one_leader_education_obligation(
     session: Session,
 ) -> None:
     deliver(session, [elected(date(2026, 2, 1), POST), elected(date(2026, 3, 1), ANOTHER_POST)])
@@ -91,13 +91,13 @@ def test_several_posts_open_one_leader_education_without_deadline(
     assert announce_deadlines(session, date(2036, 1, 1), 500) == 0
 
 
-def test_non_elected_role_opens_no_leader_education(session: Session) -> None:
+def test_non_elected_role_needs_no_leader_education(session: Session) -> None:
     deliver(session, [elected(date(2026, 2, 1), POST, role="welcome_officer")])
 
     assert obligation_statuses(session) == {}
 
 
-def test_leader_education_ends_with_last_post_reopens_with_next(
+def test_leader_education_stays_open_only_while_member_holds_office(
     session: Session,
 ) -> None:
     deliver(session, [elected(date(2026, 2, 1), POST), elected(date(2026, 2, 1), ANOTHER_POST)])
@@ -113,7 +113,7 @@ def test_leader_education_ends_with_last_post_reopens_with_next(
     assert (name, data["unit"], data["version"]) == ("obligation_reopened", "skane", 3)
 
 
-def test_post_end_arriving_before_start_cancels_leader_education(session: Session) -> None:
+def test_out_of_order_resignation_still_cancels_leader_education(session: Session) -> None:
     deliver(session, [resigned(date(2026, 4, 1), POST)])
     assert obligation_statuses(session) == {}
     deliver(session, [elected(date(2026, 2, 1), POST)])
@@ -121,7 +121,7 @@ def test_post_end_arriving_before_start_cancels_leader_education(session: Sessio
     assert obligation_statuses(session) == {LEADERS: "cancelled"}
 
 
-def test_met_leader_education_stays_met_after_new_post(session: Session) -> None:
+def test_fulfilled_leader_education_is_not_reopened_on_reelection(session: Session) -> None:
     deliver(session, [elected(date(2026, 2, 1), POST)])
     offer_training(session, date(2026, 3, 1), LEADERS)
     deliver(session, [resigned(date(2026, 4, 1), POST), elected(date(2026, 5, 1), ANOTHER_POST)])
@@ -129,13 +129,13 @@ def test_met_leader_education_stays_met_after_new_post(session: Session) -> None
     assert obligation_statuses(session) == {LEADERS: "met"}
 
 
-def test_leave_event_does_not_cancel_leader_education(session: Session) -> None:
+def test_member_left_event_does_not_cancel_leader_education(session: Session) -> None:
     deliver(session, [left(date(2026, 6, 1)), elected(date(2026, 2, 1), POST)])
 
     assert obligation_statuses(session) == {LEADERS: "open"}
 
 
-def test_merge_moves_elected_posts_to_target_member(session: Session) -> None:
+def test_merge_moves_leader_education_to_surviving_member(session: Session) -> None:
     deliver(session, [elected(date(2026, 2, 1), POST)])
     deliver(session, [merged()])
 

@@ -1,4 +1,4 @@
-"""Tests that a merge cancels the merged member's obligations in any event order."""
+"""Tests that merging a duplicate member cancels its obligations, in any event order."""
 
 from datetime import date
 from uuid import uuid4
@@ -55,7 +55,7 @@ def test_merge_cancels_obligations_and_publishes_event(session: Session) -> None
     assert list(envelopes(session))[-1]["causationid"] == str(merge.id)
 
 
-def test_merge_cancels_met_and_overdue_obligations(session: Session) -> None:
+def test_merge_cancels_even_fulfilled_or_overdue_obligations(session: Session) -> None:
     deliver(session, [joined(JOINED)])
     offer_training(session, date(2026, 2, 1))
     mark_overdue(session, date(2026, 3, 1), 500)
@@ -69,7 +69,7 @@ def test_merge_cancels_met_and_overdue_obligations(session: Session) -> None:
     }
 
 
-def test_join_arriving_after_merge_creates_cancelled_obligations(session: Session) -> None:
+def test_obligations_are_cancelled_if_merge_arrives_before_registration(session: Session) -> None:
     deliver(session, [merged()])
     deliver(session, [joined(JOINED), joined(date(2026, 5, 1), previous_left_on=JOINED)])
 
@@ -88,7 +88,7 @@ def test_repeated_merge_publishes_no_more_events(session: Session) -> None:
 
 
 @pytest.mark.parametrize("merged_first", [True, False])
-def test_offer_to_merged_member_meets_target_members_obligation(
+def test_training_offer_to_duplicate_counts_for_surviving_member(
     session: Session, merged_first: bool
 ) -> None:
     offer = {
@@ -112,7 +112,7 @@ def test_offer_to_merged_member_meets_target_members_obligation(
     assert obligation_statuses(session, OTHER) == {INTRODUCTION: "open", EDUCATION: "open"}
 
 
-def test_completion_after_merge_leaves_merged_members_obligations_cancelled(
+def test_completion_does_not_reopen_obligations_cancelled_by_merge(
     session: Session, tree: Tree
 ) -> None:
     deliver(session, [joined(JOINED), merged(), joined(JOINED, OTHER)])
@@ -126,7 +126,7 @@ def test_completion_after_merge_leaves_merged_members_obligations_cancelled(
 
 
 @pytest.mark.parametrize("heard_first", ["merge", "join", "leave"])
-def test_merged_members_completion_meets_target_members_obligation(
+def test_course_completed_by_duplicate_counts_for_surviving_member(
     session: Session, tree: Tree, heard_first: str
 ) -> None:
     deliver(session, [joined(JOINED)])

@@ -42,7 +42,7 @@ def test_reminders_are_published_once_at_30_and_7_days(session: Session) -> None
     assert get_obligation(session, EDUCATION).version == 1
 
 
-def test_only_7_day_reminder_is_published_after_downtime(session: Session) -> None:
+def test_missed_30_day_reminder_is_skipped_in_final_week(session: Session) -> None:
     deliver(session, [joined(JOINED)])
     offer_training(session, JOINED, INTRODUCTION)
     announce_deadlines(session, DUE - timedelta(days=3), 500)
@@ -52,9 +52,7 @@ def test_only_7_day_reminder_is_published_after_downtime(session: Session) -> No
 
 
 @pytest.mark.parametrize("status", ["met", "cancelled", "overdue"])
-def test_met_cancelled_or_overdue_obligation_gets_no_reminder(
-    session: Session, status: str
-) -> None:
+def test_only_open_obligations_get_reminders(session: Session, status: str) -> None:
     deliver(session, [joined(JOINED)])
     if status == "met":
         offer_training(session, JOINED, EDUCATION)

@@ -31,13 +31,13 @@ def test_add_months_clamps_to_end_of_month(day: date, months: int, expected: dat
 
 
 @given(st.dates(date(1900, 1, 1), date(2200, 1, 1)), st.integers(0, 24))
-def test_add_months_gives_correct_month_and_no_later_day(day: date, months: int) -> None:
+def test_add_months_never_overflows_into_next_month(day: date, months: int) -> None:
     result = add_months(day, months)
     assert (result.year * 12 + result.month) - (day.year * 12 + day.month) == months
     assert result.day <= day.day
 
 
-def test_introduction_is_due_in_one_month_education_in_six() -> None:
+def test_new_member_gets_one_and_six_month_training_deadlines() -> None:
     result = deadlines_of_join(date(2026, 1, 31), imported=False, known_on=date(2026, 2, 1))
     assert result == {
         "digital_introduction": date(2026, 2, 28),
@@ -45,7 +45,7 @@ def test_introduction_is_due_in_one_month_education_in_six() -> None:
     }
 
 
-def test_late_recorded_join_keeps_original_deadlines() -> None:
+def test_deadlines_count_from_join_date_even_if_registered_late() -> None:
     result = deadlines_of_join(date(2010, 1, 15), imported=False, known_on=date(2026, 3, 1))
     assert result == {
         "digital_introduction": date(2010, 2, 15),
@@ -77,6 +77,8 @@ def test_imported_member_who_joined_recently_is_owed_introduction(
         (date(2026, 8, 31), date(2027, 2, 28)),
     ],
 )
-def test_expired_education_deadline_restarts_on_import_date(known_on: date, due_on: date) -> None:
+def test_import_grants_new_education_deadline_if_original_has_passed(
+    known_on: date, due_on: date
+) -> None:
     result = deadlines_of_join(date(2026, 1, 15), imported=True, known_on=known_on)
     assert result["member_education"] == due_on

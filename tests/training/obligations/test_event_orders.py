@@ -36,7 +36,10 @@ LEADERS = "leader_education"
 
 @st.composite
 def histories(draw: st.DrawFn) -> tuple[list[Event], dict[tuple[UUID, date, date | None], str]]:
-    """Generate join and leave events for two members, with each join's expected status."""
+    """Generate events in which two members join and leave repeatedly.
+
+    Also returns the expected obligation status for each membership period.
+    """
     events: list[Event] = []
     expected: dict[tuple[UUID, date, date | None], str] = {}
     for member in (MEMBER, OTHER):
@@ -60,7 +63,7 @@ def histories(draw: st.DrawFn) -> tuple[list[Event], dict[tuple[UUID, date, date
 
 
 def statuses_by_join(session: Session) -> dict[tuple[UUID, date, date | None], set[str]]:
-    """Return the statuses of the stored obligations, grouped by join."""
+    """Return the statuses of the stored obligations, grouped by membership period."""
     by_join: dict[tuple[UUID, date, date | None], set[str]] = {}
     for each in session.scalars(select(Obligation)):
         key = (each.member_id, each.opened_on, each.previous_left_on)
@@ -89,7 +92,7 @@ def test_event_order_and_duplicates_do_not_affect_obligations(
 
 
 def check_events(session: Session) -> None:
-    """Assert that each obligation published one opened event, plus one if cancelled."""
+    """Assert that each obligation's opening and any cancellation were published once."""
     events_by_id: dict[str, list[tuple[str, int]]] = {}
     for name, fact in published(session):
         events_by_id.setdefault(fact["obligation_id"], []).append((name, fact["version"]))
@@ -130,7 +133,7 @@ def member_histories(draw: st.DrawFn) -> list[Event]:
 
 @st.composite
 def offer_rows(draw: st.DrawFn) -> list[dict[str, object]]:
-    """Generate offers to the two members on random days."""
+    """Generate training offers to the two members on random days."""
     day = st.dates(FIRST, FIRST + timedelta(days=700))
     offer_values = st.tuples(
         st.sampled_from([MEMBER, OTHER]), st.sampled_from([EDUCATION, LEADERS]), day
@@ -188,15 +191,15 @@ def final_state(
     return {
         key: (row.unit, row.status, row.opened_on, row.offered_on)
         for key, row in rows.items()
-        # Skip cancelled leader education. It is never created for a merged member if the merge
-        # arrives before the post.
+        # Ignore cancelled leader education, because its existence depends on event order. It is
+        # never created if the member is merged before the election event arrives.
         if (row.kind, row.status) != (LEADERS, "cancelled")
     }
 
 
 @tried(150)
 @given(member_histories(), offer_rows(), st.data())
-def test_order_of_transfers_posts_and_merges_does_not_matter(
+def test_obligations_are_independent_of_membership_event_order(
     module_database: Database,
     life: list[Event],
     offers: list[dict[str, object]],

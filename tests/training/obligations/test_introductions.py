@@ -1,4 +1,4 @@
-"""Tests for opening introduction obligations for existing members on request."""
+"""Tests the bulk action that makes existing members due for the introduction course."""
 
 from datetime import date
 from typing import Any
@@ -37,7 +37,7 @@ def today(monkeypatch: pytest.MonkeyPatch) -> None:
 
 
 def opened(session: Session, tree: Tree, limit: int = 500, **change: Any) -> int:
-    """Open introductions for members who joined before 2020, and return the count."""
+    """Open introduction obligations for members who joined before 2020. Returns the count."""
     fields = {"unit": "SE", "joined_before": date(2020, 1, 1), **change}
     return open_introductions(session, tree, request_of(OpeningRequest, fields), limit).changed
 
@@ -58,9 +58,7 @@ def test_introductions_are_opened_in_batches(session: Session, tree: Tree) -> No
     assert [opened(session, tree, limit=1) for _ in range(3)] == [1, 1, 0]
 
 
-def test_opening_skips_new_members_former_members_and_other_units(
-    session: Session, tree: Tree
-) -> None:
+def test_ineligible_members_get_no_introduction_obligation(session: Session, tree: Tree) -> None:
     deliver(session, [joined(date(2026, 1, 1)), joined(LONG_AGO, OTHER, source="import")])
     assert opened(session, tree, unit="0180") == 0
     deliver(session, [left(date(2025, 1, 1), OTHER)])
@@ -69,7 +67,9 @@ def test_opening_skips_new_members_former_members_and_other_units(
     assert obligation_statuses(session)[INTRODUCTION] == "open"
 
 
-def test_former_member_with_met_education_is_not_counted(session: Session, tree: Tree) -> None:
+def test_former_member_gets_no_introduction_despite_fulfilled_education(
+    session: Session, tree: Tree
+) -> None:
     deliver(session, [joined(LONG_AGO, source="import")])
     offer_training(session, date(2026, 8, 1))
     deliver(session, [left(date(2026, 8, 2))])
@@ -79,7 +79,7 @@ def test_former_member_with_met_education_is_not_counted(session: Session, tree:
     assert open_introductions(session, tree, request_of(OpeningRequest, fields)) == (0, 0)
 
 
-def test_introduction_follows_transfer_and_is_cancelled_on_leave(
+def test_introduction_obligation_follows_later_membership_changes(
     session: Session, tree: Tree
 ) -> None:
     moved = date(2020, 1, 1)
@@ -95,7 +95,7 @@ def test_introduction_follows_transfer_and_is_cancelled_on_leave(
     ("field", "value"),
     [("unit", "9999"), ("unit", "0181"), ("joined_before", date(2026, 9, 1))],
 )
-def test_opening_rejects_invalid_unit_or_future_date(
+def test_open_introductions_rejects_invalid_unit_or_future_date(
     session: Session, tree: Tree, field: str, value: Any
 ) -> None:
     with pytest.raises(Invalid) as refused:

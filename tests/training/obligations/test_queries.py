@@ -128,7 +128,7 @@ def test_summary_counts_statuses_and_upcoming_deadlines(session: Session, tree: 
     )
 
 
-def test_on_time_share_is_none_without_obligations(session: Session, tree: Tree) -> None:
+def test_on_time_rate_is_none_without_obligations(session: Session, tree: Tree) -> None:
     summary = summarise(session, tree, SummaryQuery(unit="SE", kind=None), date(2026, 3, 1))
     assert summary.on_time_share is None
 
@@ -149,7 +149,7 @@ def test_summaries_are_grouped_by_child_unit(session: Session, tree: Tree) -> No
     assert {part.unit: part.open for part in educations} == {"1280": 1, "1281": 0}
 
 
-def test_districts_own_obligations_get_separate_summary(session: Session, tree: Tree) -> None:
+def test_obligations_at_district_level_get_separate_summary(session: Session, tree: Tree) -> None:
     deliver(session, [elected(date(2026, 1, 1), uuid4(), unit="skane")])
     query = {"unit": "skane", "kind": "leader_education"}
 

@@ -28,7 +28,7 @@ from tests.training.factories import (
 JOINED = date(2026, 1, 31)
 
 
-def test_join_opens_both_obligations_and_publishes_event(session: Session) -> None:
+def test_new_member_gets_two_training_obligations(session: Session) -> None:
     deliver(session, [joined(JOINED)])
     assert obligation_statuses(session) == {INTRODUCTION: "open", EDUCATION: "open"}
     ((name, data),) = published(session, INTRODUCTION)
@@ -45,14 +45,14 @@ def test_join_opens_both_obligations_and_publishes_event(session: Session) -> No
     }
 
 
-def test_obligation_events_carry_joins_correlation_and_causation_ids(session: Session) -> None:
+def test_obligation_events_carry_correlation_and_causation_ids(session: Session) -> None:
     join = joined(JOINED)
     deliver(session, [join])
     assert {e["correlationid"] for e in envelopes(session)} == {"the-request"}
     assert {e["causationid"] for e in envelopes(session)} == {str(join.id)}
 
 
-def test_duplicate_join_is_idempotent(session: Session) -> None:
+def test_duplicate_member_joined_event_is_ignored(session: Session) -> None:
     deliver(session, [joined(JOINED), joined(JOINED)])
     deliver(session, [joined(JOINED)])
     assert len(published(session)) == 2
@@ -65,7 +65,7 @@ def test_imported_longtime_member_is_owed_only_education(session: Session) -> No
     assert get_obligation(session, EDUCATION).due_on == date(2026, 12, 1)
 
 
-def test_leave_cancels_obligations_and_publishes_event(session: Session) -> None:
+def test_obligations_are_cancelled_when_member_leaves(session: Session) -> None:
     deliver(session, [joined(JOINED), joined(JOINED, OTHER)])
     deliver(session, [left(date(2026, 2, 2))])
     assert obligation_statuses(session) == {INTRODUCTION: "cancelled", EDUCATION: "cancelled"}
@@ -74,7 +74,9 @@ def test_leave_cancels_obligations_and_publishes_event(session: Session) -> None
     assert (name, data["member_id"], data["version"]) == ("obligation_cancelled", str(MEMBER), 2)
 
 
-def test_join_arriving_after_leave_opens_then_cancels_obligations(session: Session) -> None:
+def test_obligations_are_cancelled_if_departure_arrives_before_registration(
+    session: Session,
+) -> None:
     deliver(session, [left(date(2026, 2, 2))])
     deliver(session, [joined(JOINED)])
     assert obligation_statuses(session) == {INTRODUCTION: "cancelled", EDUCATION: "cancelled"}
@@ -83,7 +85,7 @@ def test_join_arriving_after_leave_opens_then_cancels_obligations(session: Sessi
     assert get_obligation(session, EDUCATION).version == 2
 
 
-def test_late_leave_event_does_not_cancel_rejoin_obligations(session: Session) -> None:
+def test_delayed_member_left_event_does_not_affect_newer_membership(session: Session) -> None:
     deliver(session, [joined(date(2026, 3, 1), previous_left_on=date(2026, 2, 2))])
     deliver(session, [left(date(2026, 2, 2)), joined(JOINED)])
     result = {
@@ -94,7 +96,7 @@ def test_late_leave_event_does_not_cancel_rejoin_obligations(session: Session) -
     assert result == {JOINED: "cancelled", date(2026, 3, 1): "open"}
 
 
-def test_same_day_rejoin_opens_new_obligations(session: Session) -> None:
+def test_rejoining_on_same_day_opens_new_obligations(session: Session) -> None:
     day = date(2026, 2, 2)
     again = joined(day, previous_left_on=day)
     deliver(session, [again, left(day), joined(day)])
@@ -107,7 +109,7 @@ def test_same_day_rejoin_opens_new_obligations(session: Session) -> None:
     ]
 
 
-def test_leave_keeps_met_obligations(session: Session) -> None:
+def test_fulfilled_obligations_are_kept_when_member_leaves(session: Session) -> None:
     deliver(session, [joined(JOINED)])
     offer_training(session, date(2026, 2, 1))
     deliver(session, [left(date(2026, 2, 2))])
@@ -129,7 +131,7 @@ def test_obligation_is_marked_overdue_only_once(session: Session) -> None:
     assert events == [("obligation_opened", 1), ("obligation_overdue", 2)]
 
 
-def test_mark_overdue_processes_oldest_deadline_first_in_batches(session: Session) -> None:
+def test_mark_overdue_processes_oldest_deadline_first(session: Session) -> None:
     members = [MEMBER, OTHER]
     days = [date(2026, 1, 10), date(2025, 12, 10)]
     deliver(session, [joined(day, member) for day, member in zip(days, members, strict=True)])
@@ -150,7 +152,7 @@ def test_obligation_without_deadline_is_never_overdue(session: Session) -> None:
 
 
 @pytest.mark.parametrize("marked_first", [True, False])
-def test_leave_cancels_obligation_whether_or_not_marked_overdue(
+def test_overdue_obligation_is_cancelled_when_member_leaves(
     session: Session, marked_first: bool
 ) -> None:
     deliver(session, [joined(JOINED)])
@@ -161,7 +163,7 @@ def test_leave_cancels_obligation_whether_or_not_marked_overdue(
     assert obligation_statuses(session)[INTRODUCTION] == "cancelled"
 
 
-def test_thousand_joins_run_fewer_than_20_statements(session: Session) -> None:
+def test_thousand_new_members_need_under_20_sql_statements(session: Session) -> None:
     statements: list[str] = []
     connection = session.connection()
     event.listen(connection, "before_cursor_execute", lambda *args: statements.append(args[2]))

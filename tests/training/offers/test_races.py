@@ -46,7 +46,7 @@ def handle(database: Database, events: list[Event]) -> None:
 
 
 @pytest.mark.parametrize("join_first", [True, False])
-def test_concurrent_join_and_leave_cancel_obligations(
+def test_obligations_are_cancelled_if_joining_races_with_leaving(
     postgresql: Database, databases: PostgresServer, join_first: bool
 ) -> None:
     member = uuid4()
@@ -66,7 +66,7 @@ def test_concurrent_join_and_leave_cancel_obligations(
         }
 
 
-def test_concurrent_overdue_runs_share_work_without_blocking(postgresql: Database) -> None:
+def test_concurrent_overdue_jobs_do_not_block_each_other(postgresql: Database) -> None:
     members = [uuid4(), uuid4()]
     handle(postgresql, [joined(date(1950, 1, 1), each) for each in members])
     today = date(1950, 3, 1)

@@ -1,4 +1,4 @@
-"""Tests that the first offer meets an obligation, either on time or late."""
+"""Tests that offering a member training fulfils the obligation, on time or late."""
 
 from datetime import date
 from typing import Any
@@ -104,7 +104,7 @@ def test_first_recorded_offer_decides_status(session: Session) -> None:
     assert len(published(session, INTRODUCTION)) == 2
 
 
-def test_offer_replay_succeeds_after_member_left(
+def test_repeated_offer_request_succeeds_after_member_leaves(
     session: Session,
 ) -> None:
     deliver(session, [joined(JOINED)])
@@ -133,7 +133,7 @@ def test_reusing_id_for_different_offer_conflicts(session: Session) -> None:
     ],
     ids=["in the future", "before the join", "unknown member", "kind not owed"],
 )
-def test_invalid_offer_returns_field_error_and_stores_nothing(
+def test_invalid_offer_is_rejected_with_field_error(
     session: Session, bad: dict[str, Any], field: str
 ) -> None:
     deliver(session, [joined(JOINED)])
@@ -154,7 +154,7 @@ def test_offer_to_former_member_conflicts(session: Session, met_before: bool) ->
         record_offer(session, everywhere, offer_request(LATE))
 
 
-def test_leader_education_offer_conflicts_after_post_ends(session: Session) -> None:
+def test_leader_education_cannot_be_offered_after_resignation(session: Session) -> None:
     post = uuid4()
     deliver(session, [joined(JOINED), elected(JOINED, post)])
     record_offer(session, everywhere, offer_request(DUE, "leader_education"))
@@ -164,7 +164,7 @@ def test_leader_education_offer_conflicts_after_post_ends(session: Session) -> N
     assert obligation_statuses(session)["leader_education"] == "met"
 
 
-def test_backdated_leave_cancels_obligation_met_by_later_offer(session: Session) -> None:
+def test_offer_stops_counting_if_member_had_already_left(session: Session) -> None:
     deliver(session, [joined(JOINED)])
     record_offer(session, everywhere, offer_request(DUE))
     deliver(session, [left(date(2026, 2, 10))])
@@ -172,7 +172,7 @@ def test_backdated_leave_cancels_obligation_met_by_later_offer(session: Session)
     assert published(session, INTRODUCTION)[-1][0] == "obligation_cancelled"
 
 
-def test_offer_applies_to_membership_active_on_offer_date(session: Session) -> None:
+def test_offer_date_selects_which_membership_period_is_credited(session: Session) -> None:
     back = date(2026, 4, 1)
     deliver(session, [joined(JOINED), left(LATE), joined(back, previous_left_on=LATE)])
     with pytest.raises(Conflict):
@@ -183,7 +183,7 @@ def test_offer_applies_to_membership_active_on_offer_date(session: Session) -> N
 
 
 @pytest.mark.parametrize("rejoined", [True, False])
-def test_offer_error_hides_rejoin_from_members_former_unit(
+def test_error_does_not_reveal_that_member_rejoined_elsewhere(
     session: Session, tree: Tree, rejoined: bool
 ) -> None:
     deliver(session, [joined(JOINED), left(LATE)])
@@ -195,7 +195,7 @@ def test_offer_error_hides_rejoin_from_members_former_unit(
         )
 
 
-def test_offer_requires_token_for_obligations_unit(session: Session, tree: Tree) -> None:
+def test_other_unit_cannot_record_offer(session: Session, tree: Tree) -> None:
     deliver(session, [joined(JOINED)])
     with pytest.raises(Forbidden):
         record_offer(
@@ -229,9 +229,7 @@ def test_invalid_offer_does_not_affect_rest_of_batch(
     assert obligation_statuses(session) == {INTRODUCTION: "met", EDUCATION: "met"}
 
 
-def test_unit_offer_covers_eligible_members_of_unit_and_descendants(
-    session: Session, tree: Tree
-) -> None:
+def test_bulk_offer_reaches_all_eligible_members_in_subtree(session: Session, tree: Tree) -> None:
     elsewhere, done, late, gone, new = (uuid4() for _ in range(5))
     deliver(
         session,
@@ -268,7 +266,7 @@ def test_unit_offer_covers_eligible_members_of_unit_and_descendants(
     ],
     ids=["unknown", "closed", "side organisation", "in the future"],
 )
-def test_invalid_unit_offer_returns_field_error(
+def test_invalid_bulk_offer_raises_field_error(
     session: Session, tree: Tree, change: dict[str, Any], field: str
 ) -> None:
     fields = {"unit": "SE", "kind": INTRODUCTION, "offered_on": DUE, "via": None}

@@ -1,4 +1,4 @@
-"""Tests for withdrawing offers, and for falling back to another offer or a completion."""
+"""Tests how withdrawing a training offer affects the member's obligation."""
 
 from datetime import date
 from uuid import UUID, uuid4
@@ -90,7 +90,7 @@ def test_completion_keeps_obligation_met_after_offer_is_withdrawn(
     assert (obligation.status, obligation.offered_on) == ("met", date(2026, 3, 1))
 
 
-def test_obligation_reopened_after_deadline_becomes_overdue_on_next_run(session: Session) -> None:
+def test_withdrawing_offer_after_deadline_makes_obligation_overdue(session: Session) -> None:
     deliver(session, [joined(JOINED)])
     offer = offer_training(session, date(2026, 2, 2), INTRODUCTION)
     mark_overdue(session, date(2026, 3, 1), 500)
@@ -109,7 +109,7 @@ def test_withdrawing_offer_after_member_left_cancels_obligation(session: Session
     assert obligation_statuses(session)[EDUCATION] == "cancelled"
 
 
-def test_withdrawal_rejects_other_units_and_unknown_ids(session: Session) -> None:
+def test_other_unit_cannot_withdraw_offer(session: Session) -> None:
     deliver(session, [joined(JOINED)])
     offer = offer_training(session, date(2026, 2, 2))
 

@@ -47,14 +47,14 @@ def session_body(course_id: str, **changes: Any) -> Row:
 
 
 def post_session(call: Any, **changes: Any) -> str:
-    """Plan a session, and return its id."""
+    """Create a course session, and return its id."""
     status, created = call("POST", "/sessions", session_body(post_course(call), **changes))
     assert status == 201
     return str(created["id"])
 
 
 def all_day_fields(**changes: Any) -> Row:
-    """The fields of a session that was held yesterday."""
+    """Return the request fields for an all-day course session held yesterday."""
     return {"starts_on": YESTERDAY, "starts_at": None, "ends_at": None, **changes}
 
 
@@ -62,7 +62,7 @@ def enrolment_body(*members: UUID) -> Row:
     return {"member_ids": [str(each) for each in members]}
 
 
-def test_course_routes_return_prerequisites_and_enforce_unit_scope(call: Any) -> None:
+def test_course_routes_enforce_unit_scope(call: Any) -> None:
     first = post_course(call, unit="1280")
     last = post_course(call, first, kind="study_circle")
     status, shown = call("GET", f"/courses/{last}", unit="1281")
@@ -113,7 +113,7 @@ def test_invalid_member_ids_are_rejected(call: Any, body: Row) -> None:
     assert (status, list(answer["errors"])) == (422, ["member_ids"])
 
 
-def test_enrolment_routes_enforce_capacity_and_advance_waiting_list(call: Any) -> None:
+def test_enrolment_routes_enforce_capacity(call: Any) -> None:
     path = f"/sessions/{post_session(call, capacity=1)}"
     first, again = (call("POST", f"{path}/enrolments", enrolment_body(ANNA, BO)) for _ in range(2))
     refused = [
@@ -155,9 +155,7 @@ def test_enrolment_requires_completed_prerequisite(call: Any) -> None:
     assert call("POST", f"/sessions/{before}/cancel", {"reason": "other"})[0] == 409
 
 
-def test_cancelling_session_withdraws_enrolments_and_updates_calendar(
-    call: Any, training: Running
-) -> None:
+def test_cancelling_session_withdraws_enrolments(call: Any, training: Running) -> None:
     path = f"/sessions/{post_session(call)}"
     call("POST", f"{path}/enrolments", enrolment_body(ANNA))
     cancelled = [call("POST", f"{path}/cancel", {"reason": "illness"}) for _ in range(2)]
@@ -216,7 +214,7 @@ def test_enrolling_member_of_another_unit_is_forbidden(call: Any) -> None:
     )
 
 
-def test_non_open_session_is_accessible_only_within_its_unit(call: Any) -> None:
+def test_other_units_cannot_access_restricted_session(call: Any) -> None:
     course_session = post_session(call, open=False)
     day = SOON.astimezone(clock.STOCKHOLM).date()
     listed = call("GET", f"/sessions?unit=skane&from={day}&limit=500", unit="skane")[1]["items"]
@@ -240,7 +238,7 @@ def test_non_open_session_is_accessible_only_within_its_unit(call: Any) -> None:
         assert call("POST", f"/sessions/{uuid4()}/{verb}", body)[0] == 404
 
 
-def test_always_open_course_supports_enrolment_completion_and_voiding(call: Any) -> None:
+def test_always_open_course_works_end_to_end(call: Any) -> None:
     introduction = post_course(call, kind="digital_introduction", always_open=True)
     path, completion_body = (
         f"/sessions/{introduction}",

@@ -1,4 +1,4 @@
-"""Tests for planning and changing sessions."""
+"""Tests for planning and changing course sessions."""
 
 from datetime import UTC, date, datetime, timedelta
 from typing import Any
@@ -80,9 +80,7 @@ def test_session_times_are_validated_across_daylight_saving_change(
         plan(session, tree, basic_course, starts_at=ends_at, ends_at=starts_at)
 
 
-def test_400_day_session_starting_at_stockholm_midnight_is_accepted(
-    session: Session, tree: Tree, basic_course: Course
-) -> None:
+def test_session_can_last_400_days(session: Session, tree: Tree, basic_course: Course) -> None:
     starts = datetime(2026, 6, 10, 22, tzinfo=UTC)
     course_session = plan(
         session, tree, basic_course, starts_at=starts, ends_at=starts + timedelta(days=400)
@@ -123,7 +121,7 @@ def test_session_creation_is_idempotent_even_after_edit(
         plan_session(session, tree, request_of(SessionRequest, {**fields, "unit": "1281"}))
 
 
-def test_changing_times_updates_date_and_is_idempotent(
+def test_changing_start_time_updates_session_date(
     session: Session, tree: Tree, basic_course: Course
 ) -> None:
     course_session = plan(session, tree, basic_course)
@@ -177,7 +175,7 @@ def test_unknown_session_raises_not_found(session: Session) -> None:
         get_row(session, CourseSession, uuid4())
 
 
-def test_calendar_entry_has_time_location_sequence_and_status(
+def test_calendar_entry_contains_session_details(
     session: Session, tree: Tree, basic_course: Course
 ) -> None:
     course_session = plan(session, tree, basic_course, place="1281", address="Folkets hus")
@@ -192,7 +190,7 @@ def test_calendar_entry_has_time_location_sequence_and_status(
     assert (event["SUMMARY"], event["LOCATION"]) == ("Grundkurs", "Folkets hus, 1281")
 
 
-def test_session_without_times_is_all_day_calendar_entry(
+def test_session_without_times_becomes_all_day_calendar_entry(
     session: Session, tree: Tree, basic_course: Course
 ) -> None:
     day = {"starts_on": date(2026, 6, 1), "starts_at": None, "ends_at": None}

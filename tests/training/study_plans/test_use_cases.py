@@ -41,12 +41,12 @@ def set_plan(
 def planned(
     session: Session, tree: Tree, unit: str, year: int = 2026
 ) -> dict[str, tuple[int, str]]:
-    """Map each course title to its planned sessions and the unit that set the number."""
+    """Map each course title to a pair: (planned session count, unit that set the count)."""
     result = plan_of_unit(session, tree, year, unit)
     return {each.title: (each.sessions, each.said_by) for each in result}
 
 
-def test_party_plan_applies_only_to_units_of_given_level(
+def test_plan_for_branches_does_not_apply_to_other_levels(
     session: Session, tree: Tree, basic_course: Course
 ) -> None:
     set_plan(session, tree, "SE", basic_course, 4, level="branch")
@@ -61,7 +61,7 @@ def test_party_plan_applies_only_to_units_of_given_level(
     assert plan_of_unit(session, tree, 2026, "ssu") == []
 
 
-def test_nearest_units_plan_wins_and_zero_removes_course(
+def test_lower_unit_overrides_inherited_plan(
     session: Session, tree: Tree, basic_course: Course
 ) -> None:
     set_plan(session, tree, "SE", basic_course, 4, level="branch")
@@ -84,7 +84,7 @@ def test_clearing_override_restores_inherited_plan(
     assert planned(session, tree, "1280") == {"Grundkurs": (4, "SE")}
 
 
-def test_unit_can_plan_own_course_separately_per_level(session: Session, tree: Tree) -> None:
+def test_district_can_plan_separately_for_itself_and_branches(session: Session, tree: Tree) -> None:
     own = factories.course(session, tree, title="Skåne möts", unit="skane")
     set_plan(session, tree, "skane", own, 1)
     set_plan(session, tree, "skane", own, 2, level="branch")
@@ -106,7 +106,7 @@ def test_plan_covers_four_year_term_after_election(
     ]
 
 
-def test_plan_counts_held_and_upcoming_sessions_including_descendants(
+def test_plan_progress_includes_sessions_of_child_units(
     session: Session, tree: Tree, basic_course: Course
 ) -> None:
     set_plan(session, tree, "skane", basic_course, 3)

@@ -11,7 +11,7 @@ from faststream.rabbit import RabbitBroker, RabbitQueue
 
 broker = RabbitBroker(os.environ["AMQP_URI"])
 queue = RabbitQueue(os.environ["AMQP_QUEUE"], declare=False)
-# Autocommit mode.
+# Each statement is a commit of its own.
 db = sqlite3.connect("conversations.db", isolation_level=None, check_same_thread=False)
 db.execute("CREATE TABLE IF NOT EXISTS conversation (id PRIMARY KEY, count)")
 db.execute("CREATE TABLE IF NOT EXISTS feed (id PRIMARY KEY, place)")

@@ -13,7 +13,7 @@ from kombu import Queue
 from nameko.cli.run import run
 from nameko.messaging import consume
 
-db = sqlite3.connect("conversations.db", isolation_level=None)  # Autocommit mode.
+db = sqlite3.connect("conversations.db", isolation_level=None)  # Each statement is a commit.
 db.execute("CREATE TABLE IF NOT EXISTS conversation (id PRIMARY KEY, count)")
 db.execute("CREATE TABLE IF NOT EXISTS feed (id PRIMARY KEY, place)")
 

@@ -1,4 +1,4 @@
-"""A plain pika consumer that imports nothing from Samtal."""
+"""A bare pika consumer; nothing of Samtal is imported."""
 
 import sys
 

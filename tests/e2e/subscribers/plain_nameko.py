@@ -1,4 +1,4 @@
-"""A plain nameko subscriber that imports nothing from Samtal."""
+"""A plain nameko service that subscribes; nothing of Samtal is imported."""
 
 import json
 import sys

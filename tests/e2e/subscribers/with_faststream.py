@@ -1,4 +1,4 @@
-"""A FastStream subscriber that imports nothing from Samtal."""
+"""A FastStream subscriber; nothing of Samtal is imported."""
 
 import asyncio
 import json

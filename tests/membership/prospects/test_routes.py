@@ -198,7 +198,7 @@ BAD_PROSPECTS: list[tuple[str, Any]] = [
 
 
 def test_invalid_prospect_returns_422_and_is_not_stored(membership: Running) -> None:
-    before = len(events(membership, "prospect_registered"))
+    before = get(membership, "/prospects?limit=500")
     for field, value in BAD_PROSPECTS:
         status, problem = post(membership, "/prospects", prospect_body(**{field: value}))
         assert (field, status) == (field, 422)
@@ -206,7 +206,7 @@ def test_invalid_prospect_returns_422_and_is_not_stored(membership: Running) -> 
 
     status, problem = post(membership, "/prospects", {})
     assert (status, set(problem["errors"])) == (422, {"unit", "consent_at", "source"})
-    assert len(events(membership, "prospect_registered")) == before
+    assert get(membership, "/prospects?limit=500") == before
 
 
 @pytest.mark.parametrize(

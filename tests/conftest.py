@@ -6,10 +6,13 @@ from collections.abc import Iterator
 from contextlib import ExitStack
 from dataclasses import dataclass
 from pathlib import Path
+from typing import Any
 
 import pytest
 import requests
+import structlog
 from hypothesis import HealthCheck, settings
+from xdist.scheduler import LoadFileScheduling
 
 from infra.config import SERVICES
 from tests import fork_server, process
@@ -23,6 +26,11 @@ settings.load_profile("unhurried")
 # Use the same thresholds as the `samtal` command. With the defaults, garbage collection took 14 %
 # of the run time.
 gc.set_threshold(50_000, 20, 20)
+
+# structlog's default prints tracebacks with all local variables, which takes seconds each.
+structlog.configure(
+    [structlog.dev.ConsoleRenderer(exception_formatter=structlog.dev.plain_traceback)]
+)
 
 SHARED_SYSTEMS = {
     "platform": re.compile(r"tests/e2e/test_(deaths|losses|outages|real|repeats)\.py"),
@@ -49,15 +57,21 @@ A test that no pattern matches still passes, but slows down the run.
 """
 
 
-@pytest.hookimpl(tryfirst=True)
-def pytest_collection_modifyitems(items: list[pytest.Item]) -> None:
-    """Send tests that share a file or a running system to the same xdist worker.
+class Scheduling(LoadFileScheduling):
+    """Assigns each file, and each group of tests that share a system, to a single xdist worker.
 
-    Each system then starts only once, and the test order is stable.
+    Each system then starts only once, and its tests run in the same order every time. This
+    overrides a private method, because xdist 3.8 ignores `xdist_group` marks under pytest 9.2.
     """
-    for item in items:
-        systems = (name for name, tests in SHARED_SYSTEMS.items() if tests.match(item.nodeid))
-        item.add_marker(pytest.mark.xdist_group(next(systems, item.nodeid.partition("::")[0])))
+
+    def _split_scope(self, nodeid: str) -> str:
+        systems = (name for name, tests in SHARED_SYSTEMS.items() if tests.match(nodeid))
+        return next(systems, super()._split_scope(nodeid))
+
+
+@pytest.hookimpl(optionalhook=True)
+def pytest_xdist_make_scheduler(config: pytest.Config, log: Any) -> Scheduling:
+    return Scheduling(config, log)
 
 
 @pytest.fixture(scope="session")

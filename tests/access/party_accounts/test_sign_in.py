@@ -256,8 +256,8 @@ def test_sign_in_does_not_log_secrets(site: Site, browser: Device) -> None:
     come_back(browser, address)
     cookie = browser.http.cookies["samtal_sign_in"]
     code = address.partition("code=")[2].partition("&")[0]
-    # The same callback again fails, and is logged.
-    come_back(browser, address)
+    other = Device(site)
+    come_back(other, authorize(other, begin(other), "anna").replace("code=", "not_a_code="))
     log = site.process.log.read_text(encoding="utf-8")
     assert "sign_in_failed" in log
     for secret in (cookie, code, site.provider.asked["state"], "anna", SECRET):

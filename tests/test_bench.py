@@ -14,9 +14,7 @@ def test_performance_document_matches_stored_results() -> None:
 
 
 @pytest.mark.parametrize(("pika", "nodejs", "met"), [(9, 10, True), (11, 9, False), (9, 11, False)])
-def test_benchmark_passes_only_if_as_fast_as_both_references(
-    pika: int, nodejs: int, met: bool
-) -> None:
+def test_benchmark_fails_if_slower_than_pika_or_nodejs(pika: int, nodejs: int, met: bool) -> None:
     rates = {"samtal": [10], "pika": [pika], "nodejs": [nodejs], "nameko": [1]}
     *_, verdict = counting.rows({"events": 100, "per_second": rates})
     assert verdict.met is met

@@ -83,7 +83,7 @@ def test_unexpired_token_of_revoked_leader_is_refused(embedded: System, kind: st
 
 @IN_BOTH_MODES
 @pytest.mark.parametrize("kind", ["links", "sessions"])
-def test_revocation_cascades_to_paired_browsers_and_created_links(
+def test_revoking_leader_also_revokes_all_access_they_granted(
     system: System, post_id: str, kind: str
 ) -> None:
     leader, browser = Holder(system, link_request("leader", 5)), Device(system)
@@ -98,9 +98,7 @@ def test_revocation_cascades_to_paired_browsers_and_created_links(
 
 
 @IN_BOTH_MODES
-def test_officer_link_cannot_expire_later_than_creators_access(
-    system: System, post_id: str
-) -> None:
+def test_officer_link_cannot_outlast_access_of_its_creator(system: System, post_id: str) -> None:
     leader = Holder(system, link_request("leader", 1))
     request = link_request("programme_officer", 2, assignment_id=post_id)
     response = leader.call("POST", "/links", request)
@@ -110,7 +108,7 @@ def test_officer_link_cannot_expire_later_than_creators_access(
 
 @IN_BOTH_MODES
 @pytest.mark.parametrize("kind", ["links", "sessions"])
-def test_leader_link_survives_volunteer_revocation_on_same_phone(
+def test_revoking_volunteer_does_not_revoke_leader_on_same_phone(
     system: System, post_id: str, kind: str
 ) -> None:
     leader = Holder(system, link_request("leader", 5, unit="SE"))

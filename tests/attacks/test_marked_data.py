@@ -327,7 +327,9 @@ def in_hexadecimal(mark: str) -> bytes:
 
 
 @pytest.mark.parametrize("form", [as_it_is, in_capitals, in_utf_16, in_hexadecimal, in_base64])
-def test_search_finds_marker_in_each_encoding(form: Callable[[str], bytes], tmp_path: Path) -> None:
+def test_leak_search_detects_personal_data_in_every_encoding(
+    form: Callable[[str], bytes], tmp_path: Path
+) -> None:
     person = Person(random.Random(1))
     for mark in person.marks():
         (tmp_path / "file").write_bytes(b"before\0" + form(mark) + b"\0after")

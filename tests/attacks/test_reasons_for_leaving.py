@@ -102,7 +102,7 @@ def test_party_wide_token_sees_reason_for_leaving(worlds: list[System]) -> None:
     }
 
 
-def test_district_token_gets_no_peer_comparison_of_leavers(worlds: list[System]) -> None:
+def test_district_token_cannot_compare_branches_by_number_of_leavers(worlds: list[System]) -> None:
     path = f"/weak-units?goal=members_left&unit={DISTRICT}&year={YEAR}"
     (behind,) = read(worlds[0], path, LEADER, "SE")["units"]
     assert (behind["unit"], behind["compared_with"]) == (BRANCH, "like")

@@ -150,7 +150,7 @@ def test_routes_use_only_known_scopes(api: Api) -> None:
     assert {op.scope for op in api.operations} - {None} <= set(SCOPES)
 
 
-def test_route_scopes_match_their_service_and_http_method(api: Api) -> None:
+def test_required_scope_is_consistent_with_service_and_http_method(api: Api) -> None:
     for op in api.operations:
         area, _, right = (op.scope or "").partition(":")
         # Any member may report harassment, so that route needs only the read scope.
@@ -189,7 +189,7 @@ def test_token_for_another_unit_is_refused(given: Given, api: Api, service: str)
             assert refused(send(api.token(op.scope, unit))), f"{op} from {unit}"
 
 
-def test_list_without_unit_parameter_defaults_to_token_unit(given: Given, api: Api) -> None:
+def test_unit_parameter_defaults_to_the_unit_in_the_token(given: Given, api: Api) -> None:
     lists = [op for op in api.operations if "unit" in op.query and "{" not in op.path]
     assert lists
     api.system.settle()

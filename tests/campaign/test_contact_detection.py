@@ -20,7 +20,7 @@ from services.campaign.contact_detection import find_contact_details
         ("900161-0014", "a personal number"),
     ],
 )
-def test_contact_details_are_detected_by_kind(text: str, found: str) -> None:
+def test_each_kind_of_contact_detail_is_detected(text: str, found: str) -> None:
     assert find_contact_details(text) == found
 
 

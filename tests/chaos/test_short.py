@@ -106,7 +106,7 @@ def test_events_in_flight_during_kill_are_counted_after_restart(short: Short) ->
     assert short.differences() == []
 
 
-def test_suite_detects_events_lost_by_early_acknowledgement(short: Short) -> None:
+def test_chaos_suite_detects_lost_events(short: Short) -> None:
     short.mutate("ack-first")
     lost = attempts = 0
     while lost == 0 and attempts < 5:

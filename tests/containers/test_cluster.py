@@ -92,7 +92,7 @@ def test_cluster_restarts_after_all_nodes_stop(site: Site) -> None:
     caller.await_count(total + 10)
 
 
-def test_prometheus_scrapes_every_replica_and_queue_depth(site: Site) -> None:
+def test_every_replica_and_the_broker_are_scraped_by_prometheus(site: Site) -> None:
     url = f"{site.url('prometheus')}/api/v1/query"
 
     def values(query: str) -> list[str]:

@@ -48,13 +48,13 @@ def test_first_start_prints_address_and_sign_in_command(site: Site) -> None:
     assert requests.get(site.url(), timeout=60).text.startswith("<!doctype html>")
 
 
-def test_compose_up_shows_only_setup_container_logs(site: Site) -> None:
+def test_only_setup_containers_print_logs_to_terminal(site: Site) -> None:
     services = site.config()["services"]
     shown = {name for name, service in services.items() if service.get("attach", True)}
     assert shown == {"migrate", "organisation"}
 
 
-def test_containers_are_unprivileged_and_expose_no_secrets(site: Site) -> None:
+def test_containers_are_hardened(site: Site) -> None:
     for name, service in site.config()["services"].items():
         assert service["read_only"] is True, name
         assert service["cap_drop"] == ["ALL"], name
@@ -69,7 +69,7 @@ def test_containers_are_unprivileged_and_expose_no_secrets(site: Site) -> None:
             assert not is_secret or is_address or value.startswith("/run/secrets/"), variable
 
 
-def test_counts_stay_exact_when_each_container_crashes(site: Site, caller: Caller) -> None:
+def test_counts_are_exact_after_any_container_crashes(site: Site, caller: Caller) -> None:
     total = caller.counted()
     for name in CRASHING:
         site.crash(name)
@@ -101,7 +101,7 @@ def test_events_are_counted_once_with_two_replicas(site: Site, caller: Caller) -
 
 
 @pytest.mark.parametrize("service", SERVICES)
-def test_gateway_routes_each_prefix_to_its_service(caller: Caller, service: str) -> None:
+def test_each_url_prefix_is_routed_to_its_service(caller: Caller, service: str) -> None:
     title = caller.get(f"/{service}/openapi.json").json()["info"]["title"]
     assert title == f"Samtal {service}"
 
@@ -179,7 +179,7 @@ def test_doctor_reports_no_problems(site: Site) -> None:
     eventually(lambda: not problems(), "the doctor finds nothing wrong", 180)
 
 
-def test_new_subscriber_can_read_broker_queue_and_feed(site: Site, caller: Caller) -> None:
+def test_new_subscriber_can_read_events_from_queue_and_feed(site: Site, caller: Caller) -> None:
     broker = site.url("broker").replace("http", "amqp")
     output = site.samtal(
         *("subscriber", "add", "atlas", "--events", "campaign"),
@@ -227,7 +227,7 @@ def test_service_can_access_only_its_own_database(site: Site) -> None:
         site.compose(*psql, url.replace("training:", "campaign:").format(service="campaign"))
 
 
-def test_image_has_one_python_and_no_pytest(site: Site) -> None:
+def test_image_does_not_contain_pytest_or_second_python(site: Site) -> None:
     script = "ls -d /venv/lib/python*; ! ls -d /venv/lib/python*/site-packages/pytest*"
     output = site.compose("exec", "-T", "metrics", "sh", "-c", f"{script} 2>/dev/null")
     assert len(output.split()) == 1
@@ -246,7 +246,7 @@ def test_code_change_rebuilds_only_one_image_layer(site: Site) -> None:
     assert len(before - set(layers())) == 1
 
 
-def test_samtal_tls_setting_encrypts_gateway_and_broker(site: Site) -> None:
+def test_gateway_and_broker_are_encrypted_when_tls_is_on(site: Site) -> None:
     """This test must be the last in the file, because it leaves TLS enabled."""
     (site.folder / ".env").write_text("SAMTAL_TLS=on\n", encoding="utf-8")
     site.up("--no-deps", "gateway", "rabbitmq")

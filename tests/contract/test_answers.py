@@ -248,7 +248,7 @@ def test_every_request_field_declares_its_type(api: Api, service: str) -> None:
             assert op.resolved(schema).get("type"), f"{op}: {name}"
 
 
-def test_purpose_header_returns_personal_data(given: Given, api: Api) -> None:
+def test_personal_data_is_returned_when_caller_states_a_purpose(given: Given, api: Api) -> None:
     for path in ("/members", "/members/{member_id}"):
         op = api.operation(f"membership GET {path}")
         why = {"X-Purpose": WHY}
@@ -303,15 +303,13 @@ def test_small_pages_return_same_items_as_one_large_page(given: Given, api: Api)
         assert pieces[: len(whole)] == whole, str(op)
 
 
-def test_every_write_route_has_declared_replay_behaviour(api: Api) -> None:
+def test_replay_behaviour_is_declared_for_every_write_route(api: Api) -> None:
     writing = {str(op) for op in api.operations if op.method != "GET"}
     assert writing == set(OTHERS) | REPEATABLE | NOT_REPLAYED | EXCLUSIVE
 
 
 @pytest.mark.parametrize("name", OTHERS)
-def test_same_request_is_replayed_but_changed_body_returns_409(
-    given: Given, api: Api, name: str
-) -> None:
+def test_request_can_be_replayed_only_with_same_body(given: Given, api: Api, name: str) -> None:
     op = api.operation(name)
     path, body = given.path_values(op), given.body(op)
     first, again = api.send(op, path, body), api.send(op, path, body)

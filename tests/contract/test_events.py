@@ -605,7 +605,7 @@ def test_feed_is_paginated_by_after_and_limit(given: Given, api: Api, service: s
         assert api.send(op, query=query).status_code == 422, query
 
 
-def test_request_and_trace_ids_propagate_to_resulting_events(given: Given, api: Api) -> None:
+def test_events_carry_trace_id_of_originating_request(given: Given, api: Api) -> None:
     op, request_id = api.operation("membership POST /members"), f"request-{uuid4()}"
     body = given.body(op)
     headers = {"traceparent": TRACE, "X-Request-Id": request_id}

@@ -58,7 +58,7 @@ def test_subscriptions_are_discovered_in_every_service() -> None:
 
 
 @pytest.mark.parametrize("fact", FACTS.values(), ids=FACTS)
-def test_sample_events_include_and_omit_every_optional_field(fact: type[Fact]) -> None:
+def test_every_optional_field_is_sampled_both_present_and_absent(fact: type[Fact]) -> None:
     document = schema.of(fact)
     envelope, data = checker(schema.envelope()), checker(document)
     samples = list(bodies(fact))

@@ -40,7 +40,7 @@ def test_export_rows_match_list_items(given: Given, api: Api, noun: str) -> None
         }
 
 
-def test_goals_export_matches_goals_endpoint(given: Given, api: Api) -> None:
+def test_exported_goals_are_same_as_in_api_response(given: Given, api: Api) -> None:
     lines = exported(api, "metrics", "/goals.jsonl?unit=1280&year=2026").splitlines()
     table = exported(api, "metrics", "/goals.csv?unit=1280&year=2026").splitlines()
     goals_by_unit: dict[str, dict[str, Any]] = {}

@@ -18,7 +18,7 @@ def enums_of(schema: dict[str, Any]) -> dict[str, Any]:
     return {name: field for name, field in schema["properties"].items() if "enum" in field}
 
 
-def test_new_officer_role_needs_no_new_event_version() -> None:
+def test_adding_officer_role_is_not_a_breaking_change() -> None:
     published = documents.schemas()
     current = deepcopy(published)
     for name in ("started", "ended", "voided"):

@@ -16,7 +16,7 @@ from tests.slow_clients import crowd
 COMPOSE_FILES = sorted(PROJECT.glob("docker-compose*.yml"))
 
 
-def test_access_log_omits_keys_and_anonymous_requests(tmp_path: Path) -> None:
+def test_url_keys_and_anonymous_requests_are_not_logged(tmp_path: Path) -> None:
     with gateway(tmp_path) as (url, log):
         calendar = f"{url}/campaign/units/1280/calendar.ics?key=opensesame"
         assert requests.get(calendar, timeout=60).status_code == 503
@@ -32,7 +32,7 @@ def test_access_log_omits_keys_and_anonymous_requests(tmp_path: Path) -> None:
     assert "membership" not in lines
 
 
-def test_varying_authorization_header_does_not_bypass_rate_limit(tmp_path: Path) -> None:
+def test_rate_limit_cannot_be_bypassed_by_changing_authorization_header(tmp_path: Path) -> None:
     def lower(text: str) -> str:
         return text.replace("rate=1000r/s", "rate=1r/m").replace("burst=1000", "burst=5")
 
@@ -44,7 +44,7 @@ def test_varying_authorization_header_does_not_bypass_rate_limit(tmp_path: Path)
     assert {answer.status_code for answer in answers} == {503, 429}
 
 
-def test_tls_mode_refuses_plain_http_and_sets_hsts(tmp_path: Path) -> None:
+def test_https_is_enforced_when_tls_is_on(tmp_path: Path) -> None:
     subprocess.run([PROJECT / "scripts/secrets", tmp_path / "secrets"], check=True)
     with gateway(tmp_path, tls="on") as (url, _):
         goals, trusted = f"{url}/metrics/goals", str(tmp_path / "secrets/tls_certificate")
@@ -67,7 +67,7 @@ def test_responses_generated_by_gateway_have_security_headers(tmp_path: Path) ->
 
 
 @pytest.mark.parametrize("size", [b"Content-Length: 5000000", b"Transfer-Encoding: chunked"])
-def test_concurrent_upload_limit_does_not_block_small_requests(tmp_path: Path, size: bytes) -> None:
+def test_small_requests_are_not_blocked_by_slow_uploads(tmp_path: Path, size: bytes) -> None:
     beginning = b"POST /campaign/conversations HTTP/1.1\r\nHost: slow\r\n%s\r\n\r\n" % size
     with gateway(tmp_path) as (url, _), crowd(url, 40, beginning) as clients:
 

@@ -5,7 +5,7 @@ import re
 from tests.process import PROJECT
 
 
-def test_image_pins_its_base_and_runs_as_non_root() -> None:
+def test_image_runs_as_non_root_on_pinned_base_image() -> None:
     text = (PROJECT / "infra" / "deploy" / "Dockerfile").read_text(encoding="utf-8")
     assert set(re.findall(r"^FROM (\S+)", text, re.MULTILINE)) == {"python:3.12.13-slim-bookworm"}
     assert re.findall(r"^USER (\S+)", text, re.MULTILINE) == ["10001:10001"]

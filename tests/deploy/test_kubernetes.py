@@ -58,7 +58,7 @@ def test_each_resource_matches_its_schema(name: str) -> None:
         kubernetes_validate.validate(resource, version, strict=True)
 
 
-def test_broker_override_is_valid_pod_spec() -> None:
+def test_pod_template_for_broker_is_valid() -> None:
     spec = RESOURCES["RabbitmqCluster rabbitmq"]["spec"]["override"]["statefulSet"]["spec"]
     pod = {"apiVersion": "v1", "kind": "Pod", "metadata": {"name": "x"}, **spec["template"]}
     for version in VERSIONS:
@@ -66,7 +66,7 @@ def test_broker_override_is_valid_pod_spec() -> None:
 
 
 @pytest.mark.parametrize("name", SERVICES)
-def test_kubernetes_selectors_match_each_service_deployment(name: str) -> None:
+def test_each_service_is_selected_by_its_own_labels(name: str) -> None:
     labels = DEPLOYMENTS[name]["template"]["metadata"]["labels"]
     assert DEPLOYMENTS[name]["selector"]["matchLabels"] == {"app": name}
     assert labels == {"app": name, "tier": "service"}
@@ -92,7 +92,7 @@ def test_services_are_configured_as_in_compose() -> None:
         assert ours[f"SAMTAL_{name.upper()}_ADDRESS"] == f"{name}:{port}"
 
 
-def test_webhooks_deployment_matches_compose_configuration() -> None:
+def test_webhook_sender_is_configured_as_in_compose() -> None:
     ours, theirs = DEPLOYMENTS["webhooks"], COMPOSE["webhooks"]
     assert (ours["replicas"], ours["strategy"]) == (1, {"type": "Recreate"})
     [container] = pod_containers("webhooks")
@@ -105,7 +105,7 @@ def test_webhooks_deployment_matches_compose_configuration() -> None:
     assert secret_keys("webhooks", container) == compose_secrets("webhooks")
 
 
-def test_each_service_mounts_same_secrets_as_in_compose() -> None:
+def test_each_service_has_same_secrets_as_in_compose() -> None:
     for name in SERVICES:
         migrating, running = (secret_keys(name, each) for each in pod_containers(name))
         assert running == compose_secrets(name) <= made_secrets()
@@ -167,7 +167,7 @@ def test_gateway_resolves_services_through_cluster_dns(tmp_path: Path) -> None:
         assert f"http://{name}:" not in config
 
 
-def test_namespace_label_from_install_guide_allows_only_broker_port() -> None:
+def test_labelled_namespace_can_reach_only_the_broker() -> None:
     operating = (PROJECT / "docs/operating/install.md").read_text(encoding="utf-8")
     [(label, value)] = re.findall(r"kubectl label namespace \w+ ([\w-]+)=(\w+)", operating)
     admitted = {"namespaceSelector": {"matchLabels": {label: value}}}
@@ -187,7 +187,7 @@ def test_each_service_has_its_own_database_and_role() -> None:
         assert (resource["name"], resource["owner"]) == (name, name)
 
 
-def test_broker_user_and_definition_files_exist() -> None:
+def test_configuration_files_for_broker_exist() -> None:
     assert "broker_users.json" in made_secrets()
     given = yaml.safe_load((PROJECT / "infra/deploy/rabbitmq/kustomization.yaml").read_text())
     [topology] = given["configMapGenerator"]

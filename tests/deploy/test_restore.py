@@ -175,7 +175,7 @@ def live(site: Site, server: PostgresServer, folder: Path, members: list[str]) -
     return moment, known
 
 
-def test_point_in_time_restore_is_consistent_after_broker_loss(site: Site) -> None:
+def test_backup_can_be_restored_consistently_after_broker_is_lost(site: Site) -> None:
     members = [str(uuid4()) for _ in range(3)]
     with folder_for("backup", None) as folder:
         folder.chmod(0o777)

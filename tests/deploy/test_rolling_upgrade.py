@@ -104,7 +104,7 @@ def restart(platform: Platform, traffic: Traffic, service: str) -> None:
 
 @pytest.mark.long
 @pytest.mark.timeout(600)
-def test_rolling_upgrade_causes_no_failed_requests_or_miscounts(tmp_path: Path) -> None:
+def test_no_request_is_lost_during_rolling_upgrade(tmp_path: Path) -> None:
     write_next_release(tmp_path / "next")
     with started_platform(tmp_path / "home") as platform:
         traffic = Traffic(platform.running)

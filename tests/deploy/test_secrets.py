@@ -194,9 +194,7 @@ def test_metrics_service_verifies_tokens_but_cannot_sign_them(
         metrics.caller(f"Bearer {forged}")
 
 
-def test_service_token_can_read_events_for_one_year(
-    folder: Path, monkeypatch: pytest.MonkeyPatch
-) -> None:
+def test_service_token_is_valid_for_one_year(folder: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     for name in DATABASES:
         tokens = Tokens(load(name, folder, monkeypatch).secrets)
         caller = tokens.caller(f"Bearer {tokens.for_service(name)}")

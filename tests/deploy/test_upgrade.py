@@ -91,7 +91,7 @@ def test_additive_migration_is_accepted(project: Project, operations: list[str])
     assert project.check() == ""
 
 
-def test_table_can_be_dropped_once_released_code_is_compatible(project: Project) -> None:
+def test_table_can_be_dropped_once_no_release_needs_it(project: Project) -> None:
     project.write("0002", 'op.drop_table("visit")', head='survived_by = "v1.0.0"')
     assert project.check() == ""
     project.write("0002", 'op.drop_table("visit")', head='survived_by = "v1.1.0"')

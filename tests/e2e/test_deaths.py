@@ -57,7 +57,7 @@ def since(running: Running, size: int) -> str:
     return running.log.read_bytes()[size:].decode()
 
 
-def test_connection_reset_during_ack_keeps_count_exact(
+def test_count_is_exact_when_connection_drops_during_acknowledgement(
     platform: Platform, before: int, metrics: Running
 ) -> None:
     platform.report(5)

@@ -91,7 +91,7 @@ def report(real: System, count: int) -> str:
     return body["id"]
 
 
-def test_example_subscriber_stores_past_live_and_missed_events(
+def test_example_subscriber_does_not_miss_any_event(
     real: System, broker: RabbitServer, example: Example
 ) -> None:
     expected = {report(real, 2): 2}

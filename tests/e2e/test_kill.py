@@ -121,7 +121,7 @@ def is_current(running: Running) -> bool:
 
 
 @pytest.mark.tried
-def test_sigkill_under_load_keeps_counts_exact(tmp_path: Path) -> None:
+def test_counts_are_exact_after_sigkill_under_load(tmp_path: Path) -> None:
     chance = random.Random(SEED)
     ports = dict(zip(SERVICES, free_ports(len(SERVICES)), strict=True))
     running = fork_server.start(SERVICES, tmp_path, ports=ports)

@@ -12,7 +12,7 @@ from tests.process import eventually
 FAILS = "the commit fails"
 
 
-def test_handler_exception_loses_no_event(platform: Platform, before: int) -> None:
+def test_event_is_not_lost_when_handler_raises(platform: Platform, before: int) -> None:
     had = platform.kept()
     fails_on(platform, "BEFORE INSERT ON day_counter", "TRIGGER", "")
     try:
@@ -23,7 +23,7 @@ def test_handler_exception_loses_no_event(platform: Platform, before: int) -> No
     platform.counts(before + 4)
 
 
-def test_failed_commit_loses_no_event(platform: Platform, before: int) -> None:
+def test_event_is_not_lost_when_commit_fails(platform: Platform, before: int) -> None:
     had = platform.kept()
     deferred = "DEFERRABLE INITIALLY DEFERRED"
     fails_on(platform, "AFTER INSERT ON day_counter", "CONSTRAINT TRIGGER", deferred)
@@ -86,7 +86,7 @@ def test_event_is_counted_even_if_published_before_queue_exists(
     platform.counts(before + 7)
 
 
-def test_event_is_counted_once_after_lost_publisher_confirm(
+def test_event_is_counted_once_when_broker_confirmation_is_lost(
     platform: Platform, before: int
 ) -> None:
     platform.report(2)
@@ -101,9 +101,7 @@ def test_event_is_counted_once_after_lost_publisher_confirm(
 
 
 @pytest.mark.long
-def test_services_in_one_process_ack_only_their_own_messages(
-    platform: Platform, before: int
-) -> None:
+def test_service_does_not_ack_messages_of_another_service(platform: Platform, before: int) -> None:
     for name in ("training", "metrics"):
         platform.running[name].stop()
     both = platform.host(["training", "metrics"], platform.ports)

@@ -14,7 +14,7 @@ REQUESTS = 300
 
 
 @pytest.mark.long
-def test_requests_refused_during_outage_do_not_flood_log(platform: Platform, before: int) -> None:
+def test_database_outage_does_not_flood_the_log(platform: Platform, before: int) -> None:
     campaign = platform.running["campaign"]
     size = campaign.log.stat().st_size
     platform.database.kill()

@@ -110,7 +110,7 @@ def site(
         broker.ctl("delete_vhost", VHOST)
 
 
-def test_reports_are_counted_with_restricted_broker_users(site: Site) -> None:
+def test_reports_are_counted_when_broker_permissions_are_restricted(site: Site) -> None:
     site.counts_one_more()
 
 
@@ -120,7 +120,7 @@ def test_service_recreates_deleted_queue_without_missing_events(site: Site) -> N
     site.system.settle()
 
 
-def test_service_waits_for_missing_exchange_before_declaring_queue(site: Site) -> None:
+def test_queue_is_not_declared_until_exchange_exists(site: Site) -> None:
     running = site.system.running
     # Follow the runbook: stop all subscribers of the exchange and delete their queues.
     for name in ("campaign", "membership", "metrics"):
@@ -143,7 +143,7 @@ def test_service_waits_for_missing_exchange_before_declaring_queue(site: Site) -
 
 
 @pytest.mark.parametrize("script", [f"{name}.py" for name in SUBSCRIBERS])
-def test_restricted_subscriber_user_receives_events(
+def test_subscriber_with_restricted_permissions_receives_events(
     site: Site, script: str, tmp_path: Path
 ) -> None:
     subscriber = Subscriber(script, site.uri(script.removesuffix(".py")), tmp_path / "log")

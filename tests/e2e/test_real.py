@@ -7,7 +7,7 @@ from tests.process import eventually
 
 
 @pytest.mark.long
-def test_reports_during_broker_outage_are_counted_afterwards(
+def test_reports_sent_while_broker_is_down_are_counted_later(
     platform: Platform, before: int
 ) -> None:
     platform.broker.settle()
@@ -20,7 +20,7 @@ def test_reports_during_broker_outage_are_counted_afterwards(
 
 
 @pytest.mark.long
-def test_service_starts_and_becomes_ready_without_broker(platform: Platform, before: int) -> None:
+def test_service_can_start_while_broker_is_down(platform: Platform, before: int) -> None:
     platform.running["campaign"].stop()
     platform.broker.settle()
     platform.broker.kill()

@@ -204,7 +204,7 @@ def replica_env(request: pytest.FixtureRequest) -> dict[str, str]:
 
 
 @pytest.mark.long
-def test_killed_rebuild_keeps_old_counters_and_can_be_retried(
+def test_counters_are_unchanged_when_rebuild_is_killed(
     mortal: tuple[System, Running, dict[str, int]], tmp_path: Path
 ) -> None:
     system, running, ports = mortal
@@ -236,7 +236,7 @@ def test_killed_rebuild_keeps_old_counters_and_can_be_retried(
 
 
 @pytest.mark.long
-def test_rebuild_command_waits_and_prints_event_count(system: System) -> None:
+def test_rebuild_command_prints_the_number_of_events(system: System) -> None:
     system.settle()
     metrics = system.running["metrics"]
     before = counted_heads(system)
@@ -252,7 +252,7 @@ def counted_heads(system: System) -> int:
 
 
 @pytest.mark.long
-def test_rebuild_after_restore_drops_only_lost_events(
+def test_events_lost_in_restore_are_not_counted_after_rebuild(
     tmp_path: Path,
 ) -> None:
     home, backup = tmp_path / "home", tmp_path / "campaign.db"

@@ -96,7 +96,7 @@ def exchange_of_another_type(site: Site) -> str:
 @pytest.mark.parametrize(
     "wrong", [queue_of_another_type, queue_with_another_limit, exchange_of_another_type]
 )
-def test_service_exits_with_clear_error_on_queue_or_exchange_conflict(
+def test_service_refuses_to_start_with_conflicting_queue_or_exchange(
     site: Site, wrong: Any
 ) -> None:
     named = wrong(site)

@@ -109,7 +109,7 @@ def test_malformed_rpc_requests_do_not_crash_services(real: System, broker: Rabb
     assert "rpc_disconnected" not in log
 
 
-def test_embedded_mode_calls_rpc_methods_directly(tmp_path: Path) -> None:
+def test_rpc_methods_are_called_directly_in_embedded_mode(tmp_path: Path) -> None:
     script = Path(__file__).parent / "direct_call.py"
     result = fork_server.samtal([str(script), str(tmp_path)], tmp_path, {})
     answers = json.loads(result.stdout.strip().splitlines()[-1])

@@ -36,7 +36,7 @@ def nothing_set(monkeypatch: pytest.MonkeyPatch, tmp_path: Path) -> None:
     monkeypatch.setenv("SAMTAL_HOME", str(tmp_path))
 
 
-def test_default_config_uses_embedded_mode_with_generated_keys(
+def test_embedded_mode_is_the_default(
     tmp_path: Path,
 ) -> None:
     first, second = config.load(), config.load()
@@ -161,6 +161,6 @@ def test_error_for_invalid_map_tile_url_shows_example(address: str) -> None:
         read_map_tiles(address, "© Partiet")
 
 
-def test_unset_tile_settings_disable_the_map() -> None:
+def test_map_is_disabled_without_tile_settings() -> None:
     # Docker Compose passes unset variables as empty strings.
     assert read_map_tiles(None, None) is read_map_tiles("", "") is None

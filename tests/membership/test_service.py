@@ -325,7 +325,7 @@ BAD_MEMBERS: list[tuple[str, Any]] = [
 
 
 @pytest.mark.usefixtures("nothing_happens")
-def test_single_and_batch_registration_report_each_invalid_field(membership: Running) -> None:
+def test_invalid_fields_are_reported_in_single_and_batch_registration(membership: Running) -> None:
     for field, value in BAD_MEMBERS:
         status, problem = post(membership, "/members", join_body(**{field: value}))
         assert (field, status) == (field, 422)
@@ -404,7 +404,9 @@ BAD_UNITS: list[tuple[Row, set[str]]] = [
 
 @pytest.mark.parametrize(("changes", "fields"), BAD_UNITS)
 @pytest.mark.usefixtures("nothing_happens")
-def test_invalid_unit_names_the_field(membership: Running, changes: Row, fields: set[str]) -> None:
+def test_registering_invalid_unit_returns_field_errors(
+    membership: Running, changes: Row, fields: set[str]
+) -> None:
     good = {"code": "1280-by", "name": "By", "kind": "association", "parent": "1280"}
 
     status, problem = post(membership, "/units", {**good, **changes} if changes else {})
@@ -427,7 +429,7 @@ def test_invalid_unit_names_the_field(membership: Running, changes: Row, fields:
     ],
 )
 @pytest.mark.usefixtures("nothing_happens")
-def test_invalid_unit_change_names_the_field(
+def test_invalid_change_to_unit_returns_field_errors(
     membership: Running, body: Row, fields: set[str]
 ) -> None:
     answer = membership.call("PATCH", "membership", "/units/1280", body)

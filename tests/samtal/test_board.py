@@ -54,7 +54,7 @@ def test_each_goal_fits_on_one_80_column_line() -> None:
     assert max(map(len, lines)) <= 80
 
 
-def test_wide_terminal_also_shows_pace() -> None:
+def test_progress_rate_is_shown_on_wide_terminal() -> None:
     (line,) = [line for line in printed(140, [GOAL]) if "Conversations" in line]
     assert re.search(r"▼ behind +by 17.655, needs 1.004 a day", line)
     assert "heads for 190" in line
@@ -75,7 +75,7 @@ def test_met_and_missed_goals_show_gap_to_target(change: dict[str, Any], ending:
 
 
 @pytest.mark.parametrize(("status", "shown"), [("behind", "30 / over 30"), ("met", "30 / 30")])
-def test_board_shows_when_target_must_be_exceeded(status: str, shown: str) -> None:
+def test_target_is_prefixed_with_over_if_reached_but_unmet(status: str, shown: str) -> None:
     goal = {**GOAL, "value": 30, "target": 30, "status": status}
     assert shown in "".join(printed(80, [goal]))
 

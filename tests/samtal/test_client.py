@@ -83,7 +83,7 @@ def test_client_retries_if_service_was_reachable_before(client: Client, metrics:
     assert metrics.slept == list(RETRY_DELAYS_SECONDS[:4])
 
 
-def test_unreachable_is_raised_after_last_retry(client: Client, metrics: Metrics) -> None:
+def test_client_raises_unreachable_after_last_retry(client: Client, metrics: Metrics) -> None:
     with metrics.up():
         client.get("metrics", "/goals")
     with pytest.raises(Unreachable):

@@ -56,7 +56,7 @@ def test_invitation_works_until_revoked(running: Running) -> None:
     assert state() == "Malmö revoked"
 
 
-def test_consultation_links_skip_members_with_protected_identity(running: Running) -> None:
+def test_member_with_protected_identity_gets_no_consultation_link(running: Running) -> None:
     common = {"unit": "0126", "joined_on": "2026-01-02", "source": "digital"}
     for changes in (
         {"name": "Åsa Öberg", "email": "asa@example.se"},
@@ -133,7 +133,7 @@ def test_conversation_import_is_idempotent(running: Running, tmp_path: Path) -> 
     eventually(lambda: count(running, "0114") == 2996, "all are counted, once")
 
 
-def test_rejects_file_cannot_overwrite_imported_file(running: Running, tmp_path: Path) -> None:
+def test_rejected_rows_cannot_be_written_over_input_file(running: Running, tmp_path: Path) -> None:
     file = conversations(tmp_path, f"{uuid4()};0115;door;2026-03-01;2;")
     before = Path(file).read_bytes()
     result = samtal(running, "import", "conversations", file, "--rejects", file, ok=False)
@@ -173,7 +173,7 @@ def test_reimporting_reference_units_changes_nothing(running: Running) -> None:
     assert "unchanged 322" in result.stdout
 
 
-def test_units_file_with_missing_branch_is_refused(running: Running, tmp_path: Path) -> None:
+def test_unit_import_fails_if_branch_is_missing(running: Running, tmp_path: Path) -> None:
     lines = process.ORGANISATION.read_text(encoding="utf-8").splitlines()
     path = tmp_path / "units.csv"
     path.write_text("\n".join(lines[:-1]), encoding="utf-8")
@@ -189,7 +189,7 @@ def test_goals_command_accepts_unit_and_year(running: Running) -> None:
     assert "no such unit" in samtal(running, "goals", "--unit", "nowhere", ok=False).stderr
 
 
-def test_events_tail_prints_one_json_line_per_event(running: Running, tmp_path: Path) -> None:
+def test_tail_command_prints_each_event_as_json_line(running: Running, tmp_path: Path) -> None:
     output = tmp_path / "events"
     with output.open("wb") as file:
         tail = fork_server.fork(
@@ -213,7 +213,7 @@ def test_events_tail_prints_one_json_line_per_event(running: Running, tmp_path: 
     assert set(event) == {"position", "type", "subject", "data"}
 
 
-def test_events_tail_refuses_unknown_type(running: Running) -> None:
+def test_tail_command_rejects_unknown_event_type(running: Running) -> None:
     result = samtal(running, "events", "tail", "--type", "nothing_happened", ok=False)
     assert "no such type" in result.stderr
 

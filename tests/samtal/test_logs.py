@@ -55,7 +55,7 @@ def test_request_is_traced_through_all_services(system: System) -> None:
     assert [line["timestamp"] for line in others] == sorted(line["timestamp"] for line in others)
 
 
-def test_follow_streams_matching_lines_from_stdin(system: System) -> None:
+def test_follow_command_prints_only_lines_with_given_correlation_id(system: System) -> None:
     _, correlation = register_club(system)
     command = [sys.executable, "-m", "samtal", "logs", "follow", correlation]
     expected = {"event": "request_answered", "service": "campaign", "correlation_id": correlation}
@@ -90,7 +90,7 @@ def speak_no_http(system: System) -> None:
 
 @IN_BOTH_MODES
 @pytest.mark.parametrize("path", ["/nothing", "/units/nowhere", "/health/live"])
-def test_every_log_line_is_json_with_documented_event(system: System, path: str) -> None:
+def test_only_documented_json_events_are_logged(system: System, path: str) -> None:
     system.call("GET", "membership", path)
     speak_no_http(system)
     for name in logs(system):

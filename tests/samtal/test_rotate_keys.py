@@ -92,7 +92,7 @@ def killed_half_way(home: Path) -> None:
 
 
 @pytest.mark.long
-def test_killed_rotation_resumes_and_reencrypts_all_members(tmp_path: Path) -> None:
+def test_interrupted_key_rotation_can_be_resumed(tmp_path: Path) -> None:
     bodies = people(tmp_path, MANY)
     killed_half_way(tmp_path)
     assert 0 < sealed_anew(tmp_path) < MANY
@@ -155,7 +155,7 @@ def test_webhook_secrets_are_reencrypted(tmp_path: Path) -> None:
     assert Cipher([NEW]).decrypt(encrypted) == {"secret": SECRET}
 
 
-def test_error_names_webhook_with_undecryptable_secret(tmp_path: Path) -> None:
+def test_rotation_error_says_which_webhook_cannot_be_decrypted(tmp_path: Path) -> None:
     fork_server.samtal(["migrate"], tmp_path, BOTH)
     output, _ = with_webhook(tmp_path, Fernet.generate_key().decode(), ok=False)
     assert "No key decrypts the secrets of these webhooks: atlas. Do not" in output

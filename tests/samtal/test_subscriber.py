@@ -129,7 +129,7 @@ def test_adding_existing_subscriber_extends_its_subscriptions(operator: Operator
     assert "has another limit" in result
 
 
-def test_broker_and_gateway_options_override_printed_urls(operator: Operator, real: System) -> None:
+def test_printed_urls_use_given_broker_and_gateway(operator: Operator, real: System) -> None:
     ours = operator.add("delta")
     assert ours["CAMPAIGN_URL"] == real.url("campaign")
     outside = ["--broker", "amqps://broker.example", "--gateway", "https://samtal.example/"]
@@ -150,7 +150,7 @@ def test_feed_token_is_limited_to_subscribed_services(operator: Operator) -> Non
         Tokens(secrets, "membership").caller(header)
 
 
-def test_add_refuses_too_long_ttl_or_revoked_name(operator: Operator) -> None:
+def test_subscriber_cannot_have_excessive_ttl_or_revoked_name(operator: Operator) -> None:
     add = ("add", "flare", "--events", LOGGED)
     assert "at most 366d" in operator.says(*add, "--ttl", "367d", ok=False).stderr
     revoked = operator.says(*add, ok=False, SAMTAL_REVOKED_SUBJECTS="ember, flare")
@@ -184,7 +184,7 @@ def test_removing_subscriber_revokes_token_for_all_feeds(operator: Operator, rea
     assert real.call("GET", "membership", "/events?limit=1", token=token).status_code == 401
 
 
-def test_remove_keeps_subscriber_if_token_revocation_fails(operator: Operator) -> None:
+def test_subscriber_is_not_removed_if_token_revocation_fails(operator: Operator) -> None:
     operator.add("haze")
     closed = f"127.0.0.1:{free_ports(1)[0]}"
     refusal = operator.says("remove", "haze", ok=False, SAMTAL_CAMPAIGN_ADDRESS=closed)
@@ -192,7 +192,9 @@ def test_remove_keeps_subscriber_if_token_revocation_fails(operator: Operator) -
     operator.says("remove", "haze")
 
 
-def test_remove_deletes_user_and_queue(operator: Operator, broker: RabbitServer) -> None:
+def test_removing_subscriber_deletes_broker_user_and_queue(
+    operator: Operator, broker: RabbitServer
+) -> None:
     operator.add("comet")
     assert operator.says("remove", "comet").stdout == "comet was removed.\n"
     assert "comet" not in operator.says("list").stdout
@@ -209,7 +211,7 @@ def test_remove_deletes_user_and_queue(operator: Operator, broker: RabbitServer)
         ("outsider", LOGGED, "with other permissions"),
     ],
 )
-def test_add_refuses_invalid_name_or_unknown_event(
+def test_subscriber_with_invalid_name_or_unknown_event_is_refused(
     operator: Operator, broker: RabbitServer, name: str, events: str, says: str
 ) -> None:
     if name == "outsider":

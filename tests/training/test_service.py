@@ -96,7 +96,7 @@ def test_overdue_job_processes_all_batches(
         (date(2026, 9, 25), "2026-10-25T23:30:00+00:00", "overdue"),
     ],
 )
-def test_deadline_ends_at_stockholm_midnight_across_daylight_saving_changes(
+def test_deadline_is_stockholm_midnight_even_when_clocks_change(
     service: Any,
     database: Database,
     monkeypatch: pytest.MonkeyPatch,

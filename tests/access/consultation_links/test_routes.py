@@ -47,7 +47,7 @@ def test_member_cannot_answer_for_another_member(asked: Asked) -> None:
     assert asked.read()["has_answered"] is False
 
 
-def test_transferred_members_answer_counts_in_new_unit(asked: Asked) -> None:
+def test_answer_is_counted_in_new_unit_after_member_transfer(asked: Asked) -> None:
     moved = {"unit": ELSEWHERE, "on": str(today())}
     path = f"/members/{asked.member_id}/transfer"
     assert asked.system.call("POST", "membership", path, moved).ok
@@ -96,7 +96,7 @@ def test_link_stops_working_when_member_is_erased_or_merged(asked: Asked, then: 
     eventually(lambda: asked.open().status_code == 403, "the link ends")
 
 
-def test_link_still_works_after_correcting_rejoined_member(asked: Asked) -> None:
+def test_link_remains_valid_when_rejoined_member_is_corrected(asked: Asked) -> None:
     """A correction republishes the old `member_left` event, but the link must stay valid."""
     system, path = asked.system, f"/members/{asked.member_id}"
     again = {"unit": UNIT, "joined_on": str(today()), "source": "digital"}

@@ -68,9 +68,7 @@ def test_officer_sign_in_grants_access_for_twelve_hours(site: Site, browser: Dev
     assert claims["scope"] == ROLES["welcome_officer"]
 
 
-def test_account_does_not_inherit_roles_from_opened_officer_link(
-    site: Site, browser: Device
-) -> None:
+def test_opening_officer_link_does_not_grant_roles_to_account(site: Site, browser: Device) -> None:
     assert browser.open(site.new_key("anna", "welcome_officer")).ok
     assert sign_in(browser, "leader") == "/#problem=no_member"
     assert list_posts(browser) == []
@@ -90,7 +88,7 @@ def test_revoking_link_does_not_sign_out_party_account(
     assert browser.token()["subject"] == site.members["anna"]
 
 
-def test_sign_in_can_start_only_one_session(browser: Device) -> None:
+def test_one_sign_in_cannot_start_two_sessions(browser: Device) -> None:
     sign_in(browser, "anna")
     (post,) = list_posts(browser)
     assert begin_post(browser, post).ok

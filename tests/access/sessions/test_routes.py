@@ -61,7 +61,7 @@ def test_signed_out_device_cannot_get_token(device: Device, new_link: NewLink) -
     assert device.post("/access/token").status_code == 401
 
 
-def test_volunteer_can_report_and_void_only_own_conversations(
+def test_volunteer_cannot_report_or_void_conversations_of_others(
     embedded: System, device: Device, new_link: NewLink
 ) -> None:
     device.open(new_link()["key"])
@@ -123,7 +123,7 @@ def test_pairing_codes_add_at_most_two_browsers(
     assert statuses == [200, 200, 409, 409]
 
 
-def test_malformed_unrelated_cookie_returns_401(device: Device) -> None:
+def test_token_request_with_malformed_cookie_returns_401(device: Device) -> None:
     response = device.http.post(
         f"{device.address}/access/token", json={}, headers={"Cookie": b"other=\xff"}, timeout=90
     )

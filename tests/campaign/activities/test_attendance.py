@@ -60,7 +60,7 @@ def test_activity_can_be_held_without_attendees(session: Session) -> None:
     assert (activity.status, held_counts(session)) == ("held", [(2, 0, 0)])
 
 
-def test_second_attendance_list_adds_members_but_replaces_guest_count(session: Session) -> None:
+def test_recording_attendance_again_adds_members_but_replaces_guest_count(session: Session) -> None:
     activity = make_activity(session, **past_times())
 
     attend(session, activity, ANNA, ANNA, BO, guests=5)
@@ -72,7 +72,7 @@ def test_second_attendance_list_adds_members_but_replaces_guest_count(session: S
     assert published_attendees(session) == [str(member) for member in (ANNA, BO, CILLA)]
 
 
-def test_attendance_date_outside_activity_or_in_future_is_refused(session: Session) -> None:
+def test_attendance_date_cannot_be_in_future_or_outside_activity(session: Session) -> None:
     activity = make_activity(session, **WEEK)
 
     for day in (date(2026, 5, 27), date(2026, 6, 5), date(2026, 6, 2)):
@@ -88,7 +88,7 @@ def test_attendance_date_outside_activity_or_in_future_is_refused(session: Sessi
     ]
 
 
-def test_activity_date_is_fixed_by_first_attendance_list(session: Session) -> None:
+def test_activity_date_cannot_change_once_attendance_is_recorded(session: Session) -> None:
     activity = make_activity(session, **WEEK)
     attend(session, activity, ANNA, held_on=date(2026, 5, 30))
 

@@ -87,7 +87,7 @@ def test_changing_descriptive_fields_publishes_no_event(session: Session) -> Non
         plan_activity(session, units.load_tree(session), replace(request, title="Vården i Malmö"))
 
 
-def test_changing_mode_or_open_flag_publishes_event(session: Session) -> None:
+def test_event_is_published_when_mode_or_openness_is_changed(session: Session) -> None:
     activity = make_activity(session, place="Folkets hus")
 
     change(session, activity, mode="remote", place=None, link=LINK)

@@ -15,7 +15,7 @@ from tests.campaign.factories.outbox import published_events
 pytestmark = pytest.mark.frozen(now=NOW)
 
 
-def test_added_kind_can_be_used_for_new_activities(session: Session) -> None:
+def test_new_activity_can_use_a_custom_kind(session: Session) -> None:
     added = ActivityKindRequest(word="book_circle", label="Bokcirkel")
 
     assert add_kind(session, added)[1]
@@ -26,7 +26,7 @@ def test_added_kind_can_be_used_for_new_activities(session: Session) -> None:
         add_kind(session, replace(added, label="Läsecirkel"))
 
 
-def test_kind_list_is_seeded_with_default_kinds(session: Session) -> None:
+def test_default_activity_kinds_are_seeded(session: Session) -> None:
     kinds = list_kinds(session, Paging(limit=100, cursor=None)).items
 
     assert len(kinds) == 18

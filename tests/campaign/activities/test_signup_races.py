@@ -97,7 +97,7 @@ def test_concurrent_requests_with_same_id_create_one_signup(postgresql: Database
         assert len(session.scalars(select(Signup)).all()) == 1
 
 
-def test_waiting_list_gets_freed_seat_before_concurrent_request(postgresql: Database) -> None:
+def test_concurrent_signup_cannot_jump_the_waiting_list(postgresql: Database) -> None:
     activity_id = create_planned_activity(postgresql, limit=1)
     with postgresql.transaction() as session:
         activity = get_activity(session, activity_id, lock=True)
@@ -139,7 +139,7 @@ def test_erasure_removes_concurrently_recorded_attendance(
 
 
 @pytest.mark.parametrize("list_first", [True, False])
-def test_concurrent_merge_and_attendance_count_member_once(
+def test_member_merged_while_attendance_is_recorded_is_counted_once(
     postgresql: Database, list_first: bool
 ) -> None:
     activity_id = create_planned_activity(postgresql, **past_times())
@@ -157,7 +157,7 @@ def test_concurrent_merge_and_attendance_count_member_once(
         assert session.scalars(select(Attendance.member_id)).all() == [BO]
 
 
-def test_same_signup_id_for_two_activities_raises_conflict(postgresql: Database) -> None:
+def test_signup_id_cannot_be_used_for_two_activities(postgresql: Database) -> None:
     one_id = uuid4()
     first, second = (
         sign_up_action(create_planned_activity(postgresql), id=one_id) for _ in range(2)

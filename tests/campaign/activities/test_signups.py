@@ -200,7 +200,7 @@ def test_public_signup_count_is_independent_of_event_order(
         assert count_signups(session, [activity.id])[activity.id].prospects == coming, order
 
 
-def test_erased_prospect_has_no_signup_regardless_of_event_order(session: Session) -> None:
+def test_erasing_prospect_before_or_after_signup_leaves_no_signup(session: Session) -> None:
     activity, first, second = make_activity(session), uuid4(), uuid4()
 
     sign_up_prospect(session, activity.id, first, uuid4())

@@ -54,7 +54,7 @@ def find_activities(session: Session, **query: Any) -> list[Activity]:
     return list(page.items)
 
 
-def test_planning_activity_publishes_activity_planned(session: Session) -> None:
+def test_event_is_published_when_activity_is_planned(session: Session) -> None:
     activity = make_activity(session)
 
     expected = {
@@ -71,7 +71,7 @@ def test_planning_activity_publishes_activity_planned(session: Session) -> None:
     assert published_events(session) == [("activity_planned", expected)]
 
 
-def test_retried_create_returns_stored_activity_even_after_rescheduling(
+def test_replayed_request_returns_stored_activity_even_after_rescheduling(
     session: Session,
 ) -> None:
     tree, request = (
@@ -176,7 +176,7 @@ def test_end_before_start_is_refused_across_daylight_saving_change(session: Sess
     assert set(invalid_fields(session, **backwards)) == {"ends_at"}
 
 
-def test_held_on_uses_stockholm_date(session: Session) -> None:
+def test_activity_date_is_in_stockholm_time(session: Session) -> None:
     late: Row = {
         "starts_at": at("2026-06-02T22:30:00+00:00"),
         "ends_at": at("2026-06-02T23:00:00+00:00"),
@@ -185,7 +185,7 @@ def test_held_on_uses_stockholm_date(session: Session) -> None:
     assert make_activity(session, **late).held_on == date(2026, 6, 3)
 
 
-def test_cancelling_is_idempotent_and_reason_cannot_change(session: Session) -> None:
+def test_cancelling_again_is_accepted_only_with_same_reason(session: Session) -> None:
     activity = make_activity(session)
 
     cancel_activity(session, activity, "weather")
@@ -207,7 +207,7 @@ def test_held_activity_cannot_be_cancelled(session: Session) -> None:
         cancel_activity(session, activity, "weather")
 
 
-def test_activity_can_be_evaluated_once_after_being_held(session: Session) -> None:
+def test_activity_can_be_evaluated_only_once_and_only_afterwards(session: Session) -> None:
     activity = make_activity(session, **past_times())
     with pytest.raises(Conflict):
         activity.evaluate(**EVALUATION)

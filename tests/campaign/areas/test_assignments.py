@@ -57,7 +57,9 @@ def invalid_fields(database: Database, area_id: UUID, **changes: Any) -> dict[st
     return raised.value.errors
 
 
-def test_assigning_area_publishes_event_without_assignee(database: Database, area_id: UUID) -> None:
+def test_published_assignment_event_does_not_reveal_assignee(
+    database: Database, area_id: UUID
+) -> None:
     assignment, new = assign(database, area_id, until=NOW + HOUR - MINUTE, mode="tally")
 
     assert new
@@ -74,7 +76,7 @@ def test_assigning_area_publishes_event_without_assignee(database: Database, are
     assert published_events(database) == [("area_assigned", told)]
 
 
-def test_conflict_error_shows_end_time_but_not_assignee(database: Database, area_id: UUID) -> None:
+def test_conflict_error_does_not_reveal_current_assignee(database: Database, area_id: UUID) -> None:
     assign(database, area_id)
 
     with pytest.raises(Conflict) as raised:
@@ -171,7 +173,7 @@ def test_area_can_be_reassigned_the_instant_it_expires(
     assert assignment_id_at(database, area_id, first.until) == second.id
 
 
-def test_early_release_frees_area_and_is_idempotent(
+def test_releasing_area_early_is_idempotent(
     database: Database, area_id: UUID, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     assignment, _ = assign(database, area_id, until=NOW + 3 * DAY)
@@ -202,9 +204,7 @@ def test_early_release_frees_area_and_is_idempotent(
     assert assign(database, area_id, assignee="volontär 8")[1]
 
 
-def test_releasing_old_assignment_again_keeps_newer_one_active(
-    database: Database, area_id: UUID
-) -> None:
+def test_replayed_release_does_not_end_newer_assignment(database: Database, area_id: UUID) -> None:
     first, _ = assign(database, area_id)
     release(database, area_id)
     second, _ = assign(database, area_id)
@@ -267,7 +267,7 @@ def test_area_of_closed_unit_cannot_be_assigned(database: Database, area_id: UUI
     assert set(invalid_fields(database, area_id)) == {"unit"}
 
 
-def test_erasing_member_releases_areas_and_anonymises_assignments(
+def test_assignments_of_erased_member_are_released_and_anonymised(
     database: Database, area_id: UUID
 ) -> None:
     first, _ = assign(database, area_id, assignee=str(MEMBER))

@@ -42,7 +42,7 @@ def invalid_fields(database: Database, **changes: Any) -> set[str]:
     return set(refused.value.errors)
 
 
-def test_each_entrance_door_becomes_a_household(database: Database) -> None:
+def test_each_door_is_counted_as_one_household(database: Database) -> None:
     request = area_fields(polygon=None, households=None, entrances=TWO)
 
     area, new = submit_area(database, **request)
@@ -103,7 +103,7 @@ def test_doors_cannot_change_once_area_is_assigned_or_visited(
     assert next_doors(database, area_id) == ["1.1.1"]
 
 
-def test_late_visit_to_removed_door_returns_area_id_error(
+def test_visit_to_removed_door_is_refused_with_area_error(
     database: Database, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     """An `area_id` error makes the phone resend the conversation without the area.
@@ -129,7 +129,7 @@ def test_areas_without_polygon_never_overlap(database: Database) -> None:
     assert submit_area(database)[1]
 
 
-def test_invalid_household_and_entrance_combinations_are_refused(database: Database) -> None:
+def test_area_with_invalid_households_or_entrances_is_refused(database: Database) -> None:
     assert invalid_fields(database, households=4, entrances=TWO) == {"households"}
     tower = Entrance(label="Tornet", floors=50, doors=10)
     assert invalid_fields(database, households=None, entrances=[tower] * 3) == {"entrances"}

@@ -43,7 +43,7 @@ def published_assignment_ids(database: Database, name: str) -> list[str]:
     return [data["assignment_id"] for _, data in published_events(database, name)]
 
 
-def test_reminder_and_expiry_are_each_published_once_on_time(any_database: Database) -> None:
+def test_reminder_and_expiry_events_are_published_once_when_due(any_database: Database) -> None:
     assignment_id = str(assign_new_area(any_database, 0, 3))
 
     counts = [run_expiry(any_database, days) for days in (0, 1.99, 2, 2, 2.99, 3, 3, 4)]

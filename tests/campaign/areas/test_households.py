@@ -41,7 +41,7 @@ def test_households_are_listed_in_order_without_duplicates(database: Database) -
     assert next_doors(database, area_id, limit=2) == ["c", "a"]
 
 
-def test_adding_more_households_than_area_has_is_refused(database: Database) -> None:
+def test_added_households_cannot_exceed_area_size(database: Database) -> None:
     area_id = make_assigned_area(database, 3)
     add(database, area_id, ["a", "b"])
 
@@ -58,7 +58,7 @@ def test_unknown_area_raises_not_found(database: Database) -> None:
         get_area_summary(session, uuid4())
 
 
-def test_next_doors_lists_unvisited_households_before_return_visits(database: Database) -> None:
+def test_unvisited_households_are_listed_before_return_visits(database: Database) -> None:
     area_id = make_assigned_area(database, 6)
     add(database, area_id, ["a", "b", "c", "d", "e", "f"])
 

@@ -121,7 +121,7 @@ def test_valid_polygon_in_sweden_is_accepted(rings: Any) -> None:
     assert read_polygon(rings).is_valid
 
 
-def test_square_metres_matches_real_ground_area() -> None:
+def test_polygon_size_is_calculated_in_square_metres() -> None:
     # A hundredth of a degree at 55.5 degrees north is 1,113 m by 631 m.
     polygon = read_polygon(square()["coordinates"])
     assert square_metres(polygon) == pytest.approx(1113.2 * 630.4, rel=0.001)
@@ -136,17 +136,17 @@ def shape(column: float, row: float = 0.0) -> Polygon:
     ("column", "row"),
     [(1, 0), (1, 1), (0, 1), (5, 5), (1 - 1e-7, 0), (1 - 1e-3, 0)],
 )
-def test_touching_or_barely_overlapping_polygons_have_no_overlap(column: float, row: float) -> None:
+def test_shared_borders_and_tiny_overlaps_are_ignored(column: float, row: float) -> None:
     assert find_overlap(shape(0), shape(column, row)) is None
 
 
-def test_find_overlap_returns_point_inside_overlap() -> None:
+def test_overlap_is_reported_as_a_point_within_both_polygons() -> None:
     assert find_overlap(shape(0), shape(0.5)) == "13.00750, 55.50500"
     assert find_overlap(shape(0), shape(0)) == "13.00500, 55.50500"
     assert find_overlap(shape(0), shape(1 - 2e-3)) is not None
 
 
-def test_vertex_on_neighbours_long_border_is_not_overlap() -> None:
+def test_vertex_on_long_shared_border_does_not_cause_overlap() -> None:
     # At the midpoint of a 5 km border, a straight line on the map is 25 cm off the border.
     start, end, corner = (13.0, 55.6), (13.05622, 55.63176), (13.02811, 55.6158832)
     one = Polygon([start, end, (13.0, 55.65)])

@@ -59,7 +59,7 @@ def test_visited_fraction_never_exceeds_one_after_area_shrinks(database: Databas
             assert area_progress(session, smaller).rounds[0].share == share
 
 
-def test_unit_progress_sums_all_areas_in_subtree(database: Database) -> None:
+def test_progress_is_summed_over_unit_and_its_descendants(database: Database) -> None:
     with database.transaction() as session:
         areas = [
             make_area_with_households(session, 4, unit) for unit in ("1280", "1280", "1281", "0180")

@@ -120,7 +120,7 @@ def test_concurrent_hand_out_requests_assign_each_area_once(any_database: Databa
     assert set(assigned_ids) == ids
 
 
-def test_activity_and_unit_requests_never_get_the_same_area(any_database: Database) -> None:
+def test_area_is_not_handed_out_twice_via_activity_and_unit(any_database: Database) -> None:
     ids = [make_area(any_database, column) for column in range(20)]
     with any_database.transaction() as session:
         fields: dict[str, Any] = {"unit": "skane", "kind": "door_knocking", "areas": ids}
@@ -136,7 +136,7 @@ def test_activity_and_unit_requests_never_get_the_same_area(any_database: Databa
     assert set(assigned_ids) == set(ids)
 
 
-def test_concurrently_replayed_hand_out_request_assigns_one_area(any_database: Database) -> None:
+def test_concurrent_replays_are_handed_the_same_area(any_database: Database) -> None:
     for column in range(4):
         make_area(any_database, column)
     request = three_hour_assignment(unit="1280")

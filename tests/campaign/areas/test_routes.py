@@ -184,7 +184,7 @@ def test_hand_out_returns_409_once_all_areas_are_assigned(campaign: Running) -> 
     assert {answer["area_id"] for _, answer in responses[:2]} == ids
 
 
-def test_hand_out_for_activity_uses_only_that_activitys_areas(campaign: Running) -> None:
+def test_activity_can_hand_out_only_its_own_areas(campaign: Running) -> None:
     area_id, _ = (post_area(campaign, unit="1264") for _ in range(2))
     evening = {
         "unit": "1264",

@@ -69,7 +69,7 @@ def change(session: Session, area_id: UUID, request: AreaChange) -> None:
     change_area(session, units.load_tree(session), area, request)
 
 
-def test_area_cannot_use_ended_unknown_or_other_units_campaign(
+def test_area_cannot_belong_to_ended_unknown_or_unrelated_campaign(
     database: Database, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     freeze_clock(monkeypatch, NOW)
@@ -93,7 +93,7 @@ def test_area_cannot_use_ended_unknown_or_other_units_campaign(
     assert assign(database, area.id)[0].campaign_id is None
 
 
-def test_changed_polygon_is_checked_only_against_other_areas(database: Database) -> None:
+def test_changed_polygon_may_overlap_its_old_shape_but_not_neighbours(database: Database) -> None:
     area_id, neighbour = submit_area(database)[0].id, submit_area(database, polygon=square(1))[0].id
 
     def correct(column: float) -> None:
@@ -149,7 +149,7 @@ def test_exclusive_areas_of_same_unit_cannot_overlap(database: Database) -> None
         {"exclusive": False},
     ],
 )
-def test_overlap_check_allows_adjacent_nonexclusive_and_other_units_areas(
+def test_area_is_accepted_if_adjacent_nonexclusive_or_in_another_unit(
     database: Database, changes: dict[str, Any]
 ) -> None:
     submit_area(database)

@@ -11,7 +11,7 @@ from services.campaign.calendars.keys import check_key, create_key, list_keys, r
 from tests.campaign.factories.wheel import unit_tree_of
 
 
-def test_key_is_returned_once_and_valid_for_one_calendar(session: Session) -> None:
+def test_key_is_valid_for_only_one_calendar(session: Session) -> None:
     key_id = uuid4()
     created, key = create_key(session, unit_tree_of(session), "1280", key_id)
     replayed, replayed_key = create_key(session, unit_tree_of(session), "1280", key_id)

@@ -108,7 +108,7 @@ def test_entries_older_than_one_year_are_left_out(session: Session) -> None:
     assert set(entries_by_title(session, "1280")) == {"Nyss", "Till i dag"}
 
 
-def test_full_calendar_keeps_latest_entries_and_adds_notice(
+def test_oldest_entries_are_replaced_by_notice_in_full_calendar(
     session: Session, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setattr("services.campaign.calendars.queries.MAX_ENTRIES", 2)

@@ -163,7 +163,7 @@ def test_two_replicas_publish_volunteer_counts_only_once(postgresql: Database) -
         assert len(published_data(session, "volunteers_counted")) == 3
 
 
-def test_report_committed_during_weekly_count_triggers_recount(
+def test_week_is_recounted_if_report_arrives_during_counting(
     postgresql: Database,
 ) -> None:
     with postgresql.transaction() as session:

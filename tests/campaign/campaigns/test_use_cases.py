@@ -77,7 +77,7 @@ def test_ended_campaign_cannot_be_ended_on_another_date(session: Session) -> Non
 
 
 @pytest.mark.parametrize("on", [START - DAY, TODAY - DAY, TODAY + DAY])
-def test_ended_on_must_be_within_campaign_period(session: Session, on: date) -> None:
+def test_campaign_cannot_be_ended_on_date_outside_its_period(session: Session, on: date) -> None:
     stored, _ = submit_campaign(session, ends_on=TODAY - 2 * DAY)
 
     with pytest.raises(Invalid) as refused:
@@ -119,7 +119,7 @@ def test_unknown_campaign_raises_not_found(session: Session) -> None:
         get_row(session, Campaign, uuid4())
 
 
-def test_conversation_outside_campaigns_unit_is_refused(session: Session) -> None:
+def test_conversation_is_refused_if_unit_is_outside_campaign(session: Session) -> None:
     of_party, of_district = make_campaign(session), make_campaign(session, unit="skane")
 
     for unit in ("1280", "1280-rosengard", "skane"):
@@ -150,7 +150,7 @@ def test_report_can_be_replayed_after_campaign_ends(session: Session) -> None:
     assert log_conversation(session, load_tree(session), sent)[1] is False
 
 
-def test_topics_outside_campaign_list_are_dropped_from_report(session: Session) -> None:
+def test_reported_topics_are_dropped_unless_campaign_lists_them(session: Session) -> None:
     own, free = make_campaign(session, topics=["skola", "vård"]), make_campaign(session)
 
     sent = todays_report(campaign_id=own, topics=["hyra", "vård", "skola"])
@@ -165,7 +165,7 @@ def test_topics_outside_campaign_list_are_dropped_from_report(session: Session) 
     assert log_conversation(session, tree, replace(sent, topics=["vård", "skola"]))[1] is False
 
 
-def test_unknown_campaign_fails_only_that_report_in_batch(session: Session) -> None:
+def test_report_with_unknown_campaign_does_not_fail_whole_batch(session: Session) -> None:
     reports = [todays_report(campaign_id=key) for key in (make_campaign(session), uuid4(), None)]
 
     outcomes = log_conversations(session, load_tree(session), reports)
@@ -173,7 +173,7 @@ def test_unknown_campaign_fails_only_that_report_in_batch(session: Session) -> N
     assert [outcome.created for outcome in outcomes] == [True, False, True]
 
 
-def test_report_without_campaign_or_workplace_does_not_query_either(
+def test_campaign_and_workplace_tables_are_not_queried_unnecessarily(
     session: Session,
 ) -> None:
     statements: list[str] = []

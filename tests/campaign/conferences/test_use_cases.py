@@ -119,7 +119,7 @@ def test_branch_cannot_record_attendance_before_conference_begins(session: Sessi
     cancel_activity(session, today, "no_venue")
 
 
-def test_ongoing_conference_can_be_cancelled_after_branch_records_attendance(
+def test_recorded_attendance_does_not_prevent_cancelling_ongoing_conference(
     session: Session,
 ) -> None:
     running = conference(session, NOW - timedelta(minutes=1))

@@ -68,7 +68,7 @@ def test_concurrent_replay_of_answer_is_stored_once(postgresql: Database) -> Non
     assert published_names(postgresql) == ["consultation_opened", "consultation_answered"]
 
 
-def test_concurrent_first_answers_open_consultation_once(
+def test_consultation_is_opened_only_once_when_answers_arrive_concurrently(
     postgresql: Database, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     consultation_id = commit_consultation(postgresql, opens_at=NOW + HOUR, closes_at=NOW + 2 * HOUR)
@@ -84,7 +84,7 @@ def test_concurrent_first_answers_open_consultation_once(
     assert published_names(postgresql) == ["consultation_opened", *answered]
 
 
-def test_consultation_closes_once_after_pending_answer_commits(
+def test_consultation_is_not_closed_until_pending_answer_is_committed(
     postgresql: Database, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     consultation_id = commit_consultation(postgresql)

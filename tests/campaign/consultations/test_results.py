@@ -101,7 +101,7 @@ def test_published_results_do_not_change_when_units_move(
     assert result_counts(session, answered_consultation, "SE") == before
 
 
-def test_backfilling_results_of_closed_consultation_publishes_no_event(
+def test_no_event_is_published_when_results_are_backfilled(
     session: Session, answered_consultation: Consultation, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     make_answers(session, answered_consultation.id, "0002", (7, 8))

@@ -107,7 +107,7 @@ def test_consultation_is_visible_only_to_involved_units(campaign: Running) -> No
 
 
 @pytest.mark.long
-def test_answer_is_refused_after_job_closes_consultation(campaign: Running) -> None:
+def test_answer_is_refused_after_consultation_is_closed_automatically(campaign: Running) -> None:
     soon = clock.rfc3339(clock.now() + timedelta(seconds=1))
     path = ask(campaign, closes_at=soon)
     assert answer(campaign, path)[0] == 201

@@ -70,7 +70,7 @@ def test_closing_consultation_publishes_party_and_district_results(
     assert published_data(session, "consultation_closed") == [closed]
 
 
-def test_consultation_closed_event_suppresses_small_districts(
+def test_small_districts_are_omitted_from_published_results(
     session: Session, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     consultation = make_consultation(session, options=["Ja", "Nej"])

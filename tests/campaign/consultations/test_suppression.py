@@ -63,7 +63,7 @@ def test_nothing_is_suppressed_when_no_unit_is_small(answers: dict[str, int]) ->
 
 @given(st.dictionaries(st.sampled_from(BRANCHES), st.integers(1, 14)))
 @tried(200)
-def test_subtracting_results_reveals_no_small_group(answers: dict[str, int]) -> None:
+def test_small_groups_cannot_be_revealed_by_subtracting_results(answers: dict[str, int]) -> None:
     """Group the answers by the published results that include them.
 
     Subtracting results can isolate such a group, so each needs at least `MIN_PEOPLE` answers.

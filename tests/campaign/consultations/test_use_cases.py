@@ -64,7 +64,9 @@ def test_planning_consultation_is_idempotent(session: Session) -> None:
         plan_consultation(session, tree, replace(request, question="En annan?"))
 
 
-def test_consultation_opens_immediately_only_if_opens_at_has_passed(session: Session) -> None:
+def test_new_consultation_is_opened_immediately_unless_scheduled_for_later(
+    session: Session,
+) -> None:
     now = make_consultation(session, unit="norr")
     later = make_consultation(session, opens_at=NOW + HOUR, closes_at=NOW + 2 * HOUR)
 
@@ -123,7 +125,7 @@ def test_second_answer_from_same_member_conflicts(
     assert len(published_events(session)) == 2
 
 
-def test_other_caller_cannot_guess_members_answer_through_replays(
+def test_another_caller_cannot_discover_an_answer_by_replaying_guesses(
     session: Session, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     consultation, tree = make_consultation(session), units.load_tree(session)
@@ -199,7 +201,7 @@ def test_first_answer_opens_consultation_if_scheduled_job_is_late(
     assert names == ["consultation_opened", "consultation_answered", "consultation_answered"]
 
 
-def test_erased_members_answer_is_kept_anonymously(session: Session) -> None:
+def test_answer_is_anonymised_when_member_is_erased(session: Session) -> None:
     consultation, member_id = make_consultation(session), next_member()
     make_answer(session, consultation.id, member_id=member_id)
     store_erased(session, {member_id})

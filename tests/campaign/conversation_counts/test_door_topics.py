@@ -121,7 +121,9 @@ def test_replayed_visit_does_not_count_topics_again(any_database: Database, at: 
     assert counts(any_database) == {"skola": 2}
 
 
-def test_voiding_one_visit_reveals_no_topics(any_database: Database, at: SetClock) -> None:
+def test_voiding_one_visit_does_not_change_topic_counts(
+    any_database: Database, at: SetClock
+) -> None:
     area_id = make_assigned_area(any_database)
     spied_on = talk(any_database, area_id, "a", "skola")
     talk(any_database, area_id, "b", "vård")
@@ -135,7 +137,7 @@ def test_voiding_one_visit_reveals_no_topics(any_database: Database, at: SetCloc
     assert counts(any_database) == {"skola": 1, "vård": 1}
 
 
-def test_voided_devices_topics_are_subtracted_next_day(
+def test_topics_from_voided_device_are_subtracted_the_next_day(
     any_database: Database, at: SetClock
 ) -> None:
     area_id = make_assigned_area(any_database, assignee="stolen")
@@ -153,7 +155,9 @@ def test_voided_devices_topics_are_subtracted_next_day(
     assert counts(any_database) == {"vård": 1}
 
 
-def test_correcting_door_report_cannot_change_topics(any_database: Database, at: SetClock) -> None:
+def test_topics_cannot_be_changed_by_correcting_a_report(
+    any_database: Database, at: SetClock
+) -> None:
     talk(any_database, make_assigned_area(any_database), "a", "skola")
     with any_database.transaction() as session:
         tree, mistake = units.load_tree(session), session.scalars(select(Conversation)).one()

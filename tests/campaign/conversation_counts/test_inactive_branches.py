@@ -56,7 +56,7 @@ def test_branch_without_any_conversation_is_listed_first(session: Session) -> No
     ]
 
 
-def test_association_conversation_makes_its_branch_active(session: Session) -> None:
+def test_branch_is_active_if_its_association_has_a_conversation(session: Session) -> None:
     key = make_campaign(session)
     log_todays_report(session, campaign_id=key, unit="1280-rosengard")
     log_todays_report(session, campaign_id=key, unit="skane")

@@ -71,7 +71,7 @@ def test_conversations_are_counted_by_topic_and_month(session: Session) -> None:
     assert months(session, "0001", date(2026, 5, 8), date(2026, 5, 9)) == months(session, "0001")
 
 
-def test_voided_and_corrected_reports_are_subtracted_once(session: Session) -> None:
+def test_report_is_subtracted_once_when_voided_or_corrected(session: Session) -> None:
     voided, mistaken = report(), report(topics=["skola", "vård"])
     log(session, voided, mistaken, report(count=5))
     for _ in range(2):

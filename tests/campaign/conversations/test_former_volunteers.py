@@ -37,7 +37,7 @@ def sums(session: Session) -> set[tuple[str, str, int]]:
     return set(rows)
 
 
-def test_erasure_makes_participation_anonymous(session: Session) -> None:
+def test_participation_is_anonymised_when_volunteer_is_erased(session: Session) -> None:
     for _ in range(2):
         erase_volunteers(session, {ANNA})
 

@@ -56,7 +56,7 @@ def sample_reports(session: Session) -> None:
     ],
     ids=["all", "district", "branch", "arena", "campaign", "both", "days", "none"],
 )
-def test_list_and_export_apply_query_filters(
+def test_query_filters_are_applied_to_list_and_export(
     session: Session, asked: dict[str, Any], expected: list[int]
 ) -> None:
     tree, query = units.load_tree(session), ConversationsQuery(**{**ALL, **asked})

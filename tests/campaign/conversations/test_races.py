@@ -101,9 +101,7 @@ def test_second_concurrent_correction_raises_conflict(postgresql: Database, tree
     assert len(events_of(postgresql, wrong, *ids)) == 3
 
 
-def test_correction_rolls_back_if_concurrent_report_uses_same_id(
-    postgresql: Database, tree: Tree
-) -> None:
+def test_correction_is_rolled_back_if_its_id_is_taken(postgresql: Database, tree: Tree) -> None:
     with postgresql.transaction() as session:
         wrong = make_conversation(session).id
     right = conversation_request(count=7)
@@ -135,7 +133,7 @@ def test_report_logged_during_erasure_is_stored_anonymously(
     assert conversation.logged_by is None
 
 
-def test_erasure_and_merge_update_logged_by_on_postgresql(postgresql: Database, tree: Tree) -> None:
+def test_report_author_is_updated_by_erasure_or_merge(postgresql: Database, tree: Tree) -> None:
     erased, merged, into = uuid4(), uuid4(), uuid4()
     with postgresql.transaction() as session:
         first = make_conversation(session, logged_by=str(erased)).id

@@ -101,7 +101,7 @@ def test_invalid_report_returns_field_error_and_is_not_stored(campaign: Running,
     assert [row for row in list_items(campaign, f"unit={unit}") if row["unit"] == unit] == [stored]
 
 
-def test_list_and_export_filter_by_unit_arena_and_date(campaign: Running) -> None:
+def test_reports_can_be_filtered_by_unit_arena_and_date(campaign: Running) -> None:
     for changes in (
         {"held_on": "2023-03-01", "arena": "online"},
         {"held_on": "2023-03-02", "arena": "online"},
@@ -125,7 +125,7 @@ def test_list_and_export_filter_by_unit_arena_and_date(campaign: Running) -> Non
     assert len(list_items(campaign, "from=2023-03-02&to=2023-03-02")) == 2
 
 
-def test_csv_export_includes_all_reports_and_escapes_formulas(campaign: Running) -> None:
+def test_every_report_is_exported_with_csv_formulas_escaped(campaign: Running) -> None:
     rows = export_rows(campaign, "unit=0180")
 
     assert len({row["id"] for row in rows}) == len(rows) == MANY
@@ -206,7 +206,7 @@ def test_reversed_date_range_is_rejected(campaign: Running, path: str) -> None:
     assert (response.status_code, set(response.json()["errors"])) == (422, {"to"})
 
 
-def test_unknown_topic_is_returned_in_dropped_topics(campaign: Running) -> None:
+def test_unknown_topic_is_reported_as_dropped(campaign: Running) -> None:
     early, sent = body(topics=["skola", "badhus"]), body(topics=["badhus"])
     status, response = post(campaign, "/conversations", early)
     _, batch = post(campaign, "/conversations/batch", {"items": [early, body(), {}]})
@@ -236,7 +236,7 @@ def test_invalid_topic_is_rejected(campaign: Running, words: Any) -> None:
     assert {name.partition(".")[0] for name in problem["errors"]} == {"words"}
 
 
-def test_repeated_import_skips_stored_rows_and_lists_rejects(
+def test_importing_same_file_twice_does_not_duplicate_reports(
     campaign: Running, tmp_path: Path
 ) -> None:
     good = f"{uuid4()};1281;door;2021-03-01;2;vård|skola;v-1"

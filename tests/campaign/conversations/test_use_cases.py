@@ -113,7 +113,7 @@ def test_closed_unit_accepts_reports_dated_before_closure(
     assert make_conversation(session, unit="0181", held_on=date(2024, 12, 31)).unit == "0181"
 
 
-def test_overlapping_batches_log_each_report_once(session: Session, tree: Tree) -> None:
+def test_report_sent_in_two_batches_is_logged_once(session: Session, tree: Tree) -> None:
     reports = [conversation_request(held_on=DAY - timedelta(days=n), count=n + 1) for n in range(4)]
     log_conversations(session, tree, [reports[3], reports[1]])
     outcomes = log_conversations(
@@ -147,7 +147,7 @@ def test_voiding_report_is_idempotent(session: Session) -> None:
     assert len(published_events(session)) == 2
 
 
-def test_correction_voids_original_and_logs_replacement(session: Session, tree: Tree) -> None:
+def test_original_report_is_replaced_by_its_correction(session: Session, tree: Tree) -> None:
     wrong = make_conversation(session, count=30, held_on=date(2024, 12, 31))
     right = conversation_request(count=3, held_on=DAY, unit="1281")
     corrected, new = correct_conversation(session, tree, wrong.id, right)
@@ -229,7 +229,7 @@ def test_invalid_correction_leaves_original_unchanged(database: Database) -> Non
         assert len(published_events(session)) == 1
 
 
-def test_erasure_clears_logged_by_and_keeps_report(session: Session, tree: Tree) -> None:
+def test_report_is_kept_anonymously_when_its_author_is_erased(session: Session, tree: Tree) -> None:
     member, other = uuid4(), uuid4()
     sent = conversation_request(logged_by=str(member))
     mine, _ = log_conversation(session, tree, sent)

@@ -11,7 +11,7 @@ from services.campaign.guides.use_cases import list_guides, replace_guide
 from services.membership.assignments.events import ROLES
 
 
-def test_default_guides_exist_and_can_be_replaced(database: Database) -> None:
+def test_default_guide_can_be_replaced(database: Database) -> None:
     request = GuideRequest(title="Värd", text="Du tar emot.", title_en="Host", text_en="You host.")
     with database.transaction() as session:
         replace_guide(session, "mentor", request)

@@ -66,7 +66,7 @@ def test_untouched_area_is_handed_out_before_unfinished_area(database: Database)
     assert [hand_out(database)[0].area_id for _ in range(2)] == [second, first]
 
 
-def test_assignment_inherits_campaign_from_activity_while_campaign_runs(
+def test_area_assignment_is_linked_to_campaign_only_while_active(
     database: Database, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     today = clock.today()
@@ -107,7 +107,7 @@ def test_finished_area_is_not_handed_out_until_next_round(database: Database) ->
     assert (assignment.area_id, assignment.round) == (first, 2)
 
 
-def test_area_in_earlier_round_is_handed_out_first(database: Database) -> None:
+def test_area_with_fewest_rounds_is_handed_out_first(database: Database) -> None:
     ahead, behind = make_area(database, 0), make_area(database, 1)
     assign(database, behind)
     release(database, behind)
@@ -116,7 +116,7 @@ def test_area_in_earlier_round_is_handed_out_first(database: Database) -> None:
     assert [hand_out(database)[0].area_id for _ in range(2)] == [behind, ahead]
 
 
-def test_replayed_hand_out_request_returns_same_assignment(
+def test_repeated_request_for_area_returns_same_assignment(
     database: Database, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     make_area(database)
@@ -188,7 +188,7 @@ def test_cancelled_or_empty_activity_cannot_hand_out_areas(database: Database) -
     ("changes", "field"),
     [({"unit": "nowhere"}, "unit"), ({"unit": "0181"}, "unit"), ({"until": NOW}, "until")],
 )
-def test_invalid_hand_out_request_raises_field_error(
+def test_invalid_request_for_area_is_rejected(
     database: Database, changes: dict[str, Any], field: str
 ) -> None:
     with pytest.raises(Invalid) as raised:

@@ -58,7 +58,7 @@ def statuses(signups: list[Signup]) -> list[str]:
     return [each.status for each in signups]
 
 
-def test_duplicate_member_left_event_frees_only_one_place(
+def test_departure_delivered_twice_does_not_free_two_places(
     session: Session, three_signups: list[Signup]
 ) -> None:
     deliver(session, LEFT, LEFT)
@@ -71,7 +71,7 @@ def test_waiting_list_skips_former_members(session: Session, three_signups: list
 
 
 @pytest.mark.parametrize("join_is_late", [False, True])
-def test_leaving_party_cancels_signup_made_as_prospect(
+def test_signup_made_as_prospect_is_cancelled_when_member_leaves(
     session: Session, join_is_late: bool
 ) -> None:
     activity, prospect_id = make_activity(session, limit=1), uuid4()
@@ -106,7 +106,7 @@ def test_former_member_cannot_sign_up_until_rejoining(session: Session) -> None:
     assert sign_up(session, activity, member_id=ANNA).status == "signed_up"
 
 
-def test_backdated_member_left_event_keeps_past_signups(
+def test_backdated_departure_does_not_cancel_past_signups(
     session: Session, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     activity = make_activity(session)
@@ -117,7 +117,7 @@ def test_backdated_member_left_event_keeps_past_signups(
     assert (signup.status, attended_ids(session, activity)) == ("signed_up", {ANNA})
 
 
-def test_voiding_departure_restores_signups_without_displacing_others(
+def test_signups_are_restored_when_departure_is_voided(
     session: Session, three_signups: list[Signup]
 ) -> None:
     free = sign_up(session, make_activity(session), member_id=ANNA)
@@ -134,14 +134,14 @@ def test_signups_cancelled_in_earlier_membership_are_never_restored(
 
 
 @pytest.mark.parametrize("later", [REJOINED, LEAVE_VOIDED])
-def test_outdated_member_left_event_does_not_cancel_signup(
+def test_outdated_departure_does_not_cancel_signup(
     session: Session, three_signups: list[Signup], later: Event
 ) -> None:
     deliver(session, later, LEFT)
     assert statuses(three_signups) == ["signed_up", "waiting", "waiting"]
 
 
-def test_correcting_earlier_membership_does_not_cancel_current_booking(
+def test_correcting_earlier_membership_does_not_cancel_current_signup(
     session: Session, three_signups: list[Signup]
 ) -> None:
     old_leave = event("member_left", revision=1, left_on=DAY, rejoined=True)
@@ -153,14 +153,14 @@ def test_correcting_earlier_membership_does_not_cancel_current_booking(
     "events",
     list(permutations([LEFT, LEAVE_VOIDED, event("member_left", revision=1, left_on=DAY)])),
 )
-def test_corrected_departure_cancels_signup_in_any_event_order(
+def test_corrected_departure_cancels_signup_regardless_of_delivery_order(
     session: Session, three_signups: list[Signup], events: tuple[Event, ...]
 ) -> None:
     deliver(session, *events)
     assert statuses(three_signups) == ["cancelled", "signed_up", "waiting"]
 
 
-def test_merging_into_former_member_cancels_signup(
+def test_signup_is_cancelled_when_member_merges_into_former_member(
     session: Session, three_signups: list[Signup]
 ) -> None:
     former = uuid4()
@@ -169,7 +169,7 @@ def test_merging_into_former_member_cancels_signup(
     assert statuses(three_signups) == ["cancelled", "signed_up", "waiting"]
 
 
-def test_erasure_cancels_signup_before_member_left_event_arrives(
+def test_signup_is_cancelled_when_member_is_erased(
     session: Session, three_signups: list[Signup]
 ) -> None:
     erase_members(session, {ANNA})
@@ -188,7 +188,7 @@ def test_erasing_prospect_cancels_their_signup(session: Session) -> None:
 
 
 @pytest.mark.frozen(now=areas_factory.NOW)
-def test_former_member_loses_area_and_cannot_be_assigned_again(database: Database) -> None:
+def test_former_member_cannot_keep_or_receive_an_area(database: Database) -> None:
     area_id = make_area(database)
     areas_factory.assign(database, area_id, assignee=str(ANNA))
     in_transaction(database, lambda session: deliver(session, LEFT))

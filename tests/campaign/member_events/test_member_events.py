@@ -25,7 +25,7 @@ def attendee_ids(session: Session) -> set[object]:
     return set(session.scalars(select(Attendance.member_id)))
 
 
-def test_erasure_removes_attendance_but_keeps_count(session: Session) -> None:
+def test_erased_attendee_is_still_counted_anonymously(session: Session) -> None:
     activity = make_activity(session, **past_times())
     attend(session, activity, ANNA, BO)
     events_before = published_names(session)
@@ -52,7 +52,7 @@ def test_late_attendance_list_does_not_restore_erased_member(session: Session) -
     assert set(caught.value.errors) == {"member_id"}
 
 
-def test_merge_counts_duplicate_attendance_once(session: Session) -> None:
+def test_two_merged_members_are_counted_as_one_attendee(session: Session) -> None:
     both, one = make_activity(session, **past_times()), make_activity(session, **past_times())
     attend(session, both, ANNA, BO)
     attend(session, one, ANNA)
@@ -66,7 +66,7 @@ def test_merge_counts_duplicate_attendance_once(session: Session) -> None:
     assert published_names(session)[events_before:] == ["activity_held"]
 
 
-def test_late_attendance_list_resolves_merged_member_id(session: Session) -> None:
+def test_attendance_reported_after_merge_is_credited_to_surviving_member(session: Session) -> None:
     activity = make_activity(session, **past_times())
     attend(session, activity, BO)
     merge_members(session, ANNA, BO)
@@ -77,7 +77,7 @@ def test_late_attendance_list_resolves_merged_member_id(session: Session) -> Non
     assert sign_up(session, make_activity(session), member_id=ANNA).member_id == BO
 
 
-def test_merge_cancels_later_duplicate_signup(session: Session) -> None:
+def test_duplicate_signup_is_cancelled_when_members_are_merged(session: Session) -> None:
     activity = make_activity(session, limit=2)
     first = sign_up(session, activity, member_id=BO)
     second = sign_up(session, activity, member_id=ANNA)
@@ -148,7 +148,7 @@ def test_voiding_second_merge_in_chain_keeps_first_merge(session: Session) -> No
     assert attendee_ids(session) == {BO}
 
 
-def test_highest_event_revision_determines_members_unit(session: Session) -> None:
+def test_unit_of_member_is_taken_from_highest_event_revision(session: Session) -> None:
     member_id = uuid4()
     for unit, since, revision in (("1281", "2026-03-01", 1), ("1280", "2026-05-01", 0)):
         data = {"member_id": member_id, "unit": unit, "revision": revision}

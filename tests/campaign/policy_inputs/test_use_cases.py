@@ -67,7 +67,7 @@ def test_policy_input_events_omit_the_text(session: Session) -> None:
     ]
 
 
-def test_receiving_and_answering_policy_input_are_idempotent(session: Session) -> None:
+def test_policy_input_is_received_and_answered_only_once(session: Session) -> None:
     tree, request = units.load_tree(session), policy_input_request(id=uuid4())
     _, new = receive_input(session, tree, request)
     policy_input, newer = receive_input(session, tree, request)
@@ -116,7 +116,7 @@ def test_unknown_policy_input_raises_not_found(session: Session) -> None:
         take_up_input(session, uuid4())
 
 
-def test_list_filters_by_unit_status_and_topic(session: Session) -> None:
+def test_policy_inputs_can_be_filtered_by_unit_status_and_topic(session: Session) -> None:
     school = receive(session, id=uuid4()).id
     care = receive(session, unit="0001-by", topic="vård").id
     south = receive(session, unit="0003").id

@@ -35,7 +35,7 @@ def review(session: Session, made: Template, **changes: Any) -> int:
     ).version
 
 
-def test_only_latest_review_per_unit_and_version_counts(session: Session) -> None:
+def test_earlier_review_is_replaced_when_unit_reviews_version_again(session: Session) -> None:
     created = make_template(session)
     review(session, created, grade=1)
     review(session, created, grade=3, text="Bättre andra gången.")
@@ -84,7 +84,7 @@ def test_validation_error_names_the_invalid_field(
     assert set(refused.value.errors) == {field}
 
 
-def test_unit_cannot_review_another_units_private_template(session: Session) -> None:
+def test_private_template_cannot_be_reviewed_by_another_unit(session: Session) -> None:
     created = make_template(session, unit="1281")
     with pytest.raises(Forbidden):
         review(session, created, unit="1280")

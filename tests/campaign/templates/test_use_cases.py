@@ -186,7 +186,7 @@ def test_template_list_is_filtered_by_kind_and_paginated(session: Session) -> No
         (None, [LinkToMaterial(title="Film", url="https://example.se/f")], True),
     ],
 )
-def test_has_material_requires_text_or_link(
+def test_template_needs_text_or_link_to_have_material(
     session: Session, material: str | None, links: list[Any], has_material: bool
 ) -> None:
     created = make_template(session, material=material, links=links)

@@ -39,7 +39,7 @@ def topic_words(session: Session) -> list[str]:
     return [topic.word for topic in page.items]
 
 
-def test_default_topics_include_common_and_demo_topics(database: Database) -> None:
+def test_common_topics_are_available_by_default(database: Database) -> None:
     with database.read_only() as session:
         topics = topic_words(session)
         check_topics(session, TOPICS)
@@ -58,7 +58,7 @@ def test_adding_topic_is_idempotent(database: Database) -> None:
         assert published_events(session) == [("topic_added", {"word": "simhall"})]
 
 
-def test_error_names_index_of_each_unknown_topic(database: Database) -> None:
+def test_each_unknown_topic_is_reported_with_its_index(database: Database) -> None:
     with database.read_only() as session, pytest.raises(Invalid) as refusal:
         check_topics(session, ["nagelvård", "skola", "Skola"])
     assert set(refusal.value.errors) == {"topics.0", "topics.2"}

@@ -268,7 +268,9 @@ ROUTES = [
 ]
 
 
-def test_unknown_or_other_units_area_is_refused(campaign: Running, areas: dict[str, str]) -> None:
+def test_area_is_refused_if_unknown_or_in_another_unit(
+    campaign: Running, areas: dict[str, str]
+) -> None:
     for method, path, body in ROUTES:
         assert call(campaign, method, path.format(NOBODY), body)[0] == 404
         assert call(campaign, method, path.format(areas["north"]), body, unit="skane")[0] == 403
@@ -277,7 +279,7 @@ def test_unknown_or_other_units_area_is_refused(campaign: Running, areas: dict[s
     assert call(campaign, "GET", "/areas/progress?unit=nowhere")[0] == 422
 
 
-def test_topics_are_hidden_from_responses_exports_and_events(
+def test_visit_topics_are_never_shown_in_responses_or_events(
     campaign: Running, areas: dict[str, str]
 ) -> None:
     door = {"area_id": areas["topics"], "household": "a", "visited_at": AT}

@@ -95,7 +95,7 @@ def test_large_tally_is_split_into_several_conversation_reports(database: Databa
     assert round_totals(database, area_id) == [(1, 1010, 1006, 1001)]
 
 
-def test_visit_or_tally_must_match_assignment_mode(database: Database) -> None:
+def test_tally_and_visit_are_each_rejected_in_wrong_mode(database: Database) -> None:
     visited, counted = make_assigned_area(database), make_assigned_area(database, mode="tally")
 
     assert invalid_fields(database, visited) == {"on"}
@@ -105,7 +105,7 @@ def test_visit_or_tally_must_match_assignment_mode(database: Database) -> None:
     )
 
 
-def test_tally_date_must_fall_within_tally_mode_assignment(
+def test_tally_cannot_be_dated_outside_its_assignment(
     database: Database,
 ) -> None:
     with database.transaction() as session:

@@ -32,7 +32,7 @@ from tests.campaign.factories.visits import (
 from tests.example_counts import examples
 
 
-def test_visits_update_households_and_publish_daily_counts(
+def test_logged_visits_are_reflected_in_households_and_daily_counts(
     any_database: Database,
 ) -> None:
     area_id, other = make_assigned_area(any_database), make_assigned_area(any_database)
@@ -106,7 +106,7 @@ def test_household_can_have_only_one_conversation_per_round(database: Database) 
     assert len(published_conversations(database)) == 1
 
 
-def test_conversation_overrides_return_later_even_with_earlier_timestamp(
+def test_conversation_is_final_outcome_regardless_of_visit_timestamps(
     database: Database,
 ) -> None:
     area_id = make_assigned_area(database)
@@ -152,7 +152,7 @@ def test_visit_with_conversation_creates_one_report(database: Database) -> None:
     assert round_totals(database, area_id) == [(1, 1, 1, 0)]
 
 
-def test_visits_add_new_households_up_to_area_limit(any_database: Database) -> None:
+def test_visit_cannot_add_household_to_full_area(any_database: Database) -> None:
     area_id = make_assigned_area(any_database, 2)
     sent = [visit_request(area_id, name, "no_answer") for name in "abc"]
 
@@ -199,7 +199,7 @@ def test_visit_with_invalid_time_or_area_is_rejected(database: Database) -> None
     ) == [{"visited_at"}, {"area_id"}, {"area_id"}, True]
 
 
-def test_fast_phone_clock_cannot_date_visit_in_the_future(
+def test_visit_is_dated_today_when_phone_clock_runs_ahead(
     database: Database, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     area_id = make_assigned_area(database)

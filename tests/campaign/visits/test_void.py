@@ -98,7 +98,9 @@ def test_voiding_visit_reverts_totals_and_household_state(
     assert [(each["conversation"], each["return_later"]) for each in voided] == [(1, 0), (0, 1)]
 
 
-def test_voiding_conversation_voids_its_visit(database: Database, campaign_id: UUID) -> None:
+def test_visit_is_voided_together_with_its_conversation(
+    database: Database, campaign_id: UUID
+) -> None:
     area_id = make_assigned_area(database, campaign_id=campaign_id)
     log_batch(database, visit_request(area_id, "a", "conversation"))
 
@@ -111,7 +113,7 @@ def test_voiding_conversation_voids_its_visit(database: Database, campaign_id: U
     assert conversations(database, campaign_id) == (0, 0)
 
 
-def test_voiding_visit_also_voids_corrected_conversation(
+def test_corrected_conversation_is_voided_together_with_its_visit(
     database: Database, campaign_id: UUID
 ) -> None:
     area_id = make_assigned_area(database, campaign_id=campaign_id)
@@ -148,7 +150,7 @@ def test_voiding_tally_reverts_totals(database: Database, campaign_id: UUID) -> 
     assert log_tally(database, area_id, mistake)[1] is False
 
 
-def test_bulk_void_affects_only_matching_device_unit_and_day(
+def test_bulk_voiding_is_limited_to_given_device_and_day(
     database: Database, campaign_id: UUID
 ) -> None:
     lost: Any = {"assignee": "lost", "campaign_id": campaign_id}

@@ -147,7 +147,7 @@ def test_rejected_report_does_not_count_towards_limit(phone: Phone) -> None:
     assert statuses(phone.post("/conversations/batch", batch)) == ["rejected", "created"]
 
 
-def test_voiding_report_restores_quota_unless_report_was_withdrawn(phone: Phone) -> None:
+def test_quota_is_restored_for_mistaken_but_not_withdrawn_reports(phone: Phone) -> None:
     mistake = phone.post("/conversations", phone.report(300)).json()
     assert phone.post(f"/conversations/{mistake['id']}/void", {"reason": "mistake"}).ok
     assert phone.post("/conversations", phone.report(300)).status_code == 201
@@ -169,7 +169,7 @@ def test_voided_tally_still_counts_towards_daily_report_limit(phone: Phone) -> N
     assert refusal(phone.post("/conversations", phone.report(1))) == (422, ["count"])
 
 
-def test_expired_link_accepts_only_reports_from_its_validity_period(phone: Phone) -> None:
+def test_expired_link_accepts_only_reports_dated_while_it_was_valid(phone: Phone) -> None:
     now, day = clock.now(), timedelta(days=1)
     phone.open_link(now - 3 * day, now - 2 * day)
     days = [(clock.today() - clock.day_of(now - ago * day)).days for ago in (3, 2)]
@@ -180,7 +180,7 @@ def test_expired_link_accepts_only_reports_from_its_validity_period(phone: Phone
     assert phone.hand_out().status_code == 403
 
 
-def test_visits_and_tallies_outside_link_validity_are_rejected(phone: Phone) -> None:
+def test_visit_or_tally_must_be_dated_while_link_was_valid(phone: Phone) -> None:
     now = clock.now()
     earlier, tallied, visited = now - timedelta(days=2), phone.add_area(), phone.add_area("visits")
     for area_id in (tallied, visited):
@@ -241,7 +241,7 @@ def test_area_without_reported_doors_cannot_be_marked_done(phone: Phone) -> None
 
 
 @IN_BOTH_MODES
-def test_take_back_frees_areas_that_volunteer_holds_or_finished(system: System) -> None:
+def test_officer_can_take_back_areas_from_volunteer(system: System) -> None:
     phone, since = Phone(system), clock.now().astimezone(clock.STOCKHOLM).isoformat()
     finished, held, others = phone.take_area(), phone.take_area(), phone.add_area()
     assignment = {"assignee": "other", "until": phone.until.isoformat()}

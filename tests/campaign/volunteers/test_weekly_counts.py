@@ -47,7 +47,7 @@ def count_weeks(session: Session, now: datetime = NOW) -> dict[str, dict[str, tu
     return counts
 
 
-def test_each_volunteer_counts_once_per_unit_and_week(session: Session) -> None:
+def test_volunteer_is_counted_once_per_unit_and_week(session: Session) -> None:
     for unit, by in (("1280", "a"), ("1280-rosengard", "b"), ("1281", "a"), ("0180", "c")):
         log_todays_report(session, unit=unit, logged_by=by, held_on=LAST)
         log_todays_report(session, unit=unit, logged_by=by, held_on=LAST - DAY)
@@ -122,7 +122,7 @@ def test_weeks_around_new_year_follow_iso_numbering(session: Session) -> None:
     }
 
 
-def test_one_run_counts_at_most_max_weeks(session: Session) -> None:
+def test_number_of_weeks_counted_per_run_is_limited(session: Session) -> None:
     log_todays_report(session, logged_by="a", held_on=date(2015, 1, 1))
 
     assert len(weeks_to_count(session, NOW)) == MAX_WEEKS
@@ -139,7 +139,7 @@ def test_moved_unit_is_counted_under_its_new_parent(session: Session) -> None:
     }
 
 
-def test_only_volunteer_reports_for_past_weeks_trigger_recount(session: Session) -> None:
+def test_week_is_recounted_only_when_volunteer_reports_late(session: Session) -> None:
     log_todays_report(session, logged_by="a", held_on=TODAY)
     log_todays_report(session, logged_by="a", held_on=date(2026, 11, 16))
     log_todays_report(session, held_on=LAST)
@@ -158,7 +158,7 @@ def service(database: Database, monkeypatch: pytest.MonkeyPatch) -> Any:
     return instance
 
 
-def test_count_job_recovers_after_database_outage(
+def test_weekly_counting_resumes_after_database_outage(
     service: Any, database: Database, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     with database.transaction() as session:

@@ -25,7 +25,7 @@ def run_yearly_count(session: Session, year: int = 2026) -> dict[str, tuple[int,
     return {row["unit"]: (row["volunteers"], row["workplaces"], row["version"]) for row in events}
 
 
-def test_each_volunteer_and_workplace_counts_once_per_unit(session: Session) -> None:
+def test_volunteers_and_workplaces_are_counted_once_per_unit(session: Session) -> None:
     for name in ("Hamnen", "Skolan"):
         make_workplace(session, name, "SE")
     log_todays_report(session, unit="1280", logged_by="a", workplace="Hamnen")

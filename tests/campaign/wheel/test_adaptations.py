@@ -76,9 +76,7 @@ def test_adaptation_applies_to_unit_and_its_descendants(
     assert (untouched.title, untouched.adapted_by) == ("Temamöte i mars", None)
 
 
-def test_adaptation_of_nearest_unit_overrides_ancestors(
-    session: Session, only_entry: WheelEntry
-) -> None:
+def test_entry_uses_adaptation_from_nearest_unit(session: Session, only_entry: WheelEntry) -> None:
     adapt(session, only_entry, "skane", title="Skånes", dropped=True)
     adapt(session, only_entry, "1280", from_on=date(2027, 3, 10))
 

@@ -31,7 +31,7 @@ def change(session: Session, changed: Wheel, **changes: Any) -> None:
     change_wheel(session, unit_tree_of(session), changed, WheelChange(**changes))
 
 
-def test_create_request_can_be_replayed_after_wheel_is_updated(session: Session) -> None:
+def test_wheel_creation_can_be_replayed_after_wheel_is_edited(session: Session) -> None:
     request = wheel_request()
     created = session.get_one(Wheel, plan_wheel(session, unit_tree_of(session), request)[0].id)
     make_entry(session, created.id)
@@ -74,7 +74,7 @@ def test_invalid_change_to_dates_or_phases_is_rejected(
     change(session, created, phases=PHASES[:1])
 
 
-def test_copy_is_idempotent_after_source_wheel_changes(session: Session) -> None:
+def test_copying_is_idempotent_even_if_original_wheel_has_changed(session: Session) -> None:
     created = make_wheel(session)
     request = next_wheel_request()
     copied = copy_wheel(session, unit_tree_of(session), created.id, request)[0].id

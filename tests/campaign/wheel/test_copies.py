@@ -50,7 +50,7 @@ def test_copied_entries_use_latest_template_versions(session: Session) -> None:
     assert (copied.units, copied.unit_kind, copied.phase) == (["SE"], "branch", "Lyssna")
 
 
-def test_wheel_can_be_copied_to_next_year_with_conference(session: Session) -> None:
+def test_wheel_can_be_given_a_conference_when_copied(session: Session) -> None:
     conference = make_wheel_activity(
         session, unit="SE", kind="conference", open=False, closed_reason="Ombud"
     )

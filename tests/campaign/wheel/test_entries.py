@@ -86,7 +86,7 @@ def test_validation_error_names_the_invalid_field(
     assert set(refused.value.errors) == {field}
 
 
-def test_entry_requires_visible_template_with_material(session: Session) -> None:
+def test_entry_cannot_use_hidden_or_empty_template(session: Session) -> None:
     plan = make_wheel(session, unit="skane")
     bare = make_template(session, material=None, links=[])
     foreign = make_template(session, unit="0180")

@@ -64,7 +64,7 @@ def progress_counts(session: Session, plan: Wheel, unit: str) -> dict[str, dict[
     }
 
 
-def test_activity_counts_roll_up_to_parent_units(session: Session, plan: Wheel) -> None:
+def test_activities_are_also_counted_for_parent_units(session: Session, plan: Wheel) -> None:
     skane = {
         "entries": 2,
         "planned": 2,
@@ -105,9 +105,7 @@ def test_dropped_entries_are_counted_by_unit(session: Session, plan: Wheel) -> N
     }
 
 
-def test_unit_plan_shows_adapted_entries_with_activity_counts(
-    session: Session, plan: Wheel
-) -> None:
+def test_plan_is_shown_as_adapted_by_the_unit(session: Session, plan: Wheel) -> None:
     unit_tree = unit_tree_of(session)
     branches = entry_by_title(session, plan, "Torgmöte")
     request = adaptation_request(title="Torgmöte på Möllan", material="Vår egen text")

@@ -160,7 +160,7 @@ def test_wheel_can_be_published_once_it_has_entries(campaign: Running) -> None:
     assert send(campaign, "GET", f"{path}?unit=0180")[0] == 422
 
 
-def test_adoption_report_counts_planned_activities(campaign: Running) -> None:
+def test_planned_activities_are_counted_in_wheel_adoption_report(campaign: Running) -> None:
     path, entry, _ = publish_new_wheel(campaign)
     body = {
         "unit": "1280",

@@ -71,7 +71,7 @@ def workplace_names(
     return names if page.next is None else names + workplace_names(session, unit, limit, page.next)
 
 
-def test_workplace_list_includes_ancestor_and_descendant_units(session: Session) -> None:
+def test_workplaces_of_ancestor_and_descendant_units_are_listed(session: Session) -> None:
     for name, unit in (("Å", "1280"), ("Bruket", "skane"), ("Cementen", "0180"), ("Ägg", "1281")):
         make_workplace(session, name, unit)
 

@@ -69,7 +69,7 @@ def stored(session: Session) -> list[dict[str, Any]]:
     return [dict(row._mapping) for row in session.execute(select(table).order_by(table.c.name))]
 
 
-def test_insert_ignore_skips_duplicates_and_returns_new_keys(kept: Database) -> None:
+def test_insert_ignore_returns_only_keys_of_new_rows(kept: Database) -> None:
     with kept.transaction() as session:
         assert insert_ignore(session, Kept, [OTHER], "name") == {"null"}
         assert insert_ignore(session, Kept, [ROW, {**OTHER, "number": 1}], "name") == {ROW["name"]}
@@ -85,7 +85,7 @@ def test_insert_all_stores_rows_unchanged(kept: Database) -> None:
         assert {row["name"]: row for row in stored(session)} == {ROW["name"]: ROW, "null": OTHER}
 
 
-def test_increment_all_adds_and_upsert_all_overwrites(kept: Database) -> None:
+def test_existing_row_can_be_incremented_or_overwritten(kept: Database) -> None:
     changed = {**OTHER, "sealed": b"\\x00", "note": "\\n", "words": ["ny"]}
     with kept.transaction() as session:
         increment_all(session, Kept, [OTHER], "number")

@@ -104,7 +104,7 @@ def test_sqlite_files_are_readable_only_by_owner(tmp_path: Path, is_new: bool) -
         assert [file.stat().st_mode & 0o777 for file in tmp_path.iterdir()] == [0o600] * 3
 
 
-def test_sqlite_transaction_yields_only_after_its_time_slice(
+def test_sqlite_transaction_does_not_yield_until_time_slice_ends(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     clock = Mock(**{"monotonic.return_value": 1.0})

@@ -58,7 +58,7 @@ def words(outcomes: list[Outcome[Thing]]) -> list[str]:
     ]
 
 
-def test_reused_id_conflicts_unless_request_is_identical() -> None:
+def test_id_cannot_be_reused_for_a_different_request() -> None:
     shelf = Shelf()
     assert words(shelf.create((ONE, "a"), (TWO, "b"))) == ["created", "created"]
     assert words(shelf.create((ONE, "a"), (TWO, "c"), (THREE, "d"))) == [
@@ -102,7 +102,7 @@ def test_valid_item_can_reuse_id_of_rejected_item() -> None:
     assert words(shelf.create((ONE, "b"), (ONE, "a"))) == ["Invalid", "created"]
 
 
-def test_insert_error_is_reported_for_each_identical_request() -> None:
+def test_duplicate_of_failed_item_gets_the_same_error() -> None:
     shelf = Shelf()
     shelf.unwanted = {"a"}
     outcomes = shelf.create((ONE, "a"), (TWO, "b"), (ONE, "a"), (ONE, "c"))

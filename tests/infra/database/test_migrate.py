@@ -92,7 +92,7 @@ def test_concurrent_and_repeated_migrations_succeed(
     assert failures == []
 
 
-def test_migration_backs_off_instead_of_deadlocking_a_request(
+def test_migration_does_not_deadlock_with_concurrent_request(
     tmp_path: Path, request: pytest.FixtureRequest, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     database = Database(database_url("postgresql", "training", tmp_path, request), "training")

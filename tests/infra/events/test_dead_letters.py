@@ -90,7 +90,9 @@ def test_failed_manual_retry_does_not_restart_automatic_retries(
     assert after.first_failed_at == before.first_failed_at < before.failed_at < after.failed_at
 
 
-def test_manual_retry_counts_as_a_scheduled_attempt(database: Database, takes: Takes) -> None:
+def test_failed_manual_retry_advances_the_backoff_schedule(
+    database: Database, takes: Takes
+) -> None:
     kept(database, takes, 1)
     due(database, Selection())
     takes.subscription.retry()
@@ -100,7 +102,7 @@ def test_manual_retry_counts_as_a_scheduled_attempt(database: Database, takes: T
     assert letter.retry_at - letter.failed_at == RETRY_DELAYS[1]
 
 
-def test_dead_letter_succeeds_on_retry_after_handler_is_added(
+def test_dead_letter_can_be_retried_once_its_handler_exists(
     database: Database, takes: Takes
 ) -> None:
     (body,) = bodies(database, 1)
@@ -114,7 +116,7 @@ def test_dead_letter_succeeds_on_retry_after_handler_is_added(
     assert letter.set_aside
 
 
-def test_dead_letter_stores_event_type_only_if_well_formed(
+def test_malformed_event_type_is_not_stored_in_dead_letter(
     database: Database, takes: Takes
 ) -> None:
     (body,) = bodies(database, 1)

@@ -42,7 +42,7 @@ def decoded(read: Any, body: bytes) -> Any:
 @example({"id": "urn:uuid:" + ENVELOPE["id"]}, set())
 @example({"position": True}, set())
 @example({"position": 2**53}, set())
-def test_decode_matches_reference_decoder_on_altered_envelopes(
+def test_decoder_agrees_with_reference_decoder_on_altered_envelopes(
     changed: dict[str, Any], left_out: set[str]
 ) -> None:
     envelope = {key: v for key, v in {**ENVELOPE, **changed}.items() if key not in left_out}
@@ -54,5 +54,5 @@ def test_decode_matches_reference_decoder_on_altered_envelopes(
 
 
 @given(st.binary())
-def test_decode_matches_reference_decoder_on_arbitrary_bytes(body: bytes) -> None:
+def test_decoder_agrees_with_reference_decoder_on_arbitrary_bytes(body: bytes) -> None:
     assert decoded(decode, body) == decoded(plain_decode, body)

@@ -106,7 +106,7 @@ def outcome(load: Any, data: Any) -> Any:
 @pytest.mark.parametrize("schema", SCHEMAS, ids=lambda each: f"{each.__module__}.{each.__name__}")
 @tried(100)
 @given(source=st.data())
-def test_fast_schema_matches_marshmallow_results_and_errors(
+def test_fast_schema_behaves_like_plain_marshmallow_schema(
     schema: type[Schema], source: st.DataObject
 ) -> None:
     data = source.draw(data_for(schema))
@@ -115,7 +115,7 @@ def test_fast_schema_matches_marshmallow_results_and_errors(
     assert outcome(fast.load, data) == outcome(plain.load, data)
 
 
-def test_cache_distinguishes_equal_values_of_different_types() -> None:
+def test_validation_cache_does_not_confuse_true_with_1() -> None:
     schema = make_fast(Data.from_dict({"count": Count(), "open": Flag()})())
     assert schema.load({"count": 1, "open": True}) == {"count": 1, "open": True}
     for data in ({"count": True}, {"count": 1.0}, {"open": 1}):
@@ -145,5 +145,5 @@ class Checked(Data):
 
 
 @pytest.mark.parametrize("schema", [Hooked(), Checked()])
-def test_make_fast_skips_schemas_that_have_hooks(schema: Schema) -> None:
+def test_schema_with_hooks_is_not_optimised(schema: Schema) -> None:
     assert make_fast(schema) is schema

@@ -50,7 +50,7 @@ def read_all(pump: FeedReader) -> None:
     assert pump.behind() == []
 
 
-def test_reader_lets_requests_run_between_batches(database: Database) -> None:
+def test_reader_yields_to_other_threads_between_batches(database: Database) -> None:
     takes, steps = Takes(database), list[str]()
     takes.subscription.add(Handler(TYPE, ThingData(), lambda *_: steps.append("batch")))
     published(database, 1, 2, 3)
@@ -103,7 +103,7 @@ def test_new_event_type_is_backfilled_when_reader_is_behind(database: Database) 
     assert takes.taken == [1]
 
 
-def test_old_events_of_newly_subscribed_type_count_as_lag(
+def test_lag_includes_old_events_of_newly_subscribed_type(
     database: Database,
 ) -> None:
     takes = Takes(database)
@@ -133,7 +133,7 @@ def test_reader_finishes_even_if_feed_keeps_growing(database: Database) -> None:
     assert pump.behind() == []
 
 
-def test_filtered_read_stops_at_scan_limit(
+def test_feed_is_not_searched_beyond_the_scan_limit(
     database: Database, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setattr(feed_table, "SCAN_POSITIONS", 3)
@@ -158,7 +158,7 @@ def test_large_lag_is_estimated_from_all_remaining_events(
     assert report.sources[0].behind_events == 7
 
 
-def test_versioned_routing_key_survives_render_and_parse(
+def test_event_name_keeps_its_version_when_page_is_serialised(
     database: Database,
 ) -> None:
     with database.transaction() as session:

@@ -15,12 +15,12 @@ def marked(database: Database, *positions: int, epoch: str = "e") -> list[int]:
     return [one.position for one in fresh]
 
 
-def test_mark_handled_returns_each_event_only_once(database: Database) -> None:
+def test_event_can_be_marked_handled_only_once(database: Database) -> None:
     assert marked(database, 3, 1, 3) == [3, 1]
     assert marked(database, 1, 2, 3, 4) == [2, 4]
 
 
-def test_duplicates_are_detected_at_bitmap_block_boundaries(database: Database) -> None:
+def test_duplicates_are_detected_at_edges_of_bitmap_blocks(database: Database) -> None:
     edges = (1, 1024, 1025, 2048, 2049, 16_000_000)
     assert marked(database, *edges) == list(edges)
     assert marked(database, *edges) == []

@@ -29,7 +29,7 @@ def test_handled_events_are_tracked_per_subscription_and_epoch(database: Databas
     assert marked(database, "another", 2, 9) == []
 
 
-def test_last_positions_returns_highest_handled_position_per_feed(database: Database) -> None:
+def test_highest_handled_position_is_returned_for_each_feed(database: Database) -> None:
     mark(database, "sub", 3, 1500, 7)
     mark(database, "sub", 1, 2048, epoch="f")
     mark(database, "another", 9999)
@@ -41,7 +41,7 @@ def test_last_positions_returns_highest_handled_position_per_feed(database: Data
         assert inbox.last_positions(session, "a third") == {}
 
 
-def test_merge_marks_keeps_existing_deduplication_marks(database: Database) -> None:
+def test_handled_events_stay_handled_after_marks_are_merged(database: Database) -> None:
     mark(database, "copy", 1, 2, 1025)
     mark(database, "sub", 2, 3)
     for _ in range(2):

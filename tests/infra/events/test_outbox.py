@@ -77,7 +77,7 @@ def test_event_carries_correlation_causation_and_trace_ids(database: Database) -
     assert second.correlation_id == "request-1"
 
 
-def test_anonymous_event_hides_its_origin_and_time_of_day(database: Database) -> None:
+def test_anonymous_event_has_no_tracing_ids_or_exact_time(database: Database) -> None:
     (cause,) = published(database, 1)
     about = Context("request-1", "cause", "00-trace")
     with working_on(about), database.transaction() as session:
@@ -108,7 +108,7 @@ def test_envelope_follows_cloudevents_format(
         assert part in body
 
 
-def test_feed_read_can_skip_counting_pending_events(database: Database) -> None:
+def test_feed_can_be_read_without_counting_pending_events(database: Database) -> None:
     published(database, 1)
     with database.transaction() as session:
         outbox.append(session, ThingHappened(2), ThingHappened(3))

@@ -87,7 +87,9 @@ def test_changed_partition_size_applies_only_to_new_partitions(
 
 
 @on_postgresql
-def test_concurrent_sequencing_across_partitions_leaves_no_gaps(database: Database) -> None:
+def test_positions_have_no_gaps_when_assigned_concurrently_across_partitions(
+    database: Database,
+) -> None:
     each = 400
 
     def produce(name: int) -> None:
@@ -121,7 +123,7 @@ def test_creating_partition_does_not_block_readers_or_writers(
 
 
 @on_postgresql
-def test_feed_reads_scan_only_the_needed_partitions(
+def test_only_needed_partitions_are_scanned_when_reading_feed(
     database: Database, takes: Takes, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setattr("infra.events.lag_report.GAP_WINDOW", 10)

@@ -11,7 +11,7 @@ from tests.infra.samples import ThingHappened
 from tests.process import eventually
 
 
-def test_relay_publishes_between_batches_of_a_large_backlog(
+def test_large_backlog_is_published_batch_by_batch(
     database: Database, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setattr(relay, "SEQUENCE_LIMIT_SECONDS", 0.0)

@@ -68,7 +68,7 @@ def run(database: Database, *outcomes: Exception | None) -> list[float]:
     return running._signal
 
 
-def test_backoff_grows_with_failures_and_resets_on_success(
+def test_backoff_grows_until_publishing_succeeds(
     quiet: Database,
 ) -> None:
     failure = ConnectionError("away")
@@ -90,7 +90,7 @@ def test_committing_an_event_wakes_the_relay(quiet: Database) -> None:
     assert waiting._signal.woken
 
 
-def test_stop_wakes_the_relay(quiet: Database) -> None:
+def test_relay_is_woken_when_asked_to_stop(quiet: Database) -> None:
     waiting = Relay(quiet)
     waiting.stop()
     assert waiting._signal.woken

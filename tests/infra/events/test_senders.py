@@ -62,7 +62,7 @@ def test_forged_event_does_not_block_genuine_event(
     assert takes.taken == [1]
 
 
-def test_event_whose_source_and_type_disagree_is_rejected(database: Database, takes: Takes) -> None:
+def test_event_is_rejected_if_source_contradicts_type(database: Database, takes: Takes) -> None:
     (body,) = bodies(database, 1)
     receive(takes, changed(body, source="/training"), TYPE)
     receive(takes, changed(body, source="/training", data={}), TYPE)

@@ -15,7 +15,7 @@ def test_redelivered_batch_is_handled_once(database: Database, takes: Takes) -> 
     assert takes.taken == [1, 2, 3]
 
 
-def test_poison_event_is_dead_lettered_and_others_are_handled(
+def test_poison_event_does_not_block_the_rest_of_its_batch(
     database: Database, takes: Takes
 ) -> None:
     takes.poison = {13}
@@ -27,7 +27,7 @@ def test_poison_event_is_dead_lettered_and_others_are_handled(
     assert letter.retry_at is not None
 
 
-def test_dead_letter_is_retried_when_due_and_then_deleted(database: Database, takes: Takes) -> None:
+def test_dead_letter_is_deleted_after_successful_retry(database: Database, takes: Takes) -> None:
     takes.poison = {1}
     takes.subscription.process(bodies(database, 1))
     assert takes.subscription.retry() == 0
@@ -68,7 +68,7 @@ def test_retry_of_already_handled_event_has_no_effect(database: Database, takes:
     assert letters(database) == []
 
 
-def test_commit_counter_increases_only_on_retry(database: Database, takes: Takes) -> None:
+def test_commit_counter_is_incremented_only_by_retries(database: Database, takes: Takes) -> None:
     first, second = bodies(database, 1, 2)
     takes.poison = {1}
     takes.subscription.process([first])
@@ -91,7 +91,7 @@ def test_commit_counter_increases_only_on_retry(database: Database, takes: Takes
         (b'{"id":"x"}', "the envelope is wrong"),
     ],
 )
-def test_undecodable_message_is_stored_unchanged_and_not_retried(
+def test_undecodable_message_is_dead_lettered_without_retry(
     database: Database, takes: Takes, body: bytes, reason: str
 ) -> None:
     takes.subscription.process([body, *bodies(database, 1)])

@@ -60,7 +60,7 @@ def test_rendered_calendar_survives_a_round_trip() -> None:
     assert plain(window, "DTSTAMP") == datetime(2027, 3, 10, tzinfo=UTC)
 
 
-def test_day_when_summer_time_starts_lasts_23_hours() -> None:
+def test_first_day_of_summer_time_has_23_hours() -> None:
     text = render("1280", "Malmö", TODAY, (MEETING,))
     _, (meeting,) = read(text)
     starts, ends = plain(meeting, "DTSTART"), plain(meeting, "DTEND")
@@ -85,7 +85,7 @@ def test_vtimezone_matches_the_time_zone_database() -> None:
                     assert local.replace(tzinfo=told).utcoffset() == expected, local
 
 
-def test_lines_fold_at_75_bytes_and_end_with_crlf() -> None:
+def test_long_lines_are_folded_at_75_bytes() -> None:
     long = MEETING._replace(title="Å" * 200)
     text = render("1280", "Ö" * 100, TODAY, (long,))
 

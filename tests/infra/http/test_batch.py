@@ -39,7 +39,7 @@ def test_results_keep_their_order_across_chunks() -> None:
     assert (response.created, response.exists) == (PART_ITEMS + 1, PART_ITEMS)
 
 
-def test_items_report_one_error_each_after_first_100_errors() -> None:
+def test_errors_are_limited_to_one_per_item_after_first_100() -> None:
     bad = {str(number): number for number in range(8)}
     good = [{"number": 0}] * PART_ITEMS
     response = store([*[bad] * 11, *good, bad, bad])

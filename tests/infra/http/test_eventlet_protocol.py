@@ -28,7 +28,9 @@ def disconnected(connections: list[Any]) -> list[bool]:
     return [connection.disconnected for connection in connections]
 
 
-def test_oldest_pending_connection_is_dropped_above_limit(connections: list[Any]) -> None:
+def test_oldest_pending_connection_is_dropped_when_limit_is_exceeded(
+    connections: list[Any],
+) -> None:
     pending = PendingRequests()
     for connection in connections:
         pending.add(connection)
@@ -36,7 +38,7 @@ def test_oldest_pending_connection_is_dropped_above_limit(connections: list[Any]
 
 
 @pytest.mark.parametrize("proceed", [PendingRequests.remove, PendingRequests.add])
-def test_connection_that_sent_its_request_is_not_dropped(
+def test_connection_is_not_dropped_once_its_request_arrives(
     connections: list[Any], proceed: Callable[[PendingRequests, Any], None]
 ) -> None:
     pending = PendingRequests()
@@ -57,7 +59,7 @@ def test_pending_connection_is_dropped_after_timeout(
     assert disconnected(connections) == [True, False, False]
 
 
-def test_many_small_body_reads_do_not_block_other_threads() -> None:
+def test_reading_body_bytewise_does_not_block_other_threads() -> None:
     others: list[int] = []
     eventlet.spawn(others.append, 1)
     reader = BodyReader(BytesIO(b"x" * 1000))

@@ -101,7 +101,7 @@ def test_non_object_json_body_returns_422(system: System, body: bytes) -> None:
     assert problem(post(system, body), 422)["errors"] == {"body": ["Invalid input type."]}
 
 
-def test_oversized_body_returns_413_and_service_stays_up(system: System) -> None:
+def test_oversized_body_returns_413(system: System) -> None:
     problem(post(system, b" " * 50_000_000), 413)
     assert post(system, b"{}").status_code == 422
 
@@ -110,7 +110,7 @@ def test_oversized_chunked_body_returns_413(system: System) -> None:
     problem(post(system, (b" " * 100_000 for _ in range(60))), 413)
 
 
-def test_uploads_get_503_when_body_memory_is_exhausted(system: System) -> None:
+def test_upload_returns_503_when_memory_budget_is_exhausted(system: System) -> None:
     size = 5_000_000
     beginning = (
         "POST /conversations/batch HTTP/1.1\r\nHost: slow\r\nContent-Type: application/json\r\n"
@@ -132,7 +132,7 @@ def test_form_body_returns_415(system: System, kind: str) -> None:
     problem(post(system, b"unit=1280", **{"Content-Type": kind}), 415)
 
 
-def test_batch_route_has_larger_body_limit_than_single_route(system: System) -> None:
+def test_batch_route_accepts_larger_bodies_than_other_routes(system: System) -> None:
     detail = problem(post(system, b" " * (SMALL_BODY + 1)), 413)["detail"]
     assert str(SMALL_BODY) in detail
     batch = {"items": [REPORT], "note": " " * SMALL_BODY}
@@ -166,13 +166,13 @@ def test_responses_have_cache_and_security_headers(system: System) -> None:
     assert "'unsafe-inline'" not in page.headers["Content-Security-Policy"].split("style-src")[0]
 
 
-def test_panel_survey_answer_is_limited_to_2_kb(system: System) -> None:
+def test_oversized_survey_answer_returns_413(system: System) -> None:
     url = system.url("membership") + "/panel/answers"
     problem(requests.post(url, json={"token": " " * 2000}, timeout=90), 413)
     problem(requests.post(url, json={"token": " " * 1000}, timeout=90), 422)
 
 
-def test_unknown_path_returns_404_and_wrong_method_405(system: System) -> None:
+def test_unknown_path_or_method_returns_404_or_405(system: System) -> None:
     problem(system.call("GET", "campaign", "/nothing"), 404)
     problem(system.call("DELETE", "campaign", "/conversations"), 405)
     problem(system.call("POST", "campaign", "/conversations/not-a-uuid/void", {}), 404)
@@ -268,7 +268,7 @@ def test_district_token_can_write_in_its_branches(system: System) -> None:
     assert system.call("POST", "campaign", "/conversations", REPORT, token).status_code == 201
 
 
-def test_feed_requires_party_wide_token_with_events_scope(system: System) -> None:
+def test_feed_rejects_token_with_wrong_scope_or_unit(system: System) -> None:
     problem(system.call("GET", "campaign", "/events", token=system.token("campaign:read")), 403)
     district = system.token("events:read", "skane")
     problem(system.call("GET", "campaign", "/events", token=district), 403)
@@ -301,7 +301,7 @@ def test_feed_can_be_filtered_by_event_name(system: System) -> None:
     assert "names" in problem(invalid, 422)["errors"]
 
 
-def test_request_id_is_echoed_and_copied_to_event(system: System) -> None:
+def test_request_id_is_copied_to_response_and_event(system: System) -> None:
     url = system.url("campaign") + "/conversations"
     headers = {
         "Authorization": f"Bearer {system.token()}",

@@ -26,7 +26,7 @@ def request_with(**headers: str) -> HttpRequest:
     return HttpRequest(EnvironBuilder(headers={"X-Other": "x", **named}).get_environ())
 
 
-def test_load_headers_ignores_case_and_undeclared_headers() -> None:
+def test_declared_headers_are_loaded_regardless_of_case() -> None:
     assert load_headers(SampleHeaders, request_with(x_how="so")) == SampleHeaders(
         why=None, how="so"
     )
@@ -47,7 +47,7 @@ def test_header_is_decoded_from_utf8_or_latin1(encoding: str) -> None:
     ("headers", "named"),
     [({}, {"X-How"}), ({"X_How": "far too long"}, {"X-How"}), ({"X_Why": ""}, {"X-How", "X-Why"})],
 )
-def test_error_names_the_invalid_headers(headers: dict[str, str], named: set[str]) -> None:
+def test_invalid_headers_are_named_in_the_error(headers: dict[str, str], named: set[str]) -> None:
     with pytest.raises(Invalid) as refused:
         load_headers(SampleHeaders, request_with(**headers))
 

@@ -30,7 +30,9 @@ def wait_for(expected: float, system: System, at: str, name: str, /, **labels: s
 
 @IN_BOTH_MODES
 @pytest.mark.parametrize("service", SERVICES)
-def test_served_prometheus_metrics_match_documented_ones(system: System, service: str) -> None:
+def test_exposed_prometheus_metrics_are_exactly_those_documented(
+    system: System, service: str
+) -> None:
     found = {name for name in scraped(system, service) if name.startswith("samtal_")}
     goals = {"samtal_goal_value", "samtal_goal_target"}
     documented = {each.name for each in metrics()}

@@ -12,7 +12,7 @@ from tests.example_counts import tried
     st.integers(0, 10**9),
     st.dictionaries(st.text(min_size=1), st.integers(0, 10**7), min_size=1, max_size=40),
 )
-def test_parts_add_up_and_stay_close_to_exact_shares(whole: int, weights: dict[str, int]) -> None:
+def test_rounded_shares_add_up_to_the_whole(whole: int, weights: dict[str, int]) -> None:
     total = sum(weights.values())
     parts = apportion(whole, weights)
     assert sum(parts.values()) == (whole if total else 0)

@@ -46,7 +46,7 @@ def look_while_looking(database: Database, known: Units) -> list[int]:
     return [len(tree) for tree in trees]
 
 
-def test_concurrent_request_never_sees_empty_tree_during_first_load(
+def test_tree_never_appears_empty_during_first_load(
     database: Database,
 ) -> None:
     add(database, "SE", "party", None)
@@ -76,7 +76,7 @@ def test_tree_is_reloaded_if_invalidated_while_loading(database: Database) -> No
         assert len(known.tree(session)) == 2
 
 
-def test_side_organisation_is_known_but_excluded_from_subtree(database: Database) -> None:
+def test_side_organisation_is_excluded_from_party_subtree(database: Database) -> None:
     for code, kind, parent in (
         ("SE", "party", None),
         ("skane", "district", "SE"),
@@ -92,7 +92,7 @@ def test_side_organisation_is_known_but_excluded_from_subtree(database: Database
     assert tree.within("ssu", "SE")
 
 
-def test_tree_read_in_old_transaction_is_not_cached(database: Database) -> None:
+def test_stale_tree_from_old_transaction_is_not_cached(database: Database) -> None:
     known = Units()
     add(database, "SE", "party", None)
     with database.read_only() as old:

@@ -85,7 +85,7 @@ def test_read_raises_after_broker_closes_connection(ends: Any) -> None:
     assert not transport.connected
 
 
-def test_body_handler_assembles_message_bodies_from_frames() -> None:
+def test_message_bodies_are_assembled_from_frames() -> None:
     connection = Mock(bytes_recv=0)
     others = Mock()
     bodies: list[tuple[bytes, Address, bool]] = []

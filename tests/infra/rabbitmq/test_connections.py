@@ -30,7 +30,7 @@ def node_asked(*uris: str, times: int = 2) -> list[str]:
     return printed(SCRIPT, ";".join(uris), str(times)).split()
 
 
-def test_connect_skips_down_and_unresponsive_nodes(broker: RabbitServer) -> None:
+def test_unreachable_nodes_are_skipped_when_connecting(broker: RabbitServer) -> None:
     (closed,) = free_ports(1)
     with socket.create_server(("127.0.0.1", 0)) as silent:
         down = f"amqp://guest:guest@127.0.0.1:{closed}/"

@@ -63,7 +63,7 @@ def test_password_is_stored_as_salted_hash() -> None:
     assert users.hashed("open sesame") != users.hashed("open sesame")
 
 
-def test_broker_definitions_create_only_users_with_passwords(tmp_path: Path) -> None:
+def test_user_without_password_is_not_created(tmp_path: Path) -> None:
     (tmp_path / "atlas").write_text("open sesame\n", encoding="utf-8")
     arguments = ["broker-definitions", "--passwords", str(tmp_path)]
     document = json.loads(samtal([*arguments, "--subscriber", "atlas"], tmp_path, {}).stdout)

@@ -104,7 +104,7 @@ def test_only_keys_in_the_jwks_are_accepted(tmp_path: Path) -> None:
             tokens.caller(f"Bearer {token}")
 
 
-def test_token_is_accepted_only_by_services_it_names() -> None:
+def test_token_is_rejected_by_services_outside_its_audience() -> None:
     secrets = Secrets(token_key=TOKEN_KEY)
     token = Tokens(secrets).sign("atlas", "events:read", "SE", 60, ["campaign", "training"])
     for service in ("campaign", "training"):

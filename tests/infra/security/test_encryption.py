@@ -17,7 +17,7 @@ def test_encrypted_data_can_be_decrypted() -> None:
     assert Cipher([OLD]).decrypt(encrypted) == person
 
 
-def test_first_key_encrypts_and_older_key_still_decrypts() -> None:
+def test_old_data_can_be_decrypted_after_key_is_added() -> None:
     before = Cipher([OLD]).encrypt({"name": "x"})
 
     both = Cipher([NEW, OLD])
@@ -31,7 +31,7 @@ def test_wrong_key_cannot_decrypt() -> None:
         Cipher([NEW]).decrypt(Cipher([OLD]).encrypt({"name": "x"}))
 
 
-def test_rotate_reencrypts_only_data_under_older_keys() -> None:
+def test_rotation_reencrypts_only_data_encrypted_with_old_key() -> None:
     before, after = Cipher([OLD]).encrypt({"name": "x"}), Cipher([NEW]).encrypt({"name": "y"})
     both = Cipher([NEW, OLD])
 

@@ -40,7 +40,7 @@ def test_service_cannot_override_a_feature_attribute() -> None:
 
 
 @pytest.mark.parametrize("name", ["areas", "read_gauges"])
-def test_same_name_in_two_features_is_rejected(name: str) -> None:
+def test_two_features_cannot_define_the_same_attribute(name: str) -> None:
     features = feature(name), feature(name)
     with pytest.raises(TypeError, match=f"both define {name}"):
         type("Both", features, {})

@@ -26,7 +26,7 @@ class LatePart(DependencyProvider):
 
 
 @pytest.mark.parametrize("work", ["call", "thread"])
-def test_work_during_startup_waits_for_all_dependencies(
+def test_work_is_delayed_until_all_dependencies_have_started(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch, work: str
 ) -> None:
     class Slow:

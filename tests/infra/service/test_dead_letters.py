@@ -143,7 +143,7 @@ def test_invalid_event_stays_a_dead_letter_until_discarded(site: Site) -> None:
     assert site.letters() == []
 
 
-def test_discard_logs_the_caller_but_not_the_body(site: Site) -> None:
+def test_discarding_is_logged_without_the_message_body(site: Site) -> None:
     site.offer(poison.event(**WRONG, note="nobody may read this"))
     site.kept()
     site.call("POST", "/discard", {"type": LOGGED})

@@ -20,11 +20,11 @@ def config(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Config:
     return replace(found, addresses=dict.fromkeys(found.addresses, "127.0.0.1:0"))
 
 
-def test_check_passes_with_free_ports_and_disk_space(config: Config) -> None:
+def test_preflight_passes_when_ports_and_disk_space_are_available(config: Config) -> None:
     preflight.check(config, ["metrics"])
 
 
-def test_busy_port_error_names_address_and_service(config: Config) -> None:
+def test_busy_port_is_reported_with_address_and_service(config: Config) -> None:
     with socket.create_server(("127.0.0.1", 0)) as other:
         address = f"127.0.0.1:{other.getsockname()[1]}"
         busy = replace(config, addresses={**config.addresses, "metrics": address})
@@ -43,7 +43,9 @@ def test_port_in_time_wait_counts_as_free(config: Config) -> None:
     preflight.check(replace(config, listen=f"127.0.0.1:{port}"), ["metrics"])
 
 
-def test_full_disk_error_names_the_folder(config: Config, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_full_disk_is_reported_with_folder_path(
+    config: Config, monkeypatch: pytest.MonkeyPatch
+) -> None:
     monkeypatch.setattr(preflight, "MIN_FREE_MB", 10**12)
     with pytest.raises(ConfigError, match=f"the disk of {config.home} has .* MB free"):
         preflight.check(config, ["metrics"])
@@ -58,9 +60,7 @@ def test_unwritable_home_folder_is_rejected(
         preflight.check(config, ["metrics"])
 
 
-def test_home_path_pointing_to_file_raises_config_error(
-    tmp_path: Path, monkeypatch: pytest.MonkeyPatch
-) -> None:
+def test_home_folder_cannot_be_a_file(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     (tmp_path / "file").write_text("")
     monkeypatch.setenv("SAMTAL_HOME", str(tmp_path / "file"))
     with pytest.raises(ConfigError, match="Set SAMTAL_HOME to a folder"):

@@ -16,7 +16,7 @@ def test_single_line_text_rejects_line_breaks_and_control_characters(end: str) -
         LINE.deserialize(f"Öppet{end}möte")
 
 
-def test_multiline_text_allows_only_newline_and_tab_control_characters() -> None:
+def test_multiline_text_rejects_control_characters_except_newline_and_tab() -> None:
     text = "Ett\r\nTvå\n\tTre"
     assert LINES.deserialize(text) == text
     for character in NEVER:

@@ -23,7 +23,7 @@ def void(database: Database, assignment_id: UUID) -> bool:
         return void_assignment(session, assignment_id)[1]
 
 
-def test_voiding_assignment_frees_elected_post_for_another_member(
+def test_elected_post_can_be_refilled_after_assignment_is_voided(
     database: Database, vault: Vault
 ) -> None:
     holder, successor = seed_member(database, vault), seed_member(database, vault)
@@ -45,7 +45,7 @@ def test_voiding_assignment_frees_elected_post_for_another_member(
         assert first_assignment_day(session, holder) is None
 
 
-def test_first_flag_moves_to_next_assignment_after_voiding(
+def test_next_assignment_becomes_first_when_first_is_voided(
     database: Database, vault: Vault
 ) -> None:
     holder = seed_member(database, vault)

@@ -87,7 +87,7 @@ def test_assignment_is_stored_and_published(database: Database, vault: Vault) ->
     ]
 
 
-def test_ending_assignment_publishes_event(database: Database, vault: Vault) -> None:
+def test_event_is_published_when_assignment_ends(database: Database, vault: Vault) -> None:
     assignment, _ = create_assignment(
         database, assignment_request(seed_member(database, vault), role="mentor")
     )
@@ -102,7 +102,9 @@ def test_ending_assignment_publishes_event(database: Database, vault: Vault) -> 
     assert (data["first"], data["days_since_joined"]) == (True, 26)
 
 
-def test_only_one_assignment_per_member_is_flagged_first(database: Database, vault: Vault) -> None:
+def test_only_one_assignment_per_member_is_marked_as_first(
+    database: Database, vault: Vault
+) -> None:
     holder, other = seed_member(database, vault), seed_member(database, vault)
     create_assignment(database, assignment_request(holder))
     create_assignment(database, assignment_request(holder, started_on=JOINED))
@@ -128,7 +130,7 @@ def test_repeated_request_is_idempotent(database: Database, vault: Vault) -> Non
     "other",
     [{"unit": "skane"}, {"role": "mentor"}, {"area": "Norr"}, {"started_on": JOINED}],
 )
-def test_reusing_id_with_different_fields_conflicts(
+def test_id_cannot_be_reused_with_different_fields(
     database: Database, vault: Vault, other: dict[str, Any]
 ) -> None:
     request = assignment_request(seed_member(database, vault))
@@ -140,7 +142,9 @@ def test_reusing_id_with_different_fields_conflicts(
     assert len(published_events(database)) == 1
 
 
-def test_ending_twice_conflicts_only_if_dates_differ(database: Database, vault: Vault) -> None:
+def test_assignment_cannot_be_ended_again_with_different_date(
+    database: Database, vault: Vault
+) -> None:
     assignment, _ = create_assignment(database, assignment_request(seed_member(database, vault)))
     end(database, assignment, LATER)
 
@@ -163,7 +167,7 @@ def test_end_date_must_be_between_start_date_and_today(
     assert len(published_events(database)) == 1
 
 
-def test_ending_unknown_id_raises_not_found(database: Database) -> None:
+def test_unknown_assignment_cannot_be_ended(database: Database) -> None:
     with pytest.raises(NotFound), database.transaction() as session:
         end_assignment(session, uuid4(), LATER)
 
@@ -296,7 +300,9 @@ def listed_ids(database: Database, **query: Any) -> list[UUID]:
         return [each.id for each in page.items]
 
 
-def test_list_filters_by_unit_role_member_and_state(database: Database, vault: Vault) -> None:
+def test_assignments_can_be_filtered_by_unit_role_member_and_state(
+    database: Database, vault: Vault
+) -> None:
     holder = seed_member(database, vault)
     first, _ = create_assignment(database, assignment_request(holder))
     second, _ = create_assignment(

@@ -141,14 +141,16 @@ def test_non_matching_event_does_not_fulfil_commitment(
     assert fulfilled_on(small_database, unit, key) is None
 
 
-def test_late_goal_event_fulfils_commitment_for_previous_year(small_database: Database) -> None:
+def test_event_about_previous_year_fulfils_commitment_for_that_year(
+    small_database: Database,
+) -> None:
     handle(small_database, status_changed("norr", "missed", year=2024))
 
     assert fulfilled_on(small_database, "SE", "campaign.break_down") is None
     assert fulfilled_on(small_database, "SE", "campaign.break_down", 2024) == date(2024, 12, 31)
 
 
-def test_voiding_all_conversations_reopens_commitment(small_database: Database) -> None:
+def test_commitment_is_reopened_when_all_conversations_are_voided(small_database: Database) -> None:
     handle(
         small_database,
         conversation_logged(),
@@ -188,7 +190,9 @@ def test_fulfilment_does_not_depend_on_event_order(small_database: Database) -> 
         assert fulfilled_on(small_database, "0001", "campaign.run", day.year) == day
 
 
-def test_voiding_conversation_keeps_manually_fulfilled_commitment(small_database: Database) -> None:
+def test_manually_fulfilled_commitment_stays_fulfilled_when_conversation_is_voided(
+    small_database: Database,
+) -> None:
     with small_database.transaction() as session:
         fulfil_commitment(session, load_tree(session), "0001", "campaign.run", LATER)
 
@@ -223,7 +227,7 @@ def test_commitment_is_fulfilled_while_required_role_is_filled(
     assert fulfilled_on(database, "1280", key, 2024) == STARTED
 
 
-def test_weak_areas_commitment_is_fulfilled_by_district_follow_up(
+def test_follow_up_by_district_fulfils_commitment_on_weak_areas(
     small_database: Database, vault: Vault
 ) -> None:
     request = FollowUpRequest(id=uuid4(), unit="0001", agreed_on=DAY, until=LATER, text=None)

@@ -37,7 +37,7 @@ def count_fact(database: Database, fact: str, day: date, change: int = 1) -> Non
         count_facts(session, [("0001", fact, day)], change)
 
 
-def test_published_fulfilment_date_is_earliest_activity_date(small_database: Database) -> None:
+def test_commitment_is_fulfilled_on_date_of_earliest_activity(small_database: Database) -> None:
     count_fact(small_database, "open_activity", DAY)
     count_fact(small_database, "open_activity", LATER)
     assert publish_changes(small_database) == [
@@ -74,7 +74,7 @@ def test_branch_activity_publishes_only_branch_commitments(small_database: Datab
     assert publish_changes(small_database) == [("fulfilled", "union.activity", "2025-03-01")]
 
 
-def test_role_commitment_stays_fulfilled_until_last_assignment_ends(
+def test_commitment_stays_fulfilled_while_someone_holds_the_role(
     database: Database, vault: Vault
 ) -> None:
     days = (EARLY, DAY)
@@ -98,7 +98,7 @@ def test_role_commitment_stays_fulfilled_until_last_assignment_ends(
     assert publish_changes(database) == [("reopened", OFFICER, "2025-10-01")]
 
 
-def test_commitment_reopens_when_only_voided_assignment_remains(
+def test_voided_assignment_does_not_keep_commitment_fulfilled(
     database: Database, vault: Vault
 ) -> None:
     requests = [
@@ -115,7 +115,7 @@ def test_commitment_reopens_when_only_voided_assignment_remains(
     assert publish_changes(database) == [("reopened", OFFICER, "2025-03-01")]
 
 
-def test_existing_assignment_is_published_once_marked_as_changed(
+def test_existing_assignment_fulfils_commitment_after_change_is_recorded(
     database: Database, vault: Vault
 ) -> None:
     create_assignment(

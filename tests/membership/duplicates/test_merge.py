@@ -98,7 +98,7 @@ def test_merge_publishes_member_merged_event(database: Database, vault: Vault) -
         assert get_row(session, Member, into.id).status == "member"
 
 
-def test_merge_event_for_current_member_has_no_leaving_date(
+def test_merge_event_omits_leaving_date_for_current_member(
     database: Database, vault: Vault
 ) -> None:
     with database.transaction() as session:
@@ -157,7 +157,9 @@ def test_merge_publishes_one_event_per_membership(database: Database, vault: Vau
     assert moves == [["0114"], ["1280"], ["1282"]]
 
 
-def test_repeated_merge_conflicts_only_if_target_differs(database: Database, vault: Vault) -> None:
+def test_duplicate_cannot_be_merged_again_into_different_member(
+    database: Database, vault: Vault
+) -> None:
     with database.transaction() as session:
         mistake, into, other = (join_in(session, vault) for _ in range(3))
         merge_in(session, vault, mistake.id, into.id)
@@ -266,7 +268,7 @@ def test_registration_stays_idempotent_after_merge(database: Database, vault: Va
     assert (again.status, new) == ("merged", False)
 
 
-def test_personal_number_identifies_surviving_member_after_merge(
+def test_surviving_member_inherits_personal_number_of_duplicate(
     session: Session, vault: Vault
 ) -> None:
     mistake, into = join_in(session, vault, personal_number=NUMBER), join_in(session, vault)
@@ -299,7 +301,7 @@ def test_merge_fails_if_combined_details_match_third_member(
     assert merged(database) == []
 
 
-def test_merge_calls_reassign_functions_once(
+def test_reassignment_hooks_are_called_once_per_merge(
     session: Session, vault: Vault, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     calls: list[tuple[UUID, UUID]] = []
@@ -329,9 +331,7 @@ def test_new_member_can_be_merged_into_former_member(database: Database, vault: 
     assert (data["member_id"], data["joined_on"]) == (str(anew.id), clock.today().isoformat())
 
 
-def test_merge_removes_duplicate_from_probable_match_indexes(
-    session: Session, vault: Vault
-) -> None:
+def test_search_indexes_of_duplicate_are_cleared_on_merge(session: Session, vault: Vault) -> None:
     mistake, into = join_in(session, vault), join_in(session, vault)
     merge_in(session, vault, mistake.id, into.id)
     session.flush()

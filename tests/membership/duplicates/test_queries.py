@@ -93,7 +93,9 @@ def test_three_duplicates_give_three_pairs_at_any_page_size(session: Session, va
         assert duplicate_pairs(session, limit=limit) == pairs
 
 
-def test_value_shared_by_too_many_members_is_ignored(session: Session, vault: Vault) -> None:
+def test_contact_details_shared_by_too_many_members_are_ignored(
+    session: Session, vault: Vault
+) -> None:
     join_all_in(session, vault, *(join_request(**FAMILY) for _ in range(MAX_SHARING)))
     assert len(duplicate_pairs(session)) == MAX_SHARING * (MAX_SHARING - 1) // 2
 
@@ -101,7 +103,9 @@ def test_value_shared_by_too_many_members_is_ignored(session: Session, vault: Va
     assert duplicate_pairs(session) == []
 
 
-def test_limit_on_shared_values_ignores_other_units(session: Session, vault: Vault) -> None:
+def test_members_of_other_units_do_not_affect_duplicate_list(
+    session: Session, vault: Vault
+) -> None:
     join_all_in(session, vault, *(join_request(**FAMILY) for _ in range(MAX_SHARING)))
     before = duplicate_pairs(session, "1280")
 

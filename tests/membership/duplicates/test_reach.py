@@ -78,7 +78,7 @@ def test_duplicate_check_hides_protected_member_from_district_token(membership: 
     assert by_join(membership, member, token_of("skane", "skane", EVERYTHING)) == "stored"
 
 
-def test_erased_person_is_blocked_only_in_their_former_unit(membership: Running) -> None:
+def test_erased_person_is_blocked_from_rejoining_only_in_former_unit(membership: Running) -> None:
     here, there = (post_person(membership, unit=unit, **EXCLUDED) for unit in ("1280", "0180"))
     for body in (here, there):
         assert post(membership, f"/members/{body['id']}/erase", {})[0] == 200
@@ -89,7 +89,7 @@ def test_erased_person_is_blocked_only_in_their_former_unit(membership: Running)
 
 @pytest.mark.parametrize("invent", WAYS)
 @pytest.mark.parametrize("join", [by_join, by_update])
-def test_fake_member_in_branch_cannot_block_party_wide_registration(
+def test_branch_cannot_block_real_registration_by_inventing_member(
     membership: Running, invent: Way, join: Way
 ) -> None:
     body = numbered()
@@ -99,7 +99,7 @@ def test_fake_member_in_branch_cannot_block_party_wide_registration(
     assert [join(membership, real, None) for _ in range(2)] == ["stored", "refused"]
 
 
-def test_erased_fake_member_cannot_block_registration_in_another_unit(membership: Running) -> None:
+def test_erasing_invented_member_does_not_block_registration_elsewhere(membership: Running) -> None:
     body = numbered()
     assert post(membership, "/members", {**body, **EXCLUDED}, token=MALMO)[0] == 201
     assert post(membership, f"/members/{body['id']}/erase", {}, token=MALMO)[0] == 200
@@ -107,7 +107,7 @@ def test_erased_fake_member_cannot_block_registration_in_another_unit(membership
     assert by_join(membership, {**body, "unit": "0180"}, None) == "stored"
 
 
-def test_party_wide_batch_can_update_member_that_branch_registered(membership: Running) -> None:
+def test_party_wide_import_can_update_member_registered_by_branch(membership: Running) -> None:
     body = numbered()
     assert post(membership, "/members", body, token=MALMO)[0] == 201
     batch = {"items": [{**body, "id": None, "unit": "0180"}], "update": True}
@@ -142,7 +142,7 @@ def test_duplicates_across_districts_are_listed_only_at_party_level(membership: 
         ({"joined_on": (clock.today() - timedelta(days=31)).isoformat()}, "joined_on"),
     ],
 )
-def test_welcome_officer_can_register_only_recent_current_members(
+def test_welcome_officer_can_register_only_people_who_joined_recently(
     membership: Running, changes: Row, field: str
 ) -> None:
     token = token_of("officer", "1280", "membership:welcome")
@@ -155,7 +155,9 @@ def test_welcome_officer_can_register_only_recent_current_members(
     assert post(membership, "/members", body, token=token)[0] == 201
 
 
-def test_repeated_registration_does_not_reveal_new_unit_after_transfer(membership: Running) -> None:
+def test_replayed_registration_does_not_reveal_where_member_was_transferred(
+    membership: Running,
+) -> None:
     today = clock.today().isoformat()
     body = {"unit": "1280", "joined_on": today, "source": "digital", "name": "Flytt Ek"}
     body["email"] = "flytt@example.org"

@@ -176,7 +176,7 @@ def test_district_token_is_limited_to_its_district(
     assert status("POST", f"/members/{there['id']}/merge", {"into": here["id"]}) == 403
 
 
-def test_listing_duplicates_needs_personal_scope_and_is_logged(membership: Running) -> None:
+def test_listing_duplicates_is_treated_as_personal_data_access(membership: Running) -> None:
     ids = [post_person(membership, unit="1081", email="du@example.se")["id"] for _ in range(2)]
     token = membership.token("membership:read membership:write")
     path = "/duplicates?unit=1081"

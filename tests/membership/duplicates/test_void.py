@@ -92,9 +92,7 @@ def test_voiding_merge_reopens_assignments_even_if_target_has_left(
         assert [each.id for each in lock_open_assignments(session, anna)] == [task.id]
 
 
-def test_voiding_merge_recomputes_which_assignment_is_first(
-    database: Database, vault: Vault
-) -> None:
+def test_assignment_is_marked_first_after_merge_is_voided(database: Database, vault: Vault) -> None:
     anna, bo = seed_member(database, vault), seed_member(database, vault, phone=None)
     create_assignment(database, assignment_request(anna))
     merge(database, vault, anna, bo)

@@ -58,7 +58,7 @@ def test_members_are_listed_by_earliest_fee_expiry(database: Database, vault: Va
 
 
 @pytest.mark.parametrize(("within", "expected"), [(0, 1), (6, 1), (7, 2), (366, 3)])
-def test_within_parameter_limits_days_until_expiry(
+def test_list_is_limited_to_fees_expiring_within_given_days(
     database: Database, vault: Vault, within: int, expected: int
 ) -> None:
     create_members(database, vault, paid_request(0), paid_request(7), paid_request(200))
@@ -120,7 +120,7 @@ def test_invalid_cursor_is_rejected(database: Database, cursor: str) -> None:
     assert set(refused.value.errors) == {"cursor"}
 
 
-def test_paid_until_accepts_maximum_date(database: Database, vault: Vault) -> None:
+def test_member_paid_until_year_9999_is_not_listed(database: Database, vault: Vault) -> None:
     (member_id,) = create_members(database, vault, join_request(paid_until=date(9999, 12, 31)))
 
     assert member_id not in ids(lapsing_page(database, within=366))

@@ -37,7 +37,7 @@ def record_fee_call(
 @pytest.mark.parametrize(
     ("answer", "days"), [("will_pay", 14), ("later", 7), ("no_reply", 2), ("wants_to_leave", None)]
 )
-def test_answer_determines_when_member_is_called_again(
+def test_date_of_next_call_depends_on_previous_answer(
     database: Database, vault: Vault, answer: str, days: int | None
 ) -> None:
     (member_id,) = create_members(database, vault, paid_request(3))
@@ -55,7 +55,9 @@ def test_answer_determines_when_member_is_called_again(
     assert ids(lapsing_page(database, to_call=True)) == [member_id]
 
 
-def test_call_is_ignored_after_member_pays(database: Database, vault: Vault) -> None:
+def test_earlier_fee_call_is_disregarded_once_member_has_paid(
+    database: Database, vault: Vault
+) -> None:
     (member_id,) = create_members(database, vault, paid_request(3))
     record_fee_call(database, member_id, "later", days_ago=1)
     with database.transaction() as session:
@@ -81,7 +83,7 @@ def test_invalid_fee_call_is_rejected(database: Database, vault: Vault) -> None:
         record_fee_call(database, member_id, "later", days_ago=-1)
 
 
-def test_fee_call_is_exported_and_erased(database: Database, vault: Vault) -> None:
+def test_fee_call_can_be_exported_and_erased(database: Database, vault: Vault) -> None:
     (member_id,) = create_members(database, vault, paid_request(3))
     record_fee_call(database, member_id, "wants_to_leave")
 

@@ -68,7 +68,7 @@ def test_members_are_counted_now_and_one_year_ago(small_database: Database, vaul
     assert member_counts(small_database, "SE") == {"norr": (4, 4), "syd": (0, 0)}
 
 
-def test_count_for_last_year_includes_past_memberships(
+def test_past_memberships_are_included_in_count_for_last_year(
     small_database: Database, vault: Vault
 ) -> None:
     back = create_member(small_database, vault, unit="0002", joined_on=LATELY).id
@@ -116,9 +116,7 @@ def test_unit_is_flagged_silent_after_90_inactive_days(
 
 
 @pytest.mark.parametrize("fact", ["conversation", "activity", "course"])
-def test_conversation_activity_or_course_updates_last_activity_date(
-    small_database: Database, fact: str
-) -> None:
+def test_unit_is_not_silent_after_recent_activity(small_database: Database, fact: str) -> None:
     with small_database.transaction() as session:
         count_facts(session, [("0001-by", fact, LATELY), ("0001", fact, DURING)])
         count_facts(session, [("0002", fact, LATELY)])
@@ -153,7 +151,7 @@ def test_voided_assignment_does_not_update_last_activity_date(
     assert needs_by_unit(database, "skane")["1280"]["heard_on"] is None
 
 
-def test_units_are_sorted_by_need_then_member_loss(
+def test_neediest_units_are_listed_first(
     small_database: Database, vault: Vault, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     with small_database.transaction() as session:
@@ -386,7 +384,7 @@ def test_district_token_is_limited_to_its_district(membership: Running) -> None:
     assert status("POST", f"/follow-ups/{uuid4()}/end", {"ended_on": str(TODAY)}) == 404
 
 
-def test_validation_errors_name_invalid_fields(membership: Running) -> None:
+def test_validation_error_says_which_fields_are_invalid(membership: Running) -> None:
     missing = membership.call("POST", "membership", "/follow-ups", {})
     follow_up_id = membership.call("POST", "membership", "/follow-ups", body()).json()["id"]
     path = f"/follow-ups/{follow_up_id}/end"

@@ -103,7 +103,7 @@ def test_withdrawn_or_discarded_signup_is_no_longer_counted(embedded: System) ->
     assert [curious_people(embedded, each) for each in (first, second)] == [0, 0]
 
 
-def test_form_cannot_erase_member_by_reusing_member_id(embedded: System) -> None:
+def test_withdrawing_form_does_not_erase_member_with_same_id(embedded: System) -> None:
     member = {"unit": UNIT, "joined_on": str(today()), "source": "digital", "name": "Kim Öst"}
     member_id = embedded.call("POST", "membership", "/members", member).json()["id"]
     form = register(embedded, name="Kim Dahl", id=member_id)

@@ -76,7 +76,7 @@ def form(database: Database, vault: Vault) -> Form:
     return Form(database, vault)
 
 
-def test_wish_to_join_takes_priority_over_later_form_choices(form: Form) -> None:
+def test_wish_to_join_is_not_overwritten_by_later_forms(form: Form) -> None:
     for wish in ("know_more", "join", "come", "know_more"):
         form.send(wish=wish)
 
@@ -86,7 +86,9 @@ def test_wish_to_join_takes_priority_over_later_form_choices(form: Form) -> None
 
 
 @pytest.mark.parametrize("stranger_is_first", [True, False])
-def test_withdrawal_key_removes_only_its_own_request(form: Form, stranger_is_first: bool) -> None:
+def test_withdrawing_one_request_does_not_remove_other_requests(
+    form: Form, stranger_is_first: bool
+) -> None:
     wishes = ["join", "come"] if stranger_is_first else ["come", "join"]
     requests = {wish: form.send(wish=wish) for wish in wishes}
 
@@ -109,7 +111,7 @@ def test_withdrawn_request_does_not_extend_retention(
         assert delete_old_prospects(session, clock.today()) == 1
 
 
-def test_withdrawal_keeps_prospect_registered_by_officer(form: Form) -> None:
+def test_withdrawal_does_not_delete_prospect_that_officer_registered(form: Form) -> None:
     stranger = form.send()
     prospect = create_prospect(form.database, form.vault, name="Kim Öst", phone=PHONE)
 
@@ -118,7 +120,7 @@ def test_withdrawal_keeps_prospect_registered_by_officer(form: Form) -> None:
     assert (form.wishes(), form.in_funnel()) == ({prospect.id: []}, 1)
 
 
-def test_signup_remains_until_all_its_requests_are_withdrawn(form: Form) -> None:
+def test_signup_is_kept_until_last_request_is_withdrawn(form: Form) -> None:
     def withdrawn() -> list[object]:
         events = published_events(form.database)
         return [data["signup_id"] for name, data in events if name == "prospect_signup_withdrawn"]
@@ -135,7 +137,7 @@ def test_signup_remains_until_all_its_requests_are_withdrawn(form: Form) -> None
 
 
 @pytest.mark.parametrize("contact", [{}, {"phone": None, "email": "kim@example.org"}])
-def test_flooding_one_phone_number_does_not_drop_genuine_request(
+def test_genuine_request_is_kept_when_phone_number_is_spammed(
     form: Form, contact: dict[str, Any]
 ) -> None:
     flood = [form.send(name=f"Namn {n}", wish="know_more", **contact) for n in range(12)]
@@ -147,7 +149,7 @@ def test_flooding_one_phone_number_does_not_drop_genuine_request(
     assert list(form.wishes().values()) == [["join"]]
 
 
-def test_daily_unit_limit_applies_equally_to_known_people(
+def test_known_prospects_are_not_exempt_from_daily_request_limit(
     form: Form, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setattr("services.membership.interest_form.limits.MAX_DAILY_REQUESTS_PER_UNIT", 2)

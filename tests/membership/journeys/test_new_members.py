@@ -89,16 +89,16 @@ def test_member_stays_listed_until_training_is_offered(database: Database, vault
 
 
 @pytest.mark.parametrize("source", ["import", "digital"])
-def test_only_recently_joined_members_are_listed_regardless_of_source(
-    database: Database, vault: Vault, source: str
-) -> None:
+def test_only_recent_members_are_listed(database: Database, vault: Vault, source: str) -> None:
     recent, veteran = (new(database, vault, days, source=source) for days in (10, 400))
     handle_obligations(database, obligation_opened(veteran, "member_education", due_on=ahead(90)))
 
     assert [row["member_id"] for row in new_members_of(database)] == [recent]
 
 
-def test_former_members_and_other_units_are_not_listed(database: Database, vault: Vault) -> None:
+def test_list_contains_only_current_members_of_requested_unit(
+    database: Database, vault: Vault
+) -> None:
     here, gone = new(database, vault), new(database, vault)
     new(database, vault, unit="0114")
     leave(database, gone, TODAY)

@@ -127,7 +127,7 @@ def test_next_due_date_is_earliest_open_deadline(database: Database) -> None:
     assert nearest(database, new) == date(2024, 6, 6)
 
 
-def test_training_outside_onboarding_journey_is_ignored(database: Database) -> None:
+def test_training_unrelated_to_onboarding_creates_no_journey(database: Database) -> None:
     handle_obligations(database, obligation_opened(uuid4(), "leader_education"))
     handle_completions(database, course_completed(uuid4(), DONE, "academy"))
 
@@ -158,9 +158,7 @@ def test_journey_keeps_earliest_course_and_activity_dates(database: Database, va
     assert result["first_activity_on"] == DONE
 
 
-def test_journey_uses_next_completion_when_first_is_voided(
-    database: Database, vault: Vault
-) -> None:
+def test_voided_course_completion_is_replaced_by_next_one(database: Database, vault: Vault) -> None:
     steps_in_order = [(DONE, 1), (DONE, -1), (EDUCATION, 1)]
     for order in permutations(steps_in_order):
         new = seed_member(database, vault)

@@ -96,7 +96,7 @@ def test_undoing_departure_restores_membership_and_roles(database: Database, vau
     assert published_events(database) == []
 
 
-def test_undoing_departure_reports_that_elected_post_is_taken(
+def test_undoing_departure_does_not_restore_post_held_by_successor(
     database: Database, vault: Vault
 ) -> None:
     former, successor = seed_member(database, vault), seed_member(database, vault)
@@ -114,7 +114,7 @@ def test_undoing_departure_reports_that_elected_post_is_taken(
         assert [each.id for each in lock_open_assignments(session, former)] == [task.id]
 
 
-def test_undoing_departure_of_rejoined_member_combines_both_memberships(
+def test_memberships_are_combined_when_departure_before_rejoin_is_undone(
     database: Database, vault: Vault
 ) -> None:
     holder = seed_member(database, vault)
@@ -200,7 +200,9 @@ def test_join_date_and_unit_can_be_corrected(database: Database, vault: Vault) -
     assert published_events(database) == []
 
 
-def test_correcting_original_unit_updates_first_transfer(database: Database, vault: Vault) -> None:
+def test_first_transfer_is_updated_when_original_unit_is_corrected(
+    database: Database, vault: Vault
+) -> None:
     moved = seed_member(database, vault)
     transfer(database, moved, "1281", LEFT)
     clear_outbox(database)
@@ -245,7 +247,7 @@ def test_unit_cannot_be_corrected_while_member_holds_elected_post(
         correct(database, holder, unit="1281")
 
 
-def test_imported_leaver_publishes_no_events_until_reinstated(
+def test_imported_former_member_is_not_published_until_reinstated(
     database: Database, vault: Vault
 ) -> None:
     imported = seed_member(database, vault, left_on=LEFT, reason="unpaid")
@@ -257,7 +259,7 @@ def test_imported_leaver_publishes_no_events_until_reinstated(
     assert event_names(database) == ["member_joined"]
 
 
-def test_corrections_publish_no_events_for_imported_past_membership(
+def test_imported_past_membership_is_not_published_after_correction(
     database: Database, vault: Vault
 ) -> None:
     imported = seed_member(database, vault, left_on=LEFT, reason="unpaid")

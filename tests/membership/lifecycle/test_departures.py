@@ -71,7 +71,7 @@ def test_mentorship_ends_when_mentee_leaves(database: Database, vault: Vault) ->
         assert len(lock_open_assignments(session, one)) == 1
 
 
-def test_backdated_departure_never_ends_assignment_before_it_started(
+def test_backdated_departure_cannot_end_assignment_before_start_date(
     database: Database, vault: Vault
 ) -> None:
     holder = seed_member(database, vault)

@@ -99,7 +99,7 @@ def test_concurrent_registrations_of_same_person_create_one_member(
     assert [name for name, _ in published_events(small_postgresql)] == ["member_joined"]
 
 
-def test_concurrent_batches_reject_only_person_present_in_both(
+def test_person_in_two_concurrent_batches_is_registered_once(
     small_postgresql: Database, vault: Vault
 ) -> None:
     def batch(session: Session) -> Any:
@@ -200,7 +200,7 @@ def test_concurrent_identical_rejoins_publish_one_event(
     assert names == ["member_joined", "member_left", "member_joined"]
 
 
-def test_concurrent_requests_add_vocabulary_word_once(small_postgresql: Database) -> None:
+def test_vocabulary_word_is_stored_once_when_added_concurrently(small_postgresql: Database) -> None:
     def add(session: Session) -> Any:
         return add_word(session, WordRequest(kind="interest", word="cykling", label=None))
 

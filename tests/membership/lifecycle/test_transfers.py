@@ -142,7 +142,7 @@ def test_transfer_or_departure_cannot_predate_last_transfer(
     assert set(leaving.value.errors) == {"left_on"}
 
 
-def test_member_left_event_names_new_unit_after_transfer(
+def test_departure_after_transfer_is_published_with_new_unit(
     database: Database, member: Member
 ) -> None:
     transfer(database, member.id, "0114", DAY)

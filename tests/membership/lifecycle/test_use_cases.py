@@ -126,7 +126,7 @@ def test_replayed_registration_does_not_reactivate_former_member(
 
 
 @pytest.mark.parametrize("code", ["nowhere", "SE", "skane"])
-def test_member_cannot_join_party_district_or_unknown_unit_directly(
+def test_member_cannot_join_unknown_or_non_local_unit(
     database: Database, vault: Vault, code: str
 ) -> None:
     with pytest.raises(Invalid) as refused:
@@ -137,7 +137,7 @@ def test_member_cannot_join_party_district_or_unknown_unit_directly(
     assert published_events(database) == []
 
 
-def test_member_can_join_association_or_club_not_side_organisation(
+def test_member_can_join_clubs_and_associations_but_not_side_organisations(
     database: Database, vault: Vault
 ) -> None:
     kinds = [("a", "association", "1280"), ("c", "club", "1280"), ("s", "side_organisation", "SE")]

@@ -14,7 +14,7 @@ from tests.membership.factories.assignments import assignment_request
 from tests.membership.factories.members import clear_published, join_request, published_events
 
 
-def test_undoing_departure_does_not_change_assignment_from_earlier_membership(
+def test_undoing_departure_does_not_affect_assignments_of_earlier_membership(
     database: Database, vault: Vault
 ) -> None:
     with database.transaction() as session:

@@ -30,7 +30,7 @@ def field_names(schema: Any) -> set[str]:
     return {"leave_reason" if each.name == "reason" else each.name for each in fields(schema)}
 
 
-def test_every_column_is_declared() -> None:
+def test_every_member_column_has_a_field_rule() -> None:
     assert set(COLUMNS) == {column.key for column in Member.__table__.columns}
 
 
@@ -38,7 +38,7 @@ def test_every_personal_data_field_is_declared_as_encrypted() -> None:
     assert set(PersonalData.__annotations__) <= set(ENCRYPTED)
 
 
-def test_patch_has_exactly_the_updatable_fields() -> None:
+def test_patch_schema_contains_exactly_the_updatable_fields() -> None:
     assert field_names(MemberPatch) == {*PERSONAL_FIELDS, *UPDATABLE_COLUMNS}
 
 

@@ -82,9 +82,7 @@ def test_same_person_cannot_join_twice(
         assert told not in str(duplicate) + str(duplicate.errors)
 
 
-def test_duplicate_error_prefers_personal_number_over_other_matching_fields(
-    database: Database, vault: Vault
-) -> None:
+def test_duplicates_are_matched_by_personal_number_first(database: Database, vault: Vault) -> None:
     other = join_request()
     register_member(database, vault, other)
     member, _ = register_member(database, vault, join_request(personal_number=NUMBER))
@@ -136,7 +134,7 @@ def test_duplicate_detection_ignores_case_and_spacing(
         {"name": "Anna Andersson", "email": None, "phone": None, "personal_number": None},
     ],
 )
-def test_shared_email_phone_or_name_alone_is_not_duplicate(
+def test_sharing_only_one_detail_does_not_make_members_duplicates(
     database: Database, vault: Vault, same: Row
 ) -> None:
     assert register_member(database, vault, join_request(**same))[1]
@@ -270,7 +268,7 @@ def joined_by(told: list[Row]) -> list[bool]:
 
 @tried(150)
 @given(told=some_people(), data=st.data())
-def test_batch_accepts_same_people_as_individual_registrations(
+def test_batch_and_individual_registration_reject_the_same_duplicates(
     shared: Database, told: list[Row], data: st.DataObject
 ) -> None:
     stored = data.draw(st.integers(0, len(told)))
@@ -301,7 +299,7 @@ def renew(database: Database, vault: Vault, member: Member, **changes: Any) -> N
         update_identity_indexes(session, vault, member.id, personal)
 
 
-def test_updated_member_matches_only_new_details(database: Database, vault: Vault) -> None:
+def test_duplicate_check_uses_new_details_after_update(database: Database, vault: Vault) -> None:
     request = join_request()
     member, _ = register_member(database, vault, request)
 
@@ -325,7 +323,7 @@ def test_unchanged_details_leave_indexes_unchanged(database: Database, vault: Va
     assert None not in before.values()
 
 
-def test_update_to_another_members_personal_number_is_rejected(
+def test_member_cannot_take_personal_number_of_another_member(
     database: Database, vault: Vault
 ) -> None:
     other, _ = register_member(database, vault, join_request(personal_number=NUMBER))
@@ -339,7 +337,9 @@ def test_update_to_another_members_personal_number_is_rejected(
     assert marks_of(database, member.id) == before
 
 
-def test_member_with_erased_indexes_no_longer_matches(database: Database, vault: Vault) -> None:
+def test_person_can_register_again_after_indexes_are_erased(
+    database: Database, vault: Vault
+) -> None:
     request = join_request(personal_number=NUMBER)
     member, _ = register_member(database, vault, request)
 
@@ -359,7 +359,7 @@ def test_blind_indexes_differ_between_keys(database: Database, vault: Vault) -> 
     assert len({*ours.values(), *theirs.values()}) == 2 * len(IDENTIFYING_INDEXES + LIKELY_INDEXES)
 
 
-def test_duplicate_personal_number_is_reported_without_request_id(
+def test_duplicate_personal_number_is_rejected_when_request_has_no_id(
     database: Database, vault: Vault
 ) -> None:
     number = "198001021230"

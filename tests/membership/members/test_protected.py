@@ -52,9 +52,7 @@ def test_lists_and_search_hide_protected_member_from_other_units(
     assert seen == {"SE": False, "1280": True}
 
 
-def test_protected_personal_data_is_visible_only_to_members_unit(
-    membership: Running, vera: Row
-) -> None:
+def test_only_home_unit_can_read_protected_personal_data(membership: Running, vera: Row) -> None:
     path = f"/members/{vera['id']}"
 
     assert "personal" not in send_from(membership, "skane", path).json()
@@ -116,7 +114,9 @@ def test_protected_member_cannot_be_moved_by_leaving_and_rejoining(membership: R
     assert send_from(membership, "1280", f"{path}/rejoin", {**rejoin, "unit": club["code"]}).ok
 
 
-def test_filters_do_not_reveal_protected_members_interests(membership: Running, vera: Row) -> None:
+def test_filters_do_not_reveal_interests_of_protected_member(
+    membership: Running, vera: Row
+) -> None:
     for query in ("interest=skola", "mapped=true"):
         path = f"/members?{query}&limit=500"
         seen = {
@@ -126,7 +126,7 @@ def test_filters_do_not_reveal_protected_members_interests(membership: Running, 
     assert vera["id"] in send_from(membership, "SE", "/members?limit=500").text
 
 
-def test_write_responses_do_not_reveal_protected_members_interests(membership: Running) -> None:
+def test_interests_of_protected_member_are_hidden_in_write_responses(membership: Running) -> None:
     member = post_member(membership, protected=True, interests=["skola"], recruited_by="m-7")
     path, day = f"/members/{member['id']}", str(clock.today())
     for method, action, body in (

@@ -66,7 +66,7 @@ def year(found: list[YearResponse], wanted: int) -> tuple[int, int, float | None
         (date(2024, 1, 1), date(2026, 1, 1), 0),
     ],
 )
-def test_only_members_leaving_within_first_year_count_as_left(
+def test_only_departures_within_first_year_are_counted(
     database: Database, vault: Vault, joined_on: date, left_on: date, left: int
 ) -> None:
     leave(database, create_member(database, vault, joined_on=joined_on).id, left_on, "unpaid")
@@ -74,7 +74,7 @@ def test_only_members_leaving_within_first_year_count_as_left(
     assert year(cohorts(database), joined_on.year) == (1, left, float(left), True)
 
 
-def test_share_equals_leavers_divided_by_new_members(database: Database, vault: Vault) -> None:
+def test_dropout_share_is_leavers_divided_by_new_members(database: Database, vault: Vault) -> None:
     for day in (date(2024, 1, 1), date(2024, 6, 1), date(2024, 12, 31)):
         create_member(database, vault, joined_on=day)
     leave(
@@ -146,7 +146,7 @@ def test_future_quarters_are_omitted(
     assert [each.quarter for each in only.quarters] == [1, 2]
 
 
-def test_membership_counts_in_unit_where_it_began(database: Database, vault: Vault) -> None:
+def test_transferred_member_is_counted_in_original_unit(database: Database, vault: Vault) -> None:
     member = create_member(database, vault, joined_on=date(2024, 5, 6))
     with database.transaction() as session:
         moving = TransferRequest(unit="0184", on=date(2024, 8, 1))
@@ -158,7 +158,7 @@ def test_membership_counts_in_unit_where_it_began(database: Database, vault: Vau
     assert cohorts(database, "0184") == []
 
 
-def test_rejoining_counts_as_separate_membership(database: Database, vault: Vault) -> None:
+def test_rejoin_is_counted_as_separate_membership(database: Database, vault: Vault) -> None:
     member = create_member(database, vault, joined_on=date(2023, 5, 6))
     leave(database, member.id, date(2023, 9, 1), "unpaid")
     with database.transaction() as session:

@@ -168,7 +168,7 @@ def test_invalid_rejoin_returns_422_naming_field(
     assert get(membership, f"/members/{member['id']}") == member
 
 
-def test_patch_response_and_log_omit_personal_data(membership: Running) -> None:
+def test_patched_personal_data_is_absent_from_response_and_log(membership: Running) -> None:
     body = {
         "name": "Sigbritt Hemlig",
         "email": "hemlig@example.se",

@@ -107,7 +107,9 @@ def test_updating_public_field_leaves_encrypted_data_unchanged(
     assert row.personal == member.personal
 
 
-def test_null_clears_union(database: Database, vault: Vault, member: Member) -> None:
+def test_trade_union_is_cleared_when_patched_with_null(
+    database: Database, vault: Vault, member: Member
+) -> None:
     patch(database, vault, member, union=UNION)
 
     patch(database, vault, member, union=None)
@@ -115,9 +117,7 @@ def test_null_clears_union(database: Database, vault: Vault, member: Member) -> 
     assert decrypted(vault, stored_member(database, member.id))["union"] is None
 
 
-def test_update_is_idempotent_and_publishes_no_event(
-    database: Database, vault: Vault, member: Member
-) -> None:
+def test_repeated_update_changes_nothing(database: Database, vault: Vault, member: Member) -> None:
     once = patch(database, vault, member, name="Åsa Lind", interests=["vård"], union=UNION)
     before = stored_member(database, member.id)
 
@@ -200,7 +200,7 @@ def test_updating_unknown_member_raises_not_found(database: Database, vault: Vau
         patch(database, vault, Member(id=uuid4()), name="Nobody")
 
 
-def test_changes_personal_data_is_true_only_for_personal_fields() -> None:
+def test_only_personal_fields_are_treated_as_personal_data_changes() -> None:
     patches: list[Row] = [{name: None, "interests": []} for name in PERSONAL_FIELDS]
     public: Row = dict.fromkeys(UPDATABLE_COLUMNS)
 

@@ -166,7 +166,7 @@ def test_end_date_must_be_between_start_date_and_today(
     assert set(refused.value.errors) == {"ended_on"}
 
 
-def test_ending_unknown_id_raises_not_found(database: Database) -> None:
+def test_unknown_assignment_cannot_be_ended(database: Database) -> None:
     with pytest.raises(NotFound), database.transaction() as session:
         end_mentorship(session, uuid4(), LATER)
 
@@ -197,7 +197,9 @@ def listed_ids(database: Database, **query: Any) -> list[UUID]:
         return [each.id for each in page.items]
 
 
-def test_list_filters_by_unit_member_and_state(database: Database, vault: Vault) -> None:
+def test_mentorships_can_be_filtered_by_unit_member_and_state(
+    database: Database, vault: Vault
+) -> None:
     one, mentee = seed_mentor(database, vault), seed_member(database, vault)
     first, _ = create_mentorship(database, mentorship_request(one, seed_member(database, vault)))
     second, _ = create_mentorship(database, mentorship_request(one, mentee, started_on=LATER))

@@ -31,7 +31,7 @@ def units(**answers: int) -> Counter[str]:
         ({"skane": 20, "gotland": 6, "SE": 4}, {"skane": 20, "SE": 10}),
     ],
 )
-def test_small_groups_are_pooled_with_next_smallest_district(
+def test_districts_with_too_few_answers_are_pooled(
     answers: dict[str, int], published: dict[str, int]
 ) -> None:
     assert units(**answers) == published
@@ -46,7 +46,7 @@ def test_question_with_too_few_answers_is_omitted() -> None:
 
 @given(st.dictionaries(st.sampled_from(["SE", *"abcd"]), st.tuples(*[st.integers(0, 25)] * 2)))
 @tried(200)
-def test_each_published_unit_has_enough_answers_per_question(
+def test_results_are_published_only_for_units_with_enough_answers(
     counts: dict[str, tuple[int, int]],
 ) -> None:
     answers = {unit: [TOOK_PART] * n + [DID_NOT] * m for unit, (n, m) in counts.items()}

@@ -56,7 +56,7 @@ def test_concurrent_answers_in_one_district_are_all_counted(with_members: Databa
     assert answered(with_members, panel_wave) == 2
 
 
-def test_answer_submitted_while_wave_closes_is_published_or_rejected(
+def test_accepted_answer_is_not_lost_when_wave_closes_concurrently(
     with_members: Database,
 ) -> None:
     panel_wave = create_wave(with_members)

@@ -63,7 +63,7 @@ def post_answer(membership: Running, body: Any, **headers: str) -> requests.Resp
     return requests.post(url, json=body, headers=headers, timeout=90)
 
 
-def test_survey_wave_works_from_creation_to_closing(membership: Running) -> None:
+def test_survey_wave_can_be_created_answered_and_closed(membership: Running) -> None:
     post_members(membership, 12)
     body = wave_body(id=str(uuid4()), sample=1000)
     first, again = (post(membership, "/panel/waves", body) for _ in range(2))
@@ -99,7 +99,7 @@ def test_survey_wave_works_from_creation_to_closing(membership: Running) -> None
     assert closed[1] in listed
 
 
-def test_answer_request_is_untraceable_in_logs_and_events(
+def test_survey_answer_cannot_be_traced_through_logs_or_events(
     membership: Running,
 ) -> None:
     post_members(membership, 10)
@@ -186,7 +186,7 @@ def test_used_expired_and_unknown_tokens_are_rejected(membership: Running) -> No
         ({"comment": "fritext"}, "comment"),
     ],
 )
-def test_invalid_answer_names_field_and_does_not_consume_token(
+def test_invalid_answer_is_rejected_without_consuming_token(
     membership: Running, changes: Row, field: str
 ) -> None:
     post_members(membership, 1)

@@ -71,7 +71,7 @@ def test_sample_is_proportional_to_district_size(database: Database, vault: Vaul
     assert [tuple(row) for row in tallies] == [("skane", 30), ("stockholms-arbetarekommun", 20)]
 
 
-def test_same_seed_samples_same_members_for_another_wave(database: Database, vault: Vault) -> None:
+def test_same_seed_gives_same_sample_in_every_wave(database: Database, vault: Vault) -> None:
     seed_members(database, vault, 40, "1280")
     first, second = (invite(database, create_wave(database).id, 10, seed=3) for _ in range(2))
 
@@ -175,7 +175,7 @@ def test_district_with_few_invitations_is_counted_at_party_level(
     assert [tuple(row) for row in rows] == [("SE", 9), ("skane", 10)]
 
 
-def test_members_registered_by_district_token_count_for_their_district(
+def test_members_registered_by_district_are_counted_in_that_district(
     database: Database, vault: Vault
 ) -> None:
     seed_members(database, vault, 12, "1280")
@@ -187,7 +187,7 @@ def test_members_registered_by_district_token_count_for_their_district(
     assert dict(invited) == {"skane": 20}
 
 
-def test_sampling_in_chunks_stores_rows_in_key_order(
+def test_sampled_rows_are_stored_in_key_order_across_chunks(
     database: Database, vault: Vault, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setattr("services.membership.panel.sampling.MEMBERS_PER_PART", 10)

@@ -83,7 +83,7 @@ def test_planning_wave_is_idempotent(database: Database) -> None:
 @pytest.mark.parametrize(
     "days", [closing_on(TODAY - DAY), {"opens_on": TODAY + DAY, "closes_on": TODAY}]
 )
-def test_wave_closing_in_past_or_before_opening_is_rejected(database: Database, days: Row) -> None:
+def test_closing_date_cannot_be_before_today_or_opening_date(database: Database, days: Row) -> None:
     with pytest.raises(Invalid) as refused:
         create_wave(database, **days)
 
@@ -101,7 +101,7 @@ def test_answer_is_counted_but_publishes_no_event(database: Database, vault: Vau
     assert published_events(database) == []
 
 
-def test_tokens_used_twice_early_or_late_get_same_error(
+def test_token_error_is_identical_for_reused_early_and_late_tokens(
     database: Database, vault: Vault, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     seed_members(database, vault, 12, "1280")
@@ -158,7 +158,9 @@ def test_panel_tables_have_no_column_linking_answers_to_members() -> None:
     }
 
 
-def test_closing_wave_publishes_and_deletes_its_answers(database: Database, vault: Vault) -> None:
+def test_answers_are_published_then_deleted_when_wave_closes(
+    database: Database, vault: Vault
+) -> None:
     seed_members(database, vault, 20, "1280")
     panel_wave = create_wave(database)
     given = draw_tokens(database, panel_wave.id, 20)
@@ -263,9 +265,7 @@ def test_waves_are_listed_newest_first_with_counts(database: Database, vault: Va
     assert [(row.invited, row.answered) for row in shown] == [(0, 0), (7, 3)]
 
 
-def test_members_survey_invitation_can_be_exported_and_erased(
-    database: Database, vault: Vault
-) -> None:
+def test_survey_invitation_can_be_exported_and_erased(database: Database, vault: Vault) -> None:
     (member_id,) = seed_members(database, vault, 1, "1280")
     panel_wave = create_wave(database)
     invite(database, panel_wave.id, 1)
@@ -282,9 +282,7 @@ def test_members_survey_invitation_can_be_exported_and_erased(
     assert wave_counts(database, panel_wave) == (1, 0)
 
 
-def test_answer_survives_round_trip_through_digit_encoding(
-    database: Database, vault: Vault
-) -> None:
+def test_answer_is_unchanged_after_encoding_and_decoding(database: Database, vault: Vault) -> None:
     seed_members(database, vault, 10, "1280")
     panel_wave = create_wave(database)
     extremes: list[dict[str, Any]] = [

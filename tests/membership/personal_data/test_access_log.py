@@ -73,7 +73,7 @@ def note(database: Database, member_id: UUID, **changes: str) -> None:
         log_access(session, members=[member_id], **entry)
 
 
-def test_purpose_header_returns_personal_data_and_logs_access(membership: Running) -> None:
+def test_read_with_purpose_returns_personal_data_and_is_logged(membership: Running) -> None:
     person = people.somebody()
     member_id = post_with_personal_data(membership, **person)
 
@@ -130,9 +130,7 @@ def test_purpose_header_without_personal_scope_returns_403(membership: Running) 
         "om ٠٧٠١٢٣٤",
     ],
 )
-def test_purpose_is_rejected_if_malformed_or_containing_personal_data(
-    membership: Running, why: str
-) -> None:
+def test_purpose_must_be_valid_text_without_personal_data(membership: Running, why: str) -> None:
     member_id = post_with_personal_data(membership)
 
     # Send the header as UTF-8 bytes, because the HTTP client only encodes Latin-1.
@@ -144,7 +142,9 @@ def test_purpose_is_rejected_if_malformed_or_containing_personal_data(
 
 
 @pytest.mark.parametrize("path", ["access-log", "export"])
-def test_access_log_and_export_require_scope_and_purpose(membership: Running, path: str) -> None:
+def test_access_log_and_export_both_require_scope_and_purpose(
+    membership: Running, path: str
+) -> None:
     member_id = post_with_personal_data(membership)
 
     assert (
@@ -156,7 +156,7 @@ def test_access_log_and_export_require_scope_and_purpose(membership: Running, pa
     assert get_with_purpose(membership, f"/members/{uuid4()}/{path}").status_code == 404
 
 
-def test_list_logs_access_only_for_returned_members(membership: Running) -> None:
+def test_access_is_logged_only_for_members_on_returned_page(membership: Running) -> None:
     ids = [post_with_personal_data(membership, "0115") for _ in range(3)]
 
     page = get_with_purpose(membership, "/members?unit=0115&limit=2").json()["items"]
@@ -267,7 +267,7 @@ def test_every_access_kind_fits_in_its_column(any_database: Database, vault: Vau
     assert [row["what"] for row in entries] == list(ACCESS_KINDS)
 
 
-def test_duplicate_error_is_recorded_in_existing_members_access_log(membership: Running) -> None:
+def test_duplicate_attempt_is_logged_against_existing_member(membership: Running) -> None:
     person = people.somebody()
     member_id = post_with_personal_data(membership, **person)
     other, dummy = (

@@ -52,7 +52,7 @@ def test_contact_details_are_omitted_for_member_who_moved_away(membership: Runni
 
 
 @pytest.mark.parametrize("path", ["/welcome", "/lapsing", "/assignments", "/prospects"])
-def test_list_includes_contacts_only_with_purpose(
+def test_contact_details_are_listed_only_when_purpose_is_given(
     membership: Running, tyra: Row, path: str
 ) -> None:
     with_purpose = get_items(membership, path, purpose="Välkomstsamtal")

@@ -45,7 +45,7 @@ def test_only_original_sender_can_replay_request(
     assert right_guess[0] == 409
 
 
-def test_batch_of_guesses_does_not_reveal_member_name(membership: Running) -> None:
+def test_member_name_cannot_be_guessed_through_batch_registration(membership: Running) -> None:
     known = {"unit": "1280", "joined_on": "2024-05-06", "source": "digital"}
     request = {**known, "id": str(uuid4()), "name": "Åsa Öberg"}
     assert post(membership, "/members", request, token=token_of("anna", "SE"))[0] == 201

@@ -37,7 +37,7 @@ def test_personal_number_is_normalised_to_twelve_digits(text: str) -> None:
     assert normalise_personal_number(text) == "198001021230"
 
 
-def test_plus_sign_means_age_100_or_older() -> None:
+def test_plus_in_personal_number_means_age_100_or_older() -> None:
     assert normalise_personal_number("241111+9817") == "192411119817"
     assert normalise_personal_number("850101-9809") == "198501019809"
 
@@ -166,17 +166,17 @@ def test_invalid_phone_number_is_rejected(text: str) -> None:
         ("Ali\u00a0Öz", "Ali Öz"),
     ],
 )
-def test_fold_name_ignores_case_width_and_spacing(one: str, other: str) -> None:
+def test_name_normalisation_ignores_case_character_width_and_spacing(one: str, other: str) -> None:
     assert fold_name(one) == fold_name(other)
 
 
 @pytest.mark.parametrize(("one", "other"), [("Åsa", "Asa"), ("محمد", "محمود"), ("李", "季")])
-def test_fold_name_keeps_different_letters_distinct(one: str, other: str) -> None:
+def test_differently_spelled_names_stay_distinct_after_normalisation(one: str, other: str) -> None:
     assert fold_name(one) != fold_name(other)
 
 
 @given(st.text(min_size=1, max_size=200))
-def test_fold_name_is_idempotent(name: str) -> None:
+def test_name_normalisation_is_idempotent(name: str) -> None:
     folded = fold_name(name)
 
     assert fold_name(folded) == folded
@@ -196,7 +196,9 @@ DOMAINS = (
 
 
 @given(LOCAL, st.integers(0, 70), st.sampled_from(DOMAINS))
-def test_email_fast_path_agrees_with_validation_library(local: str, more: int, domain: str) -> None:
+def test_email_normalisation_agrees_with_validation_library(
+    local: str, more: int, domain: str
+) -> None:
     text = f"{local}{'x' * more}@{domain}"
     try:
         expected = validate_email(text, check_deliverability=False).normalized

@@ -44,7 +44,9 @@ def prospect_pages(database: Database, vault: Vault | None, **changes: Any) -> l
             query = request_of(ProspectsQuery, {**vars(query), "cursor": page.next})
 
 
-def test_only_last_filtered_page_can_be_empty(database: Database, vault: Vault) -> None:
+def test_filtering_by_union_returns_no_empty_page_except_last(
+    database: Database, vault: Vault
+) -> None:
     unions = [None] * 5 + [
         union_request("Kommunal", official=True),
         union_request("IF Metall", official=False),
@@ -77,7 +79,7 @@ def test_small_limit_does_not_cause_one_query_per_row(vault: Vault) -> None:
     assert len(reads) < 20
 
 
-def test_union_filter_requires_purpose(database: Database) -> None:
+def test_filtering_by_trade_union_requires_purpose(database: Database) -> None:
     with pytest.raises(Invalid) as refused:
         prospect_pages(database, None, union="Kommunal")
     assert set(refused.value.errors) == {"union"}

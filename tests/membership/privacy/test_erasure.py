@@ -162,7 +162,7 @@ def test_erasure_keeps_transfers_for_statistics(database: Database, vault: Vault
     assert (row.from_unit, row.to_unit) == ("1280", "0114")
 
 
-def test_erasure_also_erases_members_merged_duplicates(
+def test_merged_duplicates_are_erased_together_with_member(
     any_database: Database, vault: Vault
 ) -> None:
     member_id, mistake, older = (create_former_member(any_database, vault) for _ in range(3))
@@ -214,7 +214,7 @@ def test_erasure_clears_request_digest_of_merged_duplicate(
     assert erase(database, member_id)[1] is False
 
 
-def test_erase_functions_run_before_member_row_is_cleared(
+def test_erasure_hooks_are_called_before_member_row_is_cleared(
     database: Database,
     vault: Vault,
     request_to_join: MemberRequest,
@@ -259,7 +259,7 @@ def test_member_who_rejoins_concurrently_is_not_erased(postgresql: Database, vau
     assert decrypt_member(vault, stored_member(postgresql, member_id))["name"] is not None
 
 
-def test_erase_route_erases_former_member_idempotently(membership: Running) -> None:
+def test_repeated_erase_request_returns_same_response(membership: Running) -> None:
     member_id = post_with_personal_data(membership)
     path = f"/members/{member_id}/erase"
     erasing_token = membership.token("membership:erase")

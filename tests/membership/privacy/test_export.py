@@ -92,7 +92,7 @@ def test_export_omits_only_binary_member_columns(database: Database, vault: Vaul
     assert set(result["member"]["personal"]) == {*PERSONAL_FIELDS, "gender"}
 
 
-def test_export_excludes_other_members_data(any_database: Database, vault: Vault) -> None:
+def test_export_contains_no_data_about_other_members(any_database: Database, vault: Vault) -> None:
     member_id, other = (
         create_member(any_database, vault).id,
         create_member(any_database, vault, name="Någon Annan").id,

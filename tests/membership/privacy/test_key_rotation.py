@@ -70,7 +70,7 @@ def total(chunks: list[RotatedBatch], what: str) -> int:
     return sum(getattr(chunk, what) for chunk in chunks if chunk.column == "member.personal")
 
 
-def test_rotation_encrypts_every_row_with_first_key(
+def test_rotation_encrypts_every_row_with_new_key(
     any_database: Database, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setattr("services.membership.privacy.key_rotation.BATCH_SIZE", 2)
@@ -99,7 +99,7 @@ def test_rotation_skips_erased_and_already_rotated_rows(
     assert sealed(any_database, gone) == b""
 
 
-def test_rotation_reports_counts_and_is_idempotent(database: Database) -> None:
+def test_second_rotation_reports_no_rows_reencrypted(database: Database) -> None:
     for key in (OLD, OLD, NEW, LOST):
         create_member_with_key(database, key)
     with database.read_only() as session:

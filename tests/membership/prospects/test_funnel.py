@@ -67,7 +67,9 @@ def test_funnel_is_empty_without_prospects(database: Database) -> None:
     assert set(funnel["remainder"].values()) == {0}
 
 
-def test_funnel_reports_counts_and_median_days_per_source(database: Database, vault: Vault) -> None:
+def test_funnel_has_counts_and_median_durations_for_each_source(
+    database: Database, vault: Vault
+) -> None:
     come(database, vault, source="digital")
     come(database, vault, source="digital", asked=2)
     come(database, vault, source="digital", asked=4, joined=14)
@@ -98,15 +100,15 @@ def test_funnel_reports_counts_and_median_days_per_source(database: Database, va
     ]
 
 
-def test_days_to_join_is_zero_if_prospect_joined_first(database: Database, vault: Vault) -> None:
+def test_joining_before_first_contact_gives_zero_days_to_join(
+    database: Database, vault: Vault
+) -> None:
     come(database, vault, asked=9, joined=7)
 
     assert funnel_of(database)["sources"][0]["days_to_join"] == 0
 
 
-def test_prospects_are_counted_under_child_unit_or_as_remainder(
-    database: Database, vault: Vault
-) -> None:
+def test_funnel_is_broken_down_by_child_unit(database: Database, vault: Vault) -> None:
     come(database, vault, unit="SE")
     come(database, vault, unit="skane", asked=1)
     come(database, vault, unit="1280", asked=1, joined=2)

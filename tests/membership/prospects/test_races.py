@@ -65,7 +65,7 @@ def test_concurrent_registrations_of_same_person_create_one_prospect(
     assert ids == [second.result()]
 
 
-def test_contacting_prospect_who_is_joining_concurrently_raises_conflict(
+def test_prospect_cannot_be_contacted_while_joining(
     small_postgresql: Database, vault: Vault
 ) -> None:
     prospect = create_prospect(small_postgresql, vault, unit="0003")
@@ -130,7 +130,7 @@ def test_prospect_lifecycle_works_on_postgresql(small_postgresql: Database, vaul
     assert statuses == ["deleted", *["joined"] * 5, "registered"]
 
 
-def test_only_one_replica_runs_segment_count(small_postgresql: Database, vault: Vault) -> None:
+def test_segments_are_counted_by_only_one_replica(small_postgresql: Database, vault: Vault) -> None:
     with small_postgresql.transaction() as session:
         tree = locked_tree(session)
         requests = [join_request(unit="0003", interests=["skola"]) for _ in range(9)]

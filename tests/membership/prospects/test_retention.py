@@ -44,7 +44,9 @@ def delete_old(database: Database, before: date, limit: int = 500) -> int:
         return delete_old_prospects(session, before, limit)
 
 
-def test_inactive_prospect_is_deleted_once(database: Database, vault: Vault) -> None:
+def test_inactive_prospect_is_deleted_after_retention_period(
+    database: Database, vault: Vault
+) -> None:
     prospect = create_prospect(database, vault, interests=["skola"], conversation_id=uuid4())
 
     assert delete_old(database, CONSENT_DAY) == 0
@@ -65,7 +67,7 @@ def test_contacting_prospect_restarts_retention_period(database: Database, vault
     assert delete_old(database, SPRING + NEXT) == 1
 
 
-def test_retention_deletes_declined_but_not_joined_prospects(
+def test_prospects_who_declined_expire_unlike_those_who_joined(
     database: Database, vault: Vault
 ) -> None:
     declined, joined = create_prospect(database, vault), create_prospect(database, vault)
@@ -83,9 +85,7 @@ def test_old_prospects_are_deleted_in_batches(database: Database, vault: Vault) 
     assert [delete_old(database, SPRING, 2) for _ in range(4)] == [2, 2, 1, 0]
 
 
-def test_deleted_prospect_cannot_be_asked_declined_or_recreated(
-    database: Database, vault: Vault
-) -> None:
+def test_deleted_prospect_cannot_be_updated_or_recreated(database: Database, vault: Vault) -> None:
     prospect_id = uuid4()
     create_prospect(database, vault, id=prospect_id)
     delete_old(database, SPRING)
@@ -115,7 +115,7 @@ def test_funnel_still_counts_deleted_prospects(database: Database, vault: Vault)
     assert counted().joined == 1
 
 
-def test_prospect_export_is_json_and_omits_recruiter(database: Database, vault: Vault) -> None:
+def test_exported_prospect_does_not_include_recruiter(database: Database, vault: Vault) -> None:
     conversation = uuid4()
     prospect = create_prospect(database, vault, interests=["skola"], conversation_id=conversation)
     ask_prospect(database, prospect.id, SPRING, by="v-77", answer="joined")
@@ -160,7 +160,7 @@ def test_erasing_member_removes_personal_data_from_linked_prospect(
     assert set(refused.value.errors) == {"prospect_id"}
 
 
-def test_delete_same_person_deletes_matching_prospects_in_permitted_units(
+def test_prospects_matching_member_are_deleted_only_in_permitted_units(
     database: Database, vault: Vault
 ) -> None:
     same, other = (

@@ -46,7 +46,7 @@ def events(running: Running, name: str) -> list[Row]:
     return [event["data"] for event in items if event["type"] == f"membership.{name}.v1"]
 
 
-def test_prospect_can_be_registered_contacted_and_become_member(membership: Running) -> None:
+def test_prospect_can_become_member_after_being_contacted(membership: Running) -> None:
     prospect = post_prospect(membership, name="Nyfiken", email="ny@example.se", interests=["skola"])
     assert prospect == {
         "id": prospect["id"],
@@ -113,7 +113,7 @@ def test_prospect_list_is_paged_oldest_consent_first(membership: Running) -> Non
     assert rest["next"] is None
 
 
-def test_caller_without_read_scope_always_gets_new_prospect(membership: Running) -> None:
+def test_prospect_is_not_deduplicated_for_caller_without_read_scope(membership: Running) -> None:
     body = prospect_body(phone="070-174 06 31")
     known = post_prospect(membership, phone="070-174 06 31", name="Känd")
     same = post(membership, "/prospects", body)
@@ -224,7 +224,7 @@ def test_invalid_prospect_returns_422_and_is_not_stored(membership: Running) -> 
         ("decline", {"declined_on": TOMORROW}, {"declined_on"}),
     ],
 )
-def test_invalid_ask_or_decline_request_returns_422(
+def test_invalid_request_to_contact_or_decline_returns_422(
     membership: Running, path: str, body: Row, fields: set[str]
 ) -> None:
     prospect = post_prospect(membership, unit="0180")
@@ -255,7 +255,7 @@ def test_unknown_id_returns_404(membership: Running) -> None:
     assert post(membership, f"/prospects/{NOBODY}/decline", {"declined_on": "2024-04-01"})[0] == 404
 
 
-def test_responses_events_and_logs_omit_prospects_personal_data(membership: Running) -> None:
+def test_personal_data_never_appears_in_responses_events_or_logs(membership: Running) -> None:
     told = {"name": "Sigrun Dold", "email": "dold@example.se", "phone": "0709998877"}
     prospect = post_prospect(membership, **told, union=union(organisation="Dolda facket"))
     ask = {"asked_on": "2024-04-01", "by": "v-1", "answer": "declined"}
@@ -308,7 +308,7 @@ def after_a_start(home: Path, ports: Any) -> Row:
 
 
 @pytest.mark.long
-def test_jobs_count_segments_once_daily_and_delete_old_prospects(tmp_path: Path) -> None:
+def test_daily_jobs_are_not_repeated_after_restart(tmp_path: Path) -> None:
     first = fork_server.start(["membership"], tmp_path)
     try:
         post_prospect(first)

@@ -45,7 +45,7 @@ def test_repeat_registration_adds_details_to_existing_prospect(
     [{"name": "Bo Ek"}, {"unit": "1281"}, {"email": "bo@example.se"}, {"email": None}],
     ids=["relative", "other unit", "other address", "no address"],
 )
-def test_different_name_unit_or_email_creates_new_prospect(
+def test_new_prospect_is_created_if_identifying_details_differ(
     database: Database, vault: Vault, changes: dict[str, Any]
 ) -> None:
     first = create_prospect(database, vault, **ANNA)

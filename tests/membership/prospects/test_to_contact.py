@@ -90,7 +90,9 @@ def test_prospect_matching_former_member_is_not_listed(
         assert count_not_yet_asked(session, tree) == {"1280": 1}
 
 
-def test_email_index_does_not_match_phone_index(database: Database, vault: Vault) -> None:
+def test_phone_number_is_never_matched_against_email_address(
+    database: Database, vault: Vault
+) -> None:
     prospect = create_prospect(database, vault)
 
     former(database, vault, "email_mark", "0701234567", "exclusion")
@@ -99,7 +101,7 @@ def test_email_index_does_not_match_phone_index(database: Database, vault: Vault
 
 
 @pytest.mark.parametrize("unit", ["1280", "SE"])
-def test_prospect_matching_former_member_of_another_unit_is_listed(
+def test_prospect_is_listed_if_formerly_member_of_another_unit(
     database: Database, vault: Vault, unit: str
 ) -> None:
     prospect = create_prospect(database, vault)
@@ -112,7 +114,7 @@ def test_prospect_matching_former_member_of_another_unit_is_listed(
 
 
 @pytest.mark.parametrize("unit", ["1280-rosengard", "1280", "skane", "SE"])
-def test_prospect_matching_former_member_of_sub_unit_is_hidden(
+def test_prospect_is_hidden_if_formerly_member_of_sub_unit(
     database: Database, vault: Vault, unit: str
 ) -> None:
     with database.transaction() as session:

@@ -107,7 +107,7 @@ def test_replayed_registration_returns_stored_prospect(database: Database, vault
         {"birth_year": BirthYearRequest(year=1990, consent_at=CONSENT)},
     ],
 )
-def test_reusing_prospect_id_with_different_data_conflicts(
+def test_prospect_id_cannot_be_reused_with_different_data(
     database: Database, vault: Vault, other: Row
 ) -> None:
     request = prospect_request()
@@ -150,7 +150,7 @@ def test_invalid_registration_is_rejected_and_publishes_nothing(
     assert published_events(database) == []
 
 
-def test_recruitment_contact_is_stored_and_publishes_prospect_asked(
+def test_contacting_prospect_publishes_prospect_asked_event(
     database: Database, vault: Vault
 ) -> None:
     prospect = create_prospect(database, vault)
@@ -167,7 +167,7 @@ def test_recruitment_contact_is_stored_and_publishes_prospect_asked(
     assert published_events(database) == [("prospect_asked", data)]
 
 
-def test_repeated_contacts_keep_earliest_date_and_latest_answer(
+def test_prospect_keeps_earliest_contact_date_and_latest_answer(
     database: Database, vault: Vault
 ) -> None:
     prospect = create_prospect(database, vault)
@@ -256,7 +256,7 @@ def test_asking_or_declining_unknown_prospect_raises_not_found(database: Databas
         decline_prospect(database, uuid4(), SPRING)
 
 
-def test_joining_marks_prospect_as_joined_and_erases_personal_data(
+def test_joining_erases_personal_data_from_prospect_record(
     database: Database, vault: Vault
 ) -> None:
     prospect = create_prospect(database, vault)
@@ -314,7 +314,7 @@ def test_prospect_can_become_only_one_member(database: Database, vault: Vault) -
     assert stored_prospect(database, prospect.id).member_id == first.id
 
 
-def test_replaying_registration_with_added_prospect_id_raises_conflict(
+def test_prospect_id_cannot_be_added_by_replaying_registration(
     database: Database, vault: Vault
 ) -> None:
     prospect, request = create_prospect(database, vault), join_request()

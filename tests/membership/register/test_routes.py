@@ -100,7 +100,7 @@ def test_dry_run_does_not_reveal_existing_members(membership: Running) -> None:
     assert answers("Siv Ek", "070-174 06 24") == answers("Ingen Alls", "070-174 06 25")
 
 
-def test_import_logs_access_to_member_even_if_nothing_changes(membership: Running) -> None:
+def test_unchanged_import_row_is_recorded_in_access_log(membership: Running) -> None:
     row = {**SVEA, "member_number": "11", "name": "Ida Ek", "phone": "070-174 06 23"}
     assert post_rows(membership, row) == ["created"]
     assert post_rows(membership, row, dry_run=True) == ["exists"]
@@ -111,9 +111,7 @@ def test_import_logs_access_to_member_even_if_nothing_changes(membership: Runnin
 
 
 @pytest.mark.parametrize("dry_run", [False, True])
-def test_import_logs_access_to_member_even_for_rejected_row(
-    membership: Running, dry_run: bool
-) -> None:
+def test_rejected_import_row_is_recorded_in_access_log(membership: Running, dry_run: bool) -> None:
     row = {**SVEA, "member_number": f"12-{dry_run}", "phone": None}
     member = send_json(membership, "POST", "/members", row)
     early = {**row, "paid_until": "2001-12-31"}

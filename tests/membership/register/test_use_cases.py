@@ -110,7 +110,7 @@ DIFFERENCES: list[Row] = [
 ]
 
 
-def test_difference_fixtures_cover_every_row_field() -> None:
+def test_every_updatable_field_has_test_case() -> None:
     covered = {name for changes in DIFFERENCES for name in changes}
     assert covered | {"id", "member_number", "prospect_id"} == set(RegisterRow.__dataclass_fields__)
 
@@ -211,7 +211,7 @@ def test_each_kind_of_update_publishes_expected_events(
     assert register.status(person(**number, **row)) == "exists"
 
 
-def test_row_naming_parent_branch_keeps_member_in_association(register: Register) -> None:
+def test_member_stays_in_association_when_row_specifies_parent_branch(register: Register) -> None:
     with register.database.transaction() as session:
         register_unit(session, lock_tree(session), unit_request("1266-by", "association", "1266"))
     member = register.add(person(unit="1266-by"))
@@ -309,7 +309,7 @@ def test_erased_person_can_return_only_with_new_join_date(
     assert "was erased" in register.errors(row)["joined_on"][0]
 
 
-def test_erased_one_day_membership_cannot_be_reimported(register: Register) -> None:
+def test_erased_member_cannot_be_reimported_on_day_of_leaving(register: Register) -> None:
     row = person(joined_on=TODAY)
     register.erase(register.add({**row, "left_on": TODAY, "reason": "own_request"}))
     assert list(register.errors(row)) == ["joined_on"]

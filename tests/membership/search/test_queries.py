@@ -39,7 +39,7 @@ def search(database: Database, vault: Vault, name: str) -> set[UUID]:
         ("Ольга 王", ["оль", "王"], ["李"]),
     ],
 )
-def test_search_ignores_accents_and_matches_word_starts(
+def test_search_matches_word_prefixes_regardless_of_accents(
     any_database: Database, vault: Vault, name: str, finding: list[str], missing: list[str]
 ) -> None:
     both = {

@@ -76,7 +76,7 @@ def test_search_excludes_non_matches_and_other_units(membership: Running, svea: 
     assert set(search(membership, name="?")[1]["errors"]) == {"name"}
 
 
-def test_search_is_logged_and_requires_personal_scope(membership: Running, svea: Row) -> None:
+def test_search_is_treated_as_access_to_personal_data(membership: Running, svea: Row) -> None:
     names(membership, name="Sigrun")
     log = send_from(membership, "GET", f"/members/{svea['id']}/access-log", "1280").json()["items"]
     assert ("search", "Medlemmen ringer") in [(each["what"], each["purpose"]) for each in log]
@@ -84,7 +84,7 @@ def test_search_is_logged_and_requires_personal_scope(membership: Running, svea:
     assert post(membership, "/members/search", {"name": "Sigrun"}, token=token)[0] == 403
 
 
-def test_search_sets_truncated_above_fifty_matches(membership: Running) -> None:
+def test_search_results_are_truncated_to_fifty_matches(membership: Running) -> None:
     member = {"unit": "1281", "joined_on": "2024-05-06", "source": "digital", "name": "Ulf Lund"}
     for count, truncated in ((50, False), (1, True)):
         post(

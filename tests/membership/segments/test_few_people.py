@@ -171,7 +171,7 @@ def weakened(accepts: Callable[[Numbers, Numbers], bool]) -> Callable[..., bool]
         ),
     ],
 )
-def test_each_suppression_rule_prevents_an_attack(
+def test_weakening_any_suppression_rule_exposes_individual_member(
     rule: str,
     without: Callable[..., bool] | int,
     members: list[Member],

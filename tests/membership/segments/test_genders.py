@@ -14,7 +14,7 @@ from services.membership.segments.genders import set_gender
 from tests.membership.factories.members import seed_member
 
 
-def test_gender_survives_member_update_and_is_exported(database: Database, vault: Vault) -> None:
+def test_gender_is_still_exported_after_member_is_updated(database: Database, vault: Vault) -> None:
     member_id = seed_member(database, vault)
     for gender in ("man", "woman"):
         with database.transaction() as session:
@@ -27,7 +27,7 @@ def test_gender_survives_member_update_and_is_exported(database: Database, vault
     assert (exported["personal"]["gender"], exported["personal"]["name"]) == ("woman", "Åsa Lind")
 
 
-def test_setting_gender_of_erased_member_conflicts(database: Database, vault: Vault) -> None:
+def test_gender_cannot_be_set_for_erased_member(database: Database, vault: Vault) -> None:
     member_id = seed_member(database, vault)
     with database.transaction() as session:
         session.get_one(Member, member_id).personal = b""

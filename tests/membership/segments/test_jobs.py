@@ -56,7 +56,7 @@ def young(database: Database) -> int | None:
     return result
 
 
-def test_job_counts_all_members(service: Any, database: Database) -> None:
+def test_all_members_are_counted_by_segment_job(service: Any, database: Database) -> None:
     service.count_segments()
 
     assert young(database) == 15
@@ -91,7 +91,7 @@ def test_job_recovers_after_database_outage(
     assert young(database) == 15
 
 
-def test_superseded_run_shows_no_counts(service: Any, database: Database) -> None:
+def test_counts_from_superseded_run_are_not_published(service: Any, database: Database) -> None:
     def overtaken() -> bool:
         with database.transaction() as session:
             _locked(session).run += 1
@@ -109,7 +109,7 @@ def _locked(session: Session) -> SegmentRun:
     return result
 
 
-def test_segments_are_counted_once_after_member_count_stabilises(
+def test_segments_are_not_counted_until_member_total_is_stable(
     service: Any, database: Database, vault: Vault
 ) -> None:
     standstill = StandstillProvider()

@@ -23,7 +23,7 @@ def counted(
     return everybody | cells
 
 
-def test_separately_published_district_survives_storage_round_trip() -> None:
+def test_published_district_numbers_can_be_stored_and_reloaded() -> None:
     publication = Publication()
     publication.update(counted({"a": (600, 600), "b": (300, 600)}))
 
@@ -32,7 +32,7 @@ def test_separately_published_district_survives_storage_round_trip() -> None:
     assert stored.sums("a", EARLIER) == (600, 600)
 
 
-def test_new_recruits_do_not_unsuppress_count_of_earlier_members() -> None:
+def test_suppressed_count_stays_suppressed_when_new_recruits_join() -> None:
     publication = Publication()
     publication.update(counted({"a": (4, 20)}))
 
@@ -55,7 +55,7 @@ def test_large_district_with_small_segment_is_not_published_separately() -> None
     assert publication.sums("b", EARLIER) == publication.sums("c", EARLIER) == ()
 
 
-def test_count_is_suppressed_if_revealing_new_members_union_status() -> None:
+def test_count_is_suppressed_if_its_increase_reveals_union_membership() -> None:
     """A suppressed count is at most 4.
 
     If ten members join and the count becomes 14, all ten must be in a union.

@@ -167,7 +167,7 @@ def test_large_district_is_published_separately_but_branches_are_not(
     assert facts(database) == {("SE", "young"): 27, ("skane", "young"): 15}
 
 
-def test_very_small_or_nearly_universal_segment_is_suppressed(
+def test_segment_is_suppressed_if_very_small_or_nearly_universal(
     database: Database, vault: Vault
 ) -> None:
     join(database, vault, 4, unit="1280", **YOUNG, union=ACTIVE)
@@ -212,7 +212,7 @@ def test_former_members_are_not_counted(database: Database, vault: Vault) -> Non
         (None, None),
     ],
 )
-def test_age_comes_from_personal_number_without_birth_date(
+def test_personal_number_determines_age_when_birth_date_is_missing(
     database: Database, vault: Vault, number: str | None, young: int | None
 ) -> None:
     join(database, vault, 4)
@@ -241,7 +241,9 @@ def test_tally_is_independent_of_page_size(database: Database, vault: Vault) -> 
     assert all(rows == words[0] for rows in words)
 
 
-def test_this_years_recruits_are_published_separately(database: Database, vault: Vault) -> None:
+def test_members_recruited_this_year_are_counted_separately(
+    database: Database, vault: Vault
+) -> None:
     join(database, vault, 5, joined_on=date(2024, 12, 31))
     join(database, vault, 2, joined_on=date(2024, 12, 31), **YOUNG)
     join(database, vault, 3, **THIS_YEAR)
@@ -255,7 +257,7 @@ def test_this_years_recruits_are_published_separately(database: Database, vault:
     assert published_events(database)[0][1]["on"] == "2025-06-01"
 
 
-def test_member_rejoining_in_year_of_leaving_is_not_recruit(
+def test_rejoining_within_same_year_does_not_count_as_recruitment(
     database: Database, vault: Vault
 ) -> None:
     join(database, vault, 5, **THIS_YEAR)
@@ -270,7 +272,7 @@ def test_member_rejoining_in_year_of_leaving_is_not_recruit(
     assert facts(database) == {("SE", "young"): 20, ("SE", "young_recruited"): 10}
 
 
-def test_each_day_is_counted_and_published_once(database: Database, vault: Vault) -> None:
+def test_segments_are_counted_only_once_per_day(database: Database, vault: Vault) -> None:
     join(database, vault, 4)
     join(database, vault, 2, **YOUNG)
     count(database, vault)
@@ -300,7 +302,9 @@ def test_published_count_changes_only_after_enough_members_join(
         assert session.scalar(select(func.count(func.distinct(SegmentCount.run)))) == 1
 
 
-def test_last_years_recruits_still_count_in_total(database: Database, vault: Vault) -> None:
+def test_members_recruited_last_year_are_still_included_in_total(
+    database: Database, vault: Vault
+) -> None:
     join(database, vault, 3, **THIS_YEAR)
     join(database, vault, 2, **THIS_YEAR, birth_date=date(2000, 1, 1))
     count(database, vault)
@@ -313,7 +317,9 @@ def test_last_years_recruits_still_count_in_total(database: Database, vault: Vau
     assert facts(database) == {("SE", "young"): 10}
 
 
-def test_second_run_starts_only_after_first_times_out(database: Database, vault: Vault) -> None:
+def test_second_run_cannot_start_until_first_has_timed_out(
+    database: Database, vault: Vault
+) -> None:
     join(database, vault, 4)
     join(database, vault, 2, **YOUNG)
 
@@ -331,7 +337,7 @@ def test_run_does_not_start_without_members(database: Database) -> None:
     assert begin(database) is None
 
 
-def test_transfers_between_branches_do_not_trigger_count_update(
+def test_published_count_is_unaffected_by_transfers_between_branches(
     database: Database, vault: Vault
 ) -> None:
     join(database, vault, 9)

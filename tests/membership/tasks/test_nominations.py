@@ -82,9 +82,7 @@ def hopeful(database: Database, vault: Vault, *competences: str, **changes: Any)
     return found
 
 
-def test_mandates_ending_within_period_are_listed_by_end_date(
-    database: Database, vault: Vault
-) -> None:
+def test_expiring_mandates_are_listed_by_end_date(database: Database, vault: Vault) -> None:
     one = seed_member(database, vault)
     days = {"A": 40, "B": -5, "C": 400, "D": None}
     for title, ahead in days.items():
@@ -109,7 +107,7 @@ def test_ended_assignment_is_not_listed_as_ending_mandate(database: Database, va
     assert mandates(database).items == []
 
 
-def test_candidates_are_willing_members_grouped_by_competence(
+def test_willing_candidates_are_grouped_by_competence(
     database: Database, vault: Vault, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     both = hopeful(database, vault, "ekonomi", "juridik")
@@ -136,7 +134,7 @@ def count_segments(database: Database, vault: Vault, day: date = TODAY) -> None:
         assert finish_run(session, run, day, tally.numbers(load_tree(session)))
 
 
-def test_officer_demographics_come_from_daily_segment_count(
+def test_officer_demographics_are_unavailable_until_segments_are_counted(
     database: Database, vault: Vault
 ) -> None:
     for number in range(6):
@@ -152,7 +150,7 @@ def test_officer_demographics_come_from_daily_segment_count(
     assert holders(database, "1280") == {"members": 6, "young": None, "union": None, "women": None}
 
 
-def test_mass_appointments_cannot_reveal_one_officers_union_status(
+def test_mass_appointments_cannot_reveal_union_status_of_one_officer(
     database: Database, vault: Vault
 ) -> None:
     for unit in BRANCHES:

@@ -119,7 +119,7 @@ def test_task_of_another_unit_cannot_be_assigned(database: Database, vault: Vaul
     assert set(refused.value.errors) == {"task_id"}
 
 
-def test_suggested_members_need_consent_same_unit_and_matching_interest(
+def test_only_willing_local_members_with_matching_interest_are_suggested(
     database: Database, vault: Vault
 ) -> None:
     task, _ = add(database, interests=["skola", "vård"])
@@ -167,7 +167,9 @@ def test_withdrawing_consent_removes_member_from_suggestions(
     assert published_events(database) == []
 
 
-def test_consent_needs_current_member_and_no_future_date(database: Database, vault: Vault) -> None:
+def test_consent_is_rejected_for_former_member_or_future_date(
+    database: Database, vault: Vault
+) -> None:
     one = seed_member(database, vault)
 
     with pytest.raises(Invalid) as refused:

@@ -107,7 +107,7 @@ def test_assignment_is_rejected_while_member_is_leaving(
     assert [name for name, _ in published_events(small_postgresql)] == ["member_left"]
 
 
-def test_leaving_ends_assignment_that_starts_concurrently(
+def test_concurrently_started_assignment_is_ended_when_member_leaves(
     small_postgresql: Database, vault: Vault
 ) -> None:
     holder = seed_branch_member(small_postgresql, vault)

@@ -94,7 +94,7 @@ def test_assignment_removes_vacancy(membership: Running) -> None:
     assert get(membership, "/welcome?unit=1263")["vacancies"] == []
 
 
-def test_open_task_lists_suitable_members_until_assigned(membership: Running) -> None:
+def test_members_are_suggested_for_task_until_it_is_assigned(membership: Running) -> None:
     member = post_member_id(membership, unit="1264", interests=["kultur"], competences=["ekonomi"])
     consent = {"tasks": True, "posts": True, "consent_at": "2024-06-01T10:00:00Z"}
     agreed = membership.call("PUT", "membership", f"/members/{member}/willingness", consent)

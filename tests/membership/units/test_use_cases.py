@@ -73,7 +73,7 @@ def tree_version(database: Database) -> int:
         return session.scalars(select(TreeVersion.version)).one()
 
 
-def test_first_organisation_file_registers_units_as_valid_from_1900(empty: Database) -> None:
+def test_initially_loaded_units_are_valid_from_1900(empty: Database) -> None:
     with empty.transaction() as session:
         counts = load_edition(session, reference_units(), national=True)
 
@@ -131,7 +131,7 @@ def test_updated_organisation_file_publishes_events_only_for_changed_units(
     assert facts["0001"][1]["version"] == 2
 
 
-def test_organisation_file_closes_unlisted_branches_but_not_associations(
+def test_omission_from_organisation_file_closes_branches_but_not_associations(
     small_database: Database,
 ) -> None:
     edition = [row for row in small_edition() if row.code not in ("0003", "0001-by", "ssu")]
@@ -231,7 +231,7 @@ def test_unit_registration_can_be_backdated(small_database: Database) -> None:
         create_unit(small_database, **request, on=DAY + timedelta(days=1))
 
 
-def test_registering_existing_code_conflicts(small_database: Database) -> None:
+def test_existing_unit_code_cannot_be_registered_again(small_database: Database) -> None:
     with pytest.raises(Conflict):
         create_unit(small_database, code="0002", name="Other", kind="branch", parent="norr")
 
@@ -293,7 +293,7 @@ def test_renaming_and_moving_unit_together_publishes_one_event(small_database: D
     ]
 
 
-def test_unit_move_can_be_dated_before_its_members_joined(
+def test_unit_can_be_moved_with_date_before_members_joined(
     small_database: Database, vault: Vault
 ) -> None:
     create_member(small_database, vault, unit="0003")
@@ -397,7 +397,7 @@ def test_existing_move_can_be_backdated(small_database: Database) -> None:
     assert (new, moved.parent, moved.valid_from) == (True, "norr", DAY - timedelta(days=30))
 
 
-def test_backdated_rename_takes_date_of_units_latest_change(small_database: Database) -> None:
+def test_rename_date_is_clamped_to_date_of_latest_change(small_database: Database) -> None:
     change(small_database, "0003", parent="norr")
 
     renamed, _ = change(small_database, "0003", on=DAY - timedelta(days=30), name="Sydby")

@@ -77,5 +77,5 @@ def test_prospects_are_listed_by_interest_and_source(database: Database, vault: 
     assert listed(interest="vård", source="digital") == []
 
 
-def test_interest_filter_maps_old_word_to_its_replacement() -> None:
+def test_filter_translates_outdated_interest_to_current_name() -> None:
     assert load(ProspectsQuery, {"unit": "1280", "interest": "jobb"}).interest == "arbete"

@@ -57,7 +57,7 @@ def test_initial_vocabulary_has_interests_and_competences(database: Database) ->
     assert list(labels) == sorted(labels)
 
 
-def test_added_word_is_valid_only_for_its_kind(database: Database) -> None:
+def test_interest_cannot_be_used_as_competence(database: Database) -> None:
     with pytest.raises(Invalid):
         check(database, interests=["cykling"])
     added, new = add(database, "cykling")
@@ -72,7 +72,7 @@ def test_added_word_is_valid_only_for_its_kind(database: Database) -> None:
     assert "cykling" not in {each.word for each in words_of(database, "competence")}
 
 
-def test_adding_word_is_idempotent_but_different_label_conflicts(database: Database) -> None:
+def test_adding_word_is_idempotent_only_with_same_label(database: Database) -> None:
     add(database, "cykling", label="På cykel")
 
     again, new = add(database, "cykling", label="På cykel")

@@ -108,7 +108,7 @@ def test_user_can_navigate_units_by_table_map_and_breadcrumbs(page: Page, embedd
     ("own", "unit", "coloured"),
     [("skane", "skane", 33), ("skane", "1280", 33), ("1280", "1280", 1)],
 )
-def test_map_of_leavers_colours_only_callers_branches(
+def test_map_shows_departures_only_for_branches_caller_can_access(
     page: Page, embedded: System, own: str, unit: str, coloured: int
 ) -> None:
     token = embedded.token(LEADER, own)
@@ -160,7 +160,7 @@ def test_user_can_sign_in_with_token_and_sign_out(page: Page, embedded: System) 
     assert "token" not in page.url
 
 
-def test_link_with_new_token_asks_before_replacing_stored_token(
+def test_token_from_link_replaces_stored_token_only_after_confirmation(
     page: Page, embedded: System
 ) -> None:
     visit(page, embedded)

@@ -30,6 +30,6 @@ def test_every_goal_and_figure_has_definition(language: str) -> None:
     assert set(meanings(language)) == {*GOALS, *SUMMED_MEASURES, *REPORTED}
 
 
-def test_documentation_contains_goal_board_definitions() -> None:
+def test_every_definition_on_board_appears_in_documentation() -> None:
     page = " ".join((PROJECT / "docs/goals.md").read_text(encoding="utf-8").split())
     assert [text for text in meanings("en").values() if text not in page] == []

@@ -133,7 +133,7 @@ def story(tmp_path: Path) -> Any:
 
 
 @pytest.mark.parametrize("seed", range(6))
-def test_counters_match_model_after_random_backdated_moves(
+def test_counters_are_correct_after_random_backdated_moves(
     story: Story, tmp_path: Path, seed: int
 ) -> None:
     rng = random.Random(seed)
@@ -158,7 +158,7 @@ def test_counters_match_model_after_random_backdated_moves(
     shuffled.database.close()
 
 
-def test_move_backdated_before_rename_applies_from_move_date(story: Story) -> None:
+def test_backdated_move_is_applied_despite_later_rename(story: Story) -> None:
     story.happen("0003", date(2023, 5, 1))
     story.happen("0003", date(2024, 5, 1))
     story.change("0003", date(2025, 3, 1), name="Nytt namn")

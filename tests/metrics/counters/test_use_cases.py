@@ -60,7 +60,7 @@ def stored_counters(session: Session) -> dict[tuple[str, str, int], int]:
 
 @tried(60)
 @given(histories(), st.integers(1, 7))
-def test_counters_match_recount_for_any_order_and_batch_size(
+def test_counters_are_independent_of_event_order_and_batch_size(
     history: tuple[list[Any], list[Any]], batch: int
 ) -> None:
     facts, arrivals = history
@@ -84,7 +84,7 @@ def test_counters_match_recount_for_any_order_and_batch_size(
     assert totals == recount(facts, [x for x in arrivals if isinstance(x, Event)])
 
 
-def test_counts_roll_up_to_ancestors_once_unit_is_registered(
+def test_earlier_counts_are_added_to_ancestors_when_unit_registers(
     database: Database,
 ) -> None:
     known = VersionCache(load_history)
@@ -103,7 +103,7 @@ def test_counts_roll_up_to_ancestors_once_unit_is_registered(
     }
 
 
-def test_moving_branch_transfers_members_but_not_past_conversations(database: Database) -> None:
+def test_moved_branch_takes_its_members_but_not_past_conversations(database: Database) -> None:
     known = VersionCache(load_history)
     with database.transaction() as session:
         apply_unit_events(

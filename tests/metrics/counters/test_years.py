@@ -68,7 +68,7 @@ def report(campaign: Database, count: int) -> None:
 
 
 @pytest.mark.long
-def test_counting_and_rebuilding_work_with_partitioned_feed(
+def test_counters_can_be_built_and_rebuilt_from_partitioned_feed(
     databases: PostgresServer, stack: ExitStack, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setattr(partitions, "PARTITION_POSITIONS", COUNT // 16)

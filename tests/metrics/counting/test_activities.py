@@ -88,7 +88,7 @@ def recount(events: list[SampleEvent], unit: str, year: int) -> tuple[int, int]:
 
 @tried(40)
 @given(st.lists(states, max_size=8, unique_by=lambda s: (s[1]["activity_id"], s[1]["version"])))
-def test_only_latest_activity_version_is_counted_in_any_order(
+def test_latest_activity_version_is_counted_regardless_of_event_order(
     events: list[SampleEvent],
 ) -> None:
     with TemporaryDirectory() as folder:
@@ -130,7 +130,7 @@ def test_previous_year_without_activities_gives_no_target(metrics: Metrics) -> N
     assert (result.value, result.target, result.status) == (1, None, "no_target")
 
 
-def test_conference_target_is_number_of_districts_and_branches(metrics: Metrics) -> None:
+def test_conference_attendance_is_expected_of_every_district_and_branch(metrics: Metrics) -> None:
     for unit in ("north", "1001"):
         data = {"activity_id": str(IDS[0]), "unit": unit, "held_on": "2026-03-01"}
         metrics.feeds["campaign"].publish("conference_attended", data)

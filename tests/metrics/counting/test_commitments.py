@@ -48,7 +48,7 @@ def values(metrics: Metrics, unit: str, *years: int) -> list[float | None]:
     return [board(metrics, unit, year, date(year, 12, 31))[GOAL].value for year in years]
 
 
-def test_yearly_commitment_expires_but_one_off_commitment_persists(metrics: Metrics) -> None:
+def test_only_yearly_commitments_expire_at_end_of_year(metrics: Metrics) -> None:
     deliver(metrics, fulfilled("1001", ONCE, date(2025, 3, 1)))
     deliver(metrics, fulfilled("1001", YEARLY, date(2025, 4, 1)))
     deliver(metrics, fulfilled("1001", YEARLY, date(2027, 2, 1)))
@@ -56,7 +56,7 @@ def test_yearly_commitment_expires_but_one_off_commitment_persists(metrics: Metr
         assert values(metrics, unit, 2024, 2025, 2026, 2027) == [0, 2, 1, 2]
 
 
-def test_reopened_commitment_stops_counting_on_reopening_day(metrics: Metrics) -> None:
+def test_commitment_is_no_longer_counted_once_reopened(metrics: Metrics) -> None:
     deliver(metrics, reopened("1001", ONCE, date(2026, 5, 1)))
     assert values(metrics, "SE", 2025, 2026) == [0, 0]
     deliver(metrics, fulfilled("1001", ONCE, date(2025, 3, 1)))
@@ -64,7 +64,7 @@ def test_reopened_commitment_stops_counting_on_reopening_day(metrics: Metrics) -
     assert values(metrics, "SE", 2024, 2025, 2026, 2027) == [0, 1, 0, 1]
 
 
-def test_commitment_fulfilled_and_reopened_same_day_is_not_counted(metrics: Metrics) -> None:
+def test_commitment_is_not_counted_if_reopened_on_same_day(metrics: Metrics) -> None:
     day, later = date(2025, 3, 1), date(2025, 6, 1)
     deliver(metrics, fulfilled("1001", YEARLY, day), reopened("1001", YEARLY, day))
     assert values(metrics, "SE", 2025) == [0]
@@ -74,7 +74,7 @@ def test_commitment_fulfilled_and_reopened_same_day_is_not_counted(metrics: Metr
     assert board(metrics, "SE", 2025, later - timedelta(days=1))[GOAL].value == 0
 
 
-def test_target_sums_commitments_of_all_units_in_subtree(metrics: Metrics) -> None:
+def test_target_is_total_number_of_commitments_in_subtree(metrics: Metrics) -> None:
     held = Counter(level for each in CATALOGUE.values() for level in each.levels)
     result = {unit: board(metrics, unit)[GOAL].target for unit in UNITS}
     assert result == {
@@ -151,7 +151,7 @@ def recount(events: list[SampleEvent], day: date) -> dict[tuple[str, str], int]:
 
 @tried(30)
 @given(histories(), st.integers(1, 7), st.sampled_from(DAYS))
-def test_commitment_counts_match_recount_despite_reordering_and_duplicates(
+def test_commitments_are_counted_correctly_despite_shuffled_and_duplicate_events(
     history: tuple[list[SampleEvent], list[SampleEvent], list[int]], batch: int, day: date
 ) -> None:
     events, order, duplicates = history
@@ -183,7 +183,7 @@ def test_invalid_commitment_events_do_not_block_valid_ones(metrics: Metrics) -> 
     assert values(metrics, "SE", 2026) == [1]
 
 
-def test_commitment_on_max_date_does_not_block_unit_registration(tmp_path: Path) -> None:
+def test_commitment_dated_year_9999_does_not_block_later_events(tmp_path: Path) -> None:
     metrics = create_empty_metrics(tmp_path)
     deliver(metrics, fulfilled("1001", YEARLY, date.max))
     deliver(metrics, *(registered(code) for code in UNITS))

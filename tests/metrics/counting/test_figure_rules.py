@@ -131,7 +131,7 @@ def test_days_to_first_task_is_exact_median(metrics: Metrics) -> None:
     assert numbers(metrics, "SE", 2025)["days_to_first_task"] is None
 
 
-def test_moving_branch_updates_median_of_its_old_district(metrics: Metrics) -> None:
+def test_district_median_is_recalculated_when_branch_moves_away(metrics: Metrics) -> None:
     day = date(2026, 3, 1)
     deliver(
         metrics, *(first_task(unit, day, n) for unit, n in (("1001", 5), ("1002", 3), ("1002", 9)))
@@ -160,7 +160,7 @@ def test_segment_missing_from_latest_report_is_suppressed(
     assert "young_recruited" not in numbers(metrics, "1001")
 
 
-def test_volunteer_and_workplace_counts_come_from_latest_report(metrics: Metrics) -> None:
+def test_volunteers_and_workplaces_are_taken_from_latest_report(metrics: Metrics) -> None:
     deliver(metrics, year("north", 2, 12, 3), year("north", 1, 10, 2), year("1001", 1, 4, 1))
     result = numbers(metrics, "north")
     assert (result["volunteers"], result["workplaces_reached"]) == (12, 3)
@@ -253,7 +253,7 @@ def recount(
 
 @tried(60)
 @given(histories(), st.integers(1, 7), st.sampled_from(DAYS))
-def test_figures_match_recount_despite_reordering_duplicates_and_moves(
+def test_figures_are_correct_despite_shuffled_and_duplicate_events(
     history: tuple[list[SampleEvent], list[Row], list[SampleEvent], list[int]],
     batch: int,
     day: date,
@@ -307,7 +307,7 @@ def test_rebuild_reproduces_figures(metrics: Metrics) -> None:
     assert rows(metrics.database) == before
 
 
-def test_concurrent_prospect_asked_events_count_prospect_once(postgresql: Metrics) -> None:
+def test_prospect_is_counted_once_when_asked_twice_concurrently(postgresql: Metrics) -> None:
     first, second = (
         handler_call(postgresql, asked(IDS[0], "1001", day)) for day in (DAYS[14], DAYS[13])
     )

@@ -59,7 +59,7 @@ def leader_obligation(
     return f"obligation_{name}", data
 
 
-def test_education_share_counts_only_current_elected_officers(metrics: Metrics) -> None:
+def test_education_percentage_includes_only_current_elected_officers(metrics: Metrics) -> None:
     assert board(metrics, "SE")[GOAL].value is None
     assert board(metrics, "SE")[GOAL].status == "no_target"
 
@@ -83,7 +83,7 @@ def test_education_share_counts_only_current_elected_officers(metrics: Metrics) 
     assert board(metrics, "SE")[GOAL].value is None
 
 
-def test_officer_counts_only_in_unit_of_longest_held_role(
+def test_officer_is_counted_only_in_unit_served_longest(
     metrics: Metrics,
 ) -> None:
     deliver(metrics, elected(POSTS[0], ANNA, "1001", DAYS[0]))
@@ -113,13 +113,13 @@ def test_withdrawn_training_offer_is_not_counted(metrics: Metrics) -> None:
     assert leader_split(metrics, "SE") == {"due": 1, "on_time": 1}
 
 
-def test_other_obligation_kinds_are_ignored(metrics: Metrics) -> None:
+def test_obligations_other_than_leader_education_are_ignored(metrics: Metrics) -> None:
     name, data = leader_obligation(ANNA, 1, DAYS[2], "met")
     deliver(metrics, elected(POSTS[0], ANNA, "1001", DAYS[0]), (name, {**data, "kind": "academy"}))
     assert leader_split(metrics, "SE") == {"due": 1}
 
 
-def test_other_roles_are_ignored(metrics: Metrics) -> None:
+def test_nominating_committee_is_not_counted_for_leader_education(metrics: Metrics) -> None:
     deliver(metrics, assignment_started(POSTS[0], "1001", "nominating_committee", DAYS[0]))
     assert leader_split(metrics, "SE") == {}
 
@@ -214,7 +214,7 @@ def version(event: SampleEvent) -> int:
 
 @tried(30)
 @given(histories(), st.integers(1, 7), st.sampled_from(DAYS))
-def test_shares_match_recount_despite_reordering_and_duplicates(
+def test_percentages_are_correct_despite_shuffled_and_duplicate_events(
     history: tuple[list[SampleEvent], list[SampleEvent], list[int]], batch: int, day: date
 ) -> None:
     events, order, duplicates = history
@@ -247,7 +247,7 @@ def test_members_merged_into_each_other_count_as_one(metrics: Metrics) -> None:
     assert leader_split(metrics, "SE") == {"due": 2}
 
 
-def test_concurrent_assignment_events_count_officer_once(
+def test_officer_is_counted_once_despite_concurrent_assignments(
     databases: PostgresServer,
 ) -> None:
     with on_postgresql(databases) as metrics:
@@ -262,7 +262,7 @@ def test_concurrent_assignment_events_count_officer_once(
         assert leader_split(metrics, "SE") == {"due": 1, "on_time": 1}
 
 
-def test_offering_training_to_elected_officer_updates_goal_board(system: System) -> None:
+def test_goal_is_met_once_officer_is_offered_training(system: System) -> None:
     unit, year = "1275", clock.today().year
     day = str(clock.today() - timedelta(days=1))
     person = people.somebody() | {"unit": unit, "joined_on": "2025-01-01", "source": "digital"}

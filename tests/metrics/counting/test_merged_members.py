@@ -90,7 +90,7 @@ class CountedFeed:
 
 @tried(30)
 @given(st.lists(member_histories(), min_size=1, max_size=4), st.data())
-def test_merge_reverses_member_counts_in_any_event_order(
+def test_merged_members_are_not_counted_regardless_of_event_order(
     people: list[tuple[list[SampleEvent], list[SampleEvent]]], data: st.DataObject
 ) -> None:
     merged = data.draw(st.integers(0, len(people)))
@@ -132,7 +132,7 @@ def test_rebuild_excludes_merged_members(tmp_path: Path) -> None:
 
 
 @pytest.mark.parametrize(("same_year", "recruited"), [("2025-03-01", 0), ("2024-12-31", 1)])
-def test_merging_rejoined_member_returns_counters_to_zero(
+def test_rejoined_member_is_removed_from_counters_when_merged(
     tmp_path: Path, same_year: str, recruited: int
 ) -> None:
     duplicates = {"unit": "1001", "joined_on": "2025-05-01", "source": "digital"}

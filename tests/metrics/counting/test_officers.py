@@ -42,7 +42,7 @@ ROLES = {
 IDS = [UUID(int=number) for number in range(1, 5)]
 
 
-def test_unit_with_several_officers_counts_once(metrics: Metrics) -> None:
+def test_unit_with_several_officers_is_counted_once(metrics: Metrics) -> None:
     role = "welcome_officer"
     one_, other = IDS[:2]
     deliver(
@@ -93,7 +93,7 @@ def test_officer_is_counted_only_where_role_is_required(metrics: Metrics) -> Non
     assert board(metrics, "1001-c")["welcome_officers"].value == 0
 
 
-def test_assignment_ends_even_if_end_event_arrives_first(metrics: Metrics) -> None:
+def test_assignment_events_are_handled_correctly_in_reverse_order(metrics: Metrics) -> None:
     key, place = IDS[0], ("1001", "union_leader")
     deliver(metrics, assignment_ended(key, *place, DAYS[10]))
     assert board(metrics, "SE")["union_leaders"].value == 0
@@ -104,7 +104,7 @@ def test_assignment_ends_even_if_end_event_arrives_first(metrics: Metrics) -> No
     assert past.value == 1
 
 
-def test_future_assignment_counts_from_its_start_date(metrics: Metrics) -> None:
+def test_future_assignment_is_counted_from_its_start_date(metrics: Metrics) -> None:
     deliver(metrics, assignment_started(IDS[0], "1001", "union_leader", TODAY + timedelta(days=1)))
     assert board(metrics, "SE")["union_leaders"].value == 0
     tomorrow = TODAY + timedelta(days=1)
@@ -117,7 +117,7 @@ def test_other_roles_do_not_count_as_officers(metrics: Metrics) -> None:
     assert {board(metrics, "SE")[key].value for key, _ in ROLES.values()} == {0}
 
 
-def test_officer_of_unknown_unit_counts_after_unit_registration(tmp_path: Path) -> None:
+def test_officer_is_not_counted_until_unit_is_registered(tmp_path: Path) -> None:
     metrics = create_empty_metrics(tmp_path)
     deliver(
         metrics, registered("SE"), assignment_started(IDS[0], "1001", "programme_officer", DAYS[0])
@@ -161,7 +161,7 @@ def recount(events: list[SampleEvent], day: date) -> dict[tuple[str, str], int]:
 
 @tried(30)
 @given(histories(), st.integers(1, 7), st.sampled_from(DAYS))
-def test_officer_counts_match_recount_despite_reordering_and_duplicates(
+def test_officers_are_counted_correctly_despite_shuffled_and_duplicate_events(
     history: tuple[list[SampleEvent], list[SampleEvent], list[int]], batch: int, day: date
 ) -> None:
     events, order, duplicates = history
@@ -196,7 +196,7 @@ def test_invalid_assignment_events_do_not_block_valid_ones(metrics: Metrics) -> 
     assert board(metrics, "SE")["union_leaders"].value == 1
 
 
-def test_concurrent_officer_events_count_unit_once(
+def test_unit_is_counted_once_when_officers_are_assigned_concurrently(
     postgresql: Metrics,
 ) -> None:
     first, second = (
@@ -207,7 +207,7 @@ def test_concurrent_officer_events_count_unit_once(
     assert board(postgresql, "SE")["union_leaders"].value == 1
 
 
-def test_officer_counts_once_when_unit_is_registered_concurrently(
+def test_officer_is_counted_once_when_unit_is_registered_concurrently(
     postgresql: Metrics,
 ) -> None:
     unit = {**registered("1002")[1], "code": "1009"}
@@ -218,7 +218,7 @@ def test_officer_counts_once_when_unit_is_registered_concurrently(
     assert board(postgresql, "SE")["union_leaders"].value == 1
 
 
-def test_goal_board_counts_officer_until_assignment_ends(system: System) -> None:
+def test_officer_is_counted_on_goal_board_until_assignment_ends(system: System) -> None:
     unit, role = "1272", "programme_officer"
     person = people.somebody() | {"unit": unit, "joined_on": "2025-01-01", "source": "digital"}
     member = system.call("POST", "membership", "/members", person).json()["id"]

@@ -44,7 +44,7 @@ def yearly_counters(
     ]
 
 
-def test_member_rejoining_in_same_year_is_not_recruit(
+def test_rejoining_in_same_year_does_not_count_as_recruitment(
     database: Database,
 ) -> None:
     (year,) = yearly_counters(database, [JOINED, LEFT, SOON_BACK], 2024)
@@ -65,7 +65,7 @@ def test_member_rejoining_in_later_year_counts_as_recruit(database: Database) ->
     assert after["1001"] == {}
 
 
-def test_member_leaving_second_time_is_counted_again(database: Database) -> None:
+def test_member_is_counted_as_leaver_again_after_second_departure(database: Database) -> None:
     (year,) = yearly_counters(database, [JOINED, LEFT, SOON_BACK, LEFT_AGAIN], 2025)
 
     assert year["SE"] == year["1002"] == {"left.own_request": 1}

@@ -56,7 +56,9 @@ def test_voided_assignment_does_not_count_as_first_task(metrics: Metrics) -> Non
 
 
 @pytest.mark.parametrize("order", range(6))
-def test_voiding_merge_counts_both_officers_separately_again(metrics: Metrics, order: int) -> None:
+def test_officers_are_counted_separately_after_merge_is_voided(
+    metrics: Metrics, order: int
+) -> None:
     deliver(metrics, elected(POSTS[0], ANNA, "1001", DAYS[0]))
     merge = merged(ANNA, BO)
     void = {"member_id": str(ANNA), "into_id": str(BO), "revision": 1}
@@ -66,7 +68,7 @@ def test_voiding_merge_counts_both_officers_separately_again(metrics: Metrics, o
     assert [leader_split(metrics, unit) for unit in ("SE", "1001")] == [{"due": 2}, {"due": 1}]
 
 
-def test_mentorship_counts_again_after_its_end_is_voided(metrics: Metrics) -> None:
+def test_mentorship_is_counted_again_after_its_end_is_voided(metrics: Metrics) -> None:
     start = {"unit": "1001", "started_on": str(DAYS[0])}
     end = {"unit": "1001", "ended_on": str(DAYS[1])}
     deliver(metrics, ("mentorship_voided", {**start, **end}), ("mentorship_started", start))

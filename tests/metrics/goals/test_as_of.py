@@ -58,7 +58,7 @@ def recount(facts: list[Increment], history: list[Event], unit: str, day: date) 
 
 @tried(40)
 @given(histories(), st.dates(DAYS[0], DAYS[-1] + timedelta(days=3)))
-def test_board_as_of_any_day_matches_recount(
+def test_goal_board_is_correct_for_any_past_date(
     history: tuple[list[Any], list[Any]], day: date
 ) -> None:
     facts, arrivals = history
@@ -124,7 +124,7 @@ def test_day_counter_query_uses_index(filled_session: Session) -> None:
 
 
 @pytest.mark.parametrize("path", ["/goals", "/goals/members_total", "/goals/conversations"])
-def test_year_defaults_to_year_of_as_of_date(running: Running, path: str) -> None:
+def test_default_year_is_taken_from_requested_date(running: Running, path: str) -> None:
     result = running.call("GET", "metrics", f"{path}?as_of=2021-03-04").json()
     assert (result["year"], result["as_of"]) == (2021, "2021-03-04")
 

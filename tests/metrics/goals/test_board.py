@@ -13,7 +13,7 @@ from tests.process import eventually
 
 
 @IN_BOTH_MODES
-def test_conversation_counts_at_all_four_unit_levels(system: System) -> None:
+def test_conversation_is_counted_at_all_four_unit_levels(system: System) -> None:
     association = {"code": "2480-teg", "name": "Teg", "kind": "association", "parent": "2480"}
     assert system.call("POST", "membership", "/units", association).status_code in (200, 201)
     system.settle()
@@ -40,7 +40,7 @@ def test_conversation_counts_at_all_four_unit_levels(system: System) -> None:
     assert Counter(split) - split_before == {"door": 5, "phone": 3, "online": 2, "in_person": 5}
 
 
-def test_voided_conversation_report_is_subtracted_from_original_year(system: System) -> None:
+def test_voided_conversations_are_subtracted_from_their_original_year(system: System) -> None:
     before = fetch_goal(system, "conversations", "0180", 2017)["value"]
     report = {"id": str(uuid4()), "unit": "0180", "arena": "door", "held_on": "2017-05-01"}
     system.call("POST", "campaign", "/conversations", {**report, "count": 9})
@@ -53,7 +53,7 @@ def test_voided_conversation_report_is_subtracted_from_original_year(system: Sys
     assert fetch_goal(system, "conversations", "0180", 2017)["value"] == before
 
 
-def test_member_counts_update_when_members_join_leave_or_transfer(system: System) -> None:
+def test_counters_are_updated_when_members_join_leave_or_transfer(system: System) -> None:
     units = ("1480", "1481")
     system.settle()
     before = [fetch_goal(system, "members_total", unit, 2026)["value"] for unit in units]
@@ -74,7 +74,7 @@ def test_member_counts_update_when_members_join_leave_or_transfer(system: System
     assert fetch_goal(system, "members_left", "1481", 2026)["value"] == left_before + 1
 
 
-def test_timely_training_offer_counts_in_year_of_deadline(system: System) -> None:
+def test_training_offer_is_counted_in_year_of_its_deadline(system: System) -> None:
     unit = "2584"
     member = str(uuid4())
     body = {"id": member, "unit": unit, "joined_on": "2021-08-31", "source": "digital"}
@@ -88,7 +88,7 @@ def test_timely_training_offer_counts_in_year_of_deadline(system: System) -> Non
     assert fetch_goal(system, "digital_introduction_offered", unit, 2021)["value"] == 0.0
 
 
-def test_breakdown_children_and_remainder_add_up_to_total(system: System) -> None:
+def test_total_equals_sum_of_child_units_plus_remainder(system: System) -> None:
     report = {"id": str(uuid4()), "unit": "SE", "arena": "online", "held_on": "2016-01-01"}
     system.call("POST", "campaign", "/conversations", {**report, "count": 4})
     system.settle()
@@ -122,7 +122,7 @@ def test_target_for_leavers_is_derived_from_baseline(system: System) -> None:
     assert (result["baseline"], result["target"], result["status"]) == (50, 40, "met")
 
 
-def test_party_targets_and_baselines_default_to_programme_values(system: System) -> None:
+def test_default_party_targets_are_taken_from_programme(system: System) -> None:
     targets = {
         goal["key"]: (goal["target"], goal["baseline"])
         for goal in system.call("GET", "metrics", "/goals?year=2027").json()["goals"]
@@ -160,7 +160,7 @@ def test_party_targets_and_baselines_default_to_programme_values(system: System)
         ("/baselines/members_left", {"value": "many", "source": "x"}, "value"),
     ],
 )
-def test_invalid_target_or_baseline_returns_422_naming_field(
+def test_invalid_target_or_baseline_returns_422_with_field_name(
     system: System, path: str, body: dict[str, Any], field: str
 ) -> None:
     response = system.call("PUT", "metrics", path, body)

@@ -53,7 +53,7 @@ def test_stale_board_is_served_during_background_refresh(cache: CountingCache) -
     eventually(lambda: cache.get(policy=RENEWED) > 1, "the new one is given")
 
 
-def test_handled_event_refreshes_cache_if_policy_follows_events(
+def test_cache_can_be_configured_to_refresh_after_each_event(
     database: Database, cache: CountingCache
 ) -> None:
     following = LONG._replace(follows_events=True)

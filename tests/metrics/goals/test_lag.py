@@ -61,7 +61,7 @@ def test_recent_unhandled_event_does_not_mark_counters_stale(
     assert watch.look().current
 
 
-def test_unsubscribed_events_do_not_count_as_lag(metrics: Metrics, watch: LagWatch) -> None:
+def test_events_without_subscription_do_not_count_as_lag(metrics: Metrics, watch: LagWatch) -> None:
     for _ in range(1200):
         metrics.feeds["campaign"].publish("area_expiring", {})
     assert watch.look().current
@@ -82,7 +82,7 @@ def test_unreachable_source_keeps_its_last_known_lag(metrics: Metrics, watch: La
     assert watch.look().current
 
 
-def test_events_handled_before_database_restore_are_not_lag(
+def test_old_events_do_not_count_as_lag_after_database_restore(
     metrics: Metrics, watch: LagWatch
 ) -> None:
     feed = metrics.feeds["membership"]

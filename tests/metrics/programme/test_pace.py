@@ -43,7 +43,7 @@ def test_recruitment_goal_is_met_when_value_equals_target(
         (100_001, NEXT_YEAR, "met"),
     ],
 )
-def test_members_total_must_exceed_target(value: int, today: date, status: str) -> None:
+def test_membership_goal_is_met_only_above_target(value: int, today: date, status: str) -> None:
     assert pace_of_goal(TOTAL, value, 100_000, 2025, today).status == status
 
 
@@ -58,7 +58,9 @@ def test_members_total_must_exceed_target(value: int, today: date, status: str) 
         (801, NEXT_YEAR, "missed"),
     ],
 )
-def test_upper_limit_goal_is_not_met_until_year_ends(value: int, today: date, status: str) -> None:
+def test_goal_with_upper_limit_cannot_be_met_before_year_ends(
+    value: int, today: date, status: str
+) -> None:
     assert pace_of_goal(LEFT, value, 800, 2025, today).status == status
 
 
@@ -79,7 +81,7 @@ def test_percentage_goal_without_value_is_not_rated() -> None:
         assert (pace.status, pace.gap) == ("no_target", None)
 
 
-def test_goal_value_sums_only_its_own_measures() -> None:
+def test_goal_value_includes_only_its_own_measures() -> None:
     measures = {"members": 5, "members_young": 3, "left.unpaid": 2, "left.unpaid_twice": 1}
     assert TOTAL.value(measures) == 5
     assert LEFT.value(measures) == 2
@@ -119,7 +121,7 @@ def test_election_year_has_no_conversation_target() -> None:
     assert party_target(conversations, 2026) is None
 
 
-def test_default_count_targets_apply_only_at_party_level() -> None:
+def test_district_has_no_default_recruitment_target() -> None:
     targets = EffectiveTargets(Tree(()), 2025, [], [], {}, {})
     assert targets.target(RECRUITED, "SE") == 10_000
     assert targets.target(RECRUITED, "skane") is None

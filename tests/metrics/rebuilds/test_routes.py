@@ -197,7 +197,9 @@ def test_rebuild_repairs_corrupted_rows(counted: Metrics) -> None:
 
 
 @FEEDS_ALONE
-def test_events_after_rebuild_use_repaired_unit_history(counted: Metrics, tmp_path: Path) -> None:
+def test_new_events_are_counted_correctly_after_rebuild_repairs_data(
+    counted: Metrics, tmp_path: Path
+) -> None:
     damage(counted)
     started_again = Metrics(counted.database)
     started_again.feeds, started_again.delivered = counted.feeds, counted.delivered
@@ -307,7 +309,7 @@ def test_repeated_rebuilds_under_live_traffic_keep_counters_correct(
 
 
 @FEEDS_ALONE
-def test_rebuild_matches_counts_from_shuffled_and_duplicated_events(
+def test_rebuild_reproduces_counters_after_shuffled_and_duplicate_events(
     empty_metrics: Metrics, tmp_path: Path
 ) -> None:
     publish_units(empty_metrics)
@@ -392,7 +394,7 @@ def assert_rebuild_fails(counted: Metrics, why: str, *, spoil: Callable[[], obje
 
 
 @FEEDS_ALONE
-def test_rebuild_fails_if_previously_counted_event_now_raises(
+def test_rebuild_fails_if_counted_event_cannot_be_replayed(
     briefly_counted: Metrics,
 ) -> None:
     kind = "campaign.conversation_voided.v1"
@@ -473,7 +475,9 @@ def test_stopped_rebuild_changes_nothing(briefly_counted: Metrics) -> None:
 
 
 @FEEDS_ALONE
-def test_rebuild_still_deduplicates_events_from_old_feed_epoch(briefly_counted: Metrics) -> None:
+def test_events_from_old_epoch_are_still_deduplicated_after_rebuild(
+    briefly_counted: Metrics,
+) -> None:
     lost = [
         entry.body.replace(b'"first"', b'"lost"')
         for entry in briefly_counted.feeds["campaign"].entries

@@ -83,7 +83,7 @@ def test_snapshot_hides_leaver_counts_from_unauthorised_callers(
     assert snapshot["checksum"] == sha256(plain.encode()).hexdigest()
 
 
-def test_snapshot_stores_leaver_counts_that_creator_cannot_see(system: System) -> None:
+def test_snapshot_includes_leavers_even_if_creator_cannot_see_them(system: System) -> None:
     body = {"name": f"kongress-{uuid4().hex}", "year": 2023, "unit": "1280"}
     token = system.token("metrics:targets", "1280")
     first, replay = (system.call("POST", "metrics", "/snapshots", body, token) for _ in range(2))
@@ -177,7 +177,7 @@ def test_database_rejects_changes_to_snapshots(metrics: Metrics, postgresql: Met
         session.execute(text("TRUNCATE snapshot"))
 
 
-def test_large_snapshot_yields_to_other_requests(database: Database) -> None:
+def test_large_snapshot_does_not_block_other_requests(database: Database) -> None:
     since = date(1900, 1, 1)
     districts = [Node(f"d-{n}", "Norr", "district", "SE", None, True, since) for n in range(40)]
     tree = Tree([Node("SE", "Partiet", "party", None, None, True, since), *districts])

@@ -64,7 +64,7 @@ def published_events(database: Database) -> list[dict[str, Any]]:
     return [orjson.loads(body)["data"] for body in bodies]
 
 
-def test_first_status_publishes_no_event(any_database: Database) -> None:
+def test_no_event_is_published_for_initial_status(any_database: Database) -> None:
     set_recruitment_target(any_database, 100)
     assert run_status_job(any_database, JUNE) == 0
     assert published_events(any_database) == []
@@ -90,7 +90,7 @@ def test_status_change_is_published_once_with_previous_status(any_database: Data
     ]
 
 
-def test_status_changes_over_time_without_new_events(any_database: Database) -> None:
+def test_status_can_change_over_time_without_new_events(any_database: Database) -> None:
     set_recruitment_target(any_database, 365)
     recruit(any_database, 200, date(2025, 1, 2))
     run_status_job(any_database, date(2025, 7, 19))
@@ -116,7 +116,9 @@ def test_change_detected_by_two_replicas_is_published_once(any_database: Databas
     assert len(published_events(any_database)) == 1
 
 
-def test_concurrent_replicas_publish_change_once(empty_postgresql: Database) -> None:
+def test_change_is_published_once_when_replicas_run_concurrently(
+    empty_postgresql: Database,
+) -> None:
     set_recruitment_target(empty_postgresql, 100)
     run_status_job(empty_postgresql, JUNE)
     recruit(empty_postgresql, 100, JUNE)

@@ -89,7 +89,9 @@ def history(
     return [(c.what, c.how, c.previous, c.value, c.changed_by) for c in result]
 
 
-def test_target_is_divided_by_population_members_or_evenly(any_database: Database) -> None:
+def test_target_can_be_divided_evenly_or_by_population_or_membership(
+    any_database: Database,
+) -> None:
     assert break_down(any_database, "SE", "population") == {
         "north": 6000,
         "south": 3000,
@@ -102,7 +104,7 @@ def test_target_is_divided_by_population_members_or_evenly(any_database: Databas
     assert remainder(any_database, "SE") == 0
 
 
-def test_breakdown_replaces_child_targets_but_preview_does_not(
+def test_previewing_breakdown_does_not_replace_child_targets(
     any_database: Database,
 ) -> None:
     assign_target(any_database, "closed", 5)
@@ -131,7 +133,7 @@ def test_unchanged_breakdown_publishes_no_event(database: Database) -> None:
     assert names.count("target_broken_down") == 1
 
 
-def test_exceeding_parents_unallocated_target_requires_force(any_database: Database) -> None:
+def test_target_cannot_overallocate_parent_unless_forced(any_database: Database) -> None:
     break_down(any_database, "SE", "population")
     assign_target(any_database, "north", 5_000)
     with pytest.raises(Conflict) as refused:
@@ -188,7 +190,7 @@ def test_impossible_breakdown_is_refused(
         break_down(database, unit, key, goal=GOALS[goal])
 
 
-def test_history_records_author_and_values_of_each_change(any_database: Database) -> None:
+def test_history_includes_author_and_values_of_each_change(any_database: Database) -> None:
     assign_target(any_database, "north", 100)
     assign_target(any_database, "north", 100, by="nobody")
     assign_target(any_database, "north", 120, by="bo")

@@ -45,7 +45,7 @@ def test_forecast_lower_bound_is_at_least_current_value() -> None:
     assert forecast.low == 1000
 
 
-def test_forecast_follows_previous_years_seasonal_pattern() -> None:
+def test_forecast_follows_seasonal_pattern_of_previous_year() -> None:
     amounts = {**wave(2024, 20, 80), **wave(2025, 30, 0)}
     assert forecast_year(RECRUITED, amounts, 2025, APRIL) == Forecast(150, "shape", None, None)
 
@@ -55,7 +55,7 @@ def test_forecast_range_is_based_on_earlier_years() -> None:
     assert forecast_year(RECRUITED, amounts, 2025, APRIL) == Forecast(150, "shape", 100, 300)
 
 
-def test_conversations_in_election_year_are_forecast_from_election_years() -> None:
+def test_conversation_forecast_for_election_year_uses_earlier_election_years() -> None:
     amounts = {**wave(2022, 10, 90), **wave(2025, 50, 50), **wave(2026, 10, 0)}
     assert forecast_year(CONVERSATIONS, amounts, 2026, date(2026, 4, 1)).value == 100
     assert forecast_year(RECRUITED, amounts, 2026, date(2026, 4, 1)).value == 33.3

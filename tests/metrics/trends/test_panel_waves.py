@@ -80,7 +80,7 @@ def test_latest_survey_wave_is_compared_with_first_wave(metrics: Metrics) -> Non
     assert past.value == 0.375
 
 
-def test_rewarding_conversation_goal_counts_only_participants(
+def test_non_participants_are_excluded_from_goal_for_rewarding_conversations(
     metrics: Metrics,
 ) -> None:
     answer(metrics, FIRST, north=[1] * 20 + [2] * 10 + [5] * 10)
@@ -171,7 +171,7 @@ def panels(draw: st.DrawFn) -> tuple[list[Given], list[int]]:
 
 @tried(40)
 @given(panels(), st.integers(1, 60))
-def test_published_waves_match_recount_and_reveal_no_small_cells(
+def test_only_waves_with_enough_answers_are_published(
     panel: tuple[list[Given], list[int]], batch: int
 ) -> None:
     answer_data, again = panel
@@ -216,7 +216,7 @@ def test_rebuild_reproduces_panel_waves(metrics: Metrics) -> None:
     assert rows(metrics.database) == before
 
 
-def test_suppression_accounts_for_concurrent_batches(
+def test_small_district_stays_suppressed_when_answers_arrive_concurrently(
     postgresql: Metrics,
 ) -> None:
     answer(postgresql, FIRST, north=[4] * 9, south=[4] * 30)

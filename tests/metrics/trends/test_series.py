@@ -54,7 +54,7 @@ def test_conversation_series_has_running_total_that_resets_yearly(session: Sessi
     ]
 
 
-def test_member_count_series_carries_over_from_earlier_years(session: Session) -> None:
+def test_membership_series_includes_members_from_earlier_years(session: Session) -> None:
     count(
         session,
         ("members", "2019-05-05", 10),
@@ -81,7 +81,7 @@ def test_percentage_series_includes_numerator_and_denominator(session: Session) 
     assert [p.expected for p in series] == [1, 1]
 
 
-def test_week_steps_are_iso_weeks_clipped_to_range() -> None:
+def test_weekly_steps_are_iso_weeks_within_requested_range() -> None:
     steps = cut_into_steps(date(2026, 12, 30), date(2027, 1, 5), "week")
     assert [(s.label, s.first.isoformat(), s.last.isoformat()) for s in steps] == [
         ("2026-W53", "2026-12-30", "2027-01-03"),

@@ -90,7 +90,7 @@ def test_unit_is_behind_when_too_many_members_leave(session: Session) -> None:
     ]
 
 
-def test_level_filter_searches_whole_subtree(session: Session) -> None:
+def test_filtering_by_level_includes_units_in_whole_subtree(session: Session) -> None:
     for code in BRANCHES:
         set_goal_target(session, "members_recruited", code, 100)
     assert [row.unit for row in units_behind(session, "members_recruited", unit="SE")] == []
@@ -119,7 +119,7 @@ def test_unit_is_compared_with_units_of_similar_size(session: Session) -> None:
     assert result.last_year == LastYearResponse(as_of=date(2024, 7, 2), value=7)
 
 
-def test_fewer_members_leaving_gives_better_rank(session: Session) -> None:
+def test_unit_with_fewer_leavers_is_ranked_higher(session: Session) -> None:
     increment(session, "1003", "left.unpaid", TODAY, 30)
     ranks = [
         compare_with_peers(goal_reader(session), GOALS["members_left"], code).rank

@@ -63,7 +63,7 @@ def site(broker: RabbitServer, databases: PostgresServer, tmp_path: Path) -> Ite
         connection.close()
 
 
-def test_show_prints_messages_and_leaves_them_queued(site: Site) -> None:
+def test_show_command_does_not_remove_messages_from_queue(site: Site) -> None:
     assert "training.subscription.dead is empty" in site.dead("broker", "show", "training")
     site.dead_letter(POISON, b"second")
     for _ in range(2):
@@ -78,7 +78,7 @@ def test_show_prints_messages_and_leaves_them_queued(site: Site) -> None:
     assert "These are the oldest 1 of 2." in oldest
 
 
-def test_retry_moves_message_back_unchanged(site: Site) -> None:
+def test_retried_message_is_requeued_unchanged(site: Site) -> None:
     site.dead_letter(POISON, b"second")
     assert f"2 messages moved back to {QUEUE}" in site.dead("broker", "retry", "training")
     assert (site.waiting(DEAD), site.waiting(QUEUE)) == (0, 2)
@@ -103,7 +103,7 @@ def test_discard_deletes_message(site: Site) -> None:
     assert (site.waiting(DEAD), site.waiting(QUEUE)) == (0, 0)
 
 
-def test_list_includes_count_of_broker_dead_letters(site: Site) -> None:
+def test_list_command_includes_number_of_dead_letters_in_broker(site: Site) -> None:
     site.dead_letter(POISON)
     result = fork_server.samtal(
         ["dead-letters", "list", "--subscription", "training"], site.home, site.env, ok=False

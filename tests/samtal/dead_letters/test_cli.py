@@ -80,7 +80,7 @@ def on_a_terminal(running: Running, answer: str, *arguments: str) -> tuple[int, 
     return started.returncode, output
 
 
-def test_list_says_when_there_are_no_dead_letters(running: Running) -> None:
+def test_list_command_prints_notice_if_there_are_no_dead_letters(running: Running) -> None:
     assert samtal(running, "list").stdout == "There are no dead letters.\n"
 
 
@@ -95,7 +95,7 @@ def test_list_can_be_filtered(running: Running) -> None:
         assert "no dead letters" in samtal(running, "list", *other).stdout
 
 
-def test_show_prints_dead_letter_without_control_characters(running: Running) -> None:
+def test_dead_letter_is_shown_without_control_characters(running: Running) -> None:
     (letter_id,) = poisoned(running)
     shown = samtal(running, "show", letter_id).stdout
     assert "metrics" in shown
@@ -107,7 +107,7 @@ def test_show_prints_dead_letter_without_control_characters(running: Running) ->
     assert body["data"] == WRONG
 
 
-def test_sanitize_escapes_control_characters() -> None:
+def test_control_characters_are_escaped() -> None:
     assert sanitize("å\x1b[2J\r\x9b\u202e\n\tend") == "å\\x1b[2J\\x0d\\x9b\\x202e\n\tend"
 
 
@@ -121,7 +121,9 @@ def test_unknown_dead_letter_id_is_an_error(running: Running) -> None:
 
 
 @pytest.mark.parametrize("verb", ["retry", "discard"])
-def test_missing_or_conflicting_selection_changes_nothing(running: Running, verb: str) -> None:
+def test_retry_and_discard_commands_require_exactly_one_selector(
+    running: Running, verb: str
+) -> None:
     (letter_id,) = poisoned(running)
     before = letters(running)
     assert "Select dead letters" in samtal(running, verb, ok=False).stderr

@@ -19,7 +19,9 @@ from services.metrics.programme.goals import is_election_year
         (date(2026, 5, 15), 6, date(2026, 11, 15)),
     ],
 )
-def test_add_months_clamps_to_end_of_month(day: date, months: int, wanted: date) -> None:
+def test_adding_months_does_not_overflow_shorter_month(
+    day: date, months: int, wanted: date
+) -> None:
     assert clock.add_months(day, months) == wanted
 
 
@@ -32,7 +34,7 @@ def test_elections_are_second_sunday_of_september_every_fourth_year() -> None:
 
 
 @pytest.mark.parametrize("total", [0, 1, 7, 364, 365, 1_600_000])
-def test_spreading_total_over_year_preserves_sum(total: int) -> None:
+def test_daily_amounts_add_up_to_yearly_total(total: int) -> None:
     parts = calendar.spread(total, 2026, calendar.conversation_weight)
     assert list(parts) == calendar.days_of(2026)
     assert sum(parts.values()) == total

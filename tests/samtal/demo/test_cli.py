@@ -102,7 +102,7 @@ def test_exit_option_stops_services_after_demo(
 
 
 @pytest.mark.long
-def test_second_run_serves_until_sigterm(first_run: Path, tmp_path: Path) -> None:
+def test_restarted_demo_keeps_running_until_sigterm(first_run: Path, tmp_path: Path) -> None:
     shutil.copytree(first_run, tmp_path, dirs_exist_ok=True)
     assert "Members recruited" in serve_and_stop(tmp_path, signal.SIGTERM)
 
@@ -124,7 +124,7 @@ def test_second_run_publishes_no_new_events(played: Running) -> None:
     assert facts(played) == before
 
 
-def test_repeated_run_shows_goals_without_verifying_them(played: Running) -> None:
+def test_goals_are_not_verified_again_if_demo_is_already_running(played: Running) -> None:
     output = fork_server.samtal(SMALL, home_of(played), played.env).stdout
     assert "Members recruited" in output
     assert "Samtal was running already" in output
@@ -233,7 +233,7 @@ def test_import_into_demo_is_refused(played: Running, tmp_path: Path, kind: str)
     assert f"export SAMTAL_HOME={home_of(played)}-real" in result.stderr
 
 
-def test_import_from_another_folder_into_running_demo_is_refused(
+def test_running_demo_rejects_import_started_from_another_folder(
     played: Running, tmp_path: Path
 ) -> None:
     result = fork_server.samtal(

@@ -30,7 +30,7 @@ def test_different_scale_is_refused(tmp_path: Path) -> None:
         state.load(tmp_path, 0.1, 1, FIRST, empty=False)
 
 
-def test_scale_and_seed_default_to_first_run(tmp_path: Path) -> None:
+def test_scale_and_seed_are_remembered_from_first_run(tmp_path: Path) -> None:
     state.load(tmp_path, 0.1, 0, FIRST, empty=True)
     loaded = state.load(tmp_path, None, None, LATER, empty=False)
     assert (loaded.scale, loaded.seed) == (0.1, 0)

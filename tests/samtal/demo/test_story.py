@@ -71,7 +71,7 @@ def test_dates_are_in_order_and_never_in_future(story: Story) -> None:
             assert owed.member.left_on is None or owed.offered_on < owed.member.left_on
 
 
-def test_totals_match_scaled_programme_figures(story: Story) -> None:
+def test_totals_are_proportional_to_programme_figures(story: Story) -> None:
     assert sum(member.imported for member in story.members) == 950
     by_year = Counter(m.joined_on.year for m in story.members if not m.imported)
     assert by_year[2025] == 92
@@ -162,7 +162,7 @@ def test_only_non_election_years_have_conversation_target() -> None:
     assert "conversations" not in plan().targets(2026)
 
 
-def test_assignments_start_soon_after_joining(story: Story) -> None:
+def test_members_get_assignments_soon_after_joining(story: Story) -> None:
     """Long-standing members would skew the median time from joining to a first task."""
     assert story.assignments
     for each in story.assignments:

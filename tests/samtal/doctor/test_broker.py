@@ -234,7 +234,7 @@ def test_queue_without_consumer_is_reported(site: Site) -> None:
     assert f"{QUEUE} has 0 messages and no consumer. Start it with: samtal run metrics" in output
 
 
-def test_conflicting_queue_and_exchange_declarations_are_reported(
+def test_misconfigured_queues_and_exchanges_are_reported(
     site: Site, channel: BlockingChannel
 ) -> None:
     site.running["metrics"].stop()

@@ -25,7 +25,7 @@ from tests.samtal.importing.spreadsheets import SAVED
         ("'t Hooft", "'t Hooft"),
     ],
 )
-def test_clean_removes_export_artefacts(text: str, cleaned: str) -> None:
+def test_export_artefacts_are_removed_from_cells(text: str, cleaned: str) -> None:
     assert clean(text) == cleaned
 
 
@@ -41,7 +41,7 @@ def test_clean_removes_export_artefacts(text: str, cleaned: str) -> None:
         ("unit", "1 280,00", "1280"),
     ],
 )
-def test_restore_undoes_number_formatting(field: str, text: str, value: str) -> None:
+def test_identifiers_formatted_as_numbers_are_restored(field: str, text: str, value: str) -> None:
     assert restore(field, text) == value
 
 
@@ -66,7 +66,7 @@ def test_phone_number_without_leading_zero_or_plus_is_restored(text: str) -> Non
         ("phone", "-1740629", "calculated"),
     ],
 )
-def test_restore_refuses_destroyed_values(field: str, text: str, sentence: str) -> None:
+def test_irreparably_corrupted_values_are_rejected(field: str, text: str, sentence: str) -> None:
     with pytest.raises(ValueError, match=sentence):
         restore(field, clean(text))
 
@@ -91,7 +91,7 @@ def test_csv_saved_as_xlsx_is_repaired_or_refused() -> None:
         ("3/1/2024 1:45 PM", "mdy"),
     ],
 )
-def test_iso_day_parses_unambiguous_dates(text: str, order: DateOrder | None) -> None:
+def test_unambiguous_dates_are_converted_to_iso_format(text: str, order: DateOrder | None) -> None:
     assert iso_day(text, order) == "2024-03-01"
 
 
@@ -106,6 +106,6 @@ def test_iso_day_parses_unambiguous_dates(text: str, order: DateOrder | None) ->
         ("våren 2024", "YYYY-MM-DD"),
     ],
 )
-def test_iso_day_refuses_ambiguous_dates(text: str, sentence: str) -> None:
+def test_ambiguous_dates_are_rejected(text: str, sentence: str) -> None:
     with pytest.raises(ValueError, match=sentence):
         iso_day(text)

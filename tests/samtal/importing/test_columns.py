@@ -101,7 +101,7 @@ def test_columns_file_supplements_automatic_mapping(tmp_path: Path) -> None:
     ]
 
 
-def test_error_message_suggests_valid_columns_file(tmp_path: Path) -> None:
+def test_columns_file_suggested_in_error_message_is_valid(tmp_path: Path) -> None:
     members = table(tmp_path, "Medlem;Förnamn;Efternamn;Telefon;Mobil;Lag", "a;b;c;d;e;f")
     with pytest.raises(click.ClickException, match="not known: Medlem, Mobil, Lag") as raised:
         choose(members, tmp_path)
@@ -111,7 +111,7 @@ def test_error_message_suggests_valid_columns_file(tmp_path: Path) -> None:
     assert fields_of_row(row, choose(members, tmp_path, file)) == {"name": "b c", "phone": "d"}
 
 
-def test_first_name_column_is_refused_if_import_takes_no_names(tmp_path: Path) -> None:
+def test_first_name_is_rejected_if_import_has_no_name_field(tmp_path: Path) -> None:
     participants = table(tmp_path, "Medlemsnr;Förnamn", "7;Svea")
     with pytest.raises(click.ClickException, match="not known: Förnamn"):
         choose_columns(participants, ["member_number"], None, tmp_path / "none", is_terminal=False)

@@ -139,7 +139,7 @@ def test_summary_reports_skipped_sheets_and_rejected_rows(running: Running) -> N
     assert [member["joined_on"] for member in members] == ["2024-03-01"]
 
 
-def test_unit_option_sets_unit_for_whole_file(running: Running, tmp_path: Path) -> None:
+def test_unit_option_applies_to_whole_file(running: Running, tmp_path: Path) -> None:
     path = tmp_path / "klubb.csv"
     path.write_text("Medlemsnr;Namn;Medlem sedan;Källa\nK-1;Bo Ek;2/1/2025;\n", encoding="utf-8")
     options = ("--date-order", "dmy", "--unit")
@@ -152,7 +152,7 @@ def test_unit_option_sets_unit_for_whole_file(running: Running, tmp_path: Path) 
     assert (member["joined_on"], member["source"]) == ("2025-01-02", "import")
 
 
-def test_conversation_import_rejects_duplicate_ids_and_outside_units(
+def test_conversations_with_duplicate_id_or_wrong_unit_are_rejected(
     running: Running, tmp_path: Path
 ) -> None:
     path, first, second = tmp_path / "samtal.csv", uuid4(), uuid4()
@@ -173,7 +173,7 @@ def test_duplicate_member_row_does_not_overwrite_first(running: Running, tmp_pat
     assert "twice.csv: 0 created, 0 changed, 1 exists, 1 rejected" in lines
 
 
-def test_reimporting_rejects_file_does_not_duplicate_problem_column(
+def test_problem_column_is_not_duplicated_when_rejected_rows_are_reimported(
     running: Running, tmp_path: Path
 ) -> None:
     path, first, second = (tmp_path / name for name in ("a.csv", "b.csv", "c.csv"))
@@ -197,7 +197,7 @@ def test_invalid_member_number_rejects_only_its_row(running: Running, tmp_path: 
     assert "row 3: member_number: Another member than `member_id` has this number." in lines
 
 
-def test_units_import_lists_ignored_columns(running: Running) -> None:
+def test_ignored_columns_are_listed_when_importing_units(running: Running) -> None:
     lines = run_import(running, "units", ORGANISATION)
     assert "Columns without a field are not imported: “county_code”, “county_name”." in lines
 

@@ -19,6 +19,6 @@ def test_common_spellings_of_reasons_for_leaving_are_recognised(text: str, reaso
     assert leave_reason(text) == reason
 
 
-def test_unknown_reason_error_lists_valid_choices() -> None:
+def test_error_for_unknown_reason_includes_valid_choices() -> None:
     with pytest.raises(Invalid, match=r"death \(avliden\)"):
         leave_reason("inte avliden")

@@ -41,7 +41,7 @@ def test_branch_populations_add_up_to_district_and_party(tmp_path: Path) -> None
         ("0114,Väsby,10,a,A\n0115,X,1,a,B", "district_name: Row 3: the district has two names"),
     ],
 )
-def test_error_includes_number_of_invalid_row(tmp_path: Path, row: str, sentence: str) -> None:
+def test_error_message_includes_row_number(tmp_path: Path, row: str, sentence: str) -> None:
     with pytest.raises(click.ClickException, match=sentence):
         edition(tmp_path, row)
 

@@ -59,7 +59,7 @@ def test_swedish_names_are_decoded_in_every_excel_encoding(tmp_path: Path, encod
     assert [row.cells["name"] for row in rows if row.cells] == NAMES
 
 
-def test_ambiguous_encoding_error_suggests_encodings_with_samples(tmp_path: Path) -> None:
+def test_encodings_are_suggested_when_detection_is_ambiguous(tmp_path: Path) -> None:
     with pytest.raises(click.ClickException) as raised:
         write(tmp_path, "name\nÇelik\nŠimić\n".encode("cp1252", "replace"))
     assert "--encoding cp1252: Çelik" in raised.value.message
@@ -156,7 +156,9 @@ def test_column_without_header_is_reported(tmp_path: Path) -> None:
         ("Bo;1;1280;x", "more cells than the header"),
     ],
 )
-def test_non_data_and_malformed_rows_are_flagged(tmp_path: Path, lines: str, problem: str) -> None:
+def test_totals_repeated_headers_and_malformed_rows_are_flagged(
+    tmp_path: Path, lines: str, problem: str
+) -> None:
     person, other = write(tmp_path, f"name;id;unit\nSumma;1;Lund\n{lines}\n".encode()).rows()
     assert not person.problem
     assert problem in other.problem
@@ -182,7 +184,7 @@ def test_skipped_sheets_are_reported(suffix: str) -> None:
 
 
 @pytest.mark.parametrize("suffix", ["xlsx", "ods"])
-def test_hidden_merged_and_error_cells_are_reported(suffix: str) -> None:
+def test_hidden_rows_and_merged_cells_are_reported(suffix: str) -> None:
     table = read(SAVED / f"members.{suffix}")
     rows = {row.number: row for row in table.rows()}
     assert [number for number, row in rows.items() if row.problem == HIDDEN_ROW] == [7]
@@ -202,7 +204,7 @@ def test_formula_without_result_is_read_as_error(tmp_path: Path) -> None:
     assert [row.cells for row in read(file).rows()] == [{"id": "1", "name": "#N/A"}]
 
 
-def test_two_visible_tables_need_sheet_option() -> None:
+def test_workbook_with_several_sheets_requires_sheet_option() -> None:
     with pytest.raises(click.ClickException, match=r"several sheets.*--sheet.*“Gammal”"):
         read(SAVED / "two_lists.xlsx")
     with pytest.raises(click.ClickException, match="has no sheet “Ny”"):

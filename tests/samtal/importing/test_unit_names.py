@@ -76,5 +76,5 @@ def test_unknown_or_ambiguous_name_is_refused(text: str, sentence: str) -> None:
         NAMES.code_of(text)
 
 
-def test_within_argument_resolves_ambiguous_name() -> None:
+def test_ambiguous_name_is_resolved_when_branch_is_given() -> None:
     assert NAMES.code_of("Centrum", within="1281") == "1281-centrum"

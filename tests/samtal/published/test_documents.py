@@ -78,7 +78,7 @@ def test_generated_documents_are_up_to_date() -> None:
 
 
 @pytest.mark.long
-def test_breaking_change_fails_check_and_writes_nothing(tree: Path) -> None:
+def test_documents_are_not_regenerated_after_breaking_change(tree: Path) -> None:
     changed(tree, OBLIGATION_EVENTS, "    on_time: bool | None = None\n", "")
     before = {path: path.read_bytes() for path in (tree / "docs").rglob("*") if path.is_file()}
     for options in (["--check"], []):
@@ -108,7 +108,7 @@ def test_adding_field_requires_regenerating_documents(tree: Path) -> None:
 
 
 @pytest.mark.long
-def test_manually_edited_documents_fail_check(tree: Path) -> None:
+def test_manually_edited_documents_are_reported_as_stale(tree: Path) -> None:
     names = {"docs/events.md", "docs/asyncapi.yaml", str(documents.DEFINITIONS)}
     for name in names:
         changed(tree, name, "campaign", "campaigns")

@@ -172,7 +172,7 @@ class Watched(Deliverer):
         return super()._due()
 
 
-def test_feed_read_error_is_logged_and_pauses_delivery(
+def test_delivery_is_paused_when_feed_cannot_be_read(
     database: Database, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setattr(module, "POLL_SECONDS", 0.01)
@@ -216,7 +216,7 @@ def test_repeated_failures_are_summarised_in_log(
     assert {line["event"] for line in lines} == {"webhook_failed"}
 
 
-def test_deliver_returns_false_for_removed_webhook(database: Database) -> None:
+def test_delivering_to_removed_webhook_returns_false(database: Database) -> None:
     assert not Deliverer(database, CIPHER, Feed([event(1)]).read, HERE).deliver(Key("gone", "x"))
 
 
@@ -352,7 +352,7 @@ def test_certificate_is_verified_against_host_name(
         "hooks.example",
     ],
 )
-def test_non_https_malformed_or_credential_urls_are_refused(url: str) -> None:
+def test_unsafe_or_malformed_url_is_refused(url: str) -> None:
     with pytest.raises(UrlRefused):
         parse(url, [])
 

@@ -72,7 +72,7 @@ def test_calendar_shows_session_only_to_enrolled_members(training: Running) -> N
     ).events
 
 
-def test_calendar_of_merged_member_shows_surviving_members_sessions(training: Running) -> None:
+def test_calendar_still_works_after_member_is_merged(training: Running) -> None:
     response = get_calendar(training, post_calendar(training, DOUBLE)["address"])
 
     assert len(Calendar.from_ical(response.content).events) == 1

@@ -31,7 +31,9 @@ def rejoin_elsewhere(session: Session) -> None:
     deliver(session, [joined(LEFT, unit="0180", previous_left_on=LEFT), left(LEFT)])
 
 
-def test_former_unit_cannot_create_calendar_for_member(session: Session, tree: Tree) -> None:
+def test_unit_cannot_create_calendar_after_member_rejoins_elsewhere(
+    session: Session, tree: Tree
+) -> None:
     deliver(session, [joined(JOINED)])
     create(session, tree, "1280")
     rejoin_elsewhere(session)
@@ -42,9 +44,7 @@ def test_former_unit_cannot_create_calendar_for_member(session: Session, tree: T
             create(session, tree, unit)
 
 
-def test_calendar_permission_follows_surviving_member_after_merge(
-    session: Session, tree: Tree
-) -> None:
+def test_only_unit_of_surviving_member_can_create_calendar(session: Session, tree: Tree) -> None:
     deliver(session, [joined(JOINED), joined(JOINED, OTHER, unit="0180")])
     deliver(session, [merged()])
 

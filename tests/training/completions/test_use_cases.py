@@ -56,7 +56,7 @@ def completions_published(session: Session) -> list[str]:
     return [name for name, _ in published(session) if name == "course_completed"]
 
 
-def test_completion_event_includes_unit_that_held_course(
+def test_completion_event_includes_organising_unit(
     session: Session, basic_course: Course, booked_session: CourseSession
 ) -> None:
     assert record_completion(session, booked_session, MEMBER, ENDS)[1]
@@ -83,7 +83,7 @@ def test_repeated_completion_is_idempotent(
     assert len(completions_published(session)) == 1
 
 
-def test_completing_same_course_in_another_session_conflicts(
+def test_member_cannot_complete_same_course_in_second_session(
     session: Session, tree: Tree, basic_course: Course, booked_session: CourseSession
 ) -> None:
     record_completion(session, booked_session, MEMBER, ENDS)
@@ -94,7 +94,7 @@ def test_completing_same_course_in_another_session_conflicts(
     assert len(completions_published(session)) == 1
 
 
-def test_reusing_id_for_different_completion_conflicts(
+def test_id_cannot_be_reused_for_different_completion(
     session: Session, booked_session: CourseSession
 ) -> None:
     enrol(session, booked_session, OTHER)
@@ -128,7 +128,7 @@ def test_obligation_shows_unit_where_course_was_completed(
 
 
 @pytest.mark.parametrize("offered_first", [True, False])
-def test_obligation_uses_training_offer_date_over_completion_date(
+def test_offer_date_takes_precedence_over_completion_date(
     session: Session, booked_session: CourseSession, offered_first: bool
 ) -> None:
     day = date(2026, 3, 1)

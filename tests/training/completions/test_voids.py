@@ -78,7 +78,7 @@ def test_other_unit_cannot_void_completion(
     assert obligation_statuses(session)[EDUCATION] == "met"
 
 
-def test_voiding_completion_after_merge_reopens_surviving_members_obligation(
+def test_obligation_is_reopened_when_completion_is_voided_after_merge(
     session: Session, attended_session: CourseSession
 ) -> None:
     completion, _ = record_completion(session, attended_session, MEMBER, ENDS)

@@ -81,7 +81,7 @@ def test_always_open_course_can_be_completed_again_next_year(
     assert [each["session_id"] for each in events] == [str(introduction.course_id)] * 2
 
 
-def test_other_unit_cannot_record_members_completion(
+def test_unit_can_record_completions_only_for_own_members(
     session: Session, introduction: CourseSession
 ) -> None:
     def complete(member_id: UUID) -> None:
@@ -112,7 +112,7 @@ def test_always_open_session_cannot_be_edited_or_cancelled(
         introduction.cancel("weather")
 
 
-def test_always_open_course_is_available_remotely_today(
+def test_always_open_course_is_listed_as_remote_session_today(
     session: Session, tree: Tree, introduction: CourseSession
 ) -> None:
     query = request_of(CoverageQuery, {"unit": "1280"})

@@ -92,7 +92,7 @@ def test_cancelled_and_started_sessions_are_excluded(
     assert covered(session, tree, "1280") == {"1280": []}
 
 
-def test_coverage_filters_by_kind_or_course(
+def test_coverage_can_be_filtered_by_kind_or_course(
     session: Session, tree: Tree, basic_course: Course
 ) -> None:
     academy = factories.course(session, tree, kind="academy")

@@ -54,7 +54,7 @@ def test_waitlisted_member_gets_training_offer_only_when_enrolled(
     assert obligation_statuses(session, OTHER)[EDUCATION] == "met"
 
 
-def test_withdrawing_offer_created_by_enrolment_reopens_obligation(
+def test_obligation_is_reopened_when_offer_from_enrolment_is_withdrawn(
     session: Session, one_seat_session: CourseSession
 ) -> None:
     (enrolment,) = enrol_members(session, one_seat_session, [MEMBER])
@@ -73,7 +73,7 @@ def test_enrolling_in_past_session_creates_no_training_offer(
 
 
 @pytest.mark.usefixtures("one_seat_session")
-def test_bulk_enrolment_yields_to_other_requests(session: Session, tree: Tree) -> None:
+def test_bulk_enrolment_does_not_block_other_requests(session: Session, tree: Tree) -> None:
     members = people(202)
     deliver(session, [joined(TODAY - timedelta(days=10), each) for each in members])
     planned = plan(session, tree, course(session, tree), capacity=201)

@@ -111,7 +111,7 @@ def test_concurrent_requests_do_not_exceed_capacity(race_database: Database) -> 
     )
 
 
-def test_waiting_list_gets_freed_seat_before_concurrent_request(
+def test_concurrent_signup_cannot_jump_the_waiting_list(
     race_database: Database,
 ) -> None:
     session_id = create_session(race_database, 1)
@@ -151,7 +151,7 @@ def test_concurrent_merge_and_enrolment_keep_only_one_seat(race_database: Databa
 
 
 @pytest.mark.parametrize("post_first", [True, False])
-def test_leader_course_counts_when_member_is_elected_concurrently(
+def test_leader_education_is_fulfilled_if_completion_races_with_election(
     race_database: Database, post_first: bool
 ) -> None:
     with race_database.transaction() as session:

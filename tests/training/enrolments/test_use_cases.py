@@ -135,7 +135,7 @@ def test_missing_prerequisite_is_named_in_enrolment_error(session: Session, tree
     assert enrol(session, course_session, ANNA) == ["enrolled"]
 
 
-def test_cancelling_session_withdraws_everyone_and_blocks_enrolment(
+def test_everyone_is_withdrawn_when_session_is_cancelled(
     session: Session, two_seat_session: CourseSession
 ) -> None:
     enrol(session, two_seat_session, ANNA, BO, CIA)
@@ -148,7 +148,9 @@ def test_cancelling_session_withdraws_everyone_and_blocks_enrolment(
         cancel_session(session, two_seat_session, "illness")
 
 
-def test_completed_enrolment_cannot_be_withdrawn_or_cancelled(session: Session, tree: Tree) -> None:
+def test_completion_prevents_withdrawing_enrolment_or_cancelling_session(
+    session: Session, tree: Tree
+) -> None:
     join(session, ANNA)
     course_session = plan(session, tree, course(session, tree), **PAST)
     enrol(session, course_session, ANNA)
@@ -175,7 +177,7 @@ def test_upcoming_seats_are_freed_when_member_leaves(
     assert enrolment_states(session, past) == {ANNA: "enrolled"}
 
 
-def test_delayed_member_left_event_keeps_rejoined_member_enrolled(
+def test_rejoined_member_stays_enrolled_if_old_departure_arrives_late(
     session: Session, two_seat_session: CourseSession
 ) -> None:
     before = date(2026, 3, 1)
@@ -185,7 +187,7 @@ def test_delayed_member_left_event_keeps_rejoined_member_enrolled(
     assert enrolment_states(session, two_seat_session) == {ANNA: "enrolled"}
 
 
-def test_former_member_can_enrol_in_session_held_before_leaving(
+def test_former_member_can_be_enrolled_in_session_predating_departure(
     session: Session, tree: Tree, two_seat_session: CourseSession
 ) -> None:
     past = plan(session, tree, get_row(session, Course, two_seat_session.course_id), **PAST)
@@ -228,7 +230,7 @@ def test_merge_moves_enrolments_and_completions_to_surviving_member(
     assert enrolment_states(session, two_seat_session) == {BO: "withdrawn"}
 
 
-def test_merging_into_former_member_frees_seat(
+def test_seat_is_freed_when_participant_is_merged_into_former_member(
     session: Session, two_seat_session: CourseSession
 ) -> None:
     enrol(session, two_seat_session, ANNA, CIA, DAG)

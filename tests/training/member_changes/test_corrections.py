@@ -53,7 +53,7 @@ def test_obligations_stay_open_if_departure_is_voided(
 
 
 @pytest.mark.parametrize("order", list(permutations(range(3))))
-def test_obligations_stay_cancelled_if_departure_is_only_corrected(
+def test_correcting_departure_does_not_reopen_obligations(
     session: Session, order: tuple[int, ...]
 ) -> None:
     facts = [left(LEFT), revised(joined(JOINED)), revised(left(LEFT))]
@@ -113,7 +113,7 @@ def test_correcting_departure_date_does_not_restore_enrolment(session: Session, 
     assert factories.enrolment_states(session, course_session) == {MEMBER: "withdrawn"}
 
 
-def test_voiding_merge_restores_both_members_obligations(session: Session, tree: Tree) -> None:
+def test_obligations_are_restored_when_merge_is_voided(session: Session, tree: Tree) -> None:
     deliver(session, [joined(JOINED), joined(JOINED, OTHER), elected(JOINED, POST)])
     offer_training(session, date(2026, 2, 1))
     course = factories.course(session, tree)

@@ -63,7 +63,7 @@ def test_erasure_clears_free_text_from_training_offer(session: Session) -> None:
 
 
 @pytest.mark.parametrize("order", list(permutations(range(3))))
-def test_erased_members_obligations_are_cancelled_in_any_event_order(
+def test_erased_member_has_no_open_obligations_regardless_of_event_order(
     session: Session, order: tuple[int, ...]
 ) -> None:
     events = [joined(JOINED), left(LEFT), erased()]

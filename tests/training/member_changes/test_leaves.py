@@ -62,7 +62,7 @@ def test_completed_enrolment_survives_backdated_departure(
     assert enrolment_states(session, begun) == {ANNA: "enrolled"}
 
 
-def test_correcting_earlier_membership_does_not_cancel_current_booking(
+def test_correcting_earlier_membership_does_not_cancel_current_signup(
     session: Session, tree: Tree
 ) -> None:
     left_on = date(2025, 1, 1)

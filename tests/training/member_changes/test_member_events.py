@@ -129,7 +129,7 @@ def test_fulfilled_leader_education_is_not_reopened_on_reelection(session: Sessi
     assert obligation_statuses(session) == {LEADERS: "met"}
 
 
-def test_member_left_event_does_not_cancel_leader_education(session: Session) -> None:
+def test_leaving_party_does_not_cancel_leader_education(session: Session) -> None:
     deliver(session, [left(date(2026, 6, 1)), elected(date(2026, 2, 1), POST)])
 
     assert obligation_statuses(session) == {LEADERS: "open"}

@@ -88,7 +88,7 @@ def test_repeated_merge_publishes_no_more_events(session: Session) -> None:
 
 
 @pytest.mark.parametrize("merged_first", [True, False])
-def test_training_offer_to_duplicate_counts_for_surviving_member(
+def test_offer_to_duplicate_member_is_credited_to_surviving_member(
     session: Session, merged_first: bool
 ) -> None:
     offer = {
@@ -126,7 +126,7 @@ def test_completion_does_not_reopen_obligations_cancelled_by_merge(
 
 
 @pytest.mark.parametrize("heard_first", ["merge", "join", "leave"])
-def test_course_completed_by_duplicate_counts_for_surviving_member(
+def test_completion_by_duplicate_member_is_credited_to_surviving_member(
     session: Session, tree: Tree, heard_first: str
 ) -> None:
     deliver(session, [joined(JOINED)])
@@ -150,7 +150,7 @@ def test_course_completed_by_duplicate_counts_for_surviving_member(
     assert get_obligation(session, EDUCATION, OTHER).offered_on == date(2026, 2, 11)
 
 
-def test_resolving_merged_ids_terminates_on_cycle(session: Session) -> None:
+def test_circular_merges_do_not_cause_infinite_loop(session: Session) -> None:
     third = uuid4()
     for merged_id, into_id in ((MEMBER, OTHER), (OTHER, MEMBER), (third, MEMBER)):
         session.add(MergedMember(member_id=merged_id, into_id=into_id))
@@ -162,7 +162,7 @@ def test_resolving_merged_ids_terminates_on_cycle(session: Session) -> None:
 
 @tried(100)
 @given(data=st.data())
-def test_event_order_and_duplicates_do_not_affect_obligations(
+def test_reordering_or_repeating_events_does_not_affect_obligations(
     module_database: Database, data: st.DataObject
 ) -> None:
     back = date(2026, 4, 1)

@@ -42,7 +42,7 @@ def test_reminders_are_published_once_at_30_and_7_days(session: Session) -> None
     assert get_obligation(session, EDUCATION).version == 1
 
 
-def test_missed_30_day_reminder_is_skipped_in_final_week(session: Session) -> None:
+def test_only_latest_reminder_is_sent_when_two_are_due(session: Session) -> None:
     deliver(session, [joined(JOINED)])
     offer_training(session, JOINED, INTRODUCTION)
     announce_deadlines(session, DUE - timedelta(days=3), 500)

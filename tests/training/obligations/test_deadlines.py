@@ -26,7 +26,9 @@ from services.training.obligations.deadlines import deadlines_of_join
         (date(2028, 2, 29), 6, date(2028, 8, 29)),
     ],
 )
-def test_add_months_clamps_to_end_of_month(day: date, months: int, expected: date) -> None:
+def test_adding_months_does_not_overflow_shorter_month(
+    day: date, months: int, expected: date
+) -> None:
     assert add_months(day, months) == expected
 
 
@@ -37,7 +39,7 @@ def test_add_months_never_overflows_into_next_month(day: date, months: int) -> N
     assert result.day <= day.day
 
 
-def test_new_member_gets_one_and_six_month_training_deadlines() -> None:
+def test_training_is_due_one_and_six_months_after_joining() -> None:
     result = deadlines_of_join(date(2026, 1, 31), imported=False, known_on=date(2026, 2, 1))
     assert result == {
         "digital_introduction": date(2026, 2, 28),
@@ -77,7 +79,7 @@ def test_imported_member_who_joined_recently_is_owed_introduction(
         (date(2026, 8, 31), date(2027, 2, 28)),
     ],
 )
-def test_import_grants_new_education_deadline_if_original_has_passed(
+def test_imported_member_gets_new_deadline_if_original_has_passed(
     known_on: date, due_on: date
 ) -> None:
     result = deadlines_of_join(date(2026, 1, 15), imported=True, known_on=known_on)

@@ -73,7 +73,7 @@ def statuses_by_join(session: Session) -> dict[tuple[UUID, date, date | None], s
 
 @tried(150)
 @given(histories(), st.data())
-def test_event_order_and_duplicates_do_not_affect_obligations(
+def test_reordering_or_repeating_events_does_not_affect_obligations(
     module_database: Database,
     history: tuple[list[Event], dict[tuple[UUID, date, date | None], str]],
     data: st.DataObject,

@@ -42,7 +42,9 @@ def opened(session: Session, tree: Tree, limit: int = 500, **change: Any) -> int
     return open_introductions(session, tree, request_of(OpeningRequest, fields), limit).changed
 
 
-def test_introduction_is_opened_once_and_due_in_one_month(session: Session, tree: Tree) -> None:
+def test_introduction_obligation_is_due_one_month_after_being_opened(
+    session: Session, tree: Tree
+) -> None:
     deliver(session, [joined(LONG_AGO, source="import")])
 
     assert opened(session, tree) == 1
@@ -67,9 +69,7 @@ def test_ineligible_members_get_no_introduction_obligation(session: Session, tre
     assert obligation_statuses(session)[INTRODUCTION] == "open"
 
 
-def test_former_member_gets_no_introduction_despite_fulfilled_education(
-    session: Session, tree: Tree
-) -> None:
+def test_former_member_gets_no_introduction_obligation(session: Session, tree: Tree) -> None:
     deliver(session, [joined(LONG_AGO, source="import")])
     offer_training(session, date(2026, 8, 1))
     deliver(session, [left(date(2026, 8, 2))])
@@ -79,7 +79,7 @@ def test_former_member_gets_no_introduction_despite_fulfilled_education(
     assert open_introductions(session, tree, request_of(OpeningRequest, fields)) == (0, 0)
 
 
-def test_introduction_obligation_follows_later_membership_changes(
+def test_introduction_obligation_reflects_transfer_and_departure(
     session: Session, tree: Tree
 ) -> None:
     moved = date(2020, 1, 1)
@@ -95,7 +95,7 @@ def test_introduction_obligation_follows_later_membership_changes(
     ("field", "value"),
     [("unit", "9999"), ("unit", "0181"), ("joined_before", date(2026, 9, 1))],
 )
-def test_open_introductions_rejects_invalid_unit_or_future_date(
+def test_introductions_cannot_be_opened_with_invalid_unit_or_date(
     session: Session, tree: Tree, field: str, value: Any
 ) -> None:
     with pytest.raises(Invalid) as refused:

@@ -60,7 +60,7 @@ def test_list_is_sorted_by_deadline_across_pages(session: Session, tree: Tree) -
     ]
 
 
-def test_list_filters_by_unit_kind_and_status(session: Session, tree: Tree) -> None:
+def test_obligations_can_be_filtered_by_unit_kind_and_status(session: Session, tree: Tree) -> None:
     deliver(session, [joined(date(2026, 1, 1)), joined(date(2026, 1, 1), OTHER, unit="0180")])
     mark_overdue(session, date(2026, 3, 1), 500)
 
@@ -76,7 +76,7 @@ def test_list_filters_by_unit_kind_and_status(session: Session, tree: Tree) -> N
 
 
 @pytest.mark.parametrize("status", [None, "open"])
-def test_branch_list_uses_unit_index_without_sorting(
+def test_listing_branch_obligations_uses_index_instead_of_sorting(
     session: Session, tree: Tree, status: str | None
 ) -> None:
     statements: list[tuple[str, Any]] = []
@@ -95,7 +95,9 @@ def test_branch_list_uses_unit_index_without_sorting(
     assert "TEMP B-TREE" not in plan
 
 
-def test_summary_counts_statuses_and_upcoming_deadlines(session: Session, tree: Tree) -> None:
+def test_summary_contains_counts_by_status_and_upcoming_deadlines(
+    session: Session, tree: Tree
+) -> None:
     today = date(2026, 3, 1)
     gone, late, elsewhere = uuid4(), uuid4(), uuid4()
     deliver(

@@ -52,7 +52,7 @@ def test_obligation_events_carry_correlation_and_causation_ids(session: Session)
     assert {e["causationid"] for e in envelopes(session)} == {str(join.id)}
 
 
-def test_duplicate_member_joined_event_is_ignored(session: Session) -> None:
+def test_repeated_join_event_is_ignored(session: Session) -> None:
     deliver(session, [joined(JOINED), joined(JOINED)])
     deliver(session, [joined(JOINED)])
     assert len(published(session)) == 2
@@ -85,7 +85,7 @@ def test_obligations_are_cancelled_if_departure_arrives_before_registration(
     assert get_obligation(session, EDUCATION).version == 2
 
 
-def test_delayed_member_left_event_does_not_affect_newer_membership(session: Session) -> None:
+def test_delayed_departure_event_does_not_affect_newer_membership(session: Session) -> None:
     deliver(session, [joined(date(2026, 3, 1), previous_left_on=date(2026, 2, 2))])
     deliver(session, [left(date(2026, 2, 2)), joined(JOINED)])
     result = {
@@ -131,7 +131,7 @@ def test_obligation_is_marked_overdue_only_once(session: Session) -> None:
     assert events == [("obligation_opened", 1), ("obligation_overdue", 2)]
 
 
-def test_mark_overdue_processes_oldest_deadline_first(session: Session) -> None:
+def test_oldest_deadline_is_marked_overdue_first(session: Session) -> None:
     members = [MEMBER, OTHER]
     days = [date(2026, 1, 10), date(2025, 12, 10)]
     deliver(session, [joined(day, member) for day, member in zip(days, members, strict=True)])

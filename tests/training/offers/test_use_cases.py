@@ -81,7 +81,7 @@ def test_offer_after_due_date_is_late(session: Session) -> None:
 
 @pytest.mark.parametrize(("offered_on", "status"), [(DUE, "met"), (LATE, "met_late")])
 @pytest.mark.parametrize("marked_first", [True, False])
-def test_offer_date_decides_status_even_if_marked_overdue(
+def test_backdated_offer_is_on_time_even_if_obligation_was_overdue(
     session: Session, offered_on: date, status: str, marked_first: bool
 ) -> None:
     deliver(session, [joined(JOINED)])
@@ -115,7 +115,7 @@ def test_repeated_offer_request_succeeds_after_member_leaves(
     assert (stored.id, new) == (sent.id, False)
 
 
-def test_reusing_id_for_different_offer_conflicts(session: Session) -> None:
+def test_id_cannot_be_reused_for_different_offer(session: Session) -> None:
     deliver(session, [joined(JOINED)])
     key = uuid4()
     record_offer(session, everywhere, offer_request(DUE, offer_id=key))
@@ -145,7 +145,7 @@ def test_invalid_offer_is_rejected_with_field_error(
 
 
 @pytest.mark.parametrize("met_before", [True, False])
-def test_offer_to_former_member_conflicts(session: Session, met_before: bool) -> None:
+def test_former_member_cannot_be_offered_training(session: Session, met_before: bool) -> None:
     deliver(session, [joined(JOINED)])
     if met_before:
         record_offer(session, everywhere, offer_request(DUE))
@@ -164,7 +164,7 @@ def test_leader_education_cannot_be_offered_after_resignation(session: Session) 
     assert obligation_statuses(session)["leader_education"] == "met"
 
 
-def test_offer_stops_counting_if_member_had_already_left(session: Session) -> None:
+def test_obligation_is_cancelled_if_departure_is_backdated_before_offer(session: Session) -> None:
     deliver(session, [joined(JOINED)])
     record_offer(session, everywhere, offer_request(DUE))
     deliver(session, [left(date(2026, 2, 10))])
@@ -172,7 +172,7 @@ def test_offer_stops_counting_if_member_had_already_left(session: Session) -> No
     assert published(session, INTRODUCTION)[-1][0] == "obligation_cancelled"
 
 
-def test_offer_date_selects_which_membership_period_is_credited(session: Session) -> None:
+def test_offer_to_rejoined_member_applies_only_to_current_membership(session: Session) -> None:
     back = date(2026, 4, 1)
     deliver(session, [joined(JOINED), left(LATE), joined(back, previous_left_on=LATE)])
     with pytest.raises(Conflict):

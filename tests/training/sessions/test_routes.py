@@ -62,7 +62,7 @@ def enrolment_body(*members: UUID) -> Row:
     return {"member_ids": [str(each) for each in members]}
 
 
-def test_course_routes_enforce_unit_scope(call: Any) -> None:
+def test_branch_cannot_access_course_of_another_branch(call: Any) -> None:
     first = post_course(call, unit="1280")
     last = post_course(call, first, kind="study_circle")
     status, shown = call("GET", f"/courses/{last}", unit="1281")
@@ -193,7 +193,7 @@ def test_mean_grade_appears_after_five_reviews(call: Any) -> None:
     assert call("GET", f"/courses/{enough['course_id']}")[1]["grade"] == 4
 
 
-def test_other_units_can_read_and_enrol_in_open_session(call: Any) -> None:
+def test_open_session_accepts_enrolments_from_other_units(call: Any) -> None:
     course_session = post_session(call, unit="skane")
     path = f"/sessions/{course_session}"
 

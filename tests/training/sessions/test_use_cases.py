@@ -150,7 +150,7 @@ def test_cancelled_session_cannot_be_changed(
         change_session(tree, course_session, request_of(SessionChange, {"capacity": 3}))
 
 
-def test_list_filters_by_unit_course_and_date(
+def test_sessions_can_be_filtered_by_unit_course_and_date(
     session: Session, tree: Tree, basic_course: Course
 ) -> None:
     soon, later = (

@@ -106,7 +106,7 @@ def test_plan_covers_four_year_term_after_election(
     ]
 
 
-def test_plan_progress_includes_sessions_of_child_units(
+def test_sessions_of_child_units_are_counted_towards_plan(
     session: Session, tree: Tree, basic_course: Course
 ) -> None:
     set_plan(session, tree, "skane", basic_course, 3)

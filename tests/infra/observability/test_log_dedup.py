@@ -25,9 +25,10 @@ def written(deduplicator: LogDeduplicator) -> Iterator[Lines]:
         lines.append({"level": method, **line})
         raise structlog.DropEvent
 
+    previous = structlog.get_config()
     structlog.configure([deduplicator, write], cache_logger_on_first_use=False)
     yield lines
-    structlog.reset_defaults()
+    structlog.configure(**previous)
 
 
 def refuse(times: int, **about: Any) -> None:

@@ -207,12 +207,13 @@ def test_repeated_failures_are_summarised_in_log(
         lines.append(line)
         raise structlog.DropEvent
 
+    previous = structlog.get_config()
     structlog.configure([DEDUPLICATOR, write], cache_logger_on_first_use=False)
     try:
         with run(Deliverer(database, CIPHER, Feed([event(1)]).read, HERE)):
             eventually(lambda: any("times" in line for line in lines), "it is counted")
     finally:
-        structlog.reset_defaults()
+        structlog.configure(**previous)
     assert {line["event"] for line in lines} == {"webhook_failed"}
 
 

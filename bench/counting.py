@@ -170,9 +170,10 @@ def party_total(cursor: Any) -> int:
 
 
 def wait_until(condition: Callable[[], bool]) -> float:
-    """Poll until `condition` is true, and return the start time of the last poll.
+    """Poll until `condition` is true, and return the time when the last poll started.
 
-    The end time would be too late, because a busy broker responds slowly.
+    A poll can be slow when the broker is busy. Using the start time keeps that delay out of the
+    measurement.
     """
     deadline = time.perf_counter() + TIMEOUT_SECONDS
     while (now := time.perf_counter()) < deadline:

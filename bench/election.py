@@ -48,7 +48,7 @@ def measure(home: Path) -> Results:
 def post_share(system: System, seed: int) -> Totals:
     """Post one batch of new members and several batches of conversations.
 
-    Returns the amounts that they add to each unit's goals.
+    Returns how much these batches add to each goal of each unit.
     """
     random, today = Random(seed), clock.today()
     days = [str(today - timedelta(days=n)) for n in range(today.timetuple().tm_yday)]

@@ -1,7 +1,7 @@
-"""Compares the time per event with 160,000 and with 16 million events stored.
+"""Compares the time per event in a small database and a large one.
 
-The stored events are inserted with SQL. Timing runs from the first request until the goal board
-includes the last one.
+The databases are filled with SQL, to 160,000 and 16 million events. New conversations are then
+posted over HTTP. Timing runs from the first request until the goal board shows them all.
 """
 
 import time
@@ -41,7 +41,8 @@ def measure(home: Path) -> Results:
 def fill(system: System, conversations: int) -> None:
     """Insert past conversations directly into the databases.
 
-    The write-ahead log is set to minimal meanwhile, or it would grow as large as the data.
+    PostgreSQL runs with `wal_level = minimal` during the inserts, to keep the write-ahead log
+    small.
     """
     server, years = system.databases, bulk_data.Years(conversations, DISTRICT_OF, clock.today())
     server.execute("ALTER SYSTEM SET wal_level = minimal", "ALTER SYSTEM SET max_wal_senders = 0")

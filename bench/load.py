@@ -30,7 +30,7 @@ def new_conversation(number: int, units: Sequence[str] = BRANCHES) -> dict[str, 
 
 @dataclass
 class Load:
-    """Posts conversations for `seconds`, as fast as possible or at `max_per_second`."""
+    """Posts conversations for a fixed time, with an optional rate limit."""
 
     port: int
     token: str
@@ -41,7 +41,7 @@ class Load:
     units: Sequence[str] = tuple(BRANCHES)
 
     def run(self) -> float:
-        """Return the conversations posted per second. Fails if any is not created."""
+        """Return the conversations posted per second. Fails unless every request succeeds."""
         return asyncio.run(self._run())
 
     async def _run(self) -> float:

@@ -41,7 +41,10 @@ def percentiles(values: Sequence[float]) -> dict[str, float]:
 
 
 def speed_row(label: str, ours: Sequence[float], theirs: Sequence[float], factor: int) -> Row:
-    """Compare rates per second. The target is to be `factor` times as fast."""
+    """Build a table row that compares our throughput with a competitor's.
+
+    `factor` is the speed-up required to meet the target.
+    """
     ratio = median_ratio(ours, theirs)
     result = f"{ratio:.2f} × ({median(ours):,.0f} and {median(theirs):,.0f} a second)"
     return Row(label, result, f"at least {factor} ×", ratio >= factor)

@@ -3422,7 +3422,7 @@ components:
     membership.commitment_reopened.v1:
       name: membership.commitment_reopened.v1
       title: commitment_reopened
-      summary: A commitment that was fulfilled is unfulfilled again.
+      summary: A commitment that was fulfilled is no longer fulfilled.
       contentType: application/json
       payload:
         allOf:
@@ -3786,7 +3786,7 @@ components:
     membership.mentorship_voided.v1:
       name: membership.mentorship_voided.v1
       title: mentorship_voided
-      summary: A mentorship's end on `ended_on` was a mistake and has been undone.
+      summary: A mentorship was ended by mistake on `ended_on`, and has been reopened.
       contentType: application/json
       payload:
         allOf:
@@ -5136,8 +5136,8 @@ components:
     campaign.consultation_closed.v1:
       title: campaign.consultation_closed.v1
       description: A consultation has closed. `results` covers the whole party and each district. Units
-        with fewer than 5 answers are left out. If subtraction would reveal such a unit's results, the
-        next smallest unit is also left out.
+        with fewer than 5 answers are left out. If their results could be worked out from the party's
+        totals, the smallest remaining unit is left out too.
       x-subject: consultation/{consultation_id}
       type: object
       properties:
@@ -5817,10 +5817,10 @@ components:
       - fulfilled_on
     membership.commitment_reopened.v1:
       title: membership.commitment_reopened.v1
-      description: A commitment that was fulfilled is unfulfilled again. The event that fulfilled it was
-        undone, or the role that fulfilled it ended on `reopened_on`. This event cancels one `commitment_fulfilled`
-        event. To get the state on a given day, subtract the reopenings from the fulfilments up to that
-        day. For a yearly commitment, count only that year's events.
+      description: A commitment that was fulfilled is no longer fulfilled. Either the event that fulfilled
+        the commitment was undone, or the required role became vacant on `reopened_on`. Each reopening
+        cancels one `commitment_fulfilled` event. To get the state on a given day, count the fulfilments
+        up to that day and subtract the reopenings. For a yearly commitment, count only that year's events.
       x-subject: unit/{unit}
       type: object
       properties:
@@ -5912,8 +5912,8 @@ components:
       - rejoined
     membership.member_left.v1:
       title: membership.member_left.v1
-      description: A membership ended. `rejoined` is true if a correction republished this event and the
-        person is already in a later membership.
+      description: A membership ended. A correction can publish this event again for an old membership.
+        `rejoined` is then true if the person has since rejoined the party.
       x-subject: member/{member_id}
       type: object
       properties:
@@ -5953,9 +5953,9 @@ components:
       - reason
     membership.member_merged.v1:
       title: membership.member_merged.v1
-      description: 'A duplicate member was merged into the member `into_id`. One event is published for
-        each of the duplicate''s membership periods. Subscribers should undo that period: joining `unit`,
-        each transfer, and leaving `left_unit` if `left_on` is set.'
+      description: A duplicate member was merged into the member `into_id`. One event is published for
+        each of the duplicate's membership periods. Subscribers should undo the period's join in `unit`
+        and each of its transfers. If `left_on` is set, they should also undo the departure from `left_unit`.
       x-subject: member/{member_id}
       type: object
       properties:
@@ -6092,10 +6092,10 @@ components:
       - 'on'
     membership.membership_voided.v1:
       title: membership.membership_voided.v1
-      description: 'The earlier events about a membership were wrong. One event is published for each
-        of the member''s membership periods. Subscribers should undo that period: joining `unit`, each
-        transfer, and leaving `left_unit` if `left_on` is set. The corrected events follow, with this
-        `revision`.'
+      description: The earlier events about a membership were wrong. One event is published for each of
+        the member's membership periods. Subscribers should undo the period's join in `unit` and each
+        of its transfers. If `left_on` is set, they should also undo the departure from `left_unit`. The
+        corrected events follow, with the same `revision` as this event.
       x-subject: member/{member_id}
       type: object
       properties:
@@ -6242,8 +6242,9 @@ components:
       - started_on
     membership.mentorship_voided.v1:
       title: membership.mentorship_voided.v1
-      description: A mentorship's end on `ended_on` was a mistake and has been undone. Subscribers should
-        undo its start and end events. New events with its current state follow.
+      description: A mentorship was ended by mistake on `ended_on`, and has been reopened. Subscribers
+        should undo the mentorship's start and end events. New events with the mentorship's current state
+        follow.
       x-subject: mentorship/{mentorship_id}
       type: object
       properties:
@@ -6446,9 +6447,9 @@ components:
       - signup_id
     membership.prospect_withdrawn.v1:
       title: membership.prospect_withdrawn.v1
-      description: All of a prospect's public form requests were withdrawn or discarded as spam. The prospect
-        is no longer counted and has no sign-ups. `asked_on` is the day the prospect was first invited
-        to join the party.
+      description: All of a prospect's public form requests were withdrawn or discarded as spam. The person
+        no longer counts as a prospect, and their activity sign-ups no longer apply. `asked_on` is the
+        day the person was first invited to join the party.
       x-subject: prospect/{prospect_id}
       type: object
       properties:

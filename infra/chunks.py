@@ -9,10 +9,10 @@ Item = TypeVar("Item")
 
 
 def in_chunks(items: Iterable[Item], size: int) -> Iterator[list[Item]]:
-    """Yield the items in lists of at most `size`, letting other requests run in between.
+    """Yield the items in chunks, and let other requests run between chunks.
 
-    An open transaction keeps its locks meanwhile. On SQLite, it also blocks the service's other
-    writers.
+    If the caller has an open transaction, its locks stay held during these pauses. On SQLite, those
+    locks block all other writes in the service.
     """
     remaining = iter(items)
     chunk = list(islice(remaining, size))

@@ -20,16 +20,19 @@ def day_of(instant: datetime) -> date:
 
 
 def add_months(day: date, months: int) -> date:
-    """The same day of the month `months` later, or the last day of a shorter month."""
+    """Add a number of months to a date.
+
+    If the target month is too short, the result is its last day.
+    """
     years, month = divmod(day.month - 1 + months, 12)
     year, month = day.year + years, month + 1
     return date(year, month, min(day.day, monthrange(year, month)[1]))
 
 
 def start_of(day: date) -> datetime:
-    """Return midnight UTC of `day`, a timestamp that hides the time of day.
+    """Return midnight UTC on the given date. Used to hide the real time of day.
 
-    This instant falls on the same date in Stockholm.
+    The result has the same date in Stockholm time.
     """
     return datetime(day.year, day.month, day.day, tzinfo=UTC)
 

@@ -104,10 +104,10 @@ class Config:
 
 
 def load(*, decrypts: bool = False) -> Config:
-    """Read the settings, or raise ConfigError with the name of the invalid variable.
+    """Read the settings. Raises ConfigError if a variable is missing or invalid.
 
-    Set `decrypts` if the process decrypts personal data or webhook secrets. It then also needs a
-    data key.
+    Pass `decrypts=True` if the process decrypts personal data or webhook secrets. This makes the
+    data key a required setting.
     """
     env = Env()
     try:
@@ -213,7 +213,11 @@ def _split(text: str | None) -> tuple[str, ...]:
 
 
 def _read_secret(env: Env, name: str) -> str | None:
-    """Read a secret from the file in the variable `<name>_FILE`, or else from `<name>`."""
+    """Read a secret from a file or from an environment variable.
+
+    If `<name>_FILE` is set, it gives the path of the file. Otherwise the secret is the value of
+    `<name>`.
+    """
     path = env.str(f"{name}_FILE", None)
     if not path:
         return env.str(name, None) or None
@@ -224,7 +228,10 @@ def _read_secret(env: Env, name: str) -> str | None:
 
 
 def read_map_tiles(address: str | None, attribution: str | None) -> MapTiles | None:
-    """Parse the tile server settings. In the address, `{r}` is for high-resolution screens."""
+    """Parse the tile server settings. Returns None if neither is set.
+
+    `address` is a URL template. It may contain `{r}`, the placeholder for high-resolution tiles.
+    """
     if not address and not attribution:
         return None
     if not address or not attribution:

@@ -21,7 +21,7 @@ class Context:
     def sender(self) -> str | None:
         """The caller's identity, as `subject@unit`.
 
-        A replayed request must have the same sender as the original.
+        A repeated create request counts as a replay only if this value is the same both times.
         """
         return None if self.caller is None else f"{self.caller}@{self.unit}"
 

@@ -4,9 +4,11 @@
 class Problem(Exception):
     """An error that the caller receives as an RFC 9457 problem document.
 
-    `errors` maps field names (dotted if nested) to messages: `{"unit": ["unknown unit"]}`. Messages
-    never echo the caller's input, which may be personal data. `more` holds the document's extension
-    members, and `headers` holds extra response headers.
+    `errors` maps field names to messages, such as `{"unit": ["unknown unit"]}`. Nested fields have
+    dotted names. Messages never repeat the caller's input, because it may be personal data.
+
+    The `more` attribute holds extra fields for the document. The `headers` attribute holds extra
+    response headers.
     """
 
     status = 500

@@ -58,7 +58,7 @@ def connect(settings: Config) -> Iterator[Any]:
 
 
 def queue_counts(connection: Any, queue: str) -> tuple[int, int] | None:
-    """Return the numbers of ready messages and consumers, or None for a missing queue."""
+    """Return (ready message count, consumer count), or None if the queue does not exist."""
     channel = connection.channel()
     try:
         declared = channel.queue_declare(queue, passive=True).method

@@ -63,9 +63,10 @@ def format_value(goal: Mapping[str, Any], value: float | None) -> str:
 
 
 def bar(goal: Mapping[str, Any]) -> str:
-    """Draw a progress bar of the value and the forecast, relative to the target.
+    """Draw a goal's progress bar. A full bar means that the target is reached.
 
-    A marker shows the value that is expected by now.
+    Solid cells show the current value, and shaded cells show the forecast. A marker shows the value
+    expected by today.
     """
     value, target, expected = goal["value"], goal["target"], goal["expected"]
     if value is None or not target:

@@ -14,12 +14,12 @@ from infra.organisation.tree import ROOT
 from infra.security.auth import SCOPES, Tokens
 
 RETRY_DELAYS_SECONDS = (0.1, 0.2, 0.5, 1.0, 2.0, 4.0)
-"""The delays between retries. Together they outlast a service restart."""
+"""The delays between retries. The total is longer than a service restart takes."""
 
 FIRST_CONTACT_RETRIES = 2
-"""The number of retries for a service that has never responded.
+"""The retry limit for a service that has not yet responded to this client.
 
-It is probably down, so the limit is low.
+The limit is low because such a service is probably not running.
 """
 
 RETRIED_STATUSES = (429, 503)
@@ -59,7 +59,7 @@ class Refused(click.ClickException):
 
 
 class Client:
-    """HTTP client that calls the services with one token for `scopes`. Thread-safe."""
+    """A thread-safe HTTP client for the services. Its token grants the given scopes."""
 
     def __init__(self, settings: Config, scopes: Sequence[str]) -> None:
         unknown = set(scopes) - set(SCOPES)
@@ -100,10 +100,12 @@ class Client:
         headers: Mapping[str, str] | None = None,
         **params: Any,
     ) -> Json:
-        """Send a request and return the JSON response. Raises Unreachable or Refused.
+        """Send a request and return the JSON response.
 
-        The request is retried if the service is unreachable or busy. A create request must
-        therefore include an id to be idempotent.
+        Raises Unreachable if the service does not respond, and Refused if it returns an error.
+
+        The request is retried if the service is unreachable or busy. Include an id in create
+        requests, so that a retry cannot create a duplicate.
         """
         data = None if body is None else orjson.dumps(body)
         for retries, delay in enumerate((*RETRY_DELAYS_SECONDS, None)):

@@ -41,7 +41,7 @@ MODULES = {
     "training": "open_obligations",
     "webhook": "webhook.cli",
 }
-"""The modules of commands whose module name differs from the command name."""
+"""Maps command names to module names, where the two differ."""
 
 
 class Commands(click.Group):

@@ -28,7 +28,7 @@ class ManagementApi:
         return self._call("GET", path)
 
     def load(self, definitions: dict[str, Any]) -> None:
-        """Import definitions. Existing ones stay as they are."""
+        """Import RabbitMQ definitions, such as users and queues. Nothing is deleted."""
         self._call("POST", ("definitions",), definitions)
 
     def delete(self, *path: str) -> None:

@@ -29,8 +29,8 @@ class Subscriber:
 def check_creatable(management: ManagementApi, name: str, max_events: int) -> None:
     """Raise ClickException if the subscriber cannot be created or updated.
 
-    This happens if another kind of user has the name, or if the existing queue has a different
-    length limit.
+    The name must not belong to a RabbitMQ user that is not a subscriber. If the queue already
+    exists, its length limit must equal `max_events`.
     """
     _check_kind(management, name)
     existing = management.get("queues", management.vhost, name)

@@ -178,8 +178,8 @@ def list_subscribers() -> None:
 def _revoke_tokens(settings: Config, name: str) -> None:
     """Revoke the subscriber's feed tokens in every service.
 
-    All services are called, because an old token can cover feeds that the subscriber no longer
-    uses.
+    This includes services that the subscriber no longer reads from. An old token may still grant
+    access to their feeds.
     """
     if not settings.secrets.can_sign:
         click.echo(f"If {name} has a token from another issuer, revoke it there.", err=True)

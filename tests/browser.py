@@ -30,8 +30,8 @@ SHIFT_DATE = """offset => {
 }"""
 """JavaScript that shifts the browser's `Date` by an offset.
 
-The alternatives do not fit: Playwright's clock also replaces timers, and libfaketime hangs
-Chromium.
+Playwright's fake clock is not used, because it also replaces timers. libfaketime is not used,
+because it makes Chromium hang.
 """
 
 

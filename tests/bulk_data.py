@@ -24,9 +24,10 @@ WORKERS = 2
 
 @dataclass(frozen=True)
 class Years:
-    """A data set of `count` reports that ends on the day `last`.
+    """A generated data set of conversation reports.
 
-    `units` maps each reporting unit to its parent, which is directly below the root.
+    `count` is the number of reports, and `last` is the date of the final report. `units` maps each
+    reporting unit to its parent unit. Every parent is a direct child of the root unit.
     """
 
     count: int
@@ -39,9 +40,9 @@ class Years:
         return self.last - timedelta(days=(self.count - 1) // A_DAY)
 
     def reports(self, first: int | str, last: int | str) -> str:
-        """Return a subquery that generates the reports numbered `first` to `last`.
+        """Return an SQL subquery that generates an inclusive range of numbered reports.
 
-        Its columns are `n`, `unit`, `arena`, `day` and `amount`.
+        The columns are `n` (the report's number), `unit`, `arena`, `day` and `amount`.
         """
         return f"""(
             SELECT n, unit, arena, date '{self.first}' + (n / {A_DAY}) AS day, 1 + n % 5 AS amount
@@ -124,8 +125,8 @@ def make_room(server: PostgresServer, name: str, count: int) -> dict[str, tuple[
 def feed(table: str, years: Years, first: int, last: int) -> str:
     """Return SQL that fills one partition of the event feed.
 
-    Truncating in the same transaction avoids writing to the write-ahead log. Autovacuum is disabled
-    so that it does not disturb the measurements.
+    The partition is truncated in the same transaction, which lets PostgreSQL skip the write-ahead
+    log. Autovacuum is disabled so that it does not disturb the measurements.
     """
     return f"""
         TRUNCATE {table};
@@ -179,7 +180,7 @@ def marks(count: int, epoch: str) -> str:
 
 
 def counters(years: Years) -> str:
-    """Return SQL that fills the report counters of each unit, its parent and the root."""
+    """Return SQL that fills the metrics counters for the units and all their ancestors."""
     day = years.reports(f"number * {A_DAY}", f"least({years.count}, (number + 1) * {A_DAY}) - 1")
     above = ", ".join(f"('{unit}', '{place}')" for unit, place in years.units.items())
     return f"""

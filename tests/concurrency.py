@@ -26,10 +26,10 @@ def is_waiting_for_lock(database: Database) -> bool:
 def during(
     database: Database, first: Callable[[Session], Any], second: Callable[[Session], Any]
 ) -> Future[Any]:
-    """Run `first` and `second` in two overlapping transactions.
+    """Run two functions in overlapping transactions.
 
-    The first transaction commits once the second is waiting for a lock. Returns a completed future
-    with the outcome of `second`.
+    The first transaction stays open until the second one blocks on a lock, and then commits.
+    Returns a completed future that holds the second function's result or exception.
     """
     begun = threading.Event()
 

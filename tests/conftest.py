@@ -51,17 +51,18 @@ SHARED_SYSTEMS = {
         r"|.*[\[-]embedded[\]-]"
     ),
 }
-"""For each running system, a pattern that matches the ids of the tests that use it.
+"""Maps each shared test system to a regex for the ids of the tests that use it.
 
-A test that no pattern matches still passes, but slows down the run.
+A test that is missing here still passes, but may start an extra copy of the system.
 """
 
 
 class Scheduling(LoadFileScheduling):
-    """Assigns each file, and each group of tests that share a system, to a single xdist worker.
+    """An xdist scheduler that runs all tests of a shared system on the same worker.
 
-    Each system then starts only once, and its tests run in the same order every time. This
-    overrides a private method, because xdist 3.8 ignores `xdist_group` marks under pytest 9.2.
+    Each system therefore starts only once. Other tests are grouped by file.
+
+    We override a private method because xdist 3.8 ignores `xdist_group` marks under pytest 9.2.
     """
 
     def _split_scope(self, nodeid: str) -> str:

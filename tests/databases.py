@@ -14,7 +14,7 @@ SQLITE = "sqlite:///"
 
 
 def new_database(url: str, service: str) -> Database:
-    """Open a migrated database. A missing SQLite file is copied from an empty template."""
+    """Open a migrated database. A new SQLite file is created by copying a template."""
     file = Path(url.removeprefix(SQLITE))
     if not url.startswith(SQLITE) or file.exists():
         return _migrated(url, service)
@@ -47,10 +47,10 @@ def copied_for_all(server: PostgresServer, prefix: str) -> dict[str, str]:
 
 @cache
 def _template(server: PostgresServer, service: str, partition_size: int) -> str:
-    """Create the template database and return its name.
+    """Create a migrated template database and return its name.
 
-    There is one template per partition size, because the migrations create the feed's first
-    partition.
+    Each partition size needs a separate template, because the migrations create the first partition
+    of the event table.
     """
     name = f"empty_{service}_{partition_size}"
     server.create_databases([name])

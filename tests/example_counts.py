@@ -13,15 +13,15 @@ Case = TypeVar("Case")
 
 
 def examples(maximum: int) -> int:
-    """Return `maximum` scaled down to the number of examples for this test run."""
+    """Return how many examples to run: a fraction of the given maximum, at least one."""
     return max(1, round(maximum * SHARE))
 
 
 def some(cases: Iterable[Case], mode: str = "real") -> Iterator[Case]:
     """Return an evenly spaced sample of the cases, to keep the test run short.
 
-    `make test` uses 1 case in 8. `make test-all` uses 1 in 2 on PostgreSQL, and 1 in 4 on SQLite,
-    which rejects fewer values.
+    `make test` uses every eighth case. `make test-all` uses every second case on PostgreSQL and
+    every fourth case on SQLite.
     """
     step = 2 if mode == "real" else 4
     return islice(cases, 0, None, step if SHARE == 1 else 8)

@@ -126,8 +126,8 @@ def samtal(
 ) -> subprocess.CompletedProcess[str]:
     """Run a `samtal` command and return its exit code and output.
 
-    The command must succeed if `ok` is True, and must fail if `ok` is False. Pass None to skip the
-    check.
+    By default, this asserts that the command succeeds. Pass `ok=False` to assert failure, or
+    `ok=None` to accept any exit code.
     """
     with tempfile.TemporaryFile() as stdout, tempfile.TemporaryFile() as stderr:
         full = process.environment(home, {}, env)
@@ -161,10 +161,10 @@ def fork(
 
 @cache
 def _loaded(kind: str) -> tuple[socket.socket, subprocess.Popen[bytes]]:
-    """Start the fork server and return its socket and process.
+    """Start the fork server and return (socket to the server, server process).
 
-    `kind` is "green" for a server with eventlet's monkey patching, or "plain". The server exits
-    when the test process does.
+    Pass "green" to enable eventlet's monkey patching, or "plain" to leave it off. The server exits
+    when the test process exits.
     """
     ours, theirs = socket.socketpair(socket.AF_UNIX, socket.SOCK_SEQPACKET)
     command = [sys.executable, "-m", "tests.fork_server", str(theirs.fileno()), kind]
@@ -198,7 +198,10 @@ def _import_all(kind: str) -> None:
 
 
 def _serve(asked: socket.socket) -> None:
-    """Fork once for each request. This function returns only in the forked process."""
+    """Run the fork server's loop, which forks a process for each request on the socket.
+
+    The server never returns from this function. Only the forked processes do.
+    """
     signal.signal(signal.SIGINT, signal.SIG_IGN)
     while True:
         request, files, _, _ = socket.recv_fds(asked, LARGEST, 3)
@@ -216,9 +219,10 @@ def _serve(asked: socket.socket) -> None:
 
 
 def _become(arguments: list[str], env: dict[str, str], out: int, err: int, outcome: int) -> None:
-    """Fork again and give the child the requested arguments, environment and files.
+    """Fork, and set up the child's arguments, environment, stdout and stderr.
 
-    The parent waits for the child and reports its exit code.
+    Only the child returns. The parent writes the child's pid and exit code to the `outcome` pipe,
+    then exits.
     """
     if child := os.fork():
         write(outcome, f"{child:<{NUMBER}}".encode())

@@ -13,8 +13,8 @@ GRADED = ("voice_matters", "influence_local", "influence_regional", "influence_n
 def answered_wave(system: System, unit: str, members: int, **answer: object) -> str:
     """Create an open survey wave with answers, and return its id.
 
-    The function registers `members` new members in `unit`, and each of them submits `answer`.
-    Existing members are invited too, but do not answer.
+    `members` is the number of new members to register in the unit. Each new member submits the same
+    answer, whose fields are set by the keyword arguments. Existing members do not answer.
     """
 
     def post(path: str, body: dict[str, object]) -> Any:

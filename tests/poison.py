@@ -47,9 +47,10 @@ def onto_exchange(uri: str, body: bytes) -> None:
 
 @contextmanager
 def closed_table_of_sqlite(home: Path, unit: str) -> Iterator[None]:
-    """Make writes to the counters of `unit` fail during the block.
+    """Make writes to the unit's counters fail inside the `with` block.
 
-    Commitment counters still work, because events from other tests may fulfil commitments.
+    The counters of fulfilled commitments stay writable, because events from other tests may update
+    them.
     """
     path = home / "metrics.db"
     _run(
@@ -65,9 +66,10 @@ def closed_table_of_sqlite(home: Path, unit: str) -> Iterator[None]:
 
 @contextmanager
 def closed_table_of_postgresql(server: PostgresServer, unit: str) -> Iterator[None]:
-    """Make writes to the counters of `unit` fail during the block.
+    """Make writes to the unit's counters fail inside the `with` block.
 
-    Commitment counters still work, because events from other tests may fulfil commitments.
+    The counters of fulfilled commitments stay writable, because events from other tests may update
+    them.
     """
     server.execute(
         "CREATE FUNCTION closed() RETURNS trigger LANGUAGE plpgsql "

@@ -46,9 +46,9 @@ def answer_token(member_id: object, consultation_id: object) -> str:
 
 
 def eventually(condition: Callable[[], Any], what: str, seconds: float = TIMEOUT_SECONDS) -> Any:
-    """Poll `condition` and return its first truthy result.
+    """Poll the condition and return its first truthy result.
 
-    On timeout, raises AssertionError with the description `what`.
+    Raises AssertionError on timeout. `what` describes the condition in the error message.
     """
     deadline, pause = time.monotonic() + seconds, 0.01
     while True:
@@ -112,7 +112,7 @@ class Running:
         )
 
     def wait_ready(self, probe: str = "ready") -> None:
-        """Wait until every service of the process passes the health check `probe`."""
+        """Wait until every service in the process passes the given health check."""
         for service in self.services:
             eventually(lambda name=service: self._is_up(name, probe), self._failure(service))
 
@@ -154,7 +154,7 @@ def samtal(
 ) -> subprocess.CompletedProcess[str]:
     """Run a `samtal` command in a subprocess and return the result.
 
-    Asserts that the command succeeds, or that it fails if `ok` is False.
+    Asserts that the command succeeds. With `ok=False`, asserts that it fails.
     """
     result = subprocess.run(
         [sys.executable, "-m", "samtal", *arguments],
@@ -181,7 +181,7 @@ def start(
     probe: str = "ready",
     module: Sequence[str] = ("samtal",),
 ) -> Running:
-    """Start services in one process and wait until they pass the health check `probe`."""
+    """Start services in one process and wait until they pass the given health check."""
     running = launch(services, home, env, ports=ports, module=module)
     try:
         running.wait_ready(probe)
@@ -201,7 +201,7 @@ def launch(
 ) -> Running:
     """Start services in one process without waiting for them to be ready.
 
-    `module` is the Python module to run, followed by any arguments that come before `run`.
+    The command line is `python -m <module...> run <services...>`.
     """
     ports = ports or dict(zip(SERVICES, free_ports(len(SERVICES)), strict=True))
     home.mkdir(parents=True, exist_ok=True)

@@ -18,7 +18,7 @@ def connect(url: str) -> socket.socket:
 
 @contextmanager
 def crowd(url: str, count: int, beginning: bytes = HALF) -> Iterator[list[socket.socket]]:
-    """Yields `count` connections that have each sent `beginning`."""
+    """Yield open connections that have each sent only the first bytes of a request."""
     _, hard_limit = resource.getrlimit(resource.RLIMIT_NOFILE)
     resource.setrlimit(resource.RLIMIT_NOFILE, (hard_limit, hard_limit))
     with ExitStack() as stack:

@@ -11,7 +11,7 @@ Request = TypeVar("Request")
 
 
 def request_of(cls: type[Request], values: Mapping[str, Any]) -> Request:
-    """Return an instance of `cls` with `values`, and schema defaults for the other fields."""
+    """Build a request of the given class. Omitted fields get their schema defaults."""
     complete: dict[str, Any] = {}
     for name, field in schema_of(cls).fields.items():
         default = field.load_default

@@ -32,7 +32,8 @@ INCREMENT = """
 def array(values):
     """Format the values as a PostgreSQL array literal.
 
-    This is faster than psycopg2's ARRAY[…]. JSON uses the same quoting as an array literal.
+    Passing a literal is faster than letting psycopg2 convert a list. The JSON encoder does the
+    quoting, because both formats quote strings the same way.
     """
     return "{" + orjson.dumps(list(values)).decode()[1:-1] + "}"
 

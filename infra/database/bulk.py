@@ -39,10 +39,10 @@ It limits memory use, because a connection never frees the buffer of its longest
 def insert_ignore(
     session: Session, model: type[Base], rows: Sequence[Row | Base], key: str = "id"
 ) -> set[Any]:
-    """Insert the rows, ignoring duplicates. Returns the `key` values of the new rows.
+    """Insert the rows, skipping duplicates, and return the keys of the inserted rows.
 
-    If two transactions insert the same primary key, the second waits for the first. Only one of
-    them gets the key back.
+    `key` names the column to return. If concurrent transactions insert the same row, only one of
+    them reports it as inserted.
     """
     if not rows:
         return set()
@@ -65,7 +65,10 @@ def insert_all(session: Session, model: type[Base], rows: Sequence[Row]) -> None
 def increment_all(
     session: Session, model: type[Base], rows: Sequence[Row | Base], *columns: str
 ) -> None:
-    """Insert the rows. On a primary key conflict, add to the stored `columns` instead."""
+    """Insert each row, or increment the stored row if its primary key exists.
+
+    `columns` names the columns to increment.
+    """
     _upsert_all(session, model, rows, columns, add=True)
 
 

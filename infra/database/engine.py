@@ -29,7 +29,7 @@ BACKGROUND = "background"
 STARTED_AT = "started_at"
 """The `session.info` key for the start time of a read-only transaction.
 
-The value is from `time.monotonic()`. Later commits might be invisible to the transaction.
+The value comes from `time.monotonic()`. The transaction may not see data committed after that time.
 """
 
 MAX_TRANSACTIONS = 20
@@ -49,7 +49,7 @@ SESSION_SETTINGS = {
     "tcp_keepalives_interval": 5,
     "tcp_keepalives_count": 3,
 }
-"""These make PostgreSQL release the locks of a process that was killed or frozen."""
+"""Timeouts that make PostgreSQL release the locks of a killed or frozen client."""
 
 
 class Database:
@@ -139,9 +139,9 @@ def _disconnect_if_read_only(context: ExceptionContext) -> OperationalError | No
 
 
 def _options(url: str) -> str:
-    """Merge the URL's `options` with SESSION_SETTINGS.
+    """Merge the `options` parameter of the database URL with SESSION_SETTINGS.
 
-    Otherwise `connect_args` would override the options in the URL.
+    The result is passed in `connect_args`, which replaces any options in the URL.
     """
     options = make_url(url).query.get("options", ())
     from_url = [options] if isinstance(options, str) else list(options)

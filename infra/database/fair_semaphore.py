@@ -1,7 +1,7 @@
-"""A semaphore that serves its waiters in order.
+"""A first-in, first-out semaphore.
 
-SQLAlchemy's pool gives a free connection to the next caller, so under load some transactions time
-out while later ones are served.
+It is needed because SQLAlchemy's connection pool is not fair. A new caller can take a connection
+ahead of callers that are already waiting. Under load, the waiting callers then time out.
 """
 
 from collections import deque

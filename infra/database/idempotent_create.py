@@ -20,8 +20,10 @@ ID_IN_USE = "The id is taken by something else."
 class Replayable(Base):
     """Base class for rows that record which caller created them.
 
-    Only that caller can replay the create request. Other callers get a conflict for the same id.
-    `sender` is a hash of the caller, or None if no request created the row.
+    Only that caller can replay the create request. Any other caller that uses the same id gets a
+    Conflict.
+
+    `sender` is a hash of the caller's identity. It is None for rows created outside a request.
     """
 
     __abstract__ = True
@@ -59,7 +61,8 @@ Request = TypeVar("Request", bound=HasId)
 class Outcome(Generic[Item]):
     """The result of one create request: the stored object or a problem.
 
-    `created` and `changed` say what this request did to the object.
+    `created` is true if the request inserted the object. `changed` is true if the request updated
+    an existing object.
     """
 
     id: UUID
@@ -104,13 +107,14 @@ def create_one(
     check: Callable[[], None] = lambda: None,
     is_replay: Callable[[Row], bool],
 ) -> tuple[Row, bool]:
-    """Insert `item` idempotently, and return the stored row and whether it is new.
+    """Insert `item` idempotently, and return `(row, is_new)`.
 
-    `check` validates a new item. `is_replay` says whether an existing row came from the same
-    request.
+    If the id is new, `check` is called to validate the item. If the id exists, `is_replay` is
+    called with the stored row. It must return True if an identical request created that row.
 
-    Raises Conflict if a different request or caller has used the id. A new row is not attached to
-    the session, so later changes to it are not saved.
+    Raises Conflict if a different request or caller has used the id.
+
+    A new row is not attached to the session, so later changes to it are not saved.
     """
     model, key = type(item), cast("Any", item).id
     stored = session.get(model, key)
@@ -135,12 +139,17 @@ def create_all(
 ) -> list[Outcome[Item]]:
     """Create items idempotently, and return one Outcome per request, in order.
 
-    `check` raises a Problem for an invalid request. `insert` stores requests and returns the new
-    objects or their problems by id. `stored` loads existing objects. `is_replay` says whether an
-    object came from a given request.
+    A replayed request gets the existing object. If a different request or caller has used the id,
+    the Outcome holds a Conflict.
 
-    A replay gets the existing object. A different request or caller with the same id gets a
-    Conflict.
+    `check(request)` raises a Problem if the request is invalid.
+
+    `insert(requests)` maps each id to the new object, or to a Problem. It omits ids that already
+    exist.
+
+    `stored(ids)` loads the existing objects.
+
+    `is_replay(item, request)` returns True if an identical request created the item.
     """
     problems = [_find_problem(check, request) for request in requests]
     valid: dict[UUID, Request] = {}

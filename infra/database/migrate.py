@@ -25,7 +25,8 @@ PRERELEASE = re.compile(r"\d+|draft_\w+")
 LOCK_TIMEOUT_MS = 500
 """How long a migration waits for a lock.
 
-This is below PostgreSQL's deadlock_timeout, so a deadlock aborts the migration and not a request.
+This is shorter than PostgreSQL's `deadlock_timeout`. If a migration deadlocks with a request, the
+migration gives up first.
 """
 
 MAX_ATTEMPTS = 60
@@ -39,8 +40,8 @@ _lock = threading.Lock()
 def upgrade(engine: Engine, service: str) -> None:
     """Migrate a service's database to the current schema.
 
-    Several processes can call this concurrently. A migration that waits for a table lock blocks new
-    requests, so it uses a short lock timeout and retries.
+    Several processes can call this concurrently. Requests are blocked while a migration waits for a
+    table lock. The migration therefore uses a short lock timeout, and is retried if it times out.
 
     Raises ConfigError for an outdated pre-1.0 schema.
     """
@@ -82,7 +83,10 @@ def is_ready(connection: Connection, service: str) -> bool:
 
 
 def state(connection: Connection, service: str) -> str:
-    """Whether the schema is `obsolete`, `older`, `newer` or `current`, compared with this code."""
+    """Compare the database schema with the schema that this release expects.
+
+    Returns "older", "newer", "current" or "obsolete". An obsolete schema cannot be migrated.
+    """
     states = [_state(connection, part, service) for part in PARTS]
     return next(state for state in ("obsolete", "older", "newer", "current") if state in states)
 

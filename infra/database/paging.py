@@ -43,7 +43,10 @@ def page_of_rows(
     *,
     ascending: bool = False,
 ) -> Page[Row[*Columns]]:
-    """Like `page`, but for a multi-column select. It must include the `key` columns."""
+    """Like `page`, but for a statement that selects several columns.
+
+    The selected columns must include the sort key.
+    """
     return _cut(session.execute(_after(statement, key, paging, ascending)).all(), key, paging)
 
 

@@ -37,7 +37,10 @@ def rows_by_id(session: Session, model: type[Row], ids: Collection[UUID]) -> dic
 
 
 def matches(model: type[Base], query: object, *names: str) -> list[ColumnElement[bool]]:
-    """Build an equality filter for each named field of `query` that is not None."""
+    """Build an equality filter for each of the named attributes of `query`.
+
+    Attributes whose value is None are skipped.
+    """
     values: dict[str, Any] = {name: getattr(query, name) for name in names}
     return [getattr(model, name) == value for name, value in values.items() if value is not None]
 

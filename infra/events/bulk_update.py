@@ -13,9 +13,10 @@ from infra.events.event import Fact
 def update_with_events(
     session: Session, change: ReturningUpdate[Any], fact: Callable[..., Fact], **same: Any
 ) -> int:
-    """Run an UPDATE and publish one event per returned row. Returns the row count.
+    """Run an UPDATE … RETURNING statement, and publish one event per updated row.
 
-    `fact` builds each event from the row's columns and the keyword arguments in `same`.
+    `fact` is the event constructor. It receives the row's columns and any extra keyword arguments.
+    Returns the number of updated rows.
     """
     session.flush()
     rows = session.connection().execute(change).mappings().all()

@@ -1,11 +1,11 @@
-"""Stores and schedules dead letters: events whose handler failed.
+"""Stores dead letters and schedules their retries.
 
-Dead letters are stored in the subscriber's database, so a retry can apply the event and delete the
-letter in one transaction. After the last retry, a letter stays until an operator retries or
-discards it.
+A dead letter is an event whose handler failed. It is stored in the subscriber's database, so one
+transaction can both handle the event and delete the dead letter. When the automatic retries run
+out, an operator must retry or discard it.
 
-`Subscription.retry` runs the retries. The broker consumer calls it once a second, and the embedded
-mode's local bus calls it at each poll.
+`Subscription.retry` runs the retries. The RabbitMQ consumer calls that method once a second. In
+embedded mode, the local bus calls it at each poll.
 """
 
 import re
@@ -43,8 +43,8 @@ _NAMESPACE = UUID("6f1f0f5e-8f0b-4c3e-9d7e-3a51d3a0c0de")
 class DeadLetter(Base):
     """A failed message, stored as received, with its last error.
 
-    `type` is None if the message has no valid type, or was not sent by its stated source.
-    `attempts` counts the handler calls. `retry_at` is None once all retries are used up.
+    `type` is None if the event type is invalid or the source is spoofed. `attempts` counts the
+    handler calls. `retry_at` is None once all retries are used up.
     """
 
     __tablename__ = "dead_letter"
@@ -67,7 +67,7 @@ class DeadLetter(Base):
     def event(self) -> Event | None:
         """Decode the stored event without validating its data.
 
-        Returns None if the message is invalid or did not come from its stated source.
+        Returns None if the message is invalid or its source is spoofed.
         """
         return _event_of(self.type, self.body)
 
@@ -103,7 +103,7 @@ def store(
 
 
 def stored_among(session: Session, subscription: str, entries: Sequence[Entry]) -> set[int]:
-    """Return the feed positions of the `entries` that are stored as dead letters."""
+    """Return the feed positions of those entries that are stored as dead letters."""
     query = select(DeadLetter.id).where(DeadLetter.subscription == subscription)
     # Usually there are no dead letters, so we can skip hashing the bodies.
     if not (letter_ids := set(session.scalars(query))):

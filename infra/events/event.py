@@ -44,11 +44,13 @@ class Fact:
     """Base class of published events: frozen dataclasses named in the past tense.
 
     The event name comes from the class name: `ConversationLogged` becomes `conversation_logged`. A
-    second version is declared as `ConversationLoggedV2(…, version=2)`. Fields that are None are
-    left out. The data holds only ids, unit codes, dates, numbers and enum values.
+    second version is declared as `ConversationLoggedV2(…, version=2)`.
 
-    An `anonymous` event cannot be traced to a request. It has no correlation, causation or trace
-    id. Its id contains no timestamp, and its time shows only the date.
+    The payload holds only ids, unit codes, dates, numbers and enum values. Fields that are None are
+    left out.
+
+    An event class marked `anonymous` cannot be traced to a request. Its events have no correlation,
+    causation or trace id. Their ids contain no timestamp, and the time of day is hidden.
     """
 
     # The `event_` prefix avoids clashes with event fields called source, name or version.

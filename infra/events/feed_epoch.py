@@ -11,13 +11,15 @@ from infra.events.feed_table import FeedEpoch, FeedHead
 
 
 def begin_epoch(session: Session) -> str:
-    """Start a new feed epoch after a database restore, and return its id.
+    """Start a new feed epoch after a database restore, and return the epoch's id.
 
-    Events published after the backup are lost, and their positions will be reused. The new epoch
-    lets consumers tell the new events from the lost ones. Restored events keep their old epoch.
+    A restore loses the events published after the backup, and new events reuse their positions. The
+    epoch lets consumers tell the new events from the lost ones. Restored events keep their old
+    epoch.
 
-    The service's own cursors are also marked as behind. It must reread its sources' feeds, because
-    the broker does not redeliver acknowledged messages.
+    The restore also loses the effects of events that this service consumed after the backup. The
+    broker will not redeliver those events. This function therefore makes the service reread them
+    from the producers' feeds.
     """
     head = session.scalars(for_update(session, select(FeedHead.head))).one()
     epoch = str(uuid4())

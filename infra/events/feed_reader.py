@@ -24,8 +24,8 @@ BATCH_SIZE = 1000
 class Cursor(Base):
     """A subscription's read position in the feed of one source.
 
-    `behind` is true until the feed has been read to its head. `names` holds the routing keys that
-    were requested, separated by spaces.
+    The `behind` flag is true while the subscription still has to catch up with the feed. The
+    `names` column lists the subscribed routing keys, separated by spaces.
     """
 
     __tablename__ = "cursor"
@@ -79,7 +79,7 @@ class FeedReader:
         return [source for source in self._subscription.sources if self._cursor(source).behind]
 
     def fall_behind(self) -> None:
-        """Mark every feed as behind, so that reading resumes from its cursor."""
+        """Schedule a catch-up on every feed, starting from the saved cursors."""
         with self._lock:
             for source in self._subscription.sources:
                 cursor = self._cursor(source)
@@ -87,9 +87,9 @@ class FeedReader:
                 self._save(cursor)
 
     def run(self, source: str, should_continue: Callable[[], bool]) -> None:
-        """Read a feed up to its current head, or until `should_continue` returns False.
+        """Pass a feed's unread events to the subscription, up to the feed's current end.
 
-        If `should_continue` ends the run, the feed stays marked as behind.
+        Stops early if `should_continue` returns False. The cursor then keeps its `behind` flag.
         """
         cursor, head = self._cursor(source), None
         limit = min(self._batch_size, self._subscription.batch_size)

@@ -40,8 +40,8 @@ class FeedRow(Base):
 class FeedHead(Base):
     """A single row that holds the feed's last position and its current epoch.
 
-    `room` is the highest position that fits in the existing partitions, or None if the table is not
-    partitioned.
+    The `room` column is the highest position that the existing partitions can store. It is None if
+    the feed table is not partitioned.
     """
 
     __tablename__ = "feed_head"
@@ -98,9 +98,9 @@ class Entry(NamedTuple):
 class Page:
     """A page of consecutive events from a feed.
 
-    The next page begins after position `next`. `head` is the feed's last position and `epoch` its
-    current epoch. `pending` counts the committed events that have no position yet, if the count was
-    requested.
+    To read the following page, pass `next` as the `after` argument. `head` is the feed's last
+    position. `epoch` is the feed's current epoch. `pending` is the number of events still in the
+    outbox, or 0 if they were not counted.
     """
 
     entries: list[Entry]
@@ -118,11 +118,13 @@ def read(
     *,
     counting: bool = True,
 ) -> Page:
-    """Return up to `limit` events after position `after`, optionally filtered by `names`.
+    """Return a page of the events whose position is greater than `after`.
 
-    A filtered page can be empty before the end of the feed, because one read scans at most
-    SCAN_POSITIONS positions. Set `counting` to also count the events in the outbox, which requires
-    a table scan.
+    `names` filters the events by routing key. One call scans at most SCAN_POSITIONS positions, so a
+    filtered page can be empty even though more events follow.
+
+    With `counting=True`, the page also gives the number of events in the outbox. That count needs a
+    table scan.
     """
     epochs = session.execute(EPOCHS_HEAD_AND_PENDING if counting else EPOCHS_AND_HEAD).all()
     current = epochs[0]
@@ -149,10 +151,11 @@ def with_position(body: str, position: int, epoch: str) -> bytes:
 
 
 def in_new_epoch(session: Session, after: int, epoch: str) -> int:
-    """Return the position at which a reader should resume after a possible restore.
+    """Return the position from which a reader should resume the feed.
 
-    The reader last read position `after` in `epoch`. If a later epoch has reused positions, they
-    are read again. Returns 0 for an unknown epoch.
+    `after` and `epoch` identify the last event that the reader saw. Normally the result equals
+    `after`. If a database restore lost that event, the result is the last position that survived
+    the restore. Returns 0 for an unknown epoch.
     """
     first_positions = {row.epoch: row.since for row in session.scalars(select(FeedEpoch))}
     if epoch not in first_positions:

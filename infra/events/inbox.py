@@ -90,7 +90,7 @@ def is_marked(
 def blocks_after(
     session: Session, subscription: str, feeds: Iterable[Feed], position: int
 ) -> dict[Key, bytes]:
-    """Return the deduplication bitmaps of `feeds`, starting at the block of `position`."""
+    """Return the deduplication bitmaps that cover the given position and later ones."""
     query = select(Handled).where(
         Handled.subscription == subscription,
         tuple_(Handled.source, Handled.epoch).in_(feeds),
@@ -118,9 +118,9 @@ def last_positions(session: Session, subscription: str) -> dict[Feed, int]:
 
 
 def merge_marks(session: Session, subscription: str, rows: Sequence[Handled]) -> None:
-    """Mark the events recorded in `rows` as handled by this subscription too.
+    """Merge the given deduplication bitmaps into those of `subscription`.
 
-    The rows can come from another subscription. Call `lock_marks` first.
+    The bitmaps can come from another subscription. Call `lock_marks` first.
     """
     added = {(row.source, row.epoch, row.block): row.bits for row in rows}
     blocks = _read_blocks(session, subscription, set(added))

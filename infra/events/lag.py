@@ -35,7 +35,7 @@ class LagWatch:
         self._seconds: dict[str, float] = {}
 
     def look(self) -> LagSummary:
-        """Measure the lag. An unreachable source keeps its previous value."""
+        """Measure the lag. For an unreachable source, the previous measurement is reused."""
         has_unread_feeds = bool(self._reader.behind())
         for source in self._sources:
             with suppress(OSError, KeyError, ValueError):

@@ -20,14 +20,17 @@ from infra.events.unroutable import UnroutableEvents
 log = structlog.get_logger(__name__)
 
 GAP_WINDOW = 2 * inbox.BLOCK_POSITIONS
-"""How many positions before the last handled event are checked for unhandled ones.
+"""How many positions to search backwards from the last handled event for gaps.
 
-Replicas work in parallel, so events can be handled out of order.
+Gaps occur because replicas work in parallel and can handle events out of order.
 """
 
 BATCH_SIZE = 1000
 MAX_MISSING = 10_000
-"""Exact counting stops at this many missing events. All later events count as missing."""
+"""The limit for counting unhandled events one by one.
+
+Once the limit is reached, the rest of the feed is assumed to be unhandled.
+"""
 
 END_OF_FEED = 2**53 - 1
 
@@ -47,9 +50,12 @@ class SourceLag:
 class Lag:
     """A service's lag behind all of its sources.
 
-    `kept` is the number of dead letters, and `set_aside` the number with no retries left.
-    `returned` lists the service's own unroutable events. After `token_expires_at` the service
-    cannot read the feeds, unless its SAMTAL_SERVICE_TOKEN is renewed.
+    `kept` is the number of dead letters. `set_aside` is the number of dead letters with no retries
+    left. The `returned` field lists events that this service published but the broker could not
+    route.
+
+    `token_expires_at` is when SAMTAL_SERVICE_TOKEN expires. The service needs a valid token to read
+    the feeds.
     """
 
     current: bool
@@ -76,10 +82,10 @@ class LagReport:
         return Lag(current, kept, set_aside, sources, returned)
 
     def seconds_behind(self, source: str) -> float:
-        """Return the age in seconds of the next event waiting to be handled.
+        """Return the age in seconds of the next event to be handled, or 0 if there is none.
 
-        The search starts after the last handled event, so it is cheap enough to run every few
-        seconds.
+        Only positions after the last handled event are searched. This makes the call cheap enough
+        to run every few seconds.
         """
         head = self.feeds[source].read(END_OF_FEED, 1)
         with self.subscription.database.read_only() as session:
@@ -113,9 +119,9 @@ class LagReport:
         return {feed: last for feed, last in positions.items() if feed[0] == source}
 
     def _unread(self, session: Session, source: str, head: Page, until: int) -> range:
-        """Return the feed positions that a new subscription has not read yet.
+        """Return the range of feed positions that the catch-up has yet to read.
 
-        Some of them may already have been handled through the broker.
+        The broker may already have delivered some of those events.
         """
         cursor = cursor_of(session, self.subscription, source)
         start = cursor.position if cursor.epoch == head.epoch else 0
@@ -124,7 +130,11 @@ class LagReport:
     def _count_missing(
         self, source: str, head: Page, after: int, marks: Mapping[inbox.Key, bytes]
     ) -> tuple[int, list[Entry]]:
-        """Return the number of unhandled events after position `after`, and the oldest one."""
+        """Count the unhandled events whose position is greater than `after`.
+
+        Returns `(count, oldest)`. `oldest` is a list that holds the oldest unhandled event, or is
+        empty if there is none.
+        """
         count, oldest = 0, list[Entry]()
         while after < head.head and count < MAX_MISSING:
             entries, after = self._read_missing(source, after, marks)
@@ -135,7 +145,7 @@ class LagReport:
     def _read_missing(
         self, source: str, after: int, marks: Mapping[inbox.Key, bytes]
     ) -> tuple[list[Entry], int]:
-        """Return the unhandled events on the next feed page, and the position to resume after.
+        """Read one page of the feed, and return `(unhandled_events, resume_position)`.
 
         Dead letters are left out, because they do not block other events.
         """

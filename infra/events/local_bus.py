@@ -40,7 +40,7 @@ class Bus:
         database.after_commit(SEQUENCED, wake_listeners)
 
     def listen(self, source: str, wake: Callable[[], None]) -> None:
-        """Call `wake` whenever `source` has published events."""
+        """Register a callback to run whenever the given source publishes events."""
         self._listeners[source].append(wake)
 
 

@@ -61,7 +61,7 @@ COUNT_WAITING = text("SELECT count(*) FROM (SELECT FROM outbox LIMIT :limit) AS 
 def append(session: Session, *facts: Fact, cause: Event | None = None) -> None:
     """Add events to the outbox, to be published if the transaction commits.
 
-    `cause` is the event that triggered them.
+    `cause` is the incoming event that triggered the new events, if any.
     """
     append_all(session, [(fact, cause) for fact in facts])
 

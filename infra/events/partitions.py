@@ -16,15 +16,18 @@ def last_of(position: int) -> int:
 
 
 def required_room(position: int) -> int:
-    """Return the position that partitions must cover: half a partition past `position`."""
+    """Return the highest feed position that the partitions should cover.
+
+    This is the given position plus a margin of half a partition.
+    """
     return position + PARTITION_POSITIONS // 2
 
 
 def extend(session: Session | Connection, room: int, position: int) -> int:
-    """Create partitions up to `required_room(position)`, and return the new upper bound.
+    """Create any missing partitions, and return the highest position now covered.
 
-    `room` is the current upper bound. The caller must lock the feed's head row, so that only one
-    transaction creates partitions.
+    `room` is the highest position covered before the call. The caller must hold the lock on the
+    `FeedHead` row, so that only one transaction creates partitions.
     """
     while room < required_room(position):
         first, room = room + 1, last_of(room + 1)

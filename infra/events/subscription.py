@@ -33,7 +33,10 @@ BATCH_SIZE = 12_000
 """Messages in one transaction. A large batch is faster: it writes each counter only once."""
 
 MAX_LOGGED_AGE = timedelta(days=1)
-"""Correlation ids are not logged for older events, such as those read during catch-up."""
+"""The correlation id of an event older than this is not logged.
+
+Such events mostly arrive during a catch-up.
+"""
 
 CORRELATIONS_PER_LINE = 100
 
@@ -99,10 +102,10 @@ class Subscription:
         self.handle([self.read(each.body, type_of(source, each.name)) for each in entries])
 
     def read(self, body: bytes, sent_as: str | None = None) -> Message:
-        """Decode a message. If `sent_as` is given, the event must have that type.
+        """Decode a message into an Event, or into an UndecodableMessage if it is invalid.
 
-        This check prevents spoofing. A body can claim any source and position, but a service's
-        exchange and feed carry only its own events.
+        `sent_as` is the event type implied by the exchange or feed that delivered the message. A
+        body that claims a different type is treated as spoofed, and so as invalid.
         """
         try:
             event = decode(body, self._load)
@@ -126,7 +129,10 @@ class Subscription:
             self._handle_or_split(events)
 
     def retry(self, letters: Sequence[UUID] | None = None) -> int:
-        """Retry the given dead letters, or by default those that are due. Returns their count."""
+        """Retry dead letters, and return how many were retried.
+
+        `letters` lists the ids to retry. By default, the dead letters that are due are retried.
+        """
         if letters is None:
             with self.database.read_only() as session:
                 letters = dead_letters.due(session, self.name)

@@ -13,9 +13,10 @@ MAX_COUNTED = 100_000
 
 
 def unpublished(session: Session, *, publishing: bool) -> tuple[int, float]:
-    """Return the number of unpublished events and the age of the oldest in seconds.
+    """Return the number of unpublished events, and the oldest event's age in seconds.
 
-    If `publishing` is false (embedded mode), an event counts as published once it has a position.
+    Embedded mode has no broker and passes `publishing=False`. An event then counts as published as
+    soon as it is in the feed.
     """
     rows = select(OutboxRow.id).limit(MAX_COUNTED).subquery()
     count = session.scalar(select(func.count()).select_from(rows)) or 0

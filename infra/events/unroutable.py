@@ -40,10 +40,12 @@ class UnroutableEvents:
 
 
 def record(session: Session, entries: Sequence[Entry], names: Sequence[str]) -> list[str]:
-    """Record which of the published `entries` the broker returned as unroutable.
+    """Record the events that the broker could not route.
 
-    `names` holds the name of each returned event. Returns the names that have just become
-    unroutable.
+    `entries` is the published batch. `names` holds the routing key of each unroutable event in the
+    batch.
+
+    Returns the routing keys that were not already recorded as unroutable.
     """
     new_names = []
     for name, count in Counter(names).items():

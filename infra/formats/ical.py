@@ -52,9 +52,10 @@ class Occasion(NamedTuple):
 
 @lru_cache(maxsize=64)
 def render(unit: str, name: str, on: date, occasions: tuple[Occasion, ...]) -> bytes:
-    """Render a unit's calendar. The output is deterministic, so clients can cache it.
+    """Render a unit's calendar.
 
-    `on` is the date used for each entry's DTSTAMP.
+    The output is deterministic, so clients can cache it. The `on` argument sets the DTSTAMP of
+    every entry.
     """
     calendar = Calendar.new(
         uid=f"{unit}@calendar.samtal",
@@ -70,7 +71,10 @@ def render(unit: str, name: str, on: date, occasions: tuple[Occasion, ...]) -> b
 
 
 def local(instant: datetime) -> datetime:
-    """Convert to Stockholm time, but keep UTC in the ambiguous hour when summer time ends."""
+    """Convert a UTC timestamp to Stockholm time.
+
+    One local hour occurs twice when summer time ends. Timestamps in that hour stay in UTC.
+    """
     in_stockholm = instant.astimezone(clock.STOCKHOLM)
     first, second = (in_stockholm.replace(fold=fold).utcoffset() for fold in (0, 1))
     return in_stockholm if first == second else instant

@@ -36,7 +36,10 @@ class Batch:
 
 @dataclass(frozen=True)
 class LoadedItems(Generic[Item]):
-    """One validated chunk of a batch, with its valid items and its errors by index."""
+    """One chunk of a batch after validation.
+
+    The valid items and the errors are both keyed by the item's index in the chunk.
+    """
 
     items: Sequence[Any]
     valid: dict[int, Item]
@@ -83,10 +86,12 @@ def store_items(
     items: Sequence[Any],
     store: Callable[[LoadedItems[Item]], Sequence[Outcome[Any]]],
 ) -> BatchResponse:
-    """Validate the items as `cls` and store them, one chunk at a time.
+    """Validate and store a batch, one chunk at a time.
 
-    `store` commits the valid items of a chunk and returns their outcomes in order. After MAX_ERRORS
-    errors, the response lists only one error per rejected item.
+    Each item is loaded as an instance of `cls`. The `store` callback must commit a chunk's valid
+    items and return their outcomes in order.
+
+    Once the response holds MAX_ERRORS errors, each further rejected item gets only one error.
     """
     results: list[Result] = []
     for start in range(0, len(items), PART_ITEMS):

@@ -8,10 +8,10 @@ applications: dict[str, WSGIApplication] = {}
 
 
 def answer_for_all(own: WSGIApplication) -> WSGIApplication:
-    """Wrap the WSGI app `own` so that `/<service>/…` paths go to the named service.
+    """Wrap a WSGI app so that `/<service>/…` paths go to the named service.
 
     For example, `/campaign/areas` goes to `/areas` of the campaign service. All other paths go to
-    `own`.
+    the wrapped app.
     """
 
     def application(environ: WSGIEnvironment, start_response: StartResponse) -> Any:

@@ -1,11 +1,11 @@
 """Extends eventlet's HTTP protocol with slow-client limits and JSON error responses.
 
-The documented `eventlet.wsgi.server()` resets connections when it stops, runs requests with
-truncated headers, and answers malformed requests in HTML.
+The public `eventlet.wsgi.server()` has three problems. It resets open connections at shutdown. It
+accepts requests with truncated headers. It answers malformed requests in HTML.
 
-To avoid that, this module uses non-public names from `eventlet.wsgi`: `Server`, `HttpProtocol`,
-`STATE_IDLE` and two exceptions. It is the only module that does so. It overrides only `get_environ`
-and methods that `http.server` documents.
+This module therefore uses eventlet internals: `Server`, `HttpProtocol`, `STATE_IDLE` and two
+exceptions. No other module uses them. Apart from `get_environ`, every overridden method is
+documented in `http.server`.
 """
 
 import time
@@ -32,7 +32,10 @@ SILENCE_TIMEOUT_SECONDS = 60.0
 
 MAX_REQUEST_LINE_BYTES = 8192
 READ_LIMIT_BYTES = 2**17
-"""eventlet's own limit on request lines. Above it, eventlet sends 414 without a body."""
+"""eventlet's own size limit for a request line.
+
+A longer line gets an empty 414 response from eventlet.
+"""
 
 MAX_CHUNK_LINE_BYTES = 1000
 READS_PER_YIELD = 100
@@ -75,7 +78,8 @@ class PendingRequests:
     def add(self, connection: "Protocol") -> None:
         """Track a connection that is waiting for its next request.
 
-        Disconnects the oldest connection if it has timed out or too many are waiting.
+        Also closes the longest-waiting connection if it has timed out, or if there are more than
+        MAX_PENDING_REQUESTS connections.
         """
         now = time.monotonic()
         self._since[connection] = now

@@ -47,7 +47,8 @@ def load_headers(cls: type[Loaded], request: Request) -> Loaded:
 def expected_size(request: Request, limit: int) -> int:
     """Return the number of bytes to reserve for the request body.
 
-    Raises TooLarge above `limit`, and Unsupported unless the body is uncompressed JSON.
+    Raises TooLarge if the size exceeds the limit. Raises Unsupported if the body is compressed or
+    is not JSON.
     """
     is_chunked = "Transfer-Encoding" in request.headers
     size = limit if is_chunked else request.content_length or 0

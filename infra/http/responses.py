@@ -37,9 +37,10 @@ class Created(Generic[Body]):
 class Raw:
     """A response with a ready-made body, such as a web page, a feed or an export.
 
-    `tag` is sent as the ETag, and a matching conditional request gets 304. An iterator body is
-    streamed, and an error while streaming closes the connection. `compressed` is the body for
-    clients that accept gzip.
+    `tag` is the ETag. A conditional request that matches it gets 304. The `compressed` field is a
+    gzipped copy of the body, for clients that accept gzip.
+
+    If the body is an iterator, it is streamed. An error during streaming closes the connection.
     """
 
     body: bytes | Iterator[bytes]
@@ -75,10 +76,13 @@ class Raw:
 
     @classmethod
     def streamed(cls, read: Callable[[Any], tuple[bytes, Any]], content_type: str) -> "Raw":
-        """Build a streaming response. `read(cursor)` returns a chunk and the next cursor.
+        """Build a streaming response from a function that reads one chunk at a time.
 
-        The first call gets None, and the last call returns None as its cursor. The first chunk is
-        read immediately, so an early error still produces a problem document.
+        `read(cursor)` returns `(chunk, next_cursor)`. The first cursor is None. The stream ends
+        when `next_cursor` is None.
+
+        The first chunk is read before the response starts, so an early failure still gives a normal
+        error response.
         """
         pieces = _pieces(read)
         return cls(chain([next(pieces)], pieces), content_type)

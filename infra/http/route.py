@@ -32,9 +32,9 @@ Method = TypeVar("Method", bound=Callable[..., Any])
 class Route:
     """The declaration of one HTTP endpoint.
 
-    The service method receives the path parameters, `body`, `query` and `headers` as keyword
-    arguments. The last three are instances of the classes declared here. The caller is in
-    `self.caller`.
+    The `body`, `query` and `headers` fields are the classes used to parse those parts of the
+    request. The service method receives the parsed objects and the path parameters as keyword
+    arguments. It can read the authenticated caller from `self.caller`.
     """
 
     method: str

@@ -35,7 +35,10 @@ KEEP_ALIVE_GRACE_SECONDS = 0.1
 """How long shutdown waits for requests that are still arriving on open connections."""
 
 DRAIN_TIMEOUT_SECONDS = 8.0
-"""How long shutdown waits for running requests. Supervisors kill after ten seconds."""
+"""How long shutdown waits for running requests.
+
+This must be under ten seconds, after which process supervisors kill the service.
+"""
 
 
 class HttpServer(SharedExtension):

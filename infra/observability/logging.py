@@ -31,8 +31,8 @@ log = structlog.get_logger(__name__)
 def setup(level: str, form: str, replica: str, service: str | None = None) -> None:
     """Send every log line of this process to standard error.
 
-    `form` is json, text or auto, which picks text on a terminal. `service` is the service name for
-    lines logged outside any request, event or job.
+    `form` is the log format: "json", "text" or "auto". "auto" means text on a terminal and JSON
+    elsewhere. `service` is the service name for lines logged outside any request, event or job.
     """
     as_text = form == "text" or (form == "auto" and sys.stderr.isatty())
     structlog.configure(

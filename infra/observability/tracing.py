@@ -1,7 +1,7 @@
-"""OpenTelemetry traces, which cost nothing unless SAMTAL_TRACES is set.
+"""OpenTelemetry tracing. It is off unless SAMTAL_TRACES is set.
 
-A request, an RPC call, the publishing of an event and its handling are spans. The W3C `traceparent`
-connects them: requests and events carry it. Spans hold names, types and statuses only.
+Spans are recorded for HTTP requests, RPC calls, event publishing and event handling. Requests and
+events carry a W3C `traceparent`, which links the spans. Spans hold only names, types and statuses.
 """
 
 from collections.abc import Iterator, Mapping, Sequence

@@ -4,10 +4,10 @@ from collections.abc import Mapping
 
 
 def apportion(whole: int, weights: Mapping[str, int]) -> dict[str, int]:
-    """Split `whole` into integers in proportion to the non-negative `weights`.
+    """Split an integer into parts in proportion to the non-negative weights.
 
-    The parts add up to `whole`. Ties are broken alphabetically by key. If all weights are 0, all
-    parts are 0.
+    The parts are integers whose sum equals `whole`. Ties are broken alphabetically by key. If all
+    weights are 0, all parts are 0.
     """
     total = sum(weights.values())
     if total == 0:

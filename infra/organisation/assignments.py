@@ -15,8 +15,8 @@ VOIDED_EVENT = "membership.assignment_voided.v1"
 class AssignmentTerm:
     """Mixin that adds the start and end dates of a role assignment.
 
-    `started_on` is None until the start event arrives, and after the assignment is voided.
-    `revision` increases each time earlier events are voided.
+    `started_on` is None until the start event arrives. Voiding the assignment clears both dates and
+    increases `revision`.
     """
 
     started_on: Mapped[date | None]

@@ -19,10 +19,13 @@ LEVEL_OF_KIND = {
 
 @dataclass(frozen=True, slots=True)
 class CommitmentKind:
-    """A commitment that every unit at the given `levels` must fulfil, once or `yearly`.
+    """A commitment in the catalogue, required of every unit at the listed levels.
 
-    The `_sv` fields hold the Swedish texts. If `fact` is set, the commitment is fulfilled
-    automatically, as `fulfilled_by` describes. Otherwise a user must record the fulfilment.
+    It must be fulfilled every year if `yearly` is true, and otherwise only once. Fields ending in
+    `_sv` hold Swedish text.
+
+    If the `fact` field is set, fulfilment is detected automatically, and `fulfilled_by` describes
+    how. Otherwise a user must record the fulfilment.
     """
 
     key: str
@@ -64,7 +67,10 @@ COMMITMENTS_OF_KIND = {
 
 
 def level_of(key: str, unit_kind: str) -> str | None:
-    """Return the unit kind's level if commitment `key` applies to it, otherwise None."""
+    """Return the commitment level for a kind of unit.
+
+    Returns None if the commitment is unknown or does not apply at that level.
+    """
     level = LEVEL_OF_KIND.get(unit_kind)
     return level if key in CATALOGUE and level in CATALOGUE[key].levels else None
 

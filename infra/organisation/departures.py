@@ -15,8 +15,11 @@ from infra.events.event import Event
 class Departure:
     """Mixin for the table of members who have left the party or had their dates corrected.
 
-    `left_on` is the latest leaving date. `rejoined_after` is the latest leaving date after which
-    the member rejoined. Both default to `date.min`. Only events with the highest `revision` count.
+    `left_on` is the date when the member last left. When the member rejoins, `rejoined_after` is
+    set to the date of the preceding departure. The person is no longer a member if `left_on >
+    rejoined_after`. Both dates default to `date.min`.
+
+    Events with a lower `revision` than the row are ignored.
     """
 
     member_id: Mapped[UUID] = mapped_column(primary_key=True)
@@ -50,7 +53,10 @@ class Changes(NamedTuple):
 
 
 def affects_departures(event: Event) -> bool:
-    """Whether the event can change the departures table. A first registration cannot."""
+    """Whether the event can change the departures table.
+
+    Returns False for a member's first registration, for example.
+    """
     return _state_of(event) != _State()
 
 

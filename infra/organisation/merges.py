@@ -52,10 +52,13 @@ class ChainEnd(NamedTuple):
 
 
 def follow_merges(session: Session, model: Any, members: Collection[UUID]) -> dict[UUID, ChainEnd]:
-    """Follow each member's chain of merges to its end. `model` has the columns of `Merge`.
+    """Follow each member's chain of merges to its end.
 
-    Out-of-order events can create a cycle, which the caller must resolve. The campaign and training
-    services pick the target of the latest merge. The metrics service picks the smallest id.
+    `model` is a table with the columns of `Merge`.
+
+    Out-of-order events can create a cycle. The caller must then choose which id survives. The
+    campaign and training services choose the target of the latest merge. The metrics service
+    chooses the smallest id.
     """
     query = select(model.member_id, model.into_id)
     into_ids: dict[UUID, UUID | None] = {}

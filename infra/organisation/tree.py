@@ -25,7 +25,10 @@ class Node:
 
 
 class Tree:
-    """An immutable tree of units. A parent's subtree excludes side organisations."""
+    """An immutable tree of units.
+
+    A side organisation has a parent, but is left out of that parent's children and subtree.
+    """
 
     def __init__(self, nodes: Iterable[Node]) -> None:
         self._nodes = {node.code: node for node in nodes}
@@ -62,7 +65,7 @@ class Tree:
         return self._paths[code]
 
     def within(self, code: str, root: str) -> bool:
-        """Whether the unit `code` is `root` or one of its descendants."""
+        """Whether the unit with the given code equals `root` or is a descendant of `root`."""
         return root in self.path(code)
 
     def children(self, code: str) -> list[str]:

@@ -6,7 +6,7 @@ from typing import NamedTuple
 
 
 class Place(NamedTuple):
-    """A unit's parent from `valid_from` until the unit's next move."""
+    """One entry in a unit's parent history: the parent, and the date it took effect."""
 
     valid_from: date
     parent: str | None
@@ -15,8 +15,8 @@ class Place(NamedTuple):
 def resolve_places(versions: Iterable[Place]) -> list[Place]:
     """Return the history of a unit's parents, sorted by date.
 
-    `versions` must be sorted by version number. A backdated move replaces all entries from its date
-    on. Versions that keep the same parent are ignored.
+    `versions` must be sorted by version number. A version that does not change the parent is
+    ignored. A backdated change of parent replaces all entries on or after the date of that change.
     """
     places: list[Place] = []
     for version in versions:

@@ -126,7 +126,8 @@ def changed(session: Session) -> None:
 def copy(session: Session, events: Iterable[Event]) -> list[tuple[Unit | None, Unit]]:
     """Apply `unit_registered` and `unit_changed` events, ignoring outdated versions.
 
-    Returns a (before, after) pair for each change. `before` is None for a new unit.
+    Returns an `(old_unit, new_unit)` pair for each change. `old_unit` is None for a newly
+    registered unit.
     """
     changed(session)
     received = [Unit(**event.data) for event in events]

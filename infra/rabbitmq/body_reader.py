@@ -85,10 +85,12 @@ def read_frames(connection: amqp.Connection) -> None:
 def body_handler(
     on_body: OnBody, connection: amqp.Connection, callback: Callable[..., None]
 ) -> Callable[[Frame], bool]:
-    """Build a py-amqp `frame_handler` that passes each delivered body to `on_body`.
+    """Build a py-amqp `frame_handler` that passes each message body to `on_body`.
 
-    The connection must only consume, on a single channel, so that content frames are never
-    interleaved. py-amqp handles all other frames.
+    Frames that are not part of a delivered message go to py-amqp's default handler.
+
+    Use the connection only for consuming, and with only one channel. The handler assumes that the
+    frames of different messages are never interleaved.
     """
     handle_other = method_framing.frame_handler(connection, callback)
     parts: list[bytes] = []

@@ -32,10 +32,10 @@ class Nodes:
         """The URI of the most recently connected node."""
 
     def connect(self) -> amqp.Connection:
-        """Connect to the first node that responds, or raise the last node's error.
+        """Connect to the first node that responds. If all fail, raise the last error.
 
-        The previously used node and any unreachable nodes are tried last. In a cluster, all nodes
-        are tried with a short timeout before the full timeout is used.
+        The previously used node and any nodes known to be unreachable are tried last. With several
+        nodes, a first pass uses a short timeout and a second pass uses the full timeout.
         """
         self._tries += 1
         last_error: Exception = OSError("no broker is named")
@@ -61,8 +61,9 @@ class Nodes:
     def answer_timeout(self) -> float:
         """How many seconds to wait for a response from the connected node.
 
-        In a cluster, the timeout starts at one second, to fail over quickly from a frozen queue
-        leader. It grows by 10 % per connection attempt until `answered` is called.
+        In a cluster, the timeout starts at about one second, so that failover is quick if a node
+        hangs. It grows by 10 % with each connection attempt. Once a node has responded, the full
+        timeout applies.
         """
         if len(self._uris) == 1 or self.have_answered:
             return SILENCE_TIMEOUT_SECONDS
@@ -87,10 +88,10 @@ def connect(
     seconds: float = SILENCE_TIMEOUT_SECONDS,
     **options: Any,
 ) -> amqp.Connection:
-    """Connect to one node, with a timeout of `seconds`.
+    """Connect to one node. `seconds` is the timeout, and `options` are passed to py-amqp.
 
-    If `heartbeat` is set, the caller must call `heartbeat_tick` more often than every `heartbeat`
-    seconds. `options` are passed to py-amqp.
+    If heartbeats are enabled, the caller must call `heartbeat_tick` more than once per heartbeat
+    interval.
     """
     client = Connection(
         uri,

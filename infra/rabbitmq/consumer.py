@@ -135,10 +135,11 @@ class Consumer:
         self._fell_behind.set()
 
     def _handle_suspects(self, connection: amqp.Connection) -> None:
-        """Handle suspected poison messages one at a time before batching starts.
+        """Handle messages one at a time until reaching one that is not a suspect.
 
-        A crash then raises the redelivery count of one message only. Otherwise the broker would
-        eventually dead-letter the whole batch.
+        A suspect has been redelivered so often that it may be crashing the process. In a batch,
+        each crash would count as a failed delivery for every message. The broker would eventually
+        dead-letter the healthy messages too.
         """
         with time_limit():
             channel = connection.channel()
@@ -165,8 +166,9 @@ class Consumer:
     def _handle(self, messages: list[Message], check: Callable[[], None] = lambda: None) -> None:
         """Handle the messages, retrying while the database is down.
 
-        They are not requeued, because that would count towards the delivery limit. `check` raises
-        if the connection that delivered them has closed.
+        The messages are not requeued, because each requeue counts towards the broker's delivery
+        limit. The `check` callback runs before each retry. It raises if the broker connection has
+        closed.
         """
         while True:
             try:

@@ -26,8 +26,8 @@ def declare_queue(channel: amqp.Channel, queue: Queue) -> None:
 def expect_exchange(connection: amqp.Connection, exchange: Exchange) -> None:
     """Declare another service's exchange.
 
-    Without permission to declare it, only check that it exists. Raises amqp.NotFound if it is
-    missing.
+    If the broker denies permission, only check that the exchange exists. Raises amqp.NotFound if
+    the exchange is missing.
     """
     channel = connection.channel()
     try:

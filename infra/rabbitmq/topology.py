@@ -1,7 +1,9 @@
 """The names and arguments of our exchanges and queues.
 
-Exchanges have no arguments, so plain nameko subscribers can declare them too. A subscription's
-queue must be declared only by that subscription, or it could not detect that the queue was lost.
+Exchanges have no arguments, so plain nameko subscribers can declare them too.
+
+Only a subscription may declare its own queue. When the queue is missing, the subscription knows
+that it has to catch up from the feeds. A queue recreated by anyone else would hide the loss.
 """
 
 from collections.abc import Mapping
@@ -59,10 +61,9 @@ def queue_of(subscription: str) -> str:
 
 
 def dead_letter_queue_of(subscription: str) -> str:
-    """Return the name of a subscription's dead-letter queue and its exchange.
+    """Return the name shared by a subscription's dead-letter queue and exchange.
 
-    The queue needs its own exchange, because services have no permission to use the default
-    exchange.
+    A dedicated exchange is needed because services may not use the default exchange.
     """
     return f"{queue_of(subscription)}.dead"
 

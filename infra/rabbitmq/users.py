@@ -59,7 +59,7 @@ def service(name: str) -> User:
     """Define the broker user for a service.
 
     The user owns the service's exchange and queues, and can bind to other services' exchanges. On
-    the RPC exchange, it can only receive the service's calls and send replies.
+    the RPC exchange, the user can only receive calls to this service and send replies.
     """
     queues = (queue_of(name), dead_letter_queue_of(name), f"rpc-{name}", RPC_EXCHANGE)
     others = [exchange_of(other) for other in SERVICES if other != name]
@@ -71,7 +71,8 @@ def service(name: str) -> User:
 def subscriber(name: str) -> User:
     """Define the broker user of an external system that declares its own queues.
 
-    The queues may be named `NAME` or `NAME.*`, or follow nameko's naming for event handlers.
+    A queue's name must be the user name, optionally followed by a dot and a suffix. The queue names
+    that nameko generates for event handlers are also allowed.
     """
     _check(name)
     own = rf"{name}|{name}\..*|evt-[a-z]+-[a-z0-9_.]+--{name}\..*"
@@ -96,8 +97,11 @@ def caller(name: str) -> User:
 def definitions(vhost: str, users: Sequence[User], passwords: Mapping[str, str]) -> dict[str, Any]:
     """Build the document for `rabbitmqctl import_definitions` and `load_definitions`.
 
-    Only users listed in `passwords` are created. The others must already exist. Exchanges are
-    included, so a subscriber can start before its producers. Queues are not included.
+    A user is created only if it has an entry in `passwords`. Other users must already exist on the
+    broker.
+
+    The document includes exchanges, so that a subscriber can start before its producers. It
+    includes no queues.
     """
     created = [
         {

@@ -80,10 +80,11 @@ class LinkSession:
 
 @dataclass(frozen=True, slots=True)
 class Caller:
-    """An authenticated caller, with access to `unit` and its descendants.
+    """An authenticated caller, with access to one unit and that unit's descendants.
 
-    If set, `sources` limits the token to certain services, and `resource` limits it to one record.
-    `session` is set for tokens that the access service issued to a device.
+    If `sources` is set, the token is valid only for the listed services. If `resource` is set, the
+    token is valid only for that record. `session` is set for tokens that the access service issued
+    to a device.
     """
 
     subject: str
@@ -129,7 +130,8 @@ class Tokens:
     def caller(self, header: str | None) -> Caller:
         """Return the caller for an Authorization header.
 
-        Raises Unauthorized for an invalid token, and Forbidden if it is for other services only.
+        Raises Unauthorized if the token is missing, invalid, expired or revoked. Raises Forbidden
+        if the token is restricted to other services.
         """
         scheme, _, token = (header or "").partition(" ")
         if scheme.lower() != "bearer" or not token:
@@ -156,10 +158,12 @@ class Tokens:
         session: LinkSession | None = None,
         resource: str | None = None,
     ) -> str:
-        """Sign a token with the space-separated `scopes` that expires after `seconds`.
+        """Create a signed token.
 
-        `sources` limits it to certain services. Raises ConfigError if this process has no signing
-        key.
+        `scopes` is a space-separated list. `seconds` is the token's lifetime. If `sources` is
+        given, the token is valid only for those services.
+
+        Raises ConfigError if this process has no signing key.
         """
         key, algorithm = self._secrets.token_key, "HS256"
         if key is None:

@@ -29,9 +29,11 @@ def parts_to_show(
 ) -> list[str]:
     """Return the names of the parts that are safe to publish, largest first.
 
-    A reader could derive the suppressed total by subtracting the published parts from `whole`. If
-    that total is too small to publish, the smallest published parts are suppressed too. `whole`
-    itself must be publishable.
+    `whole` is the total of all parts, and must itself be publishable.
+
+    Small parts are hidden. Anyone can still compute their sum, by subtracting the visible parts
+    from the total. So more parts are hidden, smallest first, until that sum is large enough to
+    publish.
     """
     published = sorted(part for part, numbers in parts.items() if is_publishable(numbers))
     published.sort(key=lambda part: sum(parts[part]), reverse=True)

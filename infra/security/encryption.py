@@ -48,5 +48,8 @@ class BlindIndex:
         self._key = key
 
     def index(self, kind: str, value: str) -> bytes:
-        """Return the 32-byte HMAC of `value`. Each `kind` gives a different hash."""
+        """Return the 32-byte HMAC of `value`.
+
+        `kind` is a prefix, so equal values of different kinds get different hashes.
+        """
         return hmac.digest(self._key, f"{kind}:{value}".encode(), "sha256")

@@ -30,9 +30,10 @@ class PublicKeys:
         self._read_at = float("-inf")
 
     def find(self, key_id: str | None, algorithm: str) -> jwt.PyJWK:
-        """Return the key with this algorithm and id. Without an id, return the first match.
+        """Return the public key that has this id and algorithm.
 
-        Raises jwt.PyJWTError or OSError if there is no such key.
+        If `key_id` is None, any key with this algorithm matches. Raises jwt.PyJWTError or OSError
+        if no key is found.
         """
         key = self._match(key_id, algorithm)
         if time.monotonic() - self._read_at >= (MAX_AGE_SECONDS if key else RETRY_SECONDS):

@@ -20,9 +20,10 @@ FILE = "secrets.json"
 class Secrets:
     """The keys for signing and verifying tokens, and for encrypting personal data.
 
-    Each process gets only the keys it needs. Only the operator has the `signing_key`. Only
-    processes that read personal data or webhook secrets have `data_keys`. Tokens for
-    `revoked_subjects` are rejected even if their signature is valid.
+    Only the operator has `signing_key`. Only processes that read personal data or webhook secrets
+    have `data_keys`.
+
+    A token is always rejected if its subject is listed in `revoked_subjects`.
     """
 
     token_key: str | None = None
@@ -38,9 +39,10 @@ class Secrets:
         return bool(self.token_key or self.signing_key)
 
     def checked(self, *, decrypts: bool) -> "Secrets":
-        """Validate the keys and return self. Raises ConfigError if one is missing or invalid.
+        """Validate the keys and return self.
 
-        A data key is required only if `decrypts` is set.
+        Raises ConfigError if a key is missing or invalid. The data key is optional when `decrypts`
+        is false.
         """
         if self.token_key is None and self.token_jwks is None:
             raise ConfigError(
@@ -66,10 +68,11 @@ class Secrets:
 
 
 def embedded_secrets(home: Path, configured: Secrets) -> Secrets:
-    """Return the configured keys, filling in missing ones from the secrets file in `home`.
+    """Return the keys for embedded mode.
 
-    Raises ConfigError if the folder is unusable, or if a membership database exists without its
-    data key.
+    Keys that are not configured come from the secrets file in the `home` folder. Raises ConfigError
+    if that folder is unusable. Also raises ConfigError if a membership database exists but the data
+    key is lost.
     """
     try:
         if not configured.data_keys:

@@ -42,7 +42,7 @@ OVERRIDABLE = (
 
 @dataclass(frozen=True, kw_only=True)
 class FeedQuery:
-    """Where to start reading the feed: a position, and the epoch it was read in."""
+    """Where to start reading the feed: the last position read, and that position's epoch."""
 
     after: Annotated[int, QueryCount(0, load_default=0)]
     epoch: Annotated[UUID | None, Id(load_default=None)]
@@ -62,7 +62,10 @@ class Service(DeadLetters, FeedRevocationRoutes, UnitAccess):
     """The number of events handled per transaction. Requests wait while handlers run."""
 
     hosts_others: ClassVar[bool] = False
-    """Whether this service also serves the others under `/<service>/` in embedded mode."""
+    """Whether this service's HTTP server also hosts the other services in embedded mode.
+
+    Each hosted service is mounted at `/<service>/`.
+    """
 
     database = DatabaseProvider()
     caller = CallerProvider()

@@ -6,9 +6,9 @@ from infra.http.openapi import PATH_VARIABLE, list_routes
 
 
 def check_overrides(service_cls: type, overridable: Collection[str]) -> None:
-    """Raise TypeError if two feature classes define the same attribute.
+    """Raise TypeError if two feature mixins define the same attribute.
 
-    A subclass may still override the names in `overridable`.
+    Attributes listed in `overridable` may be overridden by a subclass.
     """
     owners: dict[str, type] = {}
     for feature in service_cls.__mro__:

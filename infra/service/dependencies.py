@@ -34,9 +34,9 @@ class DatabaseProvider(DependencyProvider):
 
 
 class CallerProvider(DependencyProvider):
-    """Provides the token's holder as `self.caller`.
+    """Provides the authenticated caller as `self.caller`.
 
-    It is None in jobs, event handlers and public routes.
+    `self.caller` is None in jobs, event handlers and public routes.
     """
 
     def worker_setup(self, worker_ctx: Any) -> None:
@@ -75,7 +75,7 @@ class RelayProvider(DependencyProvider):
         return self._relay
 
     def stop(self) -> None:
-        """Let the relay finish its current round, then stop it."""
+        """Stop the relay, and wait for it to finish the work in progress."""
         self._relay.stop()
         self._thread.wait()
 
@@ -90,10 +90,13 @@ class SubscriptionProvider(DependencyProvider):
 
 
 class RebuildProvider(DependencyProvider):
-    """Provides `self.rebuilds`, which rebuilds the tables of `models` from the feeds.
+    """Provides `self.rebuilds`, which rebuilds tables by replaying the event feeds.
 
-    `first` names the service whose feed is read first. Handlers must use only the database session
-    passed to them, because a rebuild runs them on another database.
+    `models` lists the tables to rebuild. The `first` argument names the service whose feed is
+    replayed before the others.
+
+    A rebuild runs the event handlers on a separate database. Handlers must therefore use only the
+    session that they receive.
     """
 
     runner = SubscriptionRunner()

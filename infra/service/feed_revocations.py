@@ -31,9 +31,9 @@ class FeedRevocation(Base):
 
 @dataclass(frozen=True, kw_only=True)
 class RevokedTokens:
-    """Selects a subscriber's tokens that were issued before `issued_before`.
+    """Selects the tokens to revoke for one subscriber.
 
-    The time is compared with the token's `iat` claim.
+    A token is revoked if its `iat` claim is earlier than `issued_before`.
     """
 
     subscriber: Annotated[str, Text(1, 64, required=True)]
@@ -58,7 +58,7 @@ class FeedRevocationRoutes:
 
 
 def check_not_revoked(database: Database, caller: Caller) -> None:
-    """Raise Unauthorized for a revoked token. Only subscribers' tokens are looked up."""
+    """Raise Unauthorized if the caller uses a subscriber token that has been revoked."""
     if caller.scopes != {"events:read"} or not users.NAME.fullmatch(caller.subject):
         return
     with database.read_only() as session:

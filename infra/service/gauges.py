@@ -21,7 +21,10 @@ READ_TIMEOUT_SECONDS = 3.0
 """How long a scrape waits for fresh values. Prometheus times out after ten seconds."""
 
 MIN_AGE_SECONDS = 1.0
-"""How long values are cached. This limits the load, because scrapes need no token."""
+"""How long gauge values are cached.
+
+Anyone can scrape without a token, so the cache protects against overload.
+"""
 
 UNKNOWN = float("nan")
 

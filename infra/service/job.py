@@ -16,10 +16,13 @@ log = structlog.get_logger(__name__)
 def job(
     interval_seconds: int, *, at_start: bool = True
 ) -> Callable[[Callable[[Any], bool]], Callable[[Any], None]]:
-    """Run the method every `interval_seconds`, and also at startup if `at_start` is set.
+    """Decorate a service method so that it runs on a timer.
 
-    The method does one small batch of work and returns whether more is left. Requests are served
-    between batches. After a database error, the job continues at its next run.
+    If `at_start` is true, the job also runs at startup.
+
+    The method must do one small batch of work. It returns True to be called again for the next
+    batch. Requests are served between batches. After a database error, the job waits for the next
+    timer tick.
     """
 
     def register(do_piece: Callable[[Any], bool]) -> Callable[[Any], None]:

@@ -1,8 +1,9 @@
 """The `@rpc` decorator, for methods that nameko clients call with a token.
 
-nameko's own RPC entrypoint cannot start without the broker, hangs if the broker is unresponsive,
-and crashes on a malformed call. This replacement uses the same protocol. In embedded mode there is
-no broker, and `call` runs the methods directly.
+It replaces nameko's RPC entrypoint and uses the same protocol. nameko's version cannot start
+without the broker. It also hangs on an unresponsive broker and crashes on a malformed call.
+
+Embedded mode has no broker, so the `call` function invokes the methods directly.
 """
 
 import sys

@@ -49,7 +49,7 @@ class SubscriptionRunner(SharedExtension):
         return LagReport(self.subscription, self.feeds())
 
     def is_catching_up(self, source: str) -> bool:
-        """Whether the subscription is still doing its initial read of the feed of `source`."""
+        """Whether the initial read of the given service's event feed is still in progress."""
         feeds = self.feeds()
         return source in feeds and source in FeedReader(self.subscription, feeds).behind()
 
@@ -71,9 +71,11 @@ class SubscriptionRunner(SharedExtension):
 class Subscribe(Entrypoint):
     """Subscribes the decorated method to an event type.
 
-    The method receives a database session and a list of events, validated with `fields`. Each event
-    takes effect exactly once, because the method's writes and the deduplication record commit
-    together.
+    The method receives a database session and a list of events. The events are validated against
+    the `fields` schema.
+
+    Each event takes effect exactly once. The method's writes commit in the same transaction as the
+    deduplication record.
     """
 
     runner = SubscriptionRunner()

@@ -39,7 +39,7 @@ class UnitAccess:
     def create(
         self, use_case: Callable[[Session, Tree, Request], tuple[Item, bool]], body: Request
     ) -> Created[Item]:
-        """Authorise `body.unit`, then run the create use case in a transaction."""
+        """Check the caller's access to `body.unit`, then call `use_case` in a transaction."""
         with self.transaction_in(body.unit) as (session, tree):
             return Created(*use_case(session, tree, body))
 
@@ -56,9 +56,10 @@ class UnitAccess:
         query_cls: Callable[..., Request],
         query: Any,
     ) -> exports.Read:
-        """Like `list_page`, but return a function that reads successive pages for an export.
+        """Check the caller's access to `query.unit`, and return a page reader for an export.
 
-        `query_cls` must have the fields of `query`, plus `limit` and `cursor`.
+        The reader takes a cursor and returns one page. `query_cls` must accept all fields of
+        `query`, plus `limit` and `cursor`.
         """
         with self.database.read_only() as session:
             tree = self.authorise_unit(session, query.unit)
@@ -100,7 +101,7 @@ class UnitAccess:
     def unit_tree(self, session: Session, *, lock: bool = False) -> Tree:
         """Return the unit tree.
 
-        `lock` has an effect only in the membership service, where it blocks changes to the tree
-        until the commit.
+        This implementation ignores `lock`. The membership service overrides this method to lock the
+        tree until the transaction ends.
         """
         return self.units.tree(session)

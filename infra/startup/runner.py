@@ -42,7 +42,7 @@ SHUTDOWN_TIMEOUT_SECONDS = 8.5
 GARBAGE_THRESHOLDS = (5000, 1, 200)
 """Garbage collection thresholds, chosen to keep pauses short.
 
-A collection blocks all requests, for up to 120 ms with 50,000 new objects.
+All requests wait during a collection. Collecting 50,000 new objects can take 120 ms.
 """
 
 TRACES_TIMEOUT_SECONDS = 1.0
@@ -62,7 +62,7 @@ class Runner:
         self._stop = eventlet.Event()
         self._failed = False
         self.refusals: list[str] = []
-        """The error messages of services that stopped on a queue or exchange conflict."""
+        """The error messages of services that stopped because of a queue or exchange conflict."""
 
     def run(self) -> int:
         """Run until SIGTERM or SIGINT, finish the work in progress, and return the exit status."""

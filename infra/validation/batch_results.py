@@ -33,7 +33,7 @@ class Result:
 class BatchResponse:
     """The result of each item, in order, and the number of items with each status.
 
-    Only some batch endpoints update existing records.
+    `changed` counts updated records. It is 0 for endpoints that only create records.
     """
 
     results: Annotated[Sequence[Result], ListOf(Result, required=True)]

@@ -12,9 +12,9 @@ def check_not_future(field: str, day: date | None) -> None:
 
 
 def check_not_before(field: str, day: date | None, first: date, event: str) -> None:
-    """Raise Invalid if `day` is before `first`.
+    """Raise Invalid if `day` is earlier than the earliest allowed date, `first`.
 
-    `event` describes `first` in the error message, for example "the member joined".
+    `event` completes the error message "The day is before ...". An example is "the member joined".
     """
     if day is not None and day < first:
         raise invalid(field, f"The day is before {event}. Use a later day.")

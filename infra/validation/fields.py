@@ -45,9 +45,9 @@ class Data(Schema):
 
 
 class Text(fields.String):
-    """A string of `low` to `high` characters.
+    """A string with a minimum length (`low`) and a maximum length (`high`).
 
-    It must be a single line unless `high` exceeds 200.
+    Line breaks are allowed only if the maximum length is over 200.
     """
 
     def __init__(self, low: int = 1, high: int = MAX_LINE_LENGTH, **kwargs: Any) -> None:
@@ -114,7 +114,7 @@ class NewId(Id):
 
 
 class Day(fields.Field[date]):
-    """A calendar day such as `2026-11-23`, not before `first`."""
+    """A calendar day such as `2026-11-23`. The `first` argument is the earliest valid day."""
 
     def __init__(self, first: date = date(1900, 1, 1), **kwargs: Any) -> None:
         super().__init__(**kwargs)
@@ -155,7 +155,10 @@ class Moment(fields.AwareDateTime):
 
 
 class Count(fields.Integer):
-    """An integer from `low` to `high`. Strings and fractions are rejected."""
+    """An integer with a minimum (`low`) and a maximum (`high`).
+
+    Strings and fractions are rejected.
+    """
 
     def __init__(self, low: int = 0, high: int = 2**53 - 1, **kwargs: Any) -> None:
         super().__init__(
@@ -176,7 +179,10 @@ class Flag(fields.Boolean):
 
 
 class Items(fields.List[Any]):
-    """A list of `low` to `high` items. With `distinct`, duplicates are rejected."""
+    """A list with a minimum length (`low`) and a maximum length (`high`).
+
+    If `distinct` is true, duplicates are rejected.
+    """
 
     def __init__(
         self,

@@ -104,9 +104,10 @@ def nested(cls: type[Any], **kwargs: Any) -> fields.Nested:
 
 
 class ListOf(fields.List[Any]):
-    """A response field for a list of `cls`, ten times faster than a list of `nested(cls)`.
+    """A fast response field for a list of dataclass instances.
 
-    It leaves the conversion of the values to orjson.
+    It skips marshmallow's per-value conversion and lets orjson serialise the values. This is ten
+    times faster than a list of nested fields.
     """
 
     def __init__(self, cls: type[Any], **kwargs: Any) -> None:

@@ -35,7 +35,10 @@ MEETINGS_TO_TRY = {
     15: ("Samtal om skolan", "Folkets hus"),
     29: ("Språkkafé", "Medborgarhuset"),
 }
-"""The title and place of each sample meeting, keyed by days after the first demo run."""
+"""The title and place of each sample meeting.
+
+The key is the number of days from the first demo run to the meeting.
+"""
 
 
 def generate(plan: Plan, members: Iterable[Member]) -> Iterator[Fact]:

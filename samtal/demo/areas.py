@@ -21,9 +21,9 @@ SIDE_DEGREES = 0.01
 
 
 def generate(plan: Plan) -> Iterator[Fact]:
-    """Yield all areas, dated the day of the first demo run.
+    """Yield one demo event per door-knocking area, including the area's visits.
 
-    The campaign service does not accept backdated visits.
+    All events are dated the day of the first demo run, because visits cannot be backdated.
     """
     day = plan.imported_on
     for row, branch in enumerate(plan.largest(BRANCHES)):

@@ -12,10 +12,13 @@ from samtal.demo.plan import Plan
 from services.metrics.programme.goals import is_election_year
 
 OFFICER_SHARES = {"welcome_officer": 0.26, "programme_officer": 0.15, "union_leader": 0.1}
-"""For each officer role, the fraction of branches that appoint an imported member."""
+"""The chance that a branch fills each officer role with an imported member.
+
+Imported members are those who joined before the demo period.
+"""
 
 NEW_OFFICER_SHARE = 0.15
-"""Of the branches that still lack an officer, the fraction that appoint a new member."""
+"""The chance that a branch fills a vacant officer role with a new member."""
 
 DISTRICT_OFFICER_SHARE = 0.85
 POST_SPHERES = {"Ordförande": "party", "Kassör": "party", "Ledamot i fullmäktige": "public"}
@@ -113,7 +116,10 @@ def mentorships(
 
 
 def _in_districts(plan: Plan, old: Pool) -> Iterator[Assignment]:
-    """Yield each district's mentor and welcome officer, chosen from its largest branch."""
+    """Yield the district-level assignments of mentors and welcome officers.
+
+    The members come from each district's largest branch.
+    """
     for district, branches in plan.districts.items():
         largest = max(branches, key=lambda branch: branch.population)
         rng = plan.random(district, "assignments")
@@ -155,9 +161,9 @@ def _first_tasks(plan: Plan, new: Pool) -> Iterator[Assignment]:
 
 
 def _new(plan: Plan, rng: Random, member: Member, role: str, unit: str, **post: str) -> Assignment:
-    """Return an assignment that starts 14 to 120 days after the member's join date.
+    """Return an assignment that starts 14 to 120 days after the member joined.
 
-    The goal board shows the median of this delay.
+    The goal board shows the median time from joining to an assignment.
     """
     started_on = member.joined_on + timedelta(days=rng.randint(14, 120))
     return Assignment(plan.id(role, unit, member.id), member, unit, role, started_on, post)

@@ -9,7 +9,10 @@ from services.metrics.programme.goals import is_election_year
 WEEKDAY_WEIGHTS = (1.0, 1.0, 1.0, 1.0, 0.6, 1.8, 1.4)
 CAMPAIGN_WEEKS = (9, 17, 21, 38, 46)
 ELECTION_SPAN_DAYS = 14.0
-"""The time constant, in days, of the rise in conversations before an election."""
+"""How fast the conversation volume rises before an election.
+
+The extra volume grows by a factor of e in this many days.
+"""
 
 
 def election_day(year: int) -> date:

@@ -39,11 +39,11 @@ NOT_FOUND = 404
 def command(scale: float | None, seed: int | None, exits: bool) -> None:
     """Load demo data for last year and this year to date, through the HTTP APIs.
 
-    If no services are running, the demo starts them and keeps them running. A later run adds only
-    new data.
+    If no services are running, the demo starts them and keeps them running. Running the demo again
+    adds only new data.
 
-    The demo then checks the party's goal board against the loaded data. With --exit, it checks
-    every unit, even if no data was added. The exit status is 1 if a number differs.
+    After loading, the demo checks the party's goal board against the data. With --exit, the check
+    covers every unit and runs even if no data was added. The exit status is 1 if a number differs.
 
     The demo works only in embedded mode, and refuses a folder that contains real data.
     """
@@ -70,7 +70,7 @@ def command(scale: float | None, seed: int | None, exits: bool) -> None:
 
 @contextmanager
 def _services(settings: Config, client: Client) -> Iterator[Process | None]:
-    """Start the services and yield their process, or yield None if they already run."""
+    """Start the services and yield their process. Yield None if they are already running."""
     if client.is_up("membership"):
         _check_installation(client)
         yield None

@@ -22,7 +22,7 @@ KEYS_OF_COUNTS = {
     "local_activities": ("planning.open_activity", "planning.conference"),
     "conference_attendance": ("planning.attend_conference",),
 }
-"""Maps each counter to the commitments that count as fulfilled when it increases."""
+"""Maps each counter to the commitments that a unit fulfils by increasing that counter."""
 
 KEY_OF_ROLE = {
     "programme_officer": "planning.programme_officer",
@@ -32,7 +32,7 @@ KEY_OF_ROLE = {
 
 
 def generate(plan: Plan) -> Iterator[Fact]:
-    """Yield the commitments that units record manually, because no event fulfils them."""
+    """Yield demo events for the commitments that units mark as fulfilled by hand."""
     paths: dict[str, list[tuple[str, ...]]] = {
         "party": [(ROOT,)],
         "district": [(district, ROOT) for district in plan.districts],
@@ -49,9 +49,10 @@ def generate(plan: Plan) -> Iterator[Fact]:
 def fulfilled_by_facts(
     plan: Plan, assignments: Iterable[Assignment], counts: Iterable[Count]
 ) -> Iterator[Count]:
-    """Yield the expected counts of automatically fulfilled commitments.
+    """Yield the expected changes to the `commitments_fulfilled` counter.
 
-    They are derived from role assignments, target breakdowns and the events in `counts`.
+    This covers only commitments that are fulfilled automatically, for example by assigning a role
+    or holding an activity.
     """
     intervals: dict[tuple[tuple[str, ...], str], list[Interval]] = defaultdict(list)
     for count in counts:

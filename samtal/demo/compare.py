@@ -18,13 +18,16 @@ STALLED_SECONDS = 20.0
 """The demo stops waiting for lagging services after this long without progress."""
 
 SETTLED_SECONDS = 4.0
-"""How long to wait for a wrong total to change once no service reports any lag.
+"""How long the demo waits for wrong totals after all services report zero lag.
 
-This exceeds the longest time that a service takes to notice a new event.
+A service can report zero lag before it notices a new event. This wait covers that delay.
 """
 
 PANEL_TOLERANCE = 0.1
-"""The allowed error in member survey results. An interrupted run can lose some answers."""
+"""The allowed deviation from the expected member survey results.
+
+A tolerance is needed because an interrupted demo run can lose some answers.
+"""
 
 SUBSCRIBERS = ("training", "membership", "metrics")
 POLL_SECONDS = 0.2

@@ -77,10 +77,10 @@ def generate(plan: Plan) -> Iterator[Report]:
 
 
 def _report_sizes(plan: Plan) -> Iterator[tuple[date, list[int]]]:
-    """Yield each day with the conversation counts of its reports.
+    """Yield (day, report sizes) for each day up to today.
 
-    The counts add up to the yearly total. Conversations left over from one day carry over to the
-    next.
+    A report's size is its number of conversations. The sizes of a full year add up to the yearly
+    total.
     """
     for year in plan.years:
         rng = plan.random(year, "sizes")

@@ -55,7 +55,7 @@ class Expected:
         return round(on_time / due, SHARE_DECIMALS) if due else None
 
     def board(self, unit: str, year: int) -> dict[str, float | None]:
-        """Return the expected goal values, conversations by arena, and counters."""
+        """Return the numbers that the unit's goal board should show, keyed by name."""
         values = {name: self.value(name, unit, year) for name in (*GOALS, *COUNTERS)}
         for arena in ARENAS:
             values[f"conversations, {arena}"] = self._total(arena, unit, year)

@@ -8,7 +8,7 @@ from typing import NamedTuple
 from samtal.client import Client
 
 Step = Callable[[Client], object]
-"""A request, or a function whose requests depend on earlier responses."""
+"""One step of a demo event: a callable that sends one or more API requests."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -40,7 +40,10 @@ class Fact(NamedTuple):
 
 
 def count_between(name: str, start: date, end: date | None, path: tuple[str, ...]) -> list[Count]:
-    """Return a +1 count on `start` and, if `end` is set, a -1 count on `end`."""
+    """Return counter changes that add 1 on the start date and subtract 1 on the end date.
+
+    If `end` is None, nothing is subtracted.
+    """
     counts = [Count(name, start, path)]
     if end is not None:
         counts.append(Count(name, end, path, -1))

@@ -135,9 +135,10 @@ def _join(plan: Plan, rng: random.Random, day: date, count: int) -> Iterator[Mem
 
 
 def _paid_until(plan: Plan, joined_on: date) -> date:
-    """Return the first anniversary of `joined_on` after the first demo run.
+    """Return the date on which the member's paid period ends.
 
-    This ensures that some membership fees are always about to expire.
+    This is the member's next anniversary of joining, as seen from the first demo run. The dates are
+    spread over a year, so some fees are always about to expire.
     """
     years = max(1, plan.imported_on.year - joined_on.year)
     paid_until = add_months(joined_on, 12 * years)
@@ -147,7 +148,7 @@ def _paid_until(plan: Plan, joined_on: date) -> date:
 def _move(plan: Plan, rng: random.Random, active: list[Member], day: date, count: int) -> None:
     """Transfer up to `count` random members to random branches.
 
-    Each member is transferred at most once. Picking the member's own branch has no effect.
+    Members who have already been transferred are skipped.
     """
     for _ in range(count):
         index = _pick(rng, active, lambda member: member.moved_on is None)
@@ -157,9 +158,9 @@ def _move(plan: Plan, rng: random.Random, active: list[Member], day: date, count
 
 
 def _leave(rng: random.Random, active: list[Member], day: date, count: int) -> None:
-    """End `count` random memberships.
+    """End up to `count` random memberships.
 
-    Members who moved on `day` are skipped, so that each member has at most one change per day.
+    Members who were transferred on the same day are skipped.
     """
     for _ in range(count):
         (reason,) = rng.choices(list(REASON_WEIGHTS), list(REASON_WEIGHTS.values()))

@@ -26,10 +26,12 @@ SESSION_DAY = 15
 
 @dataclass(frozen=True, slots=True)
 class Obligation:
-    """One kind of training that the party must offer to one member.
+    """The party's obligation to offer one kind of training to one member.
 
-    `offered_on` is None until the training is offered. Leader education has no deadline, and
-    applies while the member holds the elected position in `post`.
+    `offered_on` is None until the training is offered.
+
+    An obligation for leader education has no deadline. It lasts as long as the member's elected
+    position, which is stored in `post`.
     """
 
     id: str
@@ -155,7 +157,10 @@ def _draw_leader_offer(plan: Plan, post: Assignment) -> date | None:
 
 
 def _happened(plan: Plan, member: Member, offered_on: date | None) -> date | None:
-    """Return `offered_on`, or None if it is in the future or the member has left by then."""
+    """Return the offer date if the training offer has been made, otherwise None.
+
+    An offer is not made if its date is in the future, or if the member leaves the party first.
+    """
     if offered_on is None or offered_on > plan.today:
         return None
     return offered_on if offered_on < (member.left_on or date.max) else None

@@ -51,8 +51,8 @@ class Wave:
 def generate(plan: Plan) -> list[Wave]:
     """Return the two survey waves.
 
-    Both close on the day of the first demo run, because the API rejects backdated answers. Their
-    ids are sorted, because the metrics service uses the id to break the tie.
+    Both waves close on the day of the first demo run, because answers cannot be backdated. The
+    metrics service orders waves of the same day by id, so the second wave gets the higher id.
     """
     ids = sorted(plan.id("panel wave", number) for number in (1, 2))
     names = ("Medlemspanel, omgång 1", "Medlemspanel, omgång 2")
@@ -60,7 +60,10 @@ def generate(plan: Plan) -> list[Wave]:
 
 
 def invite(client: Client, plan: Plan, wave: Wave) -> list[dict[str, object]]:
-    """Create a survey wave and invite members. Returns the bodies for `POST /panel/answers`."""
+    """Create a survey wave and invite members.
+
+    Returns the members' answers, as request bodies for `POST /panel/answers`.
+    """
     body = {
         "id": wave.id,
         "name": wave.name,

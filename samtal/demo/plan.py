@@ -45,10 +45,11 @@ class Branch:
 class Plan:
     """The parameters of one demo.
 
-    The same plan always generates the same data and ids. A later `today` only adds data.
+    The same plan always generates the same data and ids. Advancing the `today` field adds data
+    without changing earlier data.
 
-    `imported_on` is the day of the first run. It is also the date of all data that cannot be
-    backdated, such as survey answers and door visits.
+    `imported_on` is the day of the first demo run. Data that cannot be backdated, such as survey
+    answers, gets this date.
     """
 
     scale: float
@@ -87,9 +88,9 @@ class Plan:
         return str(uuid5(NAMESPACE, ":".join(map(str, (self.scale, self.seed, kind, *parts)))))
 
     def random(self, *about: object) -> Random:
-        """Return a random generator seeded with `about`, such as a day or a member id.
+        """Return a new random generator, seeded with the plan's seed and the arguments.
 
-        Separate generators keep one part of the demo from changing the random values of another.
+        Each part of the demo uses its own generator, so the parts do not affect each other.
         """
         return Random(":".join(map(str, (self.seed, *about))))
 
@@ -107,7 +108,7 @@ class Plan:
         return min(1.0, self.scale / ALL_UNITS_SCALE)
 
     def largest(self, count: int) -> list[Branch]:
-        """Return the `count` most populous branches, or fewer at a small scale."""
+        """Return the most populous branches. Small demos get fewer than `count` branches."""
         return self._by_population[: max(1, round(count * self.unit_share))]
 
     def draw_branches(self, rng: Random, count: int) -> list[Branch]:

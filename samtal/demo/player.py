@@ -17,7 +17,10 @@ from samtal.demo.plan import Plan
 from samtal.demo.story import Story
 
 PARALLEL_REQUESTS = 128
-"""High concurrency lets the services commit many requests in one transaction."""
+"""The number of concurrent requests.
+
+A high number lets the services commit many requests in one transaction.
+"""
 
 STALLED_SECONDS = 30.0
 POLL_SECONDS = 0.05
@@ -27,7 +30,10 @@ T = TypeVar("T")
 
 
 class Player:
-    """Sends the demo events after `played_until`, the last day covered by an earlier run."""
+    """Sends the demo events that earlier runs have not sent.
+
+    `played_until` is the last day that an earlier run completed.
+    """
 
     def __init__(self, client: Client, bars: Progress, played_until: date | None) -> None:
         self._client = client
@@ -112,7 +118,7 @@ class Player:
             self._client.post("membership", f"/panel/waves/{wave.id}/close", {})
 
     def _wait_for_obligations(self, expected: int) -> None:
-        """Wait until the training service has created `expected` obligations.
+        """Wait until the training service has created the expected number of obligations.
 
         The service rejects a training offer until the matching obligation exists.
         """

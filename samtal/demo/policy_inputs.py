@@ -39,7 +39,10 @@ def generate(plan: Plan) -> Iterator[Fact]:
 
 
 def _play(client: Client, plan: Plan, body: dict[str, str], chance: float) -> None:
-    """Create the policy input. `chance` decides if it is answered, taken up or left open."""
+    """Create the policy input, then answer it, take it up or leave it open.
+
+    `chance` is a random number from 0 to 1 that selects the outcome.
+    """
     path = f"/policy-inputs/{body['id']}"
     received = client.post("campaign", "/policy-inputs", body)
     if ANSWERED_SHARE <= chance < ANSWERED_SHARE + TAKEN_UP_SHARE:

@@ -16,7 +16,7 @@ from samtal.demo.plan import Branch, Plan
 SOURCES = ("conversation", "activity")
 FORMER_PROSPECT_SHARE = 0.2
 WAITING_SINCE_DAYS = 90
-"""How many days before the first demo run the oldest waiting prospects registered."""
+"""The maximum age, in days, of a waiting prospect's record at the first demo run."""
 
 WAITING_PER_DAY = 6.0
 ASKED_SHARE = 0.6
@@ -35,9 +35,10 @@ class Prospect:
     joined_on: date | None = None
 
     def fact(self, plan: Plan) -> Fact:
-        """Return the demo event that registers the prospect and any invitation to join.
+        """Return the demo event that registers this prospect.
 
-        If the prospect became a member, that registration is sent separately.
+        If the prospect was asked to join, the event records that too. It does not create a
+        membership.
         """
         consent_at = f"{self.registered_on}T08:00:00Z"
         union = self.person["union"]

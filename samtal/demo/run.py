@@ -22,8 +22,8 @@ def play(
 ) -> bool:
     """Run the demo and return whether the goal board matches the demo data.
 
-    Without `every_unit`, only the party's numbers are checked, and only if there was new data to
-    send.
+    If `every_unit` is true, the numbers of all units are checked. Otherwise only the party's totals
+    are checked, and the check is skipped when there is no new data.
     """
     today = clock.today()
     differences = None

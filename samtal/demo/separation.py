@@ -1,4 +1,7 @@
-"""Keeps demo data and real data apart, because any local user can sign in to the demo."""
+"""Keeps demo data and real data in separate installations.
+
+Any local user can sign in to the demo, so it must never hold real data.
+"""
 
 import sys
 from pathlib import Path

@@ -18,8 +18,8 @@ VERSION = 2
 class State:
     """The saved settings and progress of this installation's demo.
 
-    `imported_on` is the day of the first run. `played_until` is the last day whose data was sent
-    completely, or None.
+    `imported_on` is the day of the first demo run. `played_until` is the last day for which all
+    data was sent. It is None until a run completes.
     """
 
     scale: float
@@ -40,10 +40,12 @@ class State:
 
 
 def load(home: Path, scale: float | None, seed: int | None, today: date, *, empty: bool) -> State:
-    """Return the saved demo state, or a new one if the installation has no members.
+    """Return the saved demo state, or create a new state.
 
-    The scale and seed default to those of the first run. Raises ClickException if the version,
-    scale or seed differs, because the data of two demos would be mixed.
+    `empty` means that the installation has no members. Any saved state is then ignored.
+
+    Raises ClickException if the saved state has a different version, scale or seed. Pass None to
+    accept the saved scale or seed.
     """
     state = None if empty else _read(home / DEMO_FILE)
     if state is None:

@@ -7,17 +7,19 @@ from samtal.demo.facts import Request
 from samtal.demo.plan import BASELINES, Plan
 
 ACTIVITIES_BEFORE = 1_600
-"""The number of local activities in the year before the demo.
+"""The number of local activities in the year before the demo period.
 
-The first year's target is based on it.
+The demo uses this number as the first year's activity target.
 """
 
 
 def set_for_party(client: Client, plan: Plan) -> list[Request]:
-    """Set the party's targets and divide them among the districts.
+    """Set the party's baselines and targets, and divide the targets among the districts.
 
-    Returns the requests that set the remaining targets. Targets that are already divided are left
-    unchanged.
+    Targets that are already divided are not divided again.
+
+    Returns unsent requests for the branch targets and the first year's activity targets. The caller
+    must send them.
     """
     for key, figure in BASELINES.items():
         baseline = {"value": plan.scaled(figure), "source": f"demo: at scale {plan.scale}"}
@@ -40,7 +42,8 @@ def _break_down(key: str, year: int, unit: str) -> Request:
 def _activity_targets(plan: Plan) -> list[Request]:
     """Return the requests that set the first year's activity targets.
 
-    These targets normally derive from the previous year, which the demo has no data for.
+    An activity target is normally computed from the previous year's data. The demo's first year has
+    no such data.
     """
     population = {
         district: sum(branch.population for branch in branches)

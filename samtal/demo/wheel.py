@@ -44,10 +44,10 @@ def entries(plan: Plan) -> Iterator[Entry]:
 
 
 def generate(plan: Plan) -> Iterator[Fact]:
-    """Yield the demo events that create the yearly plan, its templates and its entries.
+    """Yield the demo events that create the yearly plan, with templates and entries.
 
-    Entries for later years are added on 1 January. Everything else is created on the day of the
-    first demo run.
+    Most of the plan is created on the day of the first demo run. Entries for each later year are
+    created on 1 January of that year.
     """
     steps = [step for kind in TEMPLATES for step in _create_template(plan, kind)]
     steps.append(_create_wheel(plan))

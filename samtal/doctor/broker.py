@@ -104,8 +104,8 @@ def _compare_exchange(connection: Any, exchange: Exchange) -> str:
 def _compare_queue(connection: Any, queue: Queue) -> str:
     """Verify the arguments of an existing queue by redeclaring it.
 
-    Do not call this for a missing queue: it would create the queue and hide that events were
-    missed.
+    The caller must first check that the queue exists. Otherwise this call would create the queue,
+    and nobody would notice that it had been missing.
     """
     channel = connection.channel()
     declare = partial(channel.queue_declare, queue.name, durable=True, arguments=queue.declared())
@@ -115,7 +115,8 @@ def _compare_queue(connection: Any, queue: Queue) -> str:
 def _compare(channel: Any, kind: str, name: str, declare: Callable[[], object]) -> str:
     """Raise ClickException if the exchange or queue exists with different arguments.
 
-    Returns a note if the user lacks permission to check, otherwise an empty string.
+    Returns an empty string if the arguments match. Returns a "not checked" message if the broker
+    denies access.
     """
     try:
         declare()

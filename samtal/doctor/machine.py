@@ -15,7 +15,10 @@ GB = 10**9
 
 
 def check_clock(read: Callable[[], datetime | None]) -> str:
-    """Compare the time that `read` returns with this machine's clock."""
+    """Raise ClickException if a remote clock differs too much from the local clock.
+
+    `read` is a function that returns the remote time.
+    """
     before = clock.now()
     other = read()
     after = clock.now()

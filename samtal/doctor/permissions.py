@@ -53,9 +53,10 @@ def _compare(service: str, vhost: str, permissions: Iterable[Mapping[str, Any]])
 
 
 def _patterns(permissions: Iterable[Mapping[str, Any]]) -> dict[str, str]:
-    """Return the permission patterns by kind: configure, write or read.
+    """Return a dict that maps each permission name to its regex.
 
-    The key of a topic permission also includes its exchange.
+    The names are "configure", "write" and "read". A topic permission has a name such as "write by
+    key on <exchange>".
     """
     return {
         f"{kind} by key on {row['exchange']}" if "exchange" in row else kind: row[kind]

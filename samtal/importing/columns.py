@@ -67,10 +67,12 @@ def header_test(fields: Collection[str], chosen: Columns) -> IsHeader:
 def choose_columns(
     table: Table, fields: Collection[str], file: Path | None, remembered: Path, is_terminal: bool
 ) -> Columns:
-    """Return the column mapping for the table.
+    """Return the mapping from the table's column headers to field names.
 
-    The mapping comes from `file` or the saved choices, plus any recognised headers. On a terminal,
-    the user is asked about the remaining columns, and the answers are saved. Without a terminal,
+    Known headers are mapped automatically. `file` is an optional mapping file, and `remembered` is
+    the file of saved answers.
+
+    On a terminal without a mapping file, the user is asked about unknown columns. Otherwise,
     unknown columns raise ClickException.
     """
     if file is None and all(name in fields for name in table.columns if name):
@@ -100,9 +102,10 @@ def chosen_columns(file: Path | None, remembered: Path) -> Columns:
 
 
 def propose_columns(headers: Sequence[str], fields: Collection[str], chosen: Columns) -> Columns:
-    """Propose a field for each header, preferring the user's choices in `chosen`.
+    """Propose a mapping from column headers to field names.
 
-    Other headers are matched by name, unless another column already has that field.
+    The user's own mapping, `chosen`, takes priority. The remaining headers are matched by name. A
+    field that is already taken is not proposed again.
     """
     known = _fields_by_header(fields)
     columns = {name: chosen[name] for name in headers if name in chosen}

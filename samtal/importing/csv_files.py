@@ -48,7 +48,10 @@ def read_csv(path: Path, encoding: str | None, is_header: IsHeader) -> Sheet:
 
 
 def _choose_delimiter(lines: list[str], is_header: IsHeader) -> str:
-    """Return the delimiter that yields the most known headers, or else the most cells."""
+    """Return the delimiter that produces the most known column headers.
+
+    Ties go to the delimiter that produces the most cells.
+    """
 
     def rank(delimiter: str) -> tuple[int, int]:
         rows = [line.split(delimiter) for line in lines]
@@ -59,7 +62,10 @@ def _choose_delimiter(lines: list[str], is_header: IsHeader) -> str:
 
 
 def _check_quotes(path: Path, rows: Iterator[list[str]], delimiter: str) -> dict[int, str]:
-    """Find rows in which a stray quote has merged several lines. Returns errors by row number."""
+    """Find rows where a stray quotation mark has merged several lines.
+
+    Returns a dict that maps row numbers to error messages.
+    """
     problems = {}
     number = 0
     try:

@@ -14,7 +14,10 @@ CONTACT_FIELDS: dict[str, Callable[[str], str]] = {
     # Parsing each number with the phone number library would double the time to read a member file.
     "phone": lambda text: NOT_NATIONAL_DIGIT.sub("", text).lstrip("0"),
 }
-"""Normalisers for contact fields. Rows with the same name and contact value are duplicates."""
+"""Functions that normalise each contact field for comparison.
+
+Two rows are duplicates if they have the same name and share an e-mail address or phone number.
+"""
 
 
 class FirstRow(NamedTuple):
@@ -25,7 +28,8 @@ class FirstRow(NamedTuple):
 class Duplicates:
     """Detects duplicate rows within one file.
 
-    Without this check, a duplicate would count as unchanged or overwrite the first row.
+    The service would not reject a duplicate. It would treat the row as a record that already
+    exists, and might overwrite that record.
     """
 
     def __init__(self) -> None:

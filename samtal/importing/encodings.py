@@ -51,9 +51,10 @@ def _is_utf8(path: Path) -> bool:
 
 
 def _choose_old_encoding(path: Path) -> str:
-    """Return the only legacy encoding that decodes the file to plausible Swedish text.
+    """Return the legacy encoding in which the file reads as Swedish text.
 
-    If the encoding is ambiguous, raises ClickException with a sample in each candidate.
+    Raises ClickException unless exactly one encoding fits. The error shows sample words in each
+    encoding.
     """
     words = _words_with_old_letters(path)
     sample = b"\n".join(words)

@@ -40,19 +40,19 @@ class Importer:
         fields_path: str | None = None,
         more_fields: tuple[str, ...] = (),
     ) -> None:
-        """Read the accepted fields from the service's OpenAPI document.
+        """Read the importable fields from the service's OpenAPI document.
 
-        The fields come from the route `fields_path`, which defaults to `path`. `more_fields` adds
-        extra ones.
+        By default, the fields come from the request body of the route at `path`. Pass `fields_path`
+        to use another route's fields. `more_fields` names additional string fields.
         """
         self._client, self._service, self._path, self._rules = client, service, path, rules
         self._body_fields = BodyFields(client.get(service, "/openapi.json"), fields_path or path)
         self._body_fields.types |= dict.fromkeys(more_fields, "string")
         self._items = Items(client, self._body_fields, rules)
         self._unchanged: set[int] = set()
-        """The numbers of rows that are already stored and need not be sent again."""
+        """Row numbers to skip, because the service already has the same data."""
         self._first_rows: dict[str, int] = {}
-        """Maps each record id to the first row that matched it in a dry run."""
+        """Maps each record id to the number of the first row that matched the record."""
         self._repeated: dict[int, str] = {}
         """Errors, by row number, for rows that match the same record as an earlier row."""
 
@@ -122,10 +122,10 @@ class Importer:
         return results
 
     def _find_repeated(self, results: dict[int, Result]) -> None:
-        """Record an error for each row that matched the same member as an earlier row.
+        """Record an error for each row that refers to the same member as an earlier row.
 
-        Only the service can detect this if one row has a member number and the other a personal
-        number.
+        Two rows can identify one member in different ways, such as by member number and by personal
+        number. This check therefore compares the ids in the service's results.
         """
         for number, result in results.items():
             if result["status"] != "rejected":

@@ -36,8 +36,10 @@ class Item(NamedTuple):
 class RowRules:
     """Validation rules and defaults for imported rows.
 
-    Each row needs a value in one of `keys`. `defaults` and `unit` fill empty cells. If `unit` is
-    set, each row must belong to that unit or one of its descendants.
+    `keys` lists the identifying fields. Each row must fill in at least one of them. `defaults`
+    holds the values for empty cells.
+
+    `unit` is the default unit. If it is set, every row must belong to that unit's subtree.
     """
 
     keys: tuple[str, ...]

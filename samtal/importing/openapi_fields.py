@@ -53,7 +53,10 @@ class BodyFields:
             yield prefix + name, "date" if resolved.get("format") == "date" else str(types)
 
     def _resolve(self, schema: Mapping[str, Any]) -> Mapping[str, Any]:
-        """Resolve a `$ref` to its schema, unwrapping a nullable union first."""
+        """Return the concrete schema behind any `$ref`, `allOf`, `anyOf` or `oneOf`.
+
+        If there are several alternatives, the first non-null one is used.
+        """
         for key in ("allOf", "anyOf", "oneOf"):
             for part in schema.get(key, ()):
                 if part.get("type") != "null":

@@ -36,9 +36,9 @@ def rejects_file(path: Path | None, table: Table) -> Iterator[Reject]:
 
 
 def _line(columns: list[str], texts: list[str], problem: str) -> bytes:
-    """Return the row as a CSV line, with `problem` in the problem column.
+    """Return a rejected row as a CSV line, with the error message in the "problem" column.
 
-    Short rows are padded, and a problem from an earlier import is replaced.
+    If the row already has that column, the old message is overwritten.
     """
     padded = texts + [""] * (len(columns) - len(texts))
     if PROBLEM_COLUMN in columns:

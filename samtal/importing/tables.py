@@ -137,10 +137,10 @@ def _choose_sheet(path: Path, sheets: list[Sheet], is_header: IsHeader, layout: 
 
 
 def _find_header(sheet: Sheet, is_header: IsHeader, number: int | None) -> Header:
-    """Return row `number` as the header, or detect the header if `number` is None.
+    """Return the sheet's header row.
 
-    Detection picks the row with the most known column names. It falls back to the first row with
-    several cells.
+    `number` is the row number given by the user. If it is None, the row with the most known column
+    names is used. If no row has enough known names, the first row with several values is used.
     """
     headers = []
     for row, cells in enumerate(islice(sheet.read_rows(), number or MAX_HEADER_ROW), start=1):

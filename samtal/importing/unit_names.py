@@ -28,8 +28,8 @@ CODE_WITH_NAME = re.compile(r"([0-9]{3,4}) (\D+)|(\D+) ([0-9]{3,4})")
 class UnitNames:
     """Resolves unit names and codes to unit codes.
 
-    An ambiguous name resolves to a unit of one of the given `kinds` if possible. A branch takes
-    priority over a district.
+    If several units share a name, the unit kinds listed in `kinds` are preferred. A branch is
+    preferred to a district.
     """
 
     def __init__(self, units: Iterable[Unit], kinds: Collection[str]) -> None:
@@ -43,9 +43,10 @@ class UnitNames:
         self._suggestions: dict[str, str] = {}
 
     def code_of(self, text: str, within: str | None = None) -> str:
-        """Return the code of the unit that matches `text`, in the subtree of `within`.
+        """Return the code of the unit whose name or code matches `text`.
 
-        Raises ValueError with suggestions unless exactly one unit matches.
+        The optional `within` argument limits the search to one unit's subtree. Raises ValueError if
+        no unit matches, or if several do.
         """
         units = self._find(text)
         if not units:

@@ -33,7 +33,10 @@ class Markup:
 
 
 def read_markup(path: Path) -> dict[str, Markup]:
-    """Return each sheet's markup by sheet name. Empty for binary .xls and .xlsb files."""
+    """Return a dict that maps sheet names to their markup.
+
+    The dict is empty for .xls and .xlsb files, which are binary formats.
+    """
     if not is_zipfile(path):
         return {}
     markup: dict[str, Markup] = {}
@@ -124,9 +127,10 @@ def _read_ods_cells(element: Element, row: int, markup: Markup) -> None:
 
 
 def _following(previous: range, element: Element, axis: str) -> range:
-    """Return the range of row or column indexes that the element covers after `previous`.
+    """Return the row or column indexes that this XML element covers.
 
-    ODS stores a run of identical rows or columns as one element.
+    One ODS element can stand for several identical rows or columns. `previous` is the range of the
+    preceding element.
     """
     repeated = int(element.get(f"{TABLE}number-{axis}-repeated", 1))
     return range(previous.stop, previous.stop + repeated)

@@ -93,7 +93,10 @@ def _sheet(source: CalamineSheet, markup: Markup | None, *, is_hidden: bool) -> 
 
 
 def _fill_down(rows: list[list[str]], merged: list[tuple[int, int, int]]) -> list[str]:
-    """Copy each merged cell's value to every row it spans. Returns the ranges, such as A2:A5."""
+    """Copy the value of each merged cell to all rows that the cell spans.
+
+    Returns the names of the merged ranges, such as "A2:A5".
+    """
     names = []
     for top, bottom, column in merged:
         if top < len(rows) and any(rows[top][column : column + 1]):

@@ -51,7 +51,10 @@ def _compare(old: Schema, new: Schema) -> Iterator[str]:
 
 
 def _without_new_values(new: Schema, old: Schema) -> Schema:
-    """Return the `new` schema with all newly added enum values removed, at any depth."""
+    """Return a copy of the new schema without the enum values that the old schema lacks.
+
+    Nested schemas are handled too.
+    """
     reduced = dict(new)
     for key in new.keys() & old.keys():
         if isinstance(new[key], dict) and isinstance(old[key], dict):

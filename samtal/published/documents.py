@@ -54,7 +54,10 @@ def stale(root: Path, files: dict[Path, str]) -> list[Path]:
 
 
 def _replace_table(document: str, name: str, rows: Iterable[str]) -> str:
-    """Replace the table between the comments `made by …` and `end of NAME`."""
+    """Return the document with the named Markdown table replaced.
+
+    The table lies between a `<!-- made by ... -->` comment and an `<!-- end of NAME -->` comment.
+    """
     end = f"<!-- end of {name} -->"
     table = "\n".join(["<!-- made by scripts/generate-documents -->", *rows, end])
     pattern = rf"<!-- made by [^\n]*\n(?:\|[^\n]*\n)*{re.escape(end)}"

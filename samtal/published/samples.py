@@ -31,8 +31,8 @@ FORMATTED_VALUES = {
 def bodies(fact: type[Fact]) -> Iterator[bytes]:
     """Yield sample event bodies for an event type.
 
-    The first has all fields and the second only the required ones. Each remaining body varies one
-    field's value.
+    The first body has all fields. The second has only the required fields. Each further body
+    differs from the first in one field.
     """
     data = schema.of(fact)
     names = [field.name for field in dataclasses.fields(fact)]  # type: ignore[arg-type]

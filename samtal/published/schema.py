@@ -28,9 +28,9 @@ BOUNDED_TYPES: dict[Any, tuple[str, set[str]]] = {
     int: ("integer", {"minimum"}),
     float: ("number", {"minimum"}),
 }
-"""Python types that need a schema constraint.
+"""Maps each Python type that needs a constraint to (JSON type, constraint keywords).
 
-Each maps to its JSON type and the constraint keywords, at least one of which is required.
+A field of such a type must use at least one of the keywords.
 """
 
 

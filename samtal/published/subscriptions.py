@@ -10,7 +10,7 @@ from samtal.run import service_class
 
 
 class Subscribed(NamedTuple):
-    """A method that handles one type of event, and the fields that it reads."""
+    """An event handler method, with its event type and the event fields that it reads."""
 
     service: str
     method: str

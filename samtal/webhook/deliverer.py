@@ -67,7 +67,10 @@ class Deliverer:
         DEDUPLICATOR.log_repeats()
 
     def deliver(self, key: Key) -> bool:
-        """Deliver the next page of events. Return False if there are none or one fails."""
+        """Deliver the next page of events to one webhook.
+
+        Returns False if there were no new events, or if the page was not delivered completely.
+        """
         with self._database.read_only() as session:
             feed, webhook = session.get(FeedPosition, key), session.get(Webhook, key.webhook)
         if feed is None or webhook is None:
@@ -139,9 +142,10 @@ class Deliverer:
         return updated
 
     def _update(self, feed: FeedPosition, **values: Any) -> bool:
-        """Update the feed position row and return whether it was updated.
+        """Update the webhook's feed position row, and return True on success.
 
-        The update is skipped if an operator has changed the position since it was read.
+        Returns False if the stored position no longer equals `feed.position`. This keeps the
+        deliverer from overwriting an operator's change.
         """
         statement = update(FeedPosition).where(
             FeedPosition.webhook == feed.webhook,

@@ -20,9 +20,9 @@ from samtal.webhook.url_policy import Network, UrlRefused, parse, resolve
 SECRET_PREFIX = "whsec_"  # noqa: S105
 TIMEOUT = Timeout(connect=5, read=15)
 RESPONSE_SECONDS = 15.0
-"""The total time to wait for the response headers.
+"""The total time limit for receiving the response headers.
 
-`TIMEOUT` is not enough, because it applies to each socket read separately.
+The read timeout restarts whenever data arrives, so it does not limit the total time.
 """
 
 

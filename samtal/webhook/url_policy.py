@@ -18,7 +18,10 @@ class HostNotFound(UrlRefused):
 
 
 def parse(url: str, allowed: Collection[Network]) -> SplitResult:
-    """Validate and split the URL. HTTPS is required if `allowed` is empty."""
+    """Validate the URL and split it into parts. Raises UrlRefused if it is invalid.
+
+    Plain HTTP is accepted only if at least one allowed network is configured.
+    """
     try:
         parts = urlsplit(url)
         port = parts.port
@@ -32,10 +35,12 @@ def parse(url: str, allowed: Collection[Network]) -> SplitResult:
 
 
 def resolve(parts: SplitResult, allowed: Collection[Network]) -> str:
-    """Resolve the host and return the IP address to connect to.
+    """Resolve the URL's host and return the IP address to connect to.
 
-    Connect to this address instead of the host name, to prevent DNS rebinding. Every resolved
-    address must be in an allowed network, or be public and use TLS.
+    Raises UrlRefused for private addresses and for plain HTTP. Addresses in the allowed networks
+    are exempt from both rules.
+
+    The caller must connect to the returned address, not the host name. This prevents DNS rebinding.
     """
     host = str(parts.hostname)
     try:

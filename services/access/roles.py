@@ -21,7 +21,10 @@ ROLES = {
 }
 
 POSTS = ("welcome_officer", "programme_officer")
-"""The officer roles. A user needs a current assignment in the membership register."""
+"""The officer roles.
+
+A user can hold one only while the membership register assigns that role to them.
+"""
 
 
 RESPONDENT = "campaign:answer"

@@ -15,7 +15,7 @@ SIDE_ORGANISATIONS = {
 }
 """The names of the party's affiliated organisations, by unit code.
 
-The organisation file does not list them, so they are added whenever it is loaded.
+These units are missing from the organisation file, so the loader adds them.
 """
 
 Reaches = Callable[[str], bool]

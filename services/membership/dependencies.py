@@ -56,6 +56,6 @@ class MembershipRoutesBase(Service):
         return vault
 
     def unit_tree(self, session: Session, *, lock: bool = False) -> Tree:
-        """Return the unit tree. With `lock`, the tree cannot change until the commit."""
+        """Return the unit tree. If `lock` is true, block changes to the tree until the commit."""
         tree: Tree = self.tree.get(session, lock=lock)
         return tree

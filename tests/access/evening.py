@@ -76,7 +76,7 @@ def play(browser: Browser, system: System, unit: str, phones: int) -> Evening:
 
 @contextmanager
 def _phones(browser: Browser, system: System, unit: str, number: int) -> Iterator[list[Phone]]:
-    """Yield `number` phones that are signed in as volunteers and each have an area."""
+    """Yield a list of simulated phones, each signed in as a volunteer with an area."""
     until = (datetime.now(UTC) + timedelta(hours=5)).isoformat()
     link = {"role": "volunteer", "unit": unit, "until": until, "devices": number}
     key = system.call("POST", "access", "/links", link).json()["key"]
@@ -98,7 +98,7 @@ def _phones(browser: Browser, system: System, unit: str, number: int) -> Iterato
 
 
 def _fail_in_turns(phones: list[Phone]) -> None:
-    """Take the two halves of the phones offline in turn, until all phones have finished."""
+    """Keep half of the phones offline, swapping halves until all phones have finished."""
     for turn in count():
         for number, phone in enumerate(phones):
             if (turn + number) % 2:

@@ -36,7 +36,7 @@ def begin(page: Page, address: str, role: str) -> None:
 def take(browser: Browser, address: str, shown: str) -> str:
     """Take a phone-sized screenshot and return it as a data URL.
 
-    `shown` is either one of ROLES or a URL path.
+    The `shown` argument is a URL path, or a role from ROLES to capture that role's first page.
     """
     context = browser.new_context(viewport=PHONE, locale="en-GB", color_scheme="light")
     page = context.new_page()

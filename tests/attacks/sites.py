@@ -31,9 +31,9 @@ SUBSCRIBER = "subscriber"
 class Site:
     """An isolated installation of Samtal and its recorded output.
 
-    `running` lists the files to search for leaks before shutdown, and `stopped` lists the files to
-    search afterwards. `control` is a harmless marker that must be found in each location, to prove
-    that the search works.
+    The `running` attribute lists the files to search for leaks while Samtal runs. The `stopped`
+    attribute lists the files to search after shutdown. The `control` attribute is a harmless
+    marker. Finding it in every location proves that the search works.
     """
 
     system: System

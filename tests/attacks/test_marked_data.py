@@ -4,9 +4,9 @@ The test runs every flow that handles personal data or secrets, using unique mar
 searches all output for the markers: responses, events, dead letters, metrics, logs, and the files
 of the services, gateway, broker and databases.
 
-To prove that the search works, it must also find a harmless control marker in every location. The
-control is stored in the same kinds of rows and messages as a leak would be, so anything that hides
-a leak, such as compression, would hide the control too.
+The test also sends a harmless control marker, which the search must find in every location. This
+proves that the search can read those locations. For example, if compression hid a leak, it would
+hide the control marker too, and the test would fail.
 """
 
 import json
@@ -157,7 +157,10 @@ def write_texts(site: Site, person: Person, text: str) -> None:
 
 
 def use_public_form(site: Site, person: Person) -> str:
-    """Submit the public interest form, withdraw the submission, and return its key."""
+    """Submit the public interest form, then withdraw the submission.
+
+    Returns the secret key that identifies the submission.
+    """
     personal, key = person.personal(), secrets.token_urlsafe(24)
     body = {name: personal[name] for name in ("name", "email", "phone")}
     body |= {"key": key, "unit": site.unit, "wish": "join", "consent": True}
@@ -168,7 +171,10 @@ def use_public_form(site: Site, person: Person) -> str:
 
 
 def search_and_report(site: Site, person: Person, member_id: str) -> None:
-    """Search for a member by each personal field, then name them in a harassment report."""
+    """Search for a member by each personal field, then file a harassment report.
+
+    The report contains the name and phone number of the member.
+    """
     for field in ("name", "email", "phone", "personal_number"):
         search = {field: person.personal()[field]}
         assert member_id in site.ask("POST", "membership", "/members/search", search, **WHY).text
@@ -182,7 +188,11 @@ def search_and_report(site: Site, person: Person, member_id: str) -> None:
 
 
 def open_links(site: Site, member_id: str) -> list[str]:
-    """Open a volunteer link and a consultation link. Return their keys and the cookie value."""
+    """Open a volunteer link and a consultation link.
+
+    Returns three secrets: the volunteer link's key, the session cookie and the consultation link's
+    key.
+    """
     until = clock.rfc3339(clock.now() + timedelta(days=1))
     link = {"role": "volunteer", "unit": site.unit, "until": until}
     key = site.ask("POST", "access", "/links", link).json()["key"]

@@ -67,12 +67,18 @@ SHARED = {
 
 
 SINGLE = {"training POST /completions/batch": "training POST /sessions/{session_id}/completions"}
-"""Maps a batch route to its single-item route, where the path cannot be derived."""
+"""Maps a batch route to the matching single-item route.
+
+Only routes whose single-item path cannot be derived from the batch path are listed.
+"""
 
 
 @dataclass(frozen=True)
 class Request:
-    """A request. `reference` names the part that points to another district."""
+    """An HTTP request in an attack.
+
+    The `reference` attribute names the parameter or field that points to another district's data.
+    """
 
     path: dict[str, str]
     body: Any

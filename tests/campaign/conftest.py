@@ -81,7 +81,10 @@ def empty_tables(shared_postgresql: Database) -> list[str]:
 
 @pytest.fixture
 def postgresql(shared_postgresql: Database, empty_tables: list[str]) -> Database:
-    """The test file's shared PostgreSQL database, with initially empty tables cleared."""
+    """The test file's shared PostgreSQL database, cleaned before each test.
+
+    Only the tables that hold no sample data are emptied.
+    """
     with shared_postgresql.transaction() as session:
         # DELETE is much faster than TRUNCATE on small tables. The replica role turns off foreign
         # key checks.

@@ -1,6 +1,7 @@
 """Runs the `samtal` command under libfaketime, optionally with a deliberate bug.
 
-For example, the chaos suite must detect `python -m tests.chaos.command no-marks run metrics`.
+The first argument names the bug, which the chaos suite is expected to detect. For example, `python
+-m tests.chaos.command no-marks run metrics` runs the metrics service with the "no-marks" bug.
 """
 
 import infra.startup.runner  # noqa: F401, I001  it patches the standard library, so it comes first
@@ -19,7 +20,10 @@ from samtal.main import main
 
 
 def sleep_as_before() -> None:
-    """Make the event loop sleep with `select`, because libfaketime breaks `time.sleep`."""
+    """Make the event loop sleep by calling `select.select`.
+
+    The usual `time.sleep` does not work under libfaketime.
+    """
     poll.time.sleep = lambda seconds: poll.select.select([], [], [], seconds)
 
 

@@ -35,7 +35,10 @@ class Disk:
         _mount(self.folder, REMOUNT, SIZE)
 
     def _has_shrunk(self) -> bool:
-        """Shrink the disk to its used size. Return False if a concurrent write prevents it."""
+        """Shrink the disk until no free space is left.
+
+        Returns False if the resize fails, which a concurrent write can cause.
+        """
         stats = os.statvfs(self.folder)
         try:
             _mount(self.folder, REMOUNT, (stats.f_blocks - stats.f_bfree) * stats.f_bsize)

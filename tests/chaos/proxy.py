@@ -21,10 +21,10 @@ Side = Literal["client", "broker"]
 
 
 class Withheld(NamedTuple):
-    """A rule for which AMQP acknowledgements the proxy withholds.
+    """A rule that selects which AMQP acknowledgements the proxy blocks.
 
-    `side` is the sender of the acknowledgement. `named` selects the connection: it must appear in
-    the first bytes that the client sent.
+    The `side` field is the sender: "client" or "broker". The `named` field is a queue or exchange
+    name. The rule applies to connections whose first bytes contain that name.
     """
 
     side: Side
@@ -182,7 +182,10 @@ class Proxy:
 
 @contextmanager
 def withheld(proxies: Sequence[Proxy], what: Withheld) -> Iterator[None]:
-    """Withhold matching acknowledgements. Waits for the first one before yielding."""
+    """Block matching AMQP acknowledgements for the duration of the `with` block.
+
+    The block starts once a proxy has blocked one acknowledgement.
+    """
     for proxy in proxies:
         proxy.withhold(what)
     try:

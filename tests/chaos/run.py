@@ -22,8 +22,8 @@ SETTLED = 180.0
 class Strike:
     """The timings of one injected fault, or of two concurrent faults, in seconds.
 
-    `publishing` and `counting` are the longest pauses in event processing. The `after_*` fields are
-    the recovery times after the fault ended.
+    The `publishing` and `counting` fields hold the longest pause in each activity. The `after_*`
+    fields hold the time from the end of the fault until each activity resumed.
     """
 
     name: str
@@ -157,7 +157,7 @@ def under_faults(
 
 
 def until(events: int, truth: Truth, busy: Traffic, seconds: float = 1800.0) -> None:
-    """Send traffic at full speed until the total number of events reaches `events`."""
+    """Send traffic at full speed until the run has produced the given number of events."""
     busy.hurry()
 
     def enough() -> bool:

@@ -85,7 +85,7 @@ def test_nothing_is_lost_or_counted_twice_under_faults(short: Short) -> None:
 def killed_while_counting(short: Short, seed: int) -> None:
     """Kill the metrics service while it waits for a database lock, then restart it.
 
-    Use a new seed for each call, because the same seed resends the same requests.
+    Pass a different seed on each call. A repeated seed would only send duplicate requests.
     """
     short.stage.settle()
     counting = psycopg2.connect(short.stage.database.url("metrics"))

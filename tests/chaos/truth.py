@@ -55,7 +55,7 @@ class Truth:
         self._lock = threading.Lock()
 
     def logged(self, report: dict[str, Any], sign: int = 1) -> None:
-        """Record an accepted conversation report, or a voided one if `sign` is -1."""
+        """Add a conversation report to the expected counts. Pass `sign=-1` to subtract it."""
         measure = f"conversations.{report['arena']}"
         self._happened((report["unit"], measure, report["held_on"], sign * report["count"]))
 
@@ -67,10 +67,9 @@ class Truth:
             self.joined += 1
 
     def leaves(self, unit: str, day: str, reason: str) -> None:
-        """Record that a member left the party.
+        """Update the expected counts for a member who left the party.
 
-        The metrics service counts leavers for every unit, but their reasons only for districts and
-        the whole party.
+        Counts by reason for leaving exist only for districts and the whole party.
         """
         _, district, _ = self.above[unit]
         self._happened((unit, "members", day, -1), (district, f"left.{reason}", day, 1))
@@ -78,7 +77,7 @@ class Truth:
             self._happened((unit, "left", day, 1))
 
     def transfers(self, unit: str, to: str, day: str) -> None:
-        """Record that a member moved from `unit` to `to`."""
+        """Update the expected counts for a member who moved between two units."""
         self._happened((unit, "members", day, -1), (to, "members", day, 1))
 
     def differences(
@@ -86,7 +85,8 @@ class Truth:
     ) -> list[Difference]:
         """Return the counters that differ from their expected values.
 
-        `board` returns the response of GET /goals. If `units` is empty, all units are checked.
+        The `board` callback fetches GET /goals for a unit and year. All units are checked by
+        default.
         """
         actual: Counter[Key] = Counter()
         for unit in units or self.units:

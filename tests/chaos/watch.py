@@ -45,21 +45,24 @@ class Watch(threading.Thread):
             look.close()
 
     def await_progress(self, when: str, seconds: float = 60.0) -> None:
-        """Wait until events are published and counted again."""
+        """Wait until both event publishing and event counting have resumed."""
         now = time.monotonic()
         for what, looks in self._looks.items():
             for look in looks:
                 eventually(lambda at=look: at.moved[-1:] > [now], f"{what} again {when}", seconds)
 
     def longest_gap(self, what: str, start: float, end: float) -> float:
-        """Return the longest pause between `start` and `end`, in seconds.
+        """Return the longest pause in an activity during the given period, in seconds.
 
-        `what` is either "publishing" or "counting".
+        The `what` argument names the activity: "publishing" or "counting".
         """
         return max(look.longest_gap(start, end) for look in self._looks[what])
 
     def first_after(self, what: str, start: float) -> float:
-        """Return the seconds from `start` until the slowest watched service made progress."""
+        """Return how many seconds after `start` an activity had resumed in all services.
+
+        The `what` argument names the activity: "publishing" or "counting".
+        """
         return max(look.first_after(start) for look in self._looks[what])
 
     def _all(self) -> list["Look"]:

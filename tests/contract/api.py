@@ -145,7 +145,7 @@ class Api:
         return head
 
     def feed(self, service: str, after: int = 0) -> Iterator[dict[str, Any]]:
-        """Yield all events in the service's feed after the position `after`."""
+        """Yield the events in the service's feed that follow the given position."""
         while True:
             path = f"/events?after={after}&limit=5000"
             page = self.system.call("GET", service, path).json()

@@ -43,7 +43,10 @@ class Known:
                 self._ids[_noun(case)].append(item["id"])
 
     def put_into(self, case: Case, random: Random) -> None:
-        """Put real unit codes and ids into half of the generated requests, so some succeed."""
+        """With 50% probability, put real unit codes and ids into the generated request.
+
+        This lets some of the generated requests succeed.
+        """
         if random.random() < 0.5:
             return
         ids = self._ids[_noun(case)]
@@ -56,10 +59,10 @@ class Known:
 
 
 def send_many(system: System, service: str, count: int, number: int = 0) -> Mapping[int, int]:
-    """Send `count` generated requests and return the number of responses per status.
+    """Send generated requests, both valid and invalid, and count responses by status.
 
-    The requests are a mix of valid and invalid ones. `number` is the random seed. Raises an error
-    if schemathesis finds a failure.
+    The `number` argument is the random seed. Raises an error if a response fails a schemathesis
+    check.
     """
     url, known, status_counts = system.url(service), Known(), defaultdict[int, int](int)
     headers = {"Authorization": f"Bearer {system.token()}"}

@@ -35,7 +35,8 @@ Body = dict[str, Any]
 class Given:
     """Creates and holds the test data that the contract tests share.
 
-    Most data belongs to `home`, a new unit under `branch`. The yearly wheel belongs to `district`.
+    Most data belongs to `self.home`, a new unit under `self.branch`. The yearly wheel (an annual
+    activity plan) belongs to `self.district`.
     """
 
     def __init__(self, api: Api, branch: str = "1280", district: str = "skane") -> None:
@@ -102,9 +103,9 @@ class Given:
         return {name: str(values[name](self)) for name in op.in_path}
 
     def unsent(self, op: Operation) -> tuple[dict[str, str], Body | None]:
-        """Return valid path parameters and a valid body, as a basis for invalid requests.
+        """Return cached valid path parameters and a body, for building invalid requests.
 
-        The values are cached. Reusing them is safe because a rejected request changes nothing.
+        The server rejects those requests without storing anything, so the values can be reused.
         """
         if str(op) not in self._unsent:
             body = None if op.body is None else self.body(op)
@@ -148,7 +149,7 @@ class Given:
         return str(body["mentee_id"])
 
     def merged_member(self) -> str:
-        """Merge a new member into another new member, and return the first member's id."""
+        """Create two members and merge them. Return the id of the merged-away duplicate."""
         member_id = self.member()
         self._done("POST", "membership", f"/members/{member_id}/merge", {"into": self.member()})
         return member_id
@@ -324,7 +325,7 @@ class Given:
         return area_id
 
     def large_area(self, mode: str) -> Body:
-        """Create a very large area, assign it with `mode`, and return the assignment."""
+        """Create and assign an area of 100,000 households, and return the assignment."""
         area = {**_area(self), "households": 100_000}
         path = f"/areas/{self._done('POST', 'campaign', '/areas', area)['id']}/assignments"
         return self._done("POST", "campaign", path, {**_area_assignment(self), "mode": mode})
@@ -335,7 +336,7 @@ class Given:
         return str(self._done("POST", "campaign", "/campaigns", body)["id"])
 
     def aim(self) -> None:
-        """Set a target for the branch, so that a test can divide it among the child units."""
+        """Set a conversation target for the branch, so that tests can split the target."""
         self._done("PUT", "metrics", f"/targets/conversations/2031/{self.branch}", {"target": 1000})
 
     def snapshot(self) -> str:
@@ -1087,9 +1088,9 @@ INSTEAD: dict[str, Any] = {
     "conversation_id": str(uuid4()),
     "label": "Kvällen",
 }
-"""Valid values for the optional fields that the bodies in `BODIES` omit.
+"""Valid values for the optional request fields that are left out of `BODIES`.
 
-The bodies omit these fields because they need extra setup or conflict with other fields.
+Those fields need extra setup or conflict with other fields.
 """
 
 NOT_THERE = {

@@ -152,9 +152,9 @@ REPEATABLE = {
     "metrics POST /targets/{key}/{year}/{unit}/break-down",
     "metrics PUT /baselines/{key}",
 }
-"""Routes that never return a conflict for a changed body.
+"""Routes that do not return 409 when a request is resent with a different body.
 
-Either the last request wins, or each item gets its own result.
+These routes either overwrite the stored value or return a separate result for each item.
 """
 
 IF_ASKED = {"personal", "contact"}
@@ -191,10 +191,10 @@ MORE_SCOPES = {
     "membership POST /assignments/{assignment_id}/void": "membership:appoint",
     "membership PUT /assignments/{assignment_id}/evaluation": "membership:appoint",
 }
-"""Extra scopes that some routes need.
+"""The additional token scope that each of these routes needs.
 
-The creator of a link must have every scope that the link grants. Appointing an officer needs its
-own scope, because officer roles grant access.
+To create a link, the caller must have every scope that the link grants. Appointing an officer needs
+a separate scope, because officer roles grant access.
 """
 
 EXCLUSIVE = {"metrics POST /rebuild"}
@@ -203,7 +203,7 @@ EXCLUSIVE = {"metrics POST /rebuild"}
 
 @FORMATS.checks("date-time")
 def is_instant(value: object) -> bool:
-    """Return whether a string is an RFC 3339 timestamp in UTC. Other types pass."""
+    """Return True if the value is an RFC 3339 timestamp in UTC, or is not a string."""
     return not isinstance(value, str) or INSTANT.fullmatch(value) is not None
 
 

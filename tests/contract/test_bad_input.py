@@ -39,9 +39,10 @@ CURSORS = (
 )
 IN_QUERY = {"unit": "1280", "parent": "skane", "cursor": "x", "campaign_id": str(uuid4())}
 FREE_TEXTS = {"assignee"}
-"""Query parameters for which invalid UTF-8 is not an error.
+"""Query parameters that accept invalid UTF-8, such as `%ff`.
 
-Werkzeug leaves invalid bytes percent-encoded, and these parameters allow a percent sign.
+Werkzeug passes such input on as the literal text "%ff", which is a valid value for these
+parameters.
 """
 
 NO_UUID = ("x", "%00", "%ff", "..", "{}", "0" * 32, "1" * 5000, f"{uuid4()}%0a", f"{{{uuid4()}}}")
@@ -67,7 +68,7 @@ OF_THE_PAST = {
     "metrics PUT /baselines/{key}",
     "metrics POST /snapshots",
 }
-"""Routes that also accept a closed unit."""
+"""Routes that accept the code of a unit that has been closed down."""
 
 HOSTILE = {
     "code": NO_CODE,

@@ -22,7 +22,7 @@ OTHER: dict[str, dict[str, Any]] = {
     "campaign /visits": {"outcome": "declined"},
     "training /offers": {"via": "brev"},
 }
-"""For each batch route, a change that makes an item conflict with the original."""
+"""For each batch route, field values that cause a conflict when an item is resent."""
 
 WITHOUT_ROUTE_OF_ONE = {"training /completions"}
 """Batch routes without a matching single-item route.

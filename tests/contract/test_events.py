@@ -373,11 +373,14 @@ MARKS = (
     f"{RECENT}t03:14:15",
 )
 KNOWN = "qzreference"
-"""A value that is stored unencrypted. Finding it proves that the leak search works."""
+"""A control value that is stored unencrypted, so the search for leaks must find it."""
 
 
 def mismatch(found: Body, wanted: Body) -> list[str]:
-    """Compare `found` with the field specification `wanted`, and list each mismatch."""
+    """List the fields that are missing, unexpected or of the wrong type.
+
+    `found` is the actual data. `wanted` maps each field name to its expected type.
+    """
     names = {name.rstrip("?"): kind for name, kind in wanted.items()}
     needed = {name for name in wanted if not name.endswith("?")}
     wrong = [f"{name} is missing" for name in needed - set(found)]
@@ -557,7 +560,10 @@ def folder(top: Path) -> Iterator[bytes]:
 
 
 def dump(databases: PostgresServer, database: str) -> bytes:
-    """Return all rows of all tables as text, so that compressed values are searchable."""
+    """Return all rows of all tables as encoded text.
+
+    The rows are read with SQL, because PostgreSQL may compress values in its data files.
+    """
     listing = "SELECT tablename FROM pg_tables WHERE schemaname = 'public'"
     tables = databases.execute(listing, database=database).split()
     selects = [f'SELECT t::text FROM "{name}" t' for name in tables]

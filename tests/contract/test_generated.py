@@ -17,7 +17,7 @@ CASES = int(os.environ.get("GENERATED_CASES", "1000"))
 
 @pytest.fixture(scope="module")
 def target(tmp_path_factory: pytest.TempPathFactory) -> Iterator[System]:
-    """A separate system for this file, because generated requests move and close units."""
+    """A dedicated system, because generated requests can modify the organisation tree."""
     running = fork_server.start(SERVICES, tmp_path_factory.mktemp("generated"))
     yield System(dict.fromkeys(SERVICES, running), "embedded")
     running.close()

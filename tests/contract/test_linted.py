@@ -15,7 +15,7 @@ LINTER = PROJECT / "scripts" / "node" / "node_modules" / ".bin" / "redocly"
 # Use all recommended rules except info-license, because the project has no licence yet.
 RULES = "extends: [recommended]\nrules: {info-license: off}\ntelemetry: off\n"
 OLDEST = (20, 19)
-"""The oldest Node.js version that the linter supports. examples/nodejs runs on older ones."""
+"""The oldest Node.js version that the linter supports, as (major, minor)."""
 
 
 def node_version() -> tuple[int, ...]:

@@ -27,8 +27,8 @@ VHOST = "restore"
 PEOPLE = ("users", "vhosts", "permissions", "topic_permissions", "parameters", "policies")
 """The kinds of RabbitMQ definition that the test restores.
 
-Queues are not restored. A service would treat a restored queue as complete and would not fetch the
-events that it missed.
+Queues are left out on purpose. A service that finds an existing queue assumes that no events were
+lost, and skips catching up from the event feeds.
 """
 PUBLISHERS, SUBSCRIBERS = ("membership", "campaign"), ("training", "metrics", "access")
 BRANCH, YEAR = "1280", 2025
@@ -111,7 +111,10 @@ def owing(system: System) -> set[str]:
 
 
 def units(system: System) -> set[int]:
-    """Return the number of organisation units that each service knows, as a set."""
+    """Return the distinct unit counts that the services report.
+
+    The set has one element if all services agree.
+    """
     ready = [requests.get(f"{system.url(name)}/health/ready", timeout=10) for name in SERVICES]
     return {response.json()["units"] for response in ready}
 
@@ -153,8 +156,8 @@ def as_of(moment: str, folder: Path) -> Iterator[PostgresServer]:
 def live(site: Site, server: PostgresServer, folder: Path, members: list[str]) -> tuple[str, int]:
     """Take a base backup, then write data before and after a recovery point.
 
-    Returns the recovery point's timestamp and the number of organisation units after the first
-    write.
+    Returns (recovery timestamp, unit count). The units are counted after the first write, which all
+    services handle before the recovery point.
     """
     with site.running(server) as system:
         site.samtal("import", "units", str(ORGANISATION))

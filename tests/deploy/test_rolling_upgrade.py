@@ -70,7 +70,7 @@ class Traffic:
                 sender.result()
 
     def switch(self, service: str, replica: Running) -> None:
-        """Route the service's requests to `replica`, and stop the previous replica."""
+        """Send the service's future requests to the given replica, and stop the old replica."""
         with self._lock:
             previous, self._replicas[service] = self._replicas[service], replica
             sent = self.statuses.total()

@@ -107,7 +107,10 @@ def create_roles(server: PostgresServer, folder: Path) -> None:
 
 
 def opens(server: PostgresServer, url: str, database: str) -> bool:
-    """Return whether the URL can connect to `database` as the role of the same name."""
+    """Return whether the URL's credentials can log in to the given database.
+
+    The logged-in role must have the same name as the database.
+    """
     address = f"@127.0.0.1:{server.port}/"
     url = url.replace("@postgres:5432/", address).replace("{service}", database)
     engine = create_engine(url.replace("postgresql:", "postgresql+psycopg2:"))

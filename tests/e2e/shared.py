@@ -134,7 +134,7 @@ class Platform:
         return is_published(self.database)
 
     def is_current(self, service: str) -> bool:
-        """Return whether the service has received every event, even if some of them failed."""
+        """Return whether the service has received every event, including events that failed."""
         sources = self.get(service, "/freshness")["sources"]
         return all(source["behind_events"] == 0 for source in sources)
 

@@ -184,7 +184,7 @@ def test_second_rebuild_is_refused_while_first_runs(system: System) -> None:
 def mortal(
     request: pytest.FixtureRequest, tmp_path: Path
 ) -> Iterator[tuple[System, Running, dict[str, int]]]:
-    """The running system, a metrics process that the test can kill, and the ports in use."""
+    """Yield (system, metrics process that the test may kill, port of each service)."""
     ports = dict(zip(SERVICES, free_ports(len(SERVICES)), strict=True))
     if request.param == "embedded":
         running = fork_server.start(SERVICES, tmp_path, ports=ports)

@@ -21,9 +21,10 @@ Call = tuple[str | None, str, str, list[Any]]
 
 
 def rpc(broker: RabbitServer, *calls: Call) -> list[dict[str, Any]]:
-    """Make the calls through a plain nameko proxy and return one dict per call.
+    """Make the RPC calls through a plain nameko proxy and return one dict per call.
 
-    Each dict has either `result`, or `error` and `value`.
+    The dict of a successful call has the key `result`. The dict of a failed call has the keys
+    `error` and `value`.
     """
     result = subprocess.run(
         [sys.executable, str(CLIENT), broker.uri, *map(json.dumps, calls)],

@@ -13,7 +13,7 @@ from tests.servers import PostgresServer
 PLUMBING = "campaign"
 """The service whose migrations these tests run.
 
-Any service would do, because all have the infrastructure tables.
+The choice is arbitrary, because every service has the infrastructure tables.
 """
 
 

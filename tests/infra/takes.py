@@ -23,7 +23,10 @@ class ThingData(Data):
 
 
 class Takes:
-    """A handler that records each event's number, and fails for the numbers in `poison`."""
+    """A test subscription whose handler records the number in each sample event.
+
+    Add a number to `self.poison` to make the handler fail on that event.
+    """
 
     def __init__(self, database: Database) -> None:
         self.taken: list[int] = []

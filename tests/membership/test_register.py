@@ -63,7 +63,10 @@ from tests.membership.factories.members import edition_unit, join_request
 from tests.metrics.feeds import Metrics
 
 STEPS, RUNS, PARTS = 50, 50, 4
-"""`make test-all` runs STEPS * RUNS * PARTS steps. Each part is a separate, short test."""
+"""The number of steps per run, of runs per test, and of tests.
+
+`make test-all` runs all the tests. Splitting the runs keeps each test short.
+"""
 
 DAYS = 1000
 """How far back generated dates go, in days. This spans three or four calendar years."""
@@ -94,7 +97,7 @@ class Membership:
 class Task:
     """An assignment in the reference model.
 
-    `days` is the number of days between the member's join date and `started_on`.
+    The `days` field is the time from the member's join date to the assignment's start.
     """
 
     id: UUID
@@ -301,7 +304,7 @@ class Register(RuleBasedStateMachine):
                 min(each.tasks, key=lambda task: (task.started_on, task.id)).first = True
 
     def reversible_merges(self) -> list[tuple[Person, Person, list[Task]]]:
-        """Return the merges that can be undone because the surviving member still exists."""
+        """Return the merges that can be undone, which are those whose target still exists."""
         there = [person.id for person in self.count.of_status("member", "left")]
         return [merge for merge in self.merges if merge[1].id in there]
 
@@ -440,7 +443,10 @@ class Register(RuleBasedStateMachine):
         assert self.counted(years) == self.count.values(years, self.today)
 
     def counted(self, years: list[int]) -> Counter[tuple[str, int, str]]:
-        """Return the stored metrics counters. `members` is the total at the end of each year."""
+        """Return the stored non-zero counters, keyed by (unit, year, measure).
+
+        The "members" measure is a running total at the end of each year.
+        """
         found: Counter[tuple[str, int, str]] = Counter()
         with self.databases["metrics"].read_only() as session:
             for row in session.scalars(select(YearCounter)):
@@ -456,7 +462,7 @@ class Register(RuleBasedStateMachine):
         return data.draw(st.sampled_from(self.homes))
 
     def some_day(self, data: st.DataObject, since: date) -> date:
-        """Pick a random date between `since` and today, at most DAYS days ago."""
+        """Pick a random date from the given date up to today, but at most DAYS days ago."""
         first = max(since, self.today - timedelta(days=DAYS))
         return first + timedelta(days=data.draw(st.integers(0, (self.today - first).days)))
 

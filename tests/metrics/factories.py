@@ -93,9 +93,9 @@ def board(
 
 @st.composite
 def organisations(draw: st.DrawFn, *, closing: bool = True) -> list[SampleEvent]:
-    """Generate the events that register the test units and sometimes move one branch.
+    """Generate unit events that register the test units.
 
-    If `closing` is true, the events sometimes also close a branch.
+    Some examples also move a branch or close one. Pass `closing=False` to keep all branches open.
     """
     events = [registered(code) for code in UNITS]
     if draw(st.booleans()):
@@ -110,7 +110,10 @@ def organisations(draw: st.DrawFn, *, closing: bool = True) -> list[SampleEvent]
 def deliver_in_batches(
     metrics: Metrics, events: Sequence[SampleEvent], duplicates: Sequence[int], batch: int
 ) -> None:
-    """Handle the events in batches. `duplicates` lists the indexes to deliver twice."""
+    """Publish the events and handle them in batches.
+
+    The events at the positions listed in `duplicates` are delivered twice.
+    """
     entries = [publish(metrics, each) for each in events]
     entries += [entries[at] for at in duplicates]
     for start in range(0, len(entries), batch):
@@ -120,9 +123,10 @@ def deliver_in_batches(
 def expected_totals(
     events: Sequence[SampleEvent], own: Mapping[tuple[str, str], int], day: date
 ) -> dict[tuple[str, str], int]:
-    """Return the expected totals on `day` by unit and measure, including sub-units.
+    """Return the expected totals on the given day, keyed by (unit, measure).
 
-    `own` has each unit's amounts without its sub-units. Closed units contribute nothing.
+    The `own` argument holds the amounts recorded directly in each unit. Each amount is also added
+    to the unit's ancestors. Amounts recorded in closed units are ignored.
     """
     changes = [
         data
@@ -216,7 +220,11 @@ def merged(member: UUID, into: UUID) -> SampleEvent:
 
 
 def leader_split(metrics: Metrics, unit: str) -> dict[str, int]:
-    """Return the counts of elected officers (`due`) and of those offered training (`on_time`)."""
+    """Return the unit's breakdown of the leader education goal.
+
+    The key "due" counts the elected officers. The key "on_time" counts those who were offered the
+    training.
+    """
     return board(metrics, unit)["leader_education_offered"].split
 
 

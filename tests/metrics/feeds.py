@@ -67,7 +67,7 @@ class Metrics:
         self.delivered = dict.fromkeys(self.feeds, 0)
 
     def deliver(self, limit: int = 10**9) -> None:
-        """Handle the undelivered events, at most `limit` from each feed."""
+        """Handle the undelivered events. `limit` is the maximum number per feed."""
         for name, feed in self.feeds.items():
             after = self.delivered[name]
             news = feed.entries[after : after + limit]
@@ -84,7 +84,10 @@ class Metrics:
         return Plan(self.subscription, self.feeds, REBUILT_TABLES)
 
     def failing_once(self, event_type: str, error: Exception) -> Handler:
-        """Make the handler for `event_type` raise `error`, and return the original handler."""
+        """Replace the event type's handler with one that raises the given error.
+
+        Returns the replaced handler, so that the test can restore it.
+        """
         before = self.subscription.handlers[event_type]
 
         def fail(_session: Session, _events: list[Event]) -> None:
@@ -104,10 +107,10 @@ def subscriptions(service: MetricsService) -> Iterable[tuple[Handle, Subscribe]]
 
 
 def rows(database: Database, *models: type[Base]) -> dict[str, list[tuple[Any, ...]]]:
-    """Return the sorted rows of each model's table.
+    """Return the sorted rows of the given models' tables, keyed by table name.
 
-    The default is all counter tables and the inbox deduplication table. Rows with zero values are
-    omitted, because they depend on how events were batched.
+    Without models, reads all counter tables and the table of handled events. Counter rows that are
+    zero are omitted, because their presence depends on how events were batched.
     """
     rows_by_table = {}
     with database.read_only() as session:

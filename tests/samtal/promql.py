@@ -1,4 +1,4 @@
-"""Finds metric and label names in PromQL expressions that no service exports."""
+"""Checks PromQL expressions for metric and label names that no service exports."""
 
 import re
 from collections.abc import Iterator

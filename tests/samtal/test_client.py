@@ -31,7 +31,7 @@ class Answering(BaseHTTPRequestHandler):
 class Metrics:
     """A fake metrics service that records the client's retry delays.
 
-    The service comes online after the client has waited `back_after` times.
+    The `back_after` attribute is the number of delays after which the service starts responding.
     """
 
     def __init__(self, port: int) -> None:

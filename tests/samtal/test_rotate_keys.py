@@ -132,9 +132,9 @@ def test_rotation_without_old_key_reports_undecryptable_rows(tmp_path: Path) -> 
 
 
 def with_webhook(home: Path, key: str, *, ok: bool) -> tuple[str, bytes]:
-    """Add a webhook encrypted with `key` and rotate the keys.
+    """Add a webhook whose secret is encrypted with the given key, then rotate the keys.
 
-    Returns the command's output and the webhook's encrypted secret.
+    Returns the output of `samtal rotate-keys` and the encrypted secret after the rotation.
     """
     database = with_atlas(f"sqlite:///{home}/webhooks.db", Cipher([key]))
     result = fork_server.samtal(["rotate-keys"], home, BOTH, ok=ok)

@@ -1,7 +1,8 @@
 """Cleans up server processes and temporary folders if the test process dies.
 
-This file runs as a separate guard process. The test process lists its servers and folders on the
-guard's stdin. When that pipe closes, the guard removes any that are left.
+This file runs as a separate guard process. The test process writes its server process ids and
+folder paths to the guard's stdin. When stdin closes, the guard kills the remaining servers and
+deletes the remaining folders.
 """
 
 import os
@@ -29,7 +30,7 @@ def parents() -> dict[int, int]:
 
 
 def tree(root: int) -> list[int]:
-    """Return the id of process `root`, followed by the ids of its descendants.
+    """Return the given process id, followed by the ids of all its descendants.
 
     Returns an empty list if the process has exited.
     """
@@ -70,7 +71,11 @@ def kill_tree(root: int) -> None:
 
 
 def discard_tree(root: int, how: signal.Signals) -> None:
-    """Send the signal `how` to process `root`, then kill any of its tree that is left."""
+    """Stop a process and all its descendants.
+
+    Sends the given signal to the root process first. Any process still running after five seconds
+    is killed.
+    """
     pids = tree(root)
     if how != signal.SIGKILL:
         send(pids[:1], how)

@@ -138,10 +138,12 @@ class PostgresServer(Process):
 def postgres(
     folder: Path | None = None, settings: Mapping[str, str] | None = None
 ) -> Iterator[PostgresServer]:
-    """Run a PostgreSQL server in `folder`, or in a temporary folder.
+    """Run a PostgreSQL server in the given folder, or in a temporary folder.
 
-    `settings` overrides SETTINGS. When tests run as root, the postgres user must be able to access
-    `folder` and its parents, so pytest's temporary folders will not work.
+    The given settings override the defaults in SETTINGS.
+
+    When tests run as root, the server runs as the postgres user. That user cannot access pytest's
+    temporary folders, so do not pass one.
     """
     with folder_for("postgres", folder) as place:
         server = PostgresServer(place, settings or {})

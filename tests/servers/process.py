@@ -28,7 +28,7 @@ class ServerFailed(Exception):
 def wait_until(
     true: Callable[[], bool], *, timeout: float = TIMEOUT_SECONDS, what: str = ""
 ) -> None:
-    """Wait until `true()` returns True. Raises TimeoutError after `timeout` seconds."""
+    """Poll the predicate until it returns True. Raises TimeoutError on timeout."""
     deadline = time.monotonic() + timeout
     while not true():
         if time.monotonic() > deadline:
@@ -37,12 +37,13 @@ def wait_until(
 
 
 def free_ports(count: int) -> list[int]:
-    """Return `count` unused ports.
+    """Return the given number of unused ports.
 
-    The ports are below the ephemeral range, where a reconnecting client could connect to itself.
+    The ports are below the ephemeral range. Inside that range, a client retrying a stopped server
+    could be assigned the server's port and connect to itself.
 
-    Each port is left in TIME_WAIT, which stops other calls from returning it for a minute. Servers
-    can still bind it with SO_REUSEADDR.
+    Each port is left in TIME_WAIT, so other calls to this function skip it for a minute. A server
+    can still bind the port with SO_REUSEADDR.
     """
     free: list[int] = []
     for port in random.sample(range(12_000, 32_000), 2_000):
@@ -59,7 +60,7 @@ def free_ports(count: int) -> list[int]:
 
 
 def as_user(name: str | None) -> dict[str, Any]:
-    """Return the Popen arguments for running as the user `name`, or {} if `name` is None."""
+    """Return the Popen arguments for running as the given user, or {} for None."""
     return {"user": name, "group": name, "extra_groups": []} if name else {}
 
 

@@ -69,7 +69,8 @@ def speaks_amqp(port: int) -> bool:
 class RabbitNode(Process):
     """A RabbitMQ node.
 
-    Call `settle` between declaring a queue and calling `kill`, or the queue's messages can be lost.
+    After declaring a queue, call `settle()` before `kill()`. Otherwise the queue's messages can be
+    lost.
     """
 
     def __init__(
@@ -233,10 +234,10 @@ def rabbitmq(
     plugins: Sequence[str] = (),
     advanced: str = "[].",
 ) -> Iterator[RabbitServer]:
-    """Run a broker in `folder`, or in a temporary folder.
+    """Run a RabbitMQ broker in the given folder, or in a temporary folder.
 
-    `config` is appended to rabbitmq.conf, and `advanced` is the content of advanced.config. Only
-    the listed `plugins` are enabled.
+    The `config` text is appended to rabbitmq.conf. The `advanced` text is written to
+    advanced.config. Only the listed plugins are enabled.
     """
     with folder_for("rabbitmq", folder) as place:
         server = RabbitServer(place, nodes, config, plugins, advanced)

@@ -28,7 +28,10 @@ def fixed_now(monkeypatch: pytest.MonkeyPatch) -> None:
 
 @pytest.fixture
 def fixed_today(monkeypatch: pytest.MonkeyPatch) -> None:
-    """Fix the date at that of `NOW`. Instants still advance, so records keep their order."""
+    """Make `clock.today()` return the date of `NOW`.
+
+    Timestamps still advance, so records stay in creation order.
+    """
     monkeypatch.setattr(clock, "today", NOW.date)
 
 

@@ -111,7 +111,10 @@ def erased(member_id: UUID = MEMBER) -> Event:
 
 
 def transferred(on: date, to_unit: str, member_id: UUID = MEMBER, *, number: int = 1) -> Event:
-    """Build a member transfer event. `number` orders transfers on the same day."""
+    """Build a `member_transferred` event.
+
+    `number` is a sequence number that decides the order of transfers on the same day.
+    """
     data = {"member_id": member_id, "to_unit": to_unit, "on": on}
     event_id = UUID(int=(number << 64) + member_id.int % 2**64)
     return membership_event("member_transferred", data, event_id=event_id)

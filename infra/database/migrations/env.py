@@ -1,4 +1,4 @@
-"""Runs migrations on the connection of `infra.database.migrate`."""
+"""The Alembic environment. It uses the connection from `infra.database.migrate`."""
 
 from alembic import context
 

@@ -1,7 +1,8 @@
 """Replays all feed events into a shadow database, then swaps in the rebuilt tables.
 
-Before the swap, the job pauses live event handling and catches up with it. One transaction then
-replaces the live tables and merges the two databases' deduplication records.
+Just before the swap, live event handling is paused, so that the shadow database can catch up with
+the live one. The swap is a single transaction. It also merges the deduplication records of the two
+databases.
 """
 
 import time
@@ -116,7 +117,10 @@ class RebuildJob:
         return is_far_behind
 
     def _process(self, subscription: Subscription, source: Source, page: Page, goal: int) -> None:
-        """Handle one page of events while catching up to position `goal`."""
+        """Replay one page of events, and advance the source's position.
+
+        Raises RebuildFailed if the feed ends before reaching the target position (`goal`).
+        """
         source.check(page)
         if not page.entries:
             raise RebuildFailed(
@@ -167,7 +171,7 @@ class RebuildJob:
             model.finish(rebuild, "done")
 
     def _check_dead_letters(self, session: Session, shadow: ShadowDatabase) -> None:
-        """Raise RebuildFailed if replaying failed for an event that the live service handled."""
+        """Raise RebuildFailed if the replay failed on an event that the live service handled."""
         with shadow.database.read_only() as rebuilt:
             letters = rebuilt.scalars(select(DeadLetter).execution_options(yield_per=BATCH_SIZE))
             for batch in letters.partitions():

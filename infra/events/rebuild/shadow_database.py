@@ -42,9 +42,9 @@ class ShadowDatabase:
             self._drop_all(self._name)
 
     def replace_live_tables(self, session: Session, models: Sequence[type[Base]]) -> None:
-        """Copy the rebuilt tables of `models` over the live ones, writing only changed rows.
+        """Replace the contents of the live tables with the rebuilt rows.
 
-        `session` is a transaction on the live database.
+        Only rows that differ are written. `session` is a transaction on the live database.
         """
         if self._live.is_sqlite:
             connection = session.connection()

@@ -10,8 +10,9 @@ from infra.database import Base, Instant
 class ConsultationLink(Base):
     """A link that lets one member answer a consultation.
 
-    Only the hash of its key is stored. `member_id` is None after the member is erased or merged.
-    The campaign service rejects answers from members who have left.
+    Only the hash of the link's key is stored. `member_id` is cleared when the member is erased or
+    merged. If the member leaves the party, the link remains, but the campaign service rejects the
+    answer.
     """
 
     __tablename__ = "consultation_link"

@@ -18,12 +18,13 @@ REFUSALS = {
 
 
 class Link(Replayable):
-    """An invitation link that grants a role in a unit, with an expiry and a device limit.
+    """An invitation link that grants a role in a unit.
 
-    Only the hash of the link's key is stored. `opened` counts the devices that have used the link.
+    Only the hash of the link's key is stored. `devices` is the maximum number of devices, and
+    `opened` counts those that have used the link.
 
-    `assignment_id` ties an officer's link to their officer post, and the link stops working when
-    the post ends. `activity_id` gives volunteers access to that activity's areas.
+    `assignment_id` identifies the officer post of an officer link. The link stops working when that
+    post ends. `activity_id` gives volunteers access to that activity's areas.
 
     `creator` is the subject of the token that created the link. `creator_session_id` is the
     creator's device session, if any.

@@ -47,8 +47,8 @@ class LinkRoutes(Service):
     def revoke_link(self, link_id: UUID, body: schemas.RevokeRequest) -> schemas.LinkResponse:
         """Revoke a link and sign out the devices that used it.
 
-        Officer links created from those devices are also revoked. Volunteer links created from them
-        only expire, so that volunteers can still send queued reports.
+        Links created from those devices also stop working. Officer links are revoked. Volunteer
+        links are set to expire now, which still lets volunteers send queued reports.
         """
         with self.database.transaction() as session:
             check_caller(session, self.caller)

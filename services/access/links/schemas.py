@@ -17,8 +17,8 @@ class LinkRequest:
 
     Volunteer links last at most 90 days, and other links at most a year.
 
-    An officer link needs the officer's role assignment in `assignment_id`. The link stops working
-    when that assignment ends or the creator's own link ends.
+    For an officer link, `assignment_id` must identify the officer's role assignment. The new link
+    stops working when that assignment ends. It also stops working when the creator's own link ends.
 
     `activity_id` gives volunteers access to that activity's areas. `label` is a note for the people
     who manage links.
@@ -50,7 +50,10 @@ class LinkResponse(LinkRequest):
 
 @dataclass(frozen=True, kw_only=True)
 class LinksQuery(UnitPageQuery):
-    """Filters for listing links. `open` filters by whether a link still grants access."""
+    """Filters for listing links.
+
+    The `open` flag selects links by whether they still grant access.
+    """
 
     open: Annotated[bool | None, QueryFlag(load_default=None)]
 

@@ -61,9 +61,9 @@ def create_link(
 
 
 def new_request(role: str, unit: str, until: datetime, post: UUID | None = None) -> LinkRequest:
-    """Build a request for a single-device link, for the access service's own use.
+    """Build a LinkRequest for a single-device link that this service creates itself.
 
-    `post` is the id of the officer's role assignment, if any.
+    For an officer link, pass the id of the officer's role assignment as `post`.
     """
     return LinkRequest(
         id=new_id(),
@@ -78,9 +78,10 @@ def new_request(role: str, unit: str, until: datetime, post: UUID | None = None)
 
 
 def _check_post(session: Session, request: LinkRequest) -> None:
-    """Check that an officer link refers to a current officer post with its role and unit.
+    """Raise Invalid unless the request's `assignment_id` is valid for the link's role.
 
-    This makes the access end when the post ends. Other links must not refer to a post.
+    An officer link must refer to a current officer post with the same role and unit. Other links
+    must not refer to a post.
     """
     if request.role not in POSTS:
         if request.assignment_id is not None:
@@ -92,16 +93,16 @@ def _check_post(session: Session, request: LinkRequest) -> None:
 
 
 def revoke_link(session: Session, link: Link) -> None:
-    """Revoke a link, and close all links that were created from devices using it."""
+    """Revoke a link, and disable the links that its users created."""
     link.revoked_at = link.revoked_at or clock.now()
     close_created_links(session, DeviceSession.link_id == link.id)
 
 
 def close_created_links(session: Session, is_creator: ColumnElement[bool]) -> None:
-    """Recursively close the links created by device sessions that match `is_creator`.
+    """Recursively disable the links that certain device sessions created.
 
-    Officer links are revoked. Volunteer links only expire, so that volunteers can still send queued
-    reports.
+    `is_creator` is the SQL condition that selects the sessions. Officer links are revoked.
+    Volunteer links are set to expire now, which still lets volunteers send queued reports.
     """
     is_created = Link.creator_session_id.in_(select(DeviceSession.id).where(is_creator))
     now = clock.now()

@@ -58,8 +58,8 @@ class SignInFailed(Exception):
 class IdentityProvider:
     """A client for the OpenID Connect provider.
 
-    Its methods raise SignInFailed with `unavailable` if a request fails, or with `refused` if
-    validation fails.
+    Its methods raise SignInFailed on any failure. The error's `problem` is "unavailable" if an HTTP
+    request fails, and "refused" if validation fails.
     """
 
     def __init__(self, client: OpenIdClient, public_address: str) -> None:

@@ -124,8 +124,8 @@ def _find(session: Session, secret: str | None, *, lock: bool = False) -> SignIn
 def withdraw_members(session: Session, member_ids: Collection[UUID]) -> None:
     """Revoke the links and delete the sign-ins of merged or erased members.
 
-    A merge does not transfer access, because the surviving member may have left the party or belong
-    to another unit.
+    After a merge, the surviving member does not inherit the links. That member may have left the
+    party, or may belong to another unit.
     """
     session.execute(delete(SignIn).where(SignIn.member_id.in_(member_ids)))
     posts = select(Post.assignment_id).where(Post.member_id.in_(member_ids))

@@ -95,7 +95,8 @@ class SessionRoutes(Service):
     def revoke_session(self, session_id: UUID, body: schemas.EmptyRequest) -> schemas.EmptyRequest:
         """Revoke a device's access.
 
-        This also signs out the browsers that used its codes, and closes the links that it created.
+        Browsers that share the device's session through a code are signed out too. Links created
+        from the device stop working.
         """
         with self.database.transaction() as session:
             use_cases.check_caller(session, self.caller)

@@ -60,8 +60,8 @@ class SessionResponse:
 class TokenResponse(SessionResponse):
     """A ten-minute token and the server's current time.
 
-    If `ended` is true, the session has expired. The token can then only send reports made before it
-    expired.
+    If `ended` is true, the session has expired. The token then only allows sending reports that
+    were made before the session expired.
     """
 
     token: Annotated[str, Text(high=8000)]

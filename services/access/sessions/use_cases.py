@@ -35,10 +35,10 @@ WITHDRAWN = "The access of this device was withdrawn. Ask for a new link."
 
 
 def open_session(session: Session, key: str, device_id: UUID) -> tuple[DeviceSession, Link, str]:
-    """Start a session on a device, using a link's key or a code.
+    """Start a session on a device, using a link's key or a code from another device.
 
-    Returns the session, its link and the cookie secret. Repeating the call on the same device
-    returns the same session with a new secret, because the device may have lost its cookie.
+    Returns the device session, the link and the secret for the session cookie. If the device
+    already has a session for the link, that session is reused with a new secret.
     """
     if len(key) == LENGTH:
         code = use_code(session, key, device_id)
@@ -67,9 +67,10 @@ def open_session(session: Session, key: str, device_id: UUID) -> tuple[DeviceSes
 
 
 def _check_browsers(session: Session, link: Link, subject: str) -> None:
-    """Raise Conflict if the user's access was revoked or is open in too many browsers.
+    """Raise Conflict if the user may not sign in on one more browser with a code.
 
-    The limit stops one user from sharing access with many people through codes.
+    That is the case if the user's access was revoked, or if MAX_BROWSERS is reached. The limit
+    stops a user from sharing access with many people.
     """
     query = select(DeviceSession).filter_by(link_id=link.id, subject=subject)
     browsers = session.scalars(query).all()
@@ -82,8 +83,8 @@ def _check_browsers(session: Session, link: Link, subject: str) -> None:
 def _subject_of(session: Session, link: Link, device_id: UUID) -> str:
     """Return the token subject for a device that opens this link.
 
-    The subject is the member id for an officer link. Otherwise it is a random id, which is reused
-    if the device opens another link.
+    For an officer link, the subject is the officer's member id. For all other links, the device
+    gets one random id and keeps using it.
     """
     if link.assignment_id is not None:
         return str(session.get_one(Post, link.assignment_id).member_id)
@@ -130,8 +131,8 @@ def get_session(session: Session, secret: str | None) -> tuple[DeviceSession, Li
 def check_caller(session: Session, caller: Caller, *, lock: bool = False) -> None:
     """Raise Forbidden if the caller's device session has expired or been revoked.
 
-    Pass `lock=True` when creating a link. A concurrent revocation then waits for the commit, and
-    closes the new link too.
+    Pass `lock=True` when the caller is creating a link. A concurrent revocation of the session then
+    waits for this transaction, and so also disables the new link.
     """
     if caller.session is None:
         return
@@ -173,9 +174,11 @@ def list_devices(session: Session, tree: Tree, query: DevicesQuery) -> Page[Devi
 def revoke_device(session: Session, device: DeviceSession, link: Link) -> None:
     """Revoke a device's access.
 
-    This also signs out the browsers that used its codes, and closes the links that it created.
+    Browsers that share the device's session through a code are signed out too. Links created from
+    the device are disabled.
 
-    `link` stops accepting new devices, so that the user cannot reopen it with a new device id.
+    The link that the device signed in with stops accepting new devices. Otherwise the user could
+    sign in again with a new device id.
     """
     is_same = (DeviceSession.link_id == link.id) & (DeviceSession.subject == device.subject)
     browsers = update(DeviceSession).where(is_same, DeviceSession.revoked_at.is_(None))
@@ -187,7 +190,7 @@ def revoke_device(session: Session, device: DeviceSession, link: Link) -> None:
 def close_session(session: Session, secret: str | None) -> None:
     """Invalidate the session cookie.
 
-    The session row is kept because the access log refers to its subject.
+    The session row is kept, because the access log refers to the session's `subject`.
     """
     if secret is not None:
         device = update(DeviceSession).where(DeviceSession.digest == digest(secret))

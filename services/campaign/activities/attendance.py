@@ -85,7 +85,7 @@ def erase_attendance(session: Session, member_ids: Collection[UUID]) -> None:
 def reassign_attendance(session: Session, member_id: UUID, into_id: UUID) -> None:
     """Move a merged member's attendance to the surviving member, `into_id`.
 
-    If both attended the same activity, they now count as one attendee.
+    If both members attended the same activity, its attendee count decreases by one.
     """
     is_theirs = Attendance.member_id == member_id
     of_other = select(Attendance.activity_id).where(Attendance.member_id == into_id)

@@ -18,10 +18,10 @@ class ConferenceYear(Base):
 
 
 def reserve_conference_year(session: Session, activity_id: UUID, held_on: date | None) -> None:
-    """Reserve the year of `held_on` for a conference, replacing any earlier reservation.
+    """Reserve a calendar year for a conference, and release its previous year.
 
-    If `held_on` is None, the reservation is removed. Raises Conflict if another conference has
-    reserved that year.
+    The year is taken from the date `held_on`. If `held_on` is None, no new year is reserved. Raises
+    Conflict if another conference has reserved that year.
     """
     query = select(ConferenceYear.year).where(ConferenceYear.activity_id == activity_id)
     reserved_year = session.scalar(query)

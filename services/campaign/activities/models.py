@@ -27,14 +27,15 @@ class Activity(Replayable):
     """An activity organised by a unit.
 
     `held_on` is the start date in Stockholm, unless the attendance report gives another date.
-    `members` and `guests` count attendees, and `signatures` counts the signatures on a petition.
+    `members` and `guests` are attendee counts. `signatures` is the number of petition signatures.
+
     `entry_id` links the activity to an entry in the yearly plan.
 
-    `areas` lists the areas to assign to volunteers at a door-knocking activity. Visits in those
-    areas count towards the campaign `campaign_id`.
+    For door-knocking, `areas` lists the areas to assign to volunteers. `campaign_id` is the
+    campaign that the visits count towards.
 
-    `version` increases with each change. `grade`, `worked` and `improve` hold the unit's
-    evaluation. `digest` is a hash of the create request, used to detect replays.
+    The fields `grade`, `worked` and `improve` hold the unit's evaluation. `version` increases with
+    each change. `digest` is a hash of the create request, used to detect replays.
     """
 
     __tablename__ = "activity"
@@ -117,13 +118,15 @@ class ActivityKind(Base):
 class Signup(Replayable):
     """A member's or prospect's sign-up for an activity.
 
-    `number` is the position in the sign-up order, starting at 1.
+    `number` is the position in the sign-up order, starting at 1. Erasing a member clears
+    `member_id` but keeps the row.
 
-    The activity's participant limit ignores `remote` sign-ups for hybrid activities. It also
-    ignores `public` sign-ups, so that anonymous visitors cannot fill an activity.
+    `public` marks a sign-up made on the public page. These do not count towards the participant
+    limit, so anonymous visitors cannot fill an activity. Remote sign-ups for a hybrid activity do
+    not count either.
 
-    Erasing a member clears `member_id` but keeps the row. `cancelled_by_leave` means that the
-    member left the party. The sign-up is restored if that departure is voided.
+    `cancelled_by_leave` marks a sign-up that was cancelled because the member left the party. The
+    sign-up is restored if that departure is voided.
     """
 
     __tablename__ = "signup"

@@ -46,8 +46,8 @@ EXPORT_COLUMNS = (
 def get_activity(session: Session, activity_id: UUID, *, lock: bool = False) -> Activity:
     """Return the activity.
 
-    With `lock`, other updates to the activity and member merges block until this transaction
-    commits.
+    If `lock` is true, the activity's row is locked until the transaction ends. Member merges are
+    blocked for the same time.
     """
     if lock:
         lock_merges(session)

@@ -82,7 +82,7 @@ class ActivityRoutes(Service):
     def show_activity(self, activity_id: UUID) -> Activity:
         """Show an activity.
 
-        Open activities that have not been held yet are visible to all units.
+        An activity that is open to the public is visible to all units until it has been held.
         """
         with self.database.read_only() as session:
             activity = queries.get_activity(session, activity_id)
@@ -166,7 +166,8 @@ class ActivityRoutes(Service):
     def sign_up(self, activity_id: UUID, body: signup_schemas.SignupRequest) -> Created[Signup]:
         """Sign up a member or a prospect. If the activity is full, they join the waiting list.
 
-        Callers can also sign up members of their own units for another unit's open activity.
+        If the activity is open to the public, callers from other units can also sign up their own
+        members.
         """
         with self.database.transaction() as session:
             activity = queries.get_activity(session, activity_id, lock=True)

@@ -134,8 +134,8 @@ class Organiser:
 class OpenActivity:
     """The public details of an open activity. The meeting link is only given on sign-up.
 
-    `organiser` is the unit that organises the activity. It is null if that is the queried unit or a
-    unit below it.
+    `organiser` is the unit that organises the activity. The field is null for activities of the
+    queried unit and the units below it.
     """
 
     id: Annotated[UUID, Id()]
@@ -195,9 +195,9 @@ class ActivityCancelRequest:
 class AttendanceRequest:
     """The attendance to record for an activity.
 
-    `members` and `prospects` are added to the attendees already recorded. `guests` replaces the
-    previous guest count and includes the prospects. `signatures` is the number of people who signed
-    a petition.
+    The people listed in `members` and `prospects` are added to the attendees already recorded.
+    `guests` is the total number of guests, including prospects, and replaces the previous number.
+    `signatures` is the number of people who signed a petition.
     """
 
     members: Annotated[list[UUID], Items(Id(), MAX_MEMBERS, load_default=list)]

@@ -63,7 +63,8 @@ def sign_up_prospect(
 ) -> None:
     """Sign up a prospect who registered for an activity on the public page.
 
-    The page is unauthenticated and accepts any ids, so invalid sign-ups are ignored.
+    Invalid sign-ups are silently ignored. They are expected, because anyone can submit any ids on
+    that page.
     """
     if is_erased(session, prospect_id) or session.get(Activity, activity_id) is None:
         return

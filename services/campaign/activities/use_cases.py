@@ -65,7 +65,7 @@ def plan_activity(session: Session, tree: Tree, request: ActivityRequest) -> tup
 def change_activity(
     session: Session, tree: Tree, activity: Activity, request: ActivityChange
 ) -> None:
-    """Update a planned activity, which the caller must have locked.
+    """Update a planned activity. The caller must hold the activity's row lock.
 
     Participants who have already signed up keep their seats.
     """
@@ -187,7 +187,10 @@ def cancel_activity(session: Session, activity: Activity, reason: str) -> None:
 
 
 def publish_activity(session: Session, activity: Activity) -> None:
-    """Increment the version of a locked activity and publish its event."""
+    """Increment the activity's version and publish an event with its current state.
+
+    The caller must hold the activity's row lock.
+    """
     activity.version += 1
     append_event(session, activity)
 

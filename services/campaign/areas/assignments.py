@@ -41,10 +41,10 @@ def assign_area(
     activity_id: UUID | None = None,
     campaign_id: UUID | None = None,
 ) -> tuple[AreaAssignment, bool]:
-    """Assign an area to a volunteer. Raises Conflict if the area is already assigned.
+    """Assign an area to a volunteer. Return the assignment and whether it is new.
 
-    The caller must have locked the area. If `campaign_id` is given, it overrides the area's own
-    campaign.
+    Raises Conflict if the area is already assigned. If `campaign_id` is given, it overrides the
+    area's own campaign. The caller must hold the area's row lock.
     """
     assigned_at = (request.assigned_at or clock.now()).astimezone(UTC)
     assignment = AreaAssignment(
@@ -75,7 +75,7 @@ def assign_area(
 
 
 def _unless_over(session: Session, campaign_id: UUID | None, instant: datetime) -> UUID | None:
-    """Return the campaign id, or None if the campaign has ended by `instant`."""
+    """Return the campaign id, or None if the campaign had ended by the given time."""
     campaign = session.get(Campaign, campaign_id) if campaign_id else None
     return None if campaign is None or campaign.is_over(clock.day_of(instant)) else campaign.id
 
@@ -105,7 +105,10 @@ def _prepare(
     assignment: AreaAssignment,
     backdated_to: datetime | None,
 ) -> None:
-    """Validate a new assignment, and end the area's previous one if it has expired."""
+    """Validate a new assignment.
+
+    If the area's previous assignment has expired, it is marked as ended.
+    """
     check_assignment(tree, assignment.unit, backdated_to, assignment.until)
     if HEX_ID.match(assignment.assignee) and has_left(session, UUID(assignment.assignee)):
         raise invalid("assignee", "The member has left the party. Choose another volunteer.")
@@ -139,10 +142,10 @@ def _check_free_since(session: Session, area_id: UUID, instant: datetime) -> Non
 def release_area(
     session: Session, area: Area, request: ReleaseRequest
 ) -> tuple[AreaAssignment, bool]:
-    """End an assignment early. Return the assignment and whether it was still active.
+    """End an area's assignment early. The caller must hold the area's row lock.
 
-    The caller must have locked the area. Without `assignment_id`, the area's latest assignment is
-    released.
+    If the request has no `assignment_id`, the area's latest assignment is released. Returns the
+    assignment and a flag that is False if it had already been released.
     """
     now = clock.now()
     assignment = _find_assignment(session, area.id, request.assignment_id)
@@ -178,9 +181,10 @@ def end_assignments(
     reason: str,
     ended_at: datetime | None = None,
 ) -> None:
-    """End the locked assignments and publish AreaReleased for each.
+    """End the assignments and publish AreaReleased for each.
 
-    `ended_at` defaults to each assignment's `until`.
+    If `ended_at` is None, each assignment ends at its expiry time. The caller must hold the row
+    locks.
     """
     events = []
     for assignment in assignments:

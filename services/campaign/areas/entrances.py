@@ -31,7 +31,11 @@ def door_references(entrances: Sequence[Entrance]) -> list[str]:
 
 
 def count_households(entrances: Sequence[Entrance], households: int | None) -> int:
-    """Return `households`, or the number of doors in the entrances if it is None."""
+    """Return the number of households in an area.
+
+    The number defaults to the number of doors in the entrances. Raises Invalid if the `households`
+    argument is smaller than that, or if there are too many doors.
+    """
     doors = sum(entrance.floors * entrance.doors for entrance in entrances)
     if doors > MAX_HOUSEHOLDS:
         message = f"Have {doors:,} doors. Create several areas of at most {MAX_HOUSEHOLDS:,}."
@@ -43,7 +47,10 @@ def count_households(entrances: Sequence[Entrance], households: int | None) -> i
 
 
 def add_doors(session: Session, area: Area, entrances: Sequence[Entrance]) -> None:
-    """Create a household for each door of the entrances. The area must be locked."""
+    """Create a household for each door of the entrances.
+
+    The caller must hold the area's row lock.
+    """
     summary = AreaSummary(area.id, area.unit, area.households, area.round)
     add_households(session, summary, door_references(entrances))
 
@@ -51,9 +58,10 @@ def add_doors(session: Session, area: Area, entrances: Sequence[Entrance]) -> No
 def change_entrances(
     session: Session, area: Area, entrances: Sequence[Entrance], households: int | None
 ) -> None:
-    """Replace the entrances of a locked area.
+    """Replace an area's entrances. The caller must hold the area's row lock.
 
-    Raises Conflict if the doors would change and the area is assigned or already has visits.
+    The doors can change only while the area is unassigned and has no visits. Otherwise, changing
+    them raises Conflict.
     """
     stored = [Entrance(**entrance) for entrance in area.entrances]
     if door_references(entrances) != door_references(stored):

@@ -1,7 +1,7 @@
 """Ends expired area assignments, and publishes reminders before they expire.
 
-An area becomes free as soon as its assignment's `until` time passes (see `queries.is_active`). The
-expiry job runs slightly later, and only records and publishes the expiry.
+An area is free as soon as its assignment expires (see `queries.is_active`). The expiry job runs
+slightly later, and only records the expiry and publishes the event.
 """
 
 from datetime import datetime

@@ -28,7 +28,8 @@ class HouseholdsRequest:
 class HouseholdsResponse:
     """The state of an area's household list.
 
-    `listed` is the number of households on the list, and `households` is the area's total.
+    `listed` is the number of households added to the list so far. `households` is the total number
+    of households in the area.
     """
 
     area_id: Annotated[UUID, Id()]

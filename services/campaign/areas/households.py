@@ -54,9 +54,10 @@ AREA_SUMMARIES = (
 def area_summaries(
     session: Session, area_ids: Collection[UUID], *, lock: bool = False
 ) -> dict[UUID, AreaSummary]:
-    """Return the areas by id.
+    """Return a summary of each area, by area id.
 
-    With `lock`, visits to these areas and member merges are blocked until the commit.
+    If `lock` is true, the area rows are locked until the transaction ends. This blocks new visits
+    in those areas. Member merges are blocked for the same time.
     """
     if lock:
         lock_merges(session)

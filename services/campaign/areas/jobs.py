@@ -4,7 +4,7 @@ from infra.service.job import job
 from services.campaign.areas import expiry
 
 BATCH_SIZE = 500
-"""The number of assignments per transaction. A small batch holds row locks briefly."""
+"""The number of assignments per transaction. Small batches keep row locks short."""
 
 
 class AreaAssignmentJobs(Service):

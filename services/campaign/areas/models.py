@@ -23,9 +23,10 @@ MAX_ROUNDS = 100
 MAX_DURATION = timedelta(days=90)
 MAX_BACKDATING = timedelta(days=7)
 REMINDER_BEFORE = timedelta(hours=24)
-"""How long before an assignment expires its reminder is sent.
+"""The reminder is sent this long before an assignment expires.
 
-If the assignment is shorter than this, the reminder is sent immediately.
+A shorter assignment gets its reminder immediately, provided that it lasts at least
+MIN_REMINDED_DURATION.
 """
 
 MIN_REMINDED_DURATION = timedelta(hours=1)
@@ -41,11 +42,11 @@ class Area(Replayable):
     """A door-knocking area of a unit.
 
     `round` is the current door-knocking round, starting at 1. `mode` sets whether volunteers report
-    each door or only totals. Visits count towards the campaign `campaign_id`.
+    each door or only totals. `campaign_id` is the campaign that the visits count towards.
 
-    `polygon` is GeoJSON, and `west`, `south`, `east` and `north` are its bounding box in degrees.
-    An area without a shape has an empty `polygon` and a bounding box outside Sweden. The
-    `exclusive` areas of a unit cannot overlap each other.
+    `polygon` is GeoJSON. `west`, `south`, `east` and `north` are the polygon's bounding box in
+    degrees. An area without a shape has an empty `polygon` and a bounding box outside Sweden. Two
+    areas of the same unit cannot overlap if both have the `exclusive` flag.
 
     `digest` is a hash of the create request, used to detect replays.
     """
@@ -73,11 +74,12 @@ class Area(Replayable):
 class AreaAssignment(Replayable):
     """The assignment of an area to one volunteer.
 
-    It lasts from `assigned_at` to `until`, unless it is released earlier. A job sets `ended_at`
-    shortly after it expires.
+    `until` is the expiry time. `ended_at` is set when the area is released early, or by a
+    background job shortly after the expiry.
 
-    `assignee` is an opaque reference. `activity_id` is the door-knocking activity where the area
-    was handed out. Visits and tallies count towards the campaign `campaign_id`.
+    `assignee` is an opaque reference to the volunteer. `activity_id` is the door-knocking activity
+    where the area was handed out. `campaign_id` is the campaign that the visits and tallies count
+    towards.
     """
 
     __tablename__ = "area_assignment"

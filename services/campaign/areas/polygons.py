@@ -21,8 +21,8 @@ MIN_SQUARE_METRES = 1.0
 MAX_OVERLAP_METRES = 1.0
 """Overlaps narrower than this are allowed.
 
-Map projections bend long borders slightly, so a corner snapped to a border can be a few centimetres
-off.
+A corner drawn on a neighbouring area's border can be a few centimetres off, because map projections
+bend long borders slightly.
 """
 
 METRES_PER_DEGREE_OF_LATITUDE = 111_320.0
@@ -79,9 +79,10 @@ def _explain_validity(polygon: Polygon) -> str:
 
 
 def find_overlap(one: Polygon, other: Polygon) -> str | None:
-    """Return a point inside the overlap of two polygons, as `longitude, latitude`.
+    """Return a point where two polygons overlap, as the text "longitude, latitude".
 
-    Return None if there is no overlap, or it is narrower than MAX_OVERLAP_METRES.
+    Returns None if the polygons do not overlap. Overlaps narrower than MAX_OVERLAP_METRES are
+    ignored.
     """
     if not one.intersects(other):
         return None

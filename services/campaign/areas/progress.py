@@ -19,12 +19,13 @@ COUNTS = ("doors", "reached", "conversations")
 
 
 class AreaRound(Base):
-    """The totals of one round in an area: doors knocked on, doors answered, conversations.
+    """The totals of one door-knocking round in an area.
 
-    When volunteers report only totals, a door that is knocked on twice counts twice.
+    `doors` counts the doors knocked on, and `reached` counts the doors that were answered. When
+    volunteers report only totals, a door that is knocked on twice counts twice.
 
-    `outcomes_deleted` means that the per-door outcomes have been deleted. The round then accepts no
-    more visits.
+    `outcomes_deleted` is set once the per-door outcomes have been deleted. The round then accepts
+    no more visits.
     """
 
     __tablename__ = "area_round"

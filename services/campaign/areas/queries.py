@@ -66,6 +66,6 @@ def is_active(now: datetime) -> ColumnElement[bool]:
 
 
 def is_free(since: datetime) -> ColumnElement[bool]:
-    """Return the SQL condition for areas that have been unassigned since `since`."""
+    """Return the SQL condition for areas with no assignment after the given time."""
     end = func.coalesce(AreaAssignment.ended_at, AreaAssignment.until)
     return ~exists().where(AreaAssignment.area_id == Area.id, end > since)

@@ -124,7 +124,10 @@ def change_area(session: Session, tree: Tree, area: Area, request: AreaChange) -
 
 
 def begin_round(session: Session, area: Area, number: int) -> None:
-    """Begin the next round of a locked area. Raise Conflict if the area is assigned."""
+    """Begin the area's next door-knocking round.
+
+    Raises Conflict if the area is assigned. The caller must hold the area's row lock.
+    """
     if area.round == number:
         return
     if area.round != number - 1:

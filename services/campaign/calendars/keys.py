@@ -33,9 +33,9 @@ class CalendarKey(Replayable):
 def create_key(
     session: Session, tree: Tree, unit: str, key_id: UUID
 ) -> tuple[CalendarKey, str | None]:
-    """Create a calendar key, and return its row and the plaintext key.
+    """Create a calendar key. Return the stored row and the plaintext key.
 
-    If the request is repeated, the plaintext key is None, because only its hash is stored.
+    Only the key's hash is stored, so a repeated request gets None instead of the plaintext key.
     """
     tree.check_active_on(unit, clock.today(), "code")
     key = new_key()

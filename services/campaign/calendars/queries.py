@@ -13,9 +13,9 @@ from services.campaign.wheel.models import Wheel, WheelAdaptation, WheelEntry
 
 HISTORY_DAYS = 365
 MAX_ENTRIES = 500
-"""A calendar shows at most this many yearly plan entries, and this many activities.
+"""The maximum number of activities in a calendar. The oldest are left out.
 
-The oldest are left out.
+The same limit applies separately to yearly plan entries.
 """
 
 

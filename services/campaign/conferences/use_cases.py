@@ -27,8 +27,8 @@ def attend_conference(
 ) -> Activity:
     """Record that units attended a conference.
 
-    The conference is also marked as held if the caller has a party-wide token or the conference has
-    ended.
+    If the conference has ended, it is also marked as held. `by_party` means that the caller has a
+    party-wide token. The conference is then marked as held even if it has not ended.
     """
     activity = get_activity(session, activity_id, lock=True)
     if activity.kind != "conference":

@@ -55,8 +55,8 @@ class OptionCount:
 class ConsultationClosed(CampaignFact, subject="consultation/{consultation_id}"):
     """A consultation has closed. `results` covers the whole party and each district.
 
-    Units with fewer than 5 answers are left out. If subtraction would reveal such a unit's results,
-    the next smallest unit is also left out.
+    Units with fewer than 5 answers are left out. If their results could be worked out from the
+    party's totals, the smallest remaining unit is left out too.
     """
 
     consultation_id: UUID

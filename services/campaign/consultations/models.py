@@ -22,11 +22,12 @@ The option counts are None if small-cell suppression hides the unit's results.
 class Consultation(Replayable):
     """A multiple-choice question to members.
 
-    `unit` asks the question. Members of `units` and their descendants can answer from `opens_at` to
-    `closes_at`.
+    `unit` is the unit that asks the question. `units` lists the units whose members can answer, and
+    implies their descendants.
 
-    A background job publishes the opening and closing events, and sets `opened_at` and `closed_at`.
-    It also stores the final `results` on closing.
+    `opens_at` and `closes_at` are the scheduled times. `opened_at` and `closed_at` record when a
+    background job published the corresponding events. The job stores the final `results` when the
+    consultation closes.
 
     A withdrawn consultation has a `withdrawal_reason` and no results.
     """
@@ -70,9 +71,10 @@ class Consultation(Replayable):
         return any(tree.within(unit, asked) for asked in self.units)
 
     def concerns(self, tree: Tree, unit: str) -> bool:
-        """Return whether the consultation involves the unit, an ancestor or a descendant.
+        """Return whether the consultation is relevant to the given unit.
 
-        A unit is involved if it asks the question or is in `units`.
+        It is relevant to the unit that asks the question and to the units that are asked. It is
+        also relevant to all their ancestors and descendants.
         """
         units = {self.unit, *self.units}
         return any(tree.within(each, unit) or tree.within(unit, each) for each in units)

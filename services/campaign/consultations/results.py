@@ -57,7 +57,7 @@ def show_results(
 ) -> ResultsReply:
     """Return the results for a unit, with a breakdown by the child units that were asked.
 
-    Until the consultation closes, only the total numbers of answers are shown.
+    The counts per option are hidden until the consultation closes.
     """
     nodes = [tree.check_known(unit)]
     for code in tree.children(unit):
@@ -85,7 +85,7 @@ def show_results(
 
 
 def _count_by_unit(session: Session, tree: Tree, consultation: Consultation) -> Counter[str]:
-    """Count the answers per unit, including descendants. An index covers this query."""
+    """Count the answers per unit. Each unit's count includes its descendants."""
     query = select(Answer.unit, func.count()).where(Answer.consultation_id == consultation.id)
     totals: Counter[str] = Counter()
     for unit, count in session.execute(query.group_by(Answer.unit)):

@@ -71,10 +71,13 @@ class ConsultationAnswerReply(ConsultationAnswerRequest):
 
 @dataclass(frozen=True, kw_only=True)
 class QuestionReply:
-    """A consultation as a member sees it. `unit_name` names the unit that asks the question.
+    """A consultation as a member sees it.
 
-    `answers` and `counts` are the results across all consulted members. Both are null until the
-    results are published. With fewer than 5 answers, each count stays null.
+    `unit_name` is the name of the unit that asks the question.
+
+    `answers` is the total number of answers, and `counts` holds the number for each option. Both
+    are null until the results are published. If there are fewer than 5 answers, every item in
+    `counts` is null.
     """
 
     question: Annotated[str, Text(high=MAX_QUESTION_LENGTH)]
@@ -98,9 +101,9 @@ class ConsultationsQuery(UnitPageQuery):
 class UnitResult:
     """One unit's results. `counts` holds the number of answers for each option.
 
-    The counts are null until the consultation closes. They stay null for units with fewer than 5
-    answers. If subtraction would reveal such a unit's counts, the next smallest unit's counts are
-    also null.
+    The counts are null until the consultation closes. They stay null for a unit with fewer than 5
+    answers. If those hidden counts could be worked out from the parent unit's totals, the counts of
+    the smallest remaining unit are null too.
     """
 
     unit: Annotated[str, Code()]

@@ -7,12 +7,13 @@ from infra.security.cell_suppression import MIN_PEOPLE
 
 
 def units_to_show(tree: Tree, answers: Mapping[str, int]) -> set[str]:
-    """Return the units that have enough answers (MIN_PEOPLE) to show their results.
+    """Return the units whose results can be shown without exposing a small group.
 
-    `answers` maps each unit to its number of answers, including descendants.
+    `answers` maps each unit to its number of answers, including descendants. A unit with fewer than
+    MIN_PEOPLE answers is hidden.
 
-    A reader could subtract the child units' results from their parent's. If that would expose a
-    small group, the smallest visible child is suppressed too.
+    Subtracting the visible children's results from their parent's results reveals the remaining
+    answers. If fewer than MIN_PEOPLE answers remain, the smallest visible child is hidden too.
     """
     large = {unit for unit, count in answers.items() if count >= MIN_PEOPLE}
     shown = set()

@@ -74,14 +74,20 @@ def _prepare(tree: Tree, consultation: Consultation) -> None:
 
 
 def publish_opened(session: Session, consultation: Consultation) -> None:
-    """Publish ConsultationOpened, unless it was already published. The row must be locked."""
+    """Publish ConsultationOpened, unless it was already published.
+
+    The caller must hold the consultation's row lock.
+    """
     if consultation.opened_at is None:
         consultation.opened_at = clock.now()
         outbox.append(session, ConsultationOpened(consultation.id, consultation.unit))
 
 
 def withdraw_consultation(session: Session, consultation: Consultation, reason: str) -> None:
-    """Withdraw a locked consultation and delete its answers."""
+    """Withdraw a consultation and delete its answers.
+
+    The caller must hold the consultation's row lock.
+    """
     if consultation.withdraw(reason):
         session.execute(delete(Answer).where(Answer.consultation_id == consultation.id))
         outbox.append(session, ConsultationWithdrawn(consultation.id, consultation.unit))
@@ -94,10 +100,12 @@ def answer_consultation(
     request: ConsultationAnswerRequest,
     member_id: UUID,
 ) -> tuple[Answer, bool]:
-    """Store a member's answer under their current unit. A member can answer only once.
+    """Store a member's answer, and return the answer and whether it is new.
 
-    The answer's id is derived from both the request id and the caller. Another caller therefore
-    cannot replay the request to learn the answer.
+    A member can answer only once. The answer counts towards the member's current unit.
+
+    The answer's id depends on the caller as well as on the request id. Someone else who sends the
+    same request id therefore learns nothing about the stored answer.
     """
     consultation = _lock_open(session, consultation_id)
     current_id = resolve_known_members(session, {"member_id": member_id})[member_id]
@@ -126,7 +134,10 @@ def answer_consultation(
 
 
 def _lock_open(session: Session, consultation_id: UUID) -> Consultation:
-    """Return the consultation with a shared lock, which stops it from closing concurrently."""
+    """Take a shared lock on the consultation's row, and return the consultation.
+
+    The consultation cannot be closed until this transaction ends.
+    """
     consultation = get_row(session, Consultation, consultation_id)
     if consultation.status == "open" and consultation.opened_at is None:
         # ConsultationOpened must be published before the first answer, even if the job is late.
@@ -160,8 +171,9 @@ def erase_respondents(session: Session, member_ids: Collection[UUID]) -> None:
 def reassign_answers(session: Session, member_id: UUID, into_id: UUID) -> None:
     """Move a merged member's answers to the surviving member, `into_id`.
 
-    If both answered the same open consultation, the merged member's answer is deleted. In a closed
-    consultation it is anonymised instead, because the results are already published.
+    If both members answered the same consultation, the merged member's answer is a duplicate. In an
+    open consultation, the duplicate is deleted. In a closed one it is only anonymised, because the
+    results are already published.
     """
     is_theirs = Answer.member_id == member_id
     answered = select(Answer.consultation_id).where(is_theirs)

@@ -18,12 +18,13 @@ from services.campaign.conversations.models import Conversation
 def list_inactive_branches(
     session: Session, tree: Tree, campaign: Campaign, unit: str, days: int
 ) -> list[SilentResponse]:
-    """Return a unit's branches that had no conversation in the last `days` days.
+    """Return a unit's open branches that have had no recent conversation in the campaign.
 
-    Closed branches are left out. The branch that has been inactive longest comes first.
+    `days` is the minimum number of days without a conversation. For a campaign that has ended, days
+    are counted only up to its last day.
 
-    Inactivity runs from the last conversation, or the campaign's start, until today or the
-    campaign's end.
+    Branches with no conversations at all count from the campaign's start. The branch that has been
+    inactive longest comes first.
     """
     check_unit_in_campaign(tree, campaign, unit)
     today = min(clock.today(), campaign.last_day or date.max)

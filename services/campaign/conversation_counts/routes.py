@@ -20,7 +20,7 @@ class ConversationCountRoutes(Service):
     def list_topic_months(self, query: schemas.TopicMonthsQuery) -> Page[Any]:
         """List the number of conversations by topic and month.
 
-        Reports that are logged or voided today change the counts tomorrow.
+        Reports that are logged or voided today do not affect the counts until tomorrow.
         """
         return self.list_page(list_topic_months, query)
 

@@ -17,10 +17,11 @@ from services.campaign.conversations.models import Conversation, TopicCount
 def list_topic_months(session: Session, tree: Tree, query: TopicMonthsQuery) -> Page[Any]:
     """Return conversation counts by topic and month for a unit and the units below it.
 
-    Rows are sorted by topic. Reports logged or voided today take effect tomorrow.
+    Rows are sorted by topic. Reports logged or voided today do not affect the counts until
+    tomorrow.
 
-    Reports are counted in groups, and a group is subtracted only when all its reports are voided.
-    Subtracting a single visit would reveal that household's topics.
+    Topics are counted per group of reports (see `TopicCount`). A voided report still counts until
+    its whole group is voided. Otherwise the drop in the counts would reveal one household's topics.
     """
     today = clock.today()
     midnight = datetime.combine(today, time(), clock.STOCKHOLM).astimezone(UTC)

@@ -17,17 +17,18 @@ REQUEST_FIELDS = ("unit", "arena", "held_on", "count", "campaign_id", "topics", 
 
 
 class Conversation(Replayable):
-    """A report of `count` conversations with anonymous voters, in one unit on one day.
+    """A report of one or more conversations with anonymous voters, in one unit on one day.
 
-    `logged_by` is an opaque reference to the volunteer. `logger_changed` is set if a merge or an
-    erasure changed that reference. `corrects` is the id of the voided report that this one
+    `logged_by` is an opaque reference to the volunteer. `logger_changed` is set if a member merge
+    or erasure changed that reference. `corrects` is the id of the voided report that this one
     replaces.
 
     For door-knocking, `door_report_id` is the visit or tally that created the report. `area_id` and
-    `round` give its area and round.
+    `round` are copied from that visit or tally.
 
-    `topics` is stored only to detect replays. It is never shown, and is empty for reports from an
-    area. Topics are counted in `TopicCount`, under `topic_group`.
+    The `topics` column is used only to detect replays and is never shown. It is empty for reports
+    from an area. Topic statistics are stored in `TopicCount`, and `topic_group` refers to this
+    report's group there.
     """
 
     __tablename__ = "conversation"

@@ -118,7 +118,10 @@ def dropped_topics(request: ConversationRequest, stored: Conversation) -> list[s
 def dropped_by_id(
     requests: Iterable[ConversationRequest], outcomes: Iterable[Outcome[Conversation]]
 ) -> dict[UUID, list[str]]:
-    """Return the dropped topics by report id, for stored reports that have any."""
+    """Map each report id to the report's topics that were not counted.
+
+    Rejected reports are left out, as are reports whose topics were all counted.
+    """
     dropped = {}
     for request, outcome in zip(requests, outcomes, strict=True):
         if outcome.thing is not None and (topics := dropped_topics(request, outcome.thing)):

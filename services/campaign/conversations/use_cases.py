@@ -49,7 +49,10 @@ def log_conversations(
     corrects: UUID | None = None,
     check_limits: Callable[[ConversationRequest], None] = lambda _: None,
 ) -> list[Outcome[Conversation]]:
-    """Log a batch of reports. For a correction, `corrects` is the voided report's id."""
+    """Log a batch of reports.
+
+    When logging a correction, pass the id of the voided report as `corrects`.
+    """
     batch = _ReportBatch(session, tree, reports, corrects)
 
     def check(report: ConversationRequest) -> None:
@@ -149,10 +152,10 @@ class _ReportBatch:
 def _changed_references(
     session: Session, references: Collection[str | None]
 ) -> dict[str | None, str | None]:
-    """Return replacements for volunteer references to merged or erased members.
+    """Map each outdated volunteer reference to its replacement.
 
-    A merged member maps to their current id, and an erased member to None. Phones can keep sending
-    an outdated id for a long time.
+    Phones can keep sending the id of a merged or erased member for a long time. A merged member's
+    id maps to the surviving member's id. An erased member's id maps to None.
 
     Merges and erasures are blocked until this transaction commits.
     """
@@ -170,7 +173,7 @@ def _changed_references(
 
 
 def allowed_topics(known: Set[str], campaign: Campaign | None, topics: list[str]) -> list[str]:
-    """Filter `topics` down to the `known` ones.
+    """Return the topics that are on the party's topic list, which is passed as `known`.
 
     If the campaign has its own topic list, a topic must also be on that list.
     """
@@ -181,7 +184,8 @@ def allowed_topics(known: Set[str], campaign: Campaign | None, topics: list[str]
 def count_reports(session: Session, reports: Collection[Conversation], sign: int) -> None:
     """Add the reports to the campaign and area totals, or subtract them if `sign` is -1.
 
-    A volunteer's report for a past week also marks that week for recounting.
+    If a report names a volunteer and belongs to a past week, a `LateReport` row is added. That row
+    marks the week's statistics as out of date.
     """
     sums: Counter[tuple[UUID, str, str]] = Counter()
     for report in reports:

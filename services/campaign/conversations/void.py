@@ -28,9 +28,9 @@ def void_conversation(
 
 
 def void_door_reports(session: Session, report_ids: Collection[UUID], reason: str | None) -> None:
-    """Void the conversations that these visits and tallies created.
+    """Void the conversations that were created from the given visits and tallies.
 
-    The caller must have locked their areas.
+    The caller must hold the row locks of the affected areas.
     """
     query = select(Conversation).where(
         Conversation.door_report_id.in_(report_ids), Conversation.voided_at.is_(None)

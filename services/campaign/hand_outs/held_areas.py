@@ -16,9 +16,9 @@ from services.campaign.hand_outs.schemas import HeldAreaResponse, HeldCampaign
 from services.campaign.topics.models import Topic
 
 MAX_DOORS = 200
-"""The maximum number of doors listed for an area where only totals are reported.
+"""The maximum number of doors listed for an area in `tally` mode.
 
-No volunteer visits this many in one evening.
+No volunteer visits this many doors in one evening.
 """
 
 

@@ -62,8 +62,8 @@ def _lock_next_area(
 ) -> Area:
     """Lock and return the next free area. Raises Conflict if there is none.
 
-    The area with the lowest round number is chosen. Ties go to areas not yet assigned in that
-    round, and then to the oldest area.
+    Areas in an earlier door-knocking round come first. Within a round, areas that have not been
+    assigned yet come first. Remaining ties go to the area that was created first.
     """
     in_round = exists().where(AreaAssignment.area_id == Area.id, AreaAssignment.round == Area.round)
     is_done = in_round.where(AreaAssignment.release_reason == "done")

@@ -77,10 +77,10 @@ def reassign_signups(session: Session, member_id: UUID, into_id: UUID) -> None:
 
 
 def transfer_prospect_signups(session: Session, prospect_id: UUID, member_id: UUID) -> None:
-    """Move a prospect's upcoming sign-ups to their new member id.
+    """Move a prospect's upcoming sign-ups to the member that the prospect became.
 
-    If an activity then has duplicate sign-ups, only one is kept. A sign-up that was not made on the
-    public page is preferred, and otherwise the earliest.
+    If the member then has several sign-ups for one activity, only one is kept. Sign-ups made on the
+    public page have the lowest priority. Among equals, the earliest is kept.
     """
     for activity, _ in _lock_upcoming(session, (Signup.prospect_id == prospect_id) & IS_ACTIVE):
         is_theirs = (Signup.prospect_id == prospect_id) | (Signup.member_id == member_id)
@@ -96,9 +96,10 @@ def transfer_prospect_signups(session: Session, prospect_id: UUID, member_id: UU
 def _lock_upcoming(
     session: Session, condition: ColumnElement[bool]
 ) -> Iterator[tuple[Activity, list[Signup]]]:
-    """Lock and yield each upcoming activity with its sign-ups that match `condition`.
+    """Lock each upcoming activity that has sign-ups matching the SQL condition.
 
-    An activity is upcoming if it is planned and has not ended.
+    Yields the activity and its matching sign-ups. An activity is upcoming if it is planned and has
+    not ended.
     """
     upcoming = select(Activity.id).where(
         Activity.id.in_(select(Signup.activity_id).where(condition)),

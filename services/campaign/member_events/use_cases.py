@@ -36,8 +36,9 @@ from services.campaign.members.known_members import delete_known_members
 def follow_memberships(session: Session, events: Sequence[Event]) -> None:
     """Handle events about members joining and leaving the party.
 
-    Leaving releases the member's areas and cancels their sign-ups. If the departure is voided, only
-    the sign-ups are restored. If the member rejoins, nothing is restored.
+    When a member leaves, their areas are released and their sign-ups are cancelled. If the
+    departure is later voided, the sign-ups are restored but the areas are not. A member who leaves
+    and then joins again gets neither back.
     """
     changes = store_joins_and_leaves(session, events)
     if changes.left:
@@ -52,9 +53,10 @@ def follow_memberships(session: Session, events: Sequence[Event]) -> None:
 
 
 def _follow_prospect(session: Session, prospect_id: UUID, member_id: UUID) -> None:
-    """Move a prospect's sign-ups to their member id after they join the party.
+    """Move a prospect's sign-ups to the member that the prospect became.
 
-    The event can arrive late, when the member has already left or been merged or erased.
+    The join event can arrive late. If the member has been erased since joining, the sign-ups are
+    anonymised instead. If the member has left, they are cancelled.
     """
     lock_merges(session)
     current_id = resolve_member_ids(session, [member_id])[member_id]

@@ -23,9 +23,10 @@ MERGES_LOCK_ID = 20190906
 
 
 class FormerMember(Base):
-    """A member who was merged into `into_id`, or erased if `into_id` is None.
+    """A member who was merged or erased, or a prospect who was erased.
 
-    After a merge is voided, `into_id` is the member's own id. Erased prospects are stored here too.
+    `into_id` is the surviving member's id after a merge, and None after an erasure. If the merge is
+    voided, `into_id` is set to the member's own id.
     """
 
     __tablename__ = "former_member"
@@ -46,7 +47,10 @@ def store_joins_and_leaves(session: Session, events: Sequence[Event]) -> Changes
 
 
 def has_left(session: Session, member_id: UUID) -> bool:
-    """Return whether the member has left or was erased, after resolving merged ids."""
+    """Return whether the member has left the party or was erased.
+
+    For a merged member, the surviving member is checked.
+    """
     current_id = resolve_member_ids(session, [member_id])[member_id]
     return current_id is None or bool(departed(session, MemberDeparture, [current_id]))
 
@@ -59,9 +63,10 @@ def store_erased(session: Session, member_ids: Collection[UUID]) -> None:
 
 
 def store_merge(session: Session, member_id: UUID, into_id: UUID, revision: int = 0) -> UUID | None:
-    """Store a merge, and return the surviving member's current id (None if erased).
+    """Store a merge, and return the surviving member's current id.
 
-    Merge and erasure events can arrive in any order.
+    Events can arrive out of order, so the surviving member may already be merged or erased. Returns
+    None if that member was erased.
     """
     advisory_lock(session, MERGES_LOCK_ID)
     row = {"member_id": member_id, "into_id": into_id, "revision": revision}
@@ -70,15 +75,18 @@ def store_merge(session: Session, member_id: UUID, into_id: UUID, revision: int 
 
 
 def is_erased(session: Session, member_id: UUID) -> bool:
-    """Return whether a member or prospect was erased. Blocks erasures until the commit."""
+    """Return whether a member or prospect was erased.
+
+    Takes a lock that blocks erasures until this transaction ends.
+    """
     advisory_lock(session, MERGES_LOCK_ID)
     return resolve_member_ids(session, [member_id])[member_id] is None
 
 
 def is_merge_void(session: Session, member_id: UUID, revision: int) -> bool:
-    """Return whether a later revision has voided this merge.
+    """Return whether the merge with this revision was voided by a newer event.
 
-    Takes the merge lock, so the result stays valid until the commit.
+    Takes the merge lock, so the result stays valid until this transaction ends.
     """
     advisory_lock(session, MERGES_LOCK_ID)
     member = session.get(FormerMember, member_id, populate_existing=True)
@@ -86,9 +94,9 @@ def is_merge_void(session: Session, member_id: UUID, revision: int) -> bool:
 
 
 def void_merge(session: Session, member_id: UUID, revision: int) -> None:
-    """Undo a merge, so that the member's id resolves to itself again.
+    """Undo a merge, so that the member's id no longer resolves to the surviving member.
 
-    Records that were moved to the other member are not moved back.
+    Records that were moved to the surviving member are not moved back.
     """
     advisory_lock(session, MERGES_LOCK_ID)
     member = session.get(FormerMember, member_id, populate_existing=True)

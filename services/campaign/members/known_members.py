@@ -14,9 +14,10 @@ from services.campaign.members.former_members import MemberDeparture, resolve_me
 
 
 class MemberUnit(Base):
-    """The unit that a member belongs to from the date `since`.
+    """A member's unit according to one membership event. `since` is the start date.
 
-    The member's current unit is the last row when sorted by `revision`, `since` and `event_id`.
+    A member can have several rows. When they are sorted by (`revision`, `since`, `event_id`), the
+    last row gives the current unit.
     """
 
     __tablename__ = "member_unit"

@@ -40,7 +40,10 @@ class Template(Replayable):
             raise Forbidden("The template is not shared with the unit. Ask its owner to share it.")
 
     def check_version(self, version: int | None) -> int:
-        """Return `version`, or the latest version if None. Raises Invalid if it is too high."""
+        """Return the requested version number, which defaults to the latest.
+
+        Raises Invalid if the template has no such version yet.
+        """
         if version is not None and version > self.version:
             raise invalid("version", f"The latest version of the template is {self.version}.")
         return version or self.version

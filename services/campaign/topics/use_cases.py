@@ -24,7 +24,7 @@ def list_topics(session: Session, query: Paging) -> Page[Topic]:
 
 
 def add_topics(session: Session, words: Collection[str]) -> Sequence[Topic]:
-    """Add any new topics and return the stored rows for all `words`."""
+    """Add the topics that do not exist yet. Return the rows of all the given topics."""
     now = clock.now()
     rows = [{"word": word, "added_at": now} for word in set(words)]
     new_words = insert_ignore(session, Topic, rows, "word")
@@ -46,7 +46,10 @@ def check_topics(session: Session, words: Sequence[str]) -> None:
 
 
 def check_known_topics(known: Set[str], words: Sequence[str]) -> None:
-    """Raise Invalid for words that are not in `known`, naming each as `topics.<index>`."""
+    """Raise Invalid if any of the words is not a known topic.
+
+    The error identifies each unknown word by its position, as `topics.<index>`.
+    """
     unknown = [index for index, word in enumerate(words) if word not in known]
     if unknown:
         message = "The party's list has no such topic. `GET /topics` lists them."

@@ -33,10 +33,13 @@ def assignments_of_areas(
 def assignment_at(
     assignments: Iterable[AreaAssignment], instant: datetime
 ) -> AreaAssignment | None:
-    """Return the assignment that was active at `instant`, or None.
+    """Return the assignment that was active at the given time, or None.
 
-    If there is no exact match, CLOCK_TOLERANCE is allowed at both ends. If several assignments
-    match, the latest is returned. They can overlap because of clock skew between replicas.
+    If none was active, the search is repeated with each assignment extended by CLOCK_TOLERANCE at
+    both ends.
+
+    Clock skew between replicas can make assignments overlap. In that case the latest assignment is
+    returned.
     """
     assignments = list(assignments)
     for tolerance in (timedelta(0), CLOCK_TOLERANCE):
@@ -63,7 +66,10 @@ def _end(assignment: AreaAssignment) -> datetime:
 def check_campaign_day(
     tree: Tree, assignment: AreaAssignment, campaign: Campaign | None, field: str, day: date
 ) -> None:
-    """Raise Invalid for `field` if the assignment's campaign is not open on `day`."""
+    """Raise Invalid if the assignment's campaign is not running on the given day.
+
+    `field` is the name of the request field that the error refers to.
+    """
     if campaign is None or (campaign.includes(tree, assignment.unit) and campaign.is_open(day)):
         return
     last = f" to {campaign.last_day}" if campaign.last_day else ""

@@ -15,10 +15,10 @@ from services.campaign.visits.schemas import TallyRequest, VisitRequest
 def find_dropped_topics(
     session: Session, reports: Iterable[tuple[VisitRequest | TallyRequest, Visit | Tally | None]]
 ) -> dict[UUID, list[str]]:
-    """Return the topics that were not counted, by report id.
+    """Map each report id to the report's topics that were not counted.
 
-    `reports` holds (request, stored report) pairs, where the stored report is None for a rejected
-    request. Reports without dropped topics are left out.
+    Each item in `reports` pairs a request with the stored visit or tally, or with None if the
+    request was rejected. Reports whose topics were all counted are left out of the result.
     """
     with_topics = [
         (request.topics, stored) for request, stored in reports if stored and request.topics

@@ -4,9 +4,9 @@ from infra.service.job import job
 from services.campaign.visits.retention import delete_outcomes
 
 BATCH_SIZE = 10
-"""The number of rounds whose visits are deleted per transaction.
+"""The number of door-knocking rounds whose visits are deleted in one transaction.
 
-The transaction blocks new visits in those areas.
+The batch is small because the transaction blocks new visits in the affected areas.
 """
 
 

@@ -17,7 +17,10 @@ RETENTION = timedelta(days=30)
 
 
 def delete_outcomes(session: Session, now: datetime, limit: int) -> int:
-    """Delete the visits of up to `limit` expired rounds and return the number of rounds."""
+    """Delete the visits of door-knocking rounds whose retention period has passed.
+
+    Processes at most `limit` rounds, and returns how many were processed.
+    """
     end = func.coalesce(AreaAssignment.ended_at, AreaAssignment.until)
     is_recent = exists().where(
         AreaAssignment.area_id == AreaRound.area_id,
@@ -46,9 +49,9 @@ def _delete_visits(session: Session, area_id: UUID, round_number: int) -> None:
 
 
 def closed_rounds(session: Session, area_ids: Collection[UUID]) -> set[tuple[UUID, int]]:
-    """Return the (area id, round) pairs whose visits have been deleted.
+    """Return an (area id, round) pair for each round whose visits have been deleted.
 
-    These rounds cannot accept new visits, because duplicates can no longer be detected.
+    These rounds accept no new visits, because duplicate visits could no longer be detected.
     """
     query = select(AreaRound.area_id, AreaRound.round).where(
         AreaRound.area_id.in_(area_ids), AreaRound.outcomes_deleted

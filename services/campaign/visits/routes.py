@@ -132,7 +132,7 @@ class VisitRoutes(Service):
 
     @property
     def _reporter(self) -> str | None:
-        """The volunteer's token subject, or None if the caller can report for any volunteer."""
+        """Return the caller's token subject if the caller is a volunteer, otherwise None."""
         return self.caller.subject if is_volunteer(self.caller) else None
 
     def _check(

@@ -111,8 +111,8 @@ class LoggedTallyResponse(TallyResponse):
 class DeviceVoidRequest(VoidRequest):
     """A request to void one device's reports in a unit and the units below it.
 
-    `logged_by` identifies the device. Visits and tallies are matched by the `assignee` of their
-    area assignment.
+    `logged_by` identifies the device. A visit or tally belongs to the device if the `assignee` of
+    its area assignment equals `logged_by`.
     """
 
     unit: Annotated[str, Code(required=True)]

@@ -57,7 +57,7 @@ def log_tally(
 
 
 def _prepare(session: Session, tree: Tree, area: AreaSummary, tally: Tally) -> None:
-    """Validate a new tally and link it to that day's assignment."""
+    """Validate a new tally and link it to the area's assignment for the tally's date."""
     check_not_future("on", tally.on)
     tree.check_active_on(area.unit, tally.on, "on")
     assignments = assignments_of_areas(session, [area.id]).get(area.id, [])

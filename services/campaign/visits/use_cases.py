@@ -42,10 +42,10 @@ def log_visits(
     reporter: str | None = None,
     check_limits: Callable[[VisitRequest], None] = lambda _: None,
 ) -> list[Outcome[Visit]]:
-    """Log visits, report their conversations and update the rounds' progress.
+    """Log visits, report their conversations and update each area's progress.
 
-    The caller must have locked the areas. If `reporter` is set, only that volunteer's assignments
-    are accepted.
+    The caller must hold the row locks on the areas. If `reporter` is given, a visit is accepted
+    only in an area assigned to that volunteer.
     """
     batch = _VisitBatch(session, tree, areas, requests, reporter)
 
@@ -65,7 +65,8 @@ def log_visits(
 def _is_replay(visit: Visit, request: VisitRequest) -> bool:
     """Return whether the request is a replay of the stored visit.
 
-    Topics are not compared, so that an attacker cannot discover them by replaying guesses.
+    The conversation topics are not compared. Otherwise an attacker could find out the stored topics
+    by sending guesses.
     """
     return (
         visit.household_id == household_id(request.area_id, request.household)

@@ -60,9 +60,10 @@ class Doors:
         self._visits = _valid_visits(session, ids)
 
     def visit(self, request: VisitRequest, round_number: int) -> RoundProgress:
-        """Add a visit and return the change in the round's progress.
+        """Add a visit and return the change in progress for that canvassing round.
 
-        A household counts once per round, with at most one conversation.
+        A household counts once per round. A second conversation with the household in the same
+        round raises Conflict.
         """
         key = household_id(request.area_id, request.household)
         visit = DoorVisit(round_number, request.visited_at, request.outcome)
@@ -126,5 +127,5 @@ def _count_door(visits: Iterable[DoorVisit], round_number: int) -> tuple[bool, b
 
 
 def _rank(visit: DoorVisit) -> tuple[int, bool, datetime, str]:
-    """Return the sort key for visits. The highest visit determines the household's state."""
+    """Return a visit's sort key. The visit that sorts last sets the household's state."""
     return visit.round, visit.outcome in FINAL_OUTCOMES, visit.visited_at, visit.outcome

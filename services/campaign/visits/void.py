@@ -99,7 +99,10 @@ def list_areas_of_device(session: Session, tree: Tree, request: DeviceVoidReques
 
 
 def void_in_area(session: Session, area_id: UUID, request: DeviceVoidRequest) -> Counter[str]:
-    """Void a device's visits and tallies for one area and day, and count them by kind."""
+    """Void a device's visits and tallies for one area and day.
+
+    Returns the number voided, under the keys `visits` and `tallies`.
+    """
     areas = area_summaries(session, [area_id], lock=True)
     visits = _reports_of_device(session, Visit, area_id, request)
     tallies = _reports_of_device(session, Tally, area_id, request)
@@ -126,7 +129,10 @@ def _reports_of_device(
 
 
 def void_conversations(session: Session, tree: Tree, request: DeviceVoidRequest, limit: int) -> int:
-    """Void up to `limit` of the device's remaining reports and return the number voided."""
+    """Void up to `limit` conversation reports that the device sent on the given day.
+
+    Returns the number of reports voided.
+    """
     query = select(Conversation.id).where(
         Conversation.logged_by == request.logged_by,
         Conversation.logged_at.between(*_day(request.reported_on)),

@@ -18,9 +18,9 @@ from services.campaign.volunteers.permissions import phone_session
 MAX_AREAS_HELD = 2
 MAX_AREAS_PER_DAY = 10
 MAX_HOURS_HELD = 24
-"""The maximum time that a volunteer's phone can hold an area.
+"""The maximum number of hours that an area stays assigned to a volunteer's phone.
 
-The limit is needed because this service is not notified when a link is revoked or ends early.
+The limit is needed because this service is not notified when a volunteer's sign-in link is revoked.
 """
 
 

@@ -26,7 +26,10 @@ from services.campaign.visits.schemas import TallyRequest, VisitRequest
 from services.campaign.volunteers.permissions import check_day, phone_session
 
 MAX_CONVERSATIONS_PER_DAY = 300
-"""Voided reports do not count towards this limit, unless the reason is `withdrawn`."""
+"""The daily limit on conversations reported from one phone.
+
+A report voided with the reason `withdrawn` still counts. Other voided reports do not.
+"""
 
 MAX_REPORTS_PER_DAY = 1000
 """The daily limit on reports from one phone. Each door counts as one report.
@@ -110,9 +113,9 @@ class DailyLimits:
 
 
 def _read_usage(session: Session, subject: str, day: date) -> Counter[str]:
-    """Return a phone's `conversations` and `reports` totals for a day.
+    """Return how many conversations and reports a phone has logged for a day.
 
-    Each door counts as one report.
+    Each door visited counts as one report.
     """
     is_counted = Conversation.voided_at.is_(None) | (Conversation.void_reason == "withdrawn")
     query = select(

@@ -13,7 +13,10 @@ def phone_session(caller: Caller) -> LinkSession | None:
 
 
 def check_day(caller: Caller, field: str, day: date) -> None:
-    """Raise Invalid for `field` if the phone's link was not valid on `day`."""
+    """Raise Invalid if the caller's volunteer link was not valid on the given day.
+
+    `field` is the request field to name in the error.
+    """
     if (link := phone_session(caller)) is None:
         return
     first, last = clock.day_of(link.opened_at), clock.day_of(link.until)
@@ -23,7 +26,10 @@ def check_day(caller: Caller, field: str, day: date) -> None:
 
 
 def check_reference(caller: Caller, field: str, reference: str | None) -> None:
-    """Raise Invalid for `field` if a volunteer sends an id other than their own."""
+    """Raise Invalid if the caller is a volunteer and `reference` is someone else's id.
+
+    `field` is the request field to name in the error.
+    """
     if is_volunteer(caller) and reference not in (None, caller.subject):
         raise invalid(field, "Volunteers can only name themselves. Use your token's subject.")
 

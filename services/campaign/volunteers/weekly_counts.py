@@ -23,7 +23,7 @@ COUNT_DELAY = timedelta(hours=1)
 
 
 class VolunteerCount(Base):
-    """A unit's published volunteer count for the week that starts on `week`."""
+    """A unit's published volunteer count for one week. `week` is the week's Monday."""
 
     __tablename__ = "volunteer_count"
 
@@ -34,7 +34,10 @@ class VolunteerCount(Base):
 
 
 class VolunteerWeek(Base):
-    """A single row that holds the next week to count. A replica locks it while counting."""
+    """A single-row table that stores the next week whose volunteers must be counted.
+
+    The counting job locks the row, so that only one process counts at a time.
+    """
 
     __tablename__ = "volunteer_week"
 

@@ -17,9 +17,9 @@ from services.campaign.wheel.queries import get_entry
 from services.campaign.wheel.schemas import AdaptationRequest
 
 Adaptations = Mapping[UUID, list[WheelAdaptation]]
-"""Maps each plan entry's id to its adaptations.
+"""Maps each plan entry's id to the overrides (adaptations) that apply to one unit.
 
-The unit's own adaptation comes first, followed by those of its ancestors.
+Each list is sorted nearest first: the unit, then its parent, and so on.
 """
 
 
@@ -84,9 +84,10 @@ class AdaptedEntry(NamedTuple):
 
 
 def apply_adaptations(entry: WheelEntry, adaptations: Sequence[WheelAdaptation]) -> AdaptedEntry:
-    """Return the entry with only the first adaptation applied.
+    """Return the entry's values with the nearest unit's overrides applied.
 
-    `adaptations` must be sorted from the unit itself up through its ancestors.
+    `adaptations` must be sorted nearest first: the unit, then its parent, and so on. Only the first
+    item is used.
     """
     if not adaptations:
         return AdaptedEntry(entry.title, entry.from_on, entry.to_on, False, None)

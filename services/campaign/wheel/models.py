@@ -50,8 +50,8 @@ class Wheel(Replayable):
 class WheelEntry(Replayable):
     """An entry in a yearly plan: an activity to hold within a date range.
 
-    The entry is based on one version of a template. It applies to `units` and the units below them.
-    If `unit_kind` is set, it applies only to units of that kind.
+    The entry is based on one version of a template. The entry applies to the units listed in
+    `units` and to their descendants. If `unit_kind` is set, only units of that kind are included.
 
     Entries are immutable. To change one, withdraw it and add another.
     """
@@ -78,7 +78,7 @@ class WheelEntry(Replayable):
         return not set(self.units).isdisjoint(tree.path(unit))
 
     def reaches(self, tree: Tree, unit: str) -> bool:
-        """Return whether the entry targets the unit, an ancestor or a descendant."""
+        """Return whether the entry targets this unit, or any unit above or below it."""
         return any(tree.within(unit, each) or tree.within(each, unit) for each in self.units)
 
 

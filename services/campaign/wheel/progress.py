@@ -72,7 +72,10 @@ def count_activities(
 def _units_that_dropped(
     session: Session, tree: Tree, entry_ids: Collection[UUID], unit: str
 ) -> Sequence[str]:
-    """Return the units that opted out of these entries, once per entry they dropped."""
+    """Return the unit code of each opt-out from these plan entries in a unit's subtree.
+
+    A unit appears several times if it opted out of several entries.
+    """
     query = select(WheelAdaptation.unit).where(
         WheelAdaptation.entry_id.in_(entry_ids),
         WheelAdaptation.dropped,

@@ -18,7 +18,7 @@ def list_wheels(
 ) -> Page[Wheel]:
     """Return the yearly plans of a unit, its ancestors and descendants, latest first.
 
-    Drafts are included only for the units in `drafts_of`, or for all units if it is None.
+    `drafts_of` lists the units whose draft plans are included. Pass None to include all drafts.
     """
     statement = select(Wheel).where(is_related(Wheel.unit, tree, query.unit))
     if drafts_of is not None:

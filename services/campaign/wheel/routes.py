@@ -127,10 +127,13 @@ class WheelRoutes(Service):
     def _read_wheel(
         self, session: Session, wheel_id: UUID, unit: str | None
     ) -> tuple[Tree, Wheel, str | None]:
-        """Check that the caller can read a yearly plan, and return (tree, wheel, unit).
+        """Load a yearly plan and check that the caller may read it.
 
-        The returned unit is the one whose overrides apply, or None for the plan's owner. Drafts can
-        be read by the owning unit and its child units.
+        Returns the unit tree, the plan, and the code of the unit whose overrides to apply. The code
+        is None if the plan is to be shown without overrides.
+
+        A draft can be read by callers with access to the unit that owns the plan, and by that
+        unit's direct children.
         """
         tree, wheel = self.units.tree(session), get_row(session, Wheel, wheel_id)
         own = self.caller.unit

@@ -97,7 +97,8 @@ class EntryResponse(EntryRequest):
 class EntryPlanned(EntryResponse):
     """A plan entry as one unit sees it, with counts of planned and held activities.
 
-    If the unit or one of its ancestors has overridden the entry, `adapted_by` is that unit.
+    `adapted_by` is the unit whose overrides were applied, if any. This can be the requested unit or
+    one of its ancestors.
     """
 
     kind: Annotated[str | None, Text(allow_none=True)]

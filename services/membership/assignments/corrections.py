@@ -26,14 +26,14 @@ from services.membership.facts.fact_counts import EVER, note_changes
 from services.membership.tasks.use_cases import lock_task_of_unit
 
 Refusals = dict[UUID, str]
-"""Maps the id of each row that could not be restored to the reason."""
+"""Maps an assignment or mentorship id to the reason why it could not be reopened."""
 
 
 def void_assignment(session: Session, assignment_id: UUID) -> tuple[Assignment, bool]:
     """Void an assignment. Return (assignment, changed).
 
-    `changed` is False if the assignment was already voided. If it was the member's first
-    assignment, the next one gets the `first` flag.
+    `changed` is False if the assignment was already voided. If the voided assignment was marked as
+    the member's first, the earliest remaining assignment is marked instead.
     """
     assignment = get_row(session, Assignment, assignment_id, lock=True)
     if assignment.voided:
@@ -52,7 +52,8 @@ def resume_assignments(
 ) -> Refusals:
     """Reopen the assignments that ended when the member left the party on `left_on`.
 
-    `home` is the member's unit. Returns the reason for each assignment that cannot be reopened.
+    `home` is the code of the member's unit. Returns an error message, by assignment id, for each
+    assignment that could not be reopened.
     """
     refusals = {}
     query = select(Assignment).where(
@@ -78,10 +79,12 @@ def resume_assignments(
 
 @contextmanager
 def corrected_assignment(session: Session, assignment: Assignment) -> Iterator[None]:
-    """Wrap a correction to an assignment, so that subscribers learn about it.
+    """Publish the events for a correction made to an assignment in the `with` block.
 
-    AssignmentVoided is published on entry, and the corrected events on exit. The caller must have
-    locked the assignment.
+    AssignmentVoided is published before the block. The start and end events are published again
+    after the block, unless the assignment is now voided.
+
+    The caller must hold the row lock on the assignment.
     """
     assignment.revision = (assignment.revision or 0) + 1
     about = {"assignment_id": assignment.id}
@@ -96,7 +99,7 @@ def corrected_assignment(session: Session, assignment: Assignment) -> Iterator[N
 
 
 def mark_first(session: Session, member_id: UUID) -> None:
-    """Set `first` on the member's earliest assignment if no assignment has that flag."""
+    """Mark the member's earliest assignment as their first, unless one is already marked."""
     query = select(Assignment).where(Assignment.member_id == member_id, ~Assignment.voided)
     ordered = query.order_by(Assignment.started_on, Assignment.id)
     assignments = session.scalars(for_update(session, ordered)).all()

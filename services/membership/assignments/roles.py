@@ -12,7 +12,7 @@ FIELDS_OF_ROLES = {
 """Fields that only some roles have."""
 
 REQUIRED_FIELDS = ("title", "sphere")
-"""Fields that are required for every role listed for them in FIELDS_OF_ROLES."""
+"""Fields that are mandatory for every role that has them (see FIELDS_OF_ROLES)."""
 
 
 def check_role(request: AssignmentRequest) -> None:

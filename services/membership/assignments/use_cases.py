@@ -64,7 +64,10 @@ def end_assignment(
 
 
 def end_assignments(session: Session, assignments: Sequence[Assignment], on: date) -> None:
-    """End open assignments on the given day, or on their start date if that is later."""
+    """End open assignments on the given day.
+
+    An assignment that starts after that day is ended on its start date.
+    """
     for assignment in assignments:
         assignment.ended_on = max(on, assignment.started_on)
     outbox.append(session, *map(_ended, assignments))
@@ -119,10 +122,10 @@ def _check(
 
 
 def _with_title_of_task(request: AssignmentRequest, stored: Assignment) -> AssignmentRequest:
-    """Return the request with its default title filled in, for replay detection.
+    """Fill in the request's default title, so that a replay can be recognised.
 
-    The title comes from the stored assignment, because the task may have been renamed since the
-    first request.
+    The default is the task's title, but the task may have been renamed since the first request. The
+    title is therefore copied from the stored assignment.
     """
     has_title = request.title is not None or request.task_id is None
     return request if has_title else replace(request, title=stored.title)

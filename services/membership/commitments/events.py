@@ -21,13 +21,14 @@ class CommitmentFulfilled(MembershipFact, subject="unit/{unit}"):
 
 @dataclass(frozen=True)
 class CommitmentReopened(MembershipFact, subject="unit/{unit}"):
-    """A commitment that was fulfilled is unfulfilled again.
+    """A commitment that was fulfilled is no longer fulfilled.
 
-    The event that fulfilled it was undone, or the role that fulfilled it ended on `reopened_on`.
+    Either the event that fulfilled the commitment was undone, or the required role became vacant on
+    `reopened_on`.
 
-    This event cancels one `commitment_fulfilled` event. To get the state on a given day, subtract
-    the reopenings from the fulfilments up to that day. For a yearly commitment, count only that
-    year's events.
+    Each reopening cancels one `commitment_fulfilled` event. To get the state on a given day, count
+    the fulfilments up to that day and subtract the reopenings. For a yearly commitment, count only
+    that year's events.
     """
 
     unit: UnitCode

@@ -24,9 +24,9 @@ ROLES_OF_FACT = {
         "local",
     ),
 }
-"""Maps each role-based condition to the roles that satisfy it.
+"""For commitments that are fulfilled by filling a role, the roles that qualify.
 
-These conditions are checked against assignments instead of event counts.
+These commitments are checked against assignments instead of event counts.
 """
 
 
@@ -54,7 +54,10 @@ def fulfilled_by_facts(
 
 
 def last_end(session: Session, unit: str, key: str) -> date | None:
-    """Return the date when the unit's last assignment for this commitment ended, or None."""
+    """Return the last end date of the unit's roles that fulfil this commitment.
+
+    Returns None if no such role has ended.
+    """
     roles = ROLES_OF_FACT.get(CATALOGUE[key].fact or "", ())
     query = select(func.max(Assignment.ended_on)).where(~Assignment.voided)
     return session.scalar(query.where(Assignment.unit == unit, Assignment.role.in_(roles)))

@@ -65,12 +65,11 @@ def _publish_year(session: Session, units: Sequence[str], year: int) -> None:
 
 
 def _reopened_on(session: Session, before: PublishedCommitment, day: date | None) -> date:
-    """Return the date from which a fulfilled commitment counts as unfulfilled again.
+    """Return the date to publish in a CommitmentReopened event.
 
-    If a role fulfilled the commitment, this is the date the role ended.
-
-    If the fulfilment was undone or replaced by an earlier one, this is the original fulfilment
-    date. The two events then cancel out.
+    If the commitment was reopened because a role ended, this is the role's end date. Otherwise it
+    is the previously published fulfilment date, so that the reopening cancels that fulfilment
+    completely.
     """
     if day is not None and day < before.fulfilled_on:
         return before.fulfilled_on

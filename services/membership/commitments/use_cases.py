@@ -26,7 +26,8 @@ from services.membership.commitments.schemas import CommitmentResponse, Commitme
 def fulfil_commitment(session: Session, tree: Tree, unit: str, key: str, day: date) -> Commitment:
     """Record that a unit fulfilled a commitment.
 
-    A commitment is fulfilled only once, or once per year if it is yearly.
+    A yearly commitment can be fulfilled once per year. Any other commitment can be fulfilled only
+    once.
     """
     kind = get_commitment_kind(key)
     year = day.year if kind.yearly else NOT_YEARLY

@@ -58,12 +58,12 @@ def merge_members(
     *,
     add_personal: bool = True,
 ) -> tuple[Member, bool]:
-    """Merge a duplicate member into the member `into_id`. Return (duplicate, changed).
+    """Merge a duplicate member into the target member `into_id`.
 
-    `changed` is False if the merge was already done. With `add_personal`, the duplicate's personal
-    data fills gaps in the surviving member's data.
+    Returns (duplicate member, changed). `changed` is False if the merge was already done.
 
-    Raises Duplicate if the combined details match a third member.
+    If `add_personal` is true, personal data that the target lacks is copied from the duplicate.
+    Raises Duplicate if the target would then match a third member.
     """
     lock_identities(session)
     # Lock in id order, so that two merges cannot deadlock.
@@ -113,7 +113,7 @@ def dismiss_duplicate(session: Session, request: DifferentRequest, must_reach: C
 def _move_details(
     session: Session, vault: Vault, member: Member, target: Member, *, add_personal: bool
 ) -> None:
-    """Fill gaps in the target's details from the merged member, then clear the source."""
+    """Copy the details that `target` lacks from the duplicate, then clear the duplicate."""
     personal = vault.decrypt(target.personal)
     if add_personal:
         for name, value in vault.decrypt(member.personal).items():

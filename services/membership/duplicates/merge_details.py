@@ -27,9 +27,9 @@ REFERENCES = {
 
 
 class MergeDetails(Base):
-    """A snapshot taken before the member `id` was merged.
+    """A snapshot of two members, taken before they were merged.
 
-    `details` is encrypted and contains both members' personal data.
+    `id` is the duplicate's member id. `details` holds both members' personal data, encrypted.
     """
 
     __tablename__ = "merge_details"

@@ -15,17 +15,17 @@ from services.membership.members.models import Member
 INDEX_OF_REASON = dict(zip(REASONS, NUMBER_INDEXES + LIKELY_INDEXES, strict=True))
 
 MAX_SHARING = 10
-"""If more members than this share a value, they are not reported as duplicates.
+"""The most members who can share a value and still be listed as possible duplicates.
 
-The value is probably something like an office phone number.
+A more common value is probably something like an office phone number.
 """
 
 
 def list_duplicates(session: Session, tree: Tree, query: UnitPageQuery) -> Page[Row[Any]]:
-    """Return probable duplicate members in a unit and its descendants.
+    """Return pairs of members who may be duplicates, in a unit and its descendants.
 
-    Former members are included. Each row has `first`, `second`, and a column for each of REASONS
-    that says whether that detail matches.
+    Former members are included. The columns `first` and `second` hold the two member ids. Each row
+    also has one column per item in REASONS, which is nonzero if the members share that detail.
     """
     pairs = union_all(*(_pairs(reason, tree, query.unit) for reason in REASONS)).subquery()
     key = (pairs.c.first, pairs.c.second)
@@ -38,9 +38,9 @@ def list_duplicates(session: Session, tree: Tree, query: UnitPageQuery) -> Page[
 
 
 def _pairs(reason: str, tree: Tree, unit: str) -> Select[UUID, UUID, str]:
-    """Select pairs of members who have the same value in the field named by `reason`.
+    """Select pairs of members who share one detail, such as a phone number.
 
-    Values are compared by their blind indexes.
+    `reason` names the detail. Values are compared by their blind indexes.
     """
     first, second = aliased(Member), aliased(Member)
     name = INDEX_OF_REASON[reason]
@@ -63,7 +63,10 @@ def _pairs(reason: str, tree: Tree, unit: str) -> Select[UUID, UUID, str]:
 
 
 def merged_ids_of(session: Session, member_id: UUID) -> list[UUID]:
-    """Return `member_id`, followed by the ids of all members merged into it, recursively."""
+    """Return the given member id, followed by the ids of the duplicates merged into it.
+
+    Duplicates of those duplicates are included too.
+    """
     known = select(Member.id).where(Member.id == member_id).cte("known", recursive=True)
     merged = select(Member.id).join(known, Member.merged_into == known.c.id)
     ids = session.scalars(select(known.union(merged).c.id)).all()

@@ -44,8 +44,9 @@ def void_merge(
 ) -> tuple[Member, bool]:
     """Undo a merge, restoring the member's details, memberships and assignments.
 
-    Data added after the merge stays with the surviving member. Returns (member, changed), where
-    `changed` is False if there was no merge to undo.
+    Data added after the merge stays with the member who was the merge target.
+
+    Returns (restored member, changed). `changed` is False if there was no merge to undo.
     """
     lock_identities(session)
     into_id = get_row(session, Member, member_id).merged_into
@@ -131,7 +132,7 @@ def _with_types(details: Mapping[str, Any]) -> dict[str, Any]:
 def _return_references(
     session: Session, member: Member, target: Member, details: Mapping[str, Any]
 ) -> None:
-    """Give the member back the assignments, mentorships and prospect record after a merge."""
+    """Move assignments, mentorships and the prospect record back to the restored member."""
     for name, column in REFERENCES.items():
         ids = [UUID(each) for each in details[name]]
         query = select(column.class_).where(column.class_.id.in_(ids), column == target.id)

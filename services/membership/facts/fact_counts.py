@@ -23,10 +23,7 @@ SIGNS_OF_LIFE = ("conversation", "activity", "course")
 
 
 DIVIDED_GOALS = ("members_recruited", "members_total", "conversations")
-"""Goals whose targets the party divides among the districts.
-
-Until then, a district has no target for them.
-"""
+"""Goals for which the party splits its overall target into one target per district."""
 
 
 EVER = date.max.year
@@ -50,9 +47,10 @@ def count_facts(session: Session, facts: Iterable[Fact], change: int = 1) -> Non
 
 
 def _without_repeats(session: Session, facts: set[Fact]) -> set[Fact]:
-    """Filter out events that cannot change a commitment because they are already counted.
+    """Remove the (unit, event name, date) tuples that already have a positive count.
 
-    Only the latest date in the batch is checked.
+    One more such event cannot change whether a commitment is fulfilled. Only tuples with the latest
+    date in the batch are looked up. The rest are always kept.
     """
     query = select(FactCount.unit, FactCount.fact, FactCount.day).where(
         FactCount.unit.in_({unit for unit, _, _ in facts}),
@@ -66,15 +64,17 @@ def _without_repeats(session: Session, facts: set[Fact]) -> set[Fact]:
 def note_changes(session: Session, changes: Collection[tuple[str, int]]) -> None:
     """Queue (unit, year) pairs for the job that publishes commitment changes.
 
-    Use EVER as the year for one-time commitments. The queue rows stay locked until the commit, so
-    the job always sees this transaction's writes.
+    Use EVER as the year for one-time commitments.
+
+    The queue rows stay locked until the commit. The job therefore cannot process them before this
+    transaction's writes are visible.
     """
     rows = [{"unit": unit, "year": year} for unit, year in changes]
     upsert_all(session, FactChange, rows, "year")
 
 
 def held_facts(fact: str, events: Iterable[Event]) -> Iterator[Fact]:
-    """Yield (unit, `fact`, date held) for each event."""
+    """Yield a (unit, name, date held) tuple for each event, using `fact` as the name."""
     for event in events:
         yield event.data["unit"], fact, event.data["held_on"]
 
@@ -82,7 +82,8 @@ def held_facts(fact: str, events: Iterable[Event]) -> Iterator[Fact]:
 def activity_facts(events: Iterable[Event]) -> Iterator[Fact]:
     """Yield the (unit, name, date) tuples to count for activities that were held.
 
-    An activity is counted again when its attendance is corrected, and is never subtracted.
+    Correcting an activity's attendance adds the activity to the counts a second time. These counts
+    are never decreased.
     """
     for event in events:
         unit, day = event.data["unit"], event.data["held_on"]
@@ -105,9 +106,10 @@ def breakdown_facts(events: Iterable[Event]) -> Iterator[Fact]:
 
 
 def target_facts(session: Session, events: Iterable[Event]) -> Iterator[Fact]:
-    """Yield a party-level `district_target` entry for each district that has a target.
+    """Yield a tuple to count for each event that shows that a district has a target.
 
-    A district target proves that the party has divided that year's goals among the districts.
+    The tuple is counted for the party, not for the district. It is evidence that the party has
+    split that year's goals into district targets.
     """
     districts = set(session.scalars(select(Unit.code).where(Unit.kind == "district")))
     for event in events:
@@ -118,9 +120,9 @@ def target_facts(session: Session, events: Iterable[Event]) -> Iterator[Fact]:
 
 
 def last_day(fact: str, since: date) -> ScalarSelect[date]:
-    """Build a subquery for the last date after `since` on which a unit had this event.
+    """Build a subquery for the last date on which a unit had an event named `fact`.
 
-    The subquery is correlated with `Unit`.
+    Only dates later than `since` are considered. The outer query must select from `Unit`.
     """
     query = select(func.max(FactCount.day)).where(
         FactCount.unit == Unit.code,

@@ -9,7 +9,8 @@ from infra.database import Base
 class FactCount(Base):
     """The number of events of one kind, such as conversations, in a unit on a day.
 
-    The count can be temporarily negative, because a void event can arrive before the original.
+    The count can be temporarily negative, because a cancellation can arrive before the event that
+    it cancels.
     """
 
     __tablename__ = "fact_count"

@@ -16,9 +16,10 @@ ANSWERS = tuple(DAYS_TO_NEXT_CALL)
 
 
 class FeeCall(Base):
-    """The latest call to a member about the fee that expires on `paid_until`.
+    """The latest phone call to remind a member to renew their membership fee.
 
-    The call is ignored once the member has paid again.
+    `paid_until` is the fee's expiry date at the time of the call. The row is ignored once the
+    member has paid again.
     """
 
     __tablename__ = "fee_call"

@@ -14,7 +14,7 @@ from services.membership.members.queries import member_has_words
 
 
 def list_lapsing(session: Session, tree: Tree, query: LapsingQuery) -> Page[Member]:
-    """Return members whose fee has expired or expires in the next `within` days.
+    """Return members whose fee has expired or expires within `query.within` days.
 
     The earliest expiry comes first. Members without a recorded payment are left out.
     """

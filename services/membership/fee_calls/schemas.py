@@ -30,10 +30,10 @@ class FeeCallResponse(FeeCallRequest):
 
 @dataclass(frozen=True, kw_only=True)
 class LapsingQuery(UnitPageQuery, WordsQuery, UnionQuery):
-    """Selects members whose fee has expired or expires in the next `within` days.
+    """Selects members whose fee has expired or expires soon.
 
-    `to_call` hides members whose next call is not due yet. Members who were called today stay in
-    the list.
+    `within` is the number of days to look ahead. If `to_call` is true, members whose next phone
+    call is not due yet are hidden. Members who were called today are still listed.
     """
 
     within: Annotated[int, QueryCount(0, 366, load_default=30)]

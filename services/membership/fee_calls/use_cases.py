@@ -42,9 +42,9 @@ def fee_calls(session: Session, member_ids: Collection[UUID]) -> dict[UUID, FeeC
 
 
 def needs_no_call() -> ColumnElement[bool]:
-    """Build a filter for members whose next call about the fee is not due yet.
+    """Build a filter for members whose next phone call about the fee is not due yet.
 
-    Members who were called today do not match.
+    The filter excludes members who were called today, so that they stay on today's call list.
     """
     return exists().where(
         FeeCall.member_id == Member.id,

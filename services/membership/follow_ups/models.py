@@ -12,8 +12,10 @@ from infra.validation.date_checks import check_not_before, check_not_future
 class FollowUp(Base):
     """An agreement to support a unit.
 
-    `until` is the planned end, but the follow-up stays open until `ended_on` is set. `text` is
-    encrypted. `digest` identifies the request that created the row.
+    The `until` column is only the planned end date. The follow-up stays open as long as `ended_on`
+    is None.
+
+    `text` is encrypted. `digest` is a hash of the create request, used to detect replays.
     """
 
     __tablename__ = "follow_up"

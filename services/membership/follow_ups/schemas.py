@@ -12,7 +12,7 @@ from infra.validation.schema import nested
 CONTACT_DETAILS = re.compile(
     r"@|(?:\+|(?<![\d.])0)(?:[ ()/.-]{0,3}\d){6}|(?<!\d)(?:\d{2})?\d{6}[-+ ]?\d{4}(?!\d)"
 )
-"""An e-mail address, a telephone number or a personal number."""
+"""Matches an e-mail address, a telephone number or a Swedish personal number."""
 
 DATE = re.compile(r"(?<!\d)\d{4}-\d{2}-\d{2}(?![\d-])")
 

@@ -97,9 +97,9 @@ def _activities(
 
 
 def _last_signs_of_life(session: Session, units: Collection[str], since: date) -> Iterable[Any]:
-    """Return one row per unit with the last date of each kind of activity after `since`.
+    """Return one row per unit: the unit code, then the last date of each kind of activity.
 
-    New memberships are not included.
+    Dates before `since` are ignored. New memberships do not count as activity here.
     """
     fulfilled = select(func.max(Commitment.fulfilled_on)).where(
         Commitment.unit == Unit.code, Commitment.fulfilled_on > since
@@ -116,9 +116,10 @@ def _last_signs_of_life(session: Session, units: Collection[str], since: date) -
 
 
 def _member_counts(units: Collection[str], since: date) -> CompoundSelect[Any]:
-    """Select each unit's member count, net change after `since`, and latest join date.
+    """Select the member count, net growth and latest join date of each unit.
 
-    Past counts are not stored, so the change is computed from members who joined, left or moved.
+    `since` is the date from which growth is measured. Past counts are not stored, so growth is
+    computed from the members who joined, left or moved.
     """
 
     def changes(

@@ -15,8 +15,8 @@ def create_follow_up(
 ) -> tuple[FollowUp, bool]:
     """Record an agreement to support a unit.
 
-    Supporting a branch also counts towards its district's commitments, if the caller has access to
-    that district.
+    If the unit is a branch, the agreement also counts towards the parent district's commitments.
+    This happens only if the caller has access to the district.
     """
     values = {name: value for name, value in vars(request).items() if name != "id"}
     follow_up = FollowUp(**vars(request), digest=vault.digest("follow_up", values))

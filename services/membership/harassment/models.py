@@ -21,12 +21,12 @@ class HarassmentContacts(Base):
 
 
 class HarassmentReport(Base):
-    """A harassment report that only its two original recipients can read.
+    """A harassment report that only its two recipients can read.
 
-    Naming new contacts does not change the recipients. A recipient is set to None when that member
-    rejoins or is erased.
+    The recipients are the unit's harassment contacts at the time of the report. A recipient is set
+    to None if that member is erased, or leaves the party and rejoins.
 
-    `content` is encrypted. `digest` identifies the request without revealing the sender.
+    `content` is encrypted. `digest` is a hash of the request, and does not reveal the sender.
     """
 
     __tablename__ = "harassment_report"

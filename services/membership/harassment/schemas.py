@@ -33,7 +33,10 @@ class HarassmentReportRequest:
 
 @dataclass(frozen=True, kw_only=True)
 class ReceiptResponse:
-    """The receipt for a harassment report. Only the two `members` can read the report."""
+    """The receipt for a harassment report.
+
+    `members` holds the ids of the two members who can read the report.
+    """
 
     id: Annotated[UUID, Id()]
     members: Annotated[list[UUID], fields.List(Id())]

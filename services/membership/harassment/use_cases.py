@@ -68,9 +68,10 @@ def report_harassment(
 
 
 def list_reports(session: Session, subject: str, query: Paging) -> Page[HarassmentReport]:
-    """Return the reports addressed to the member `subject`, in descending id order.
+    """Return the harassment reports addressed to the caller, in descending id order.
 
-    The page is empty unless `subject` is the id of a current member.
+    `subject` is the subject of the caller's token. The page is empty unless this is the id of a
+    current member.
     """
     reader = UUID(subject) if HEX_ID.match(subject) else None
     statement = select(HarassmentReport).where(

@@ -33,8 +33,8 @@ class ProspectSignupWithdrawn(MembershipFact, subject="prospect/{prospect_id}"):
 class ProspectWithdrawn(MembershipFact, subject="prospect/{prospect_id}"):
     """All of a prospect's public form requests were withdrawn or discarded as spam.
 
-    The prospect is no longer counted and has no sign-ups. `asked_on` is the day the prospect was
-    first invited to join the party.
+    The person no longer counts as a prospect, and their activity sign-ups no longer apply.
+    `asked_on` is the day the person was first invited to join the party.
     """
 
     prospect_id: UUID

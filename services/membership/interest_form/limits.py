@@ -42,13 +42,12 @@ def check_unit_limit(session: Session, unit: str) -> None:
 def prospect_of_full_number(
     session: Session, vault: Vault, request: InterestRequest
 ) -> Prospect | None:
-    """Return an existing prospect to reuse if too many prospects share this phone number.
+    """Return a prospect to reuse if the limit of prospects per phone number is reached.
 
-    Otherwise return None. The returned row is locked. The e-mail address is used if the request has
-    no phone number.
+    Returns None if a new prospect can be created. The prospect's row is locked. For a request
+    without a phone number, the limit applies to the e-mail address.
 
-    Rejecting the request would reveal that the number is registered, and would let an attacker
-    block the number's owner.
+    A prospect is reused because an error would reveal that the number is registered.
     """
     if request.phone is not None:
         is_same = Prospect.phone_mark == vault.index("phone", request.phone)

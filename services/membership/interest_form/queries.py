@@ -16,9 +16,9 @@ def requests_of(session: Session, prospect_ids: Collection[UUID]) -> list[Intere
 
 
 def wishes_of(session: Session, prospect_ids: Collection[UUID]) -> dict[UUID, list[Wish]]:
-    """Return what each prospect asked for on the public form, with the latest date sent.
+    """Return what each prospect asked for on the public form, by prospect id.
 
-    A request to join the party is listed first.
+    A repeated wish is listed once, with its latest date. A wish to join the party is listed first.
     """
     latest = {
         (each.prospect_id, each.wish, each.activity_id): clock.day_of(each.sent_at)

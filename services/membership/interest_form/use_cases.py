@@ -117,9 +117,10 @@ def _summarise(prospect: Prospect, requests: list[InterestKey]) -> None:
 
 
 def _prospect_id(request: InterestRequest) -> UUID:
-    """Derive the prospect's id by hashing, so that the caller cannot choose it.
+    """Derive the prospect's id by hashing, so that the caller cannot choose the id.
 
-    Otherwise a caller could send a member's id, and erase that member by withdrawing the request.
+    Otherwise an attacker could give a new prospect the id of a member. Withdrawing the form request
+    would then erase that member.
     """
     return uuid5(request.id, request.key)
 

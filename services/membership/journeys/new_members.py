@@ -25,7 +25,7 @@ from services.membership.mentorships.models import Mentorship
 
 NEW_MEMBER_MONTHS = 6
 OWED_MONTHS = 12
-"""The maximum months that a new member stays listed while awaiting a training offer."""
+"""How many months a new member stays listed while a training offer is still due."""
 
 NO_DUE_DAY = date(9999, 12, 31)
 

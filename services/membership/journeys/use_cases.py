@@ -100,7 +100,10 @@ def store_owed_training(session: Session, obligations: Sequence[Obligation]) -> 
 def store_first_days(
     session: Session, column: InstrumentedAttribute[date | None], days: Iterable[tuple[UUID, date]]
 ) -> None:
-    """Store each member's earliest date in `column`. An earlier stored date is kept."""
+    """Store each member's earliest date in the given `Journey` column.
+
+    A date that is already stored is replaced only by an earlier date.
+    """
     first_days: dict[UUID, date] = {}
     for member, day in days:
         first_days[member] = min(day, first_days.get(member, day))

@@ -43,11 +43,13 @@ def void_leave(
 ) -> Refusals:
     """Undo the member's departure from the party on `left_on`.
 
-    Returns the reason for each assignment or mentorship that cannot be reopened. The caller must
-    have locked the member.
+    The assignments and mentorships that ended with the departure are reopened. Returns an error
+    message, by id, for each one that could not be reopened.
 
-    If the member has since rejoined, the two memberships are combined. This needs access to the
-    units of both memberships.
+    If the member has since rejoined, the old and new memberships are combined. The caller then
+    needs access to the units of both.
+
+    The caller must hold the row lock on the member.
     """
     _check_status(member)
     if member.status == "left":
@@ -74,7 +76,7 @@ def void_leave(
 def correct_membership(
     session: Session, tree: Tree, member: Member, changes: CorrectionRequest
 ) -> None:
-    """Correct the latest membership of a locked member."""
+    """Correct a member's latest membership. The caller must hold the row lock."""
     _check_status(member)
     wrong = {
         name

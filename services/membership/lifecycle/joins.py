@@ -43,7 +43,7 @@ from services.membership.prospects.joins import claim_prospect, lock_prospects, 
 from services.membership.vocabulary.use_cases import check_known_words, known_words
 
 JOINING = "Registering a member"
-"""The purpose logged in a member's access log when a registration duplicates them."""
+"""The purpose for the access log when a registration matches an existing member."""
 
 RECENT_DAYS = 30
 """The maximum age of a join date, in days, for callers without `membership:write`."""
@@ -81,8 +81,8 @@ def join_all(
 ) -> list[Outcome[Member]]:
     """Register a batch of members in order, with one outcome per request.
 
-    The caller needs access to the unit of any referenced prospect. A request without an id counts
-    as a replay if all its fields match an earlier request.
+    If a request names a prospect, the caller needs access to that prospect's unit. A request
+    without an id counts as a replay if all its fields match an earlier request.
     """
     lock_identities(session)
     words = known_words(session, requests)
@@ -106,7 +106,7 @@ def join_all(
 
 
 def check_recent_join(request: MemberRequest) -> None:
-    """Raise Invalid if the join date is old or the request registers a former member.
+    """Raise Invalid if the join date is over RECENT_DAYS ago or `left_on` is set.
 
     This check is for callers without the scope `membership:write`.
     """
@@ -133,12 +133,13 @@ def _check(tree: Tree, request: MemberRequest) -> None:
 def _assign_ids(
     session: Session, requests: Sequence[MemberRequest], vault: Vault
 ) -> tuple[list[Join], dict[UUID, Member]]:
-    """Choose a member id for each request. Return (registrations, stored members by id).
+    """Choose a member id for each request.
 
-    If a request has no id, one is derived from all its fields, so that a replay gets the same id.
-    Deriving it from personal data alone would reveal who is registered.
+    Returns one `Join` per request, and a dict of the members already stored under the derived ids.
 
-    A random id is used if the member with the derived id has been erased.
+    A request without an id gets one derived from a hash of the whole request. A replay therefore
+    gets the same id. A random id is used instead if the request does not identify the person, or if
+    the derived id belongs to an erased member.
     """
     digests = [_digest(vault, request) for request in requests]
     derived_ids = {
@@ -195,7 +196,8 @@ def _refuse_known_people(
     """Return an error, by member id, for each person who cannot be registered.
 
     A person is refused if they are already registered, were erased, or appear earlier in the batch.
-    Ids that are already stored are skipped and handled as replays or conflicts.
+    Members whose id is already in the database are not checked here. The caller treats those as
+    replays or conflicts.
     """
     people = [identifying_indexes(member) for member in members]
     matches, erased = Matches(session, people), ErasedPeople(session, people)

@@ -27,10 +27,12 @@ Undoing = TypeVar("Undoing", MemberMerged, MembershipVoided)
 
 @contextmanager
 def corrected(session: Session, member: Member) -> Iterator[None]:
-    """Wrap a correction to a member's history, so that subscribers learn about it.
+    """Publish the events for a correction made to a member's history in the `with` block.
 
-    MembershipVoided events are published on entry, and the corrected events on exit. The caller
-    must have locked the member.
+    MembershipVoided events are published before the block. The corrected membership events are
+    published after the block.
+
+    The caller must hold the row lock on the member.
     """
     member.revision = (member.revision or 0) + 1
     published = _present_memberships(session, member)
@@ -50,9 +52,10 @@ def publish_memberships(session: Session, memberships: list[MembershipVoided]) -
 def published_memberships(
     session: Session, member: Member, event_cls: type[Undoing], **values: object
 ) -> list[Undoing]:
-    """Build an undo event for each of the member's membership periods, oldest first.
+    """Build one `event_cls` event for each of the member's memberships, oldest first.
 
-    Periods that were never published are skipped.
+    Each event tells subscribers to undo that membership. Memberships whose events were never
+    published are skipped.
     """
     query = select(Transfer).where(Transfer.member_id == member.id).order_by(Transfer.id)
     transfers = list(session.scalars(query))

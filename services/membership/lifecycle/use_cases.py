@@ -49,7 +49,8 @@ def end_membership(
 def end_assignments_and_mentorships(session: Session, member_id: UUID, left_on: date) -> None:
     """End the open assignments and mentorships of a member who leaves the party.
 
-    Each one gets `ended_by_leave` set, so that it can be reopened if the departure is voided.
+    The date is also stored in `ended_by_leave`, so that they can be reopened if the departure is
+    undone.
     """
     assignments = lock_open_assignments(session, member_id)
     mentorships = lock_open_mentorships(session, member_id)

@@ -24,8 +24,10 @@ from services.membership.members.models import Member
 class ErasedIndex(Base):
     """A blind index (keyed hash) of an erased person, stored without the member id.
 
-    The row blocks registrations of that person with a join date before `new_from`. `unit`,
-    `protected` and `identified_by` limit which requests it blocks.
+    The row prevents an old import from registering the person again. A registration is still
+    allowed if its join date is `new_from` or later.
+
+    The columns `unit`, `protected` and `identified_by` are used by `identity_indexes.blocks`.
     """
 
     __tablename__ = "erased_index"
@@ -58,7 +60,10 @@ class ErasedPeople:
                 self._rows[row.mark].append(row)
 
     def includes(self, tree: Tree, member: Member, joined_on: date) -> bool:
-        """Return whether registering this person with `joined_on` would undo their erasure."""
+        """Return whether the person was erased and this registration would restore them.
+
+        A person who rejoins after the erased membership ended does not match.
+        """
         return any(
             joined_on < row.new_from and blocks(tree, row, member.unit)
             for mark in identifying_indexes(member).values()
@@ -69,8 +74,8 @@ class ErasedPeople:
 def keep_erased_indexes(session: Session, member: Member, records: Sequence[Member]) -> None:
     """Save a member's identifying blind indexes before the member is erased.
 
-    `records` holds the member and any duplicates merged into them. Indexes of names are saved as
-    well as those of numbers, because an imported list may have no numbers.
+    `records` holds the member and any duplicates merged into that member. Name-based indexes are
+    saved too, because an imported list may lack personal numbers and member numbers.
     """
     for record in records:
         marks = set(identifying_indexes(record).values()) - {None}

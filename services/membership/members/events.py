@@ -40,8 +40,8 @@ class MemberJoined(MembershipFact, subject="member/{member_id}"):
 class MemberLeft(MembershipFact, subject="member/{member_id}"):
     """A membership ended.
 
-    `rejoined` is true if a correction republished this event and the person is already in a later
-    membership.
+    A correction can publish this event again for an old membership. `rejoined` is then true if the
+    person has since rejoined the party.
     """
 
     member_id: UUID
@@ -75,7 +75,8 @@ class MemberMerged(MembershipFact, subject="member/{member_id}"):
     """A duplicate member was merged into the member `into_id`.
 
     One event is published for each of the duplicate's membership periods. Subscribers should undo
-    that period: joining `unit`, each transfer, and leaving `left_unit` if `left_on` is set.
+    the period's join in `unit` and each of its transfers. If `left_on` is set, they should also
+    undo the departure from `left_unit`.
     """
 
     member_id: UUID
@@ -95,10 +96,11 @@ class MemberMerged(MembershipFact, subject="member/{member_id}"):
 class MembershipVoided(MembershipFact, subject="member/{member_id}"):
     """The earlier events about a membership were wrong.
 
-    One event is published for each of the member's membership periods. Subscribers should undo that
-    period: joining `unit`, each transfer, and leaving `left_unit` if `left_on` is set.
+    One event is published for each of the member's membership periods. Subscribers should undo the
+    period's join in `unit` and each of its transfers. If `left_on` is set, they should also undo
+    the departure from `left_unit`.
 
-    The corrected events follow, with this `revision`.
+    The corrected events follow, with the same `revision` as this event.
     """
 
     member_id: UUID

@@ -28,7 +28,7 @@ class Column:
     update: str | None = None
     """The scope needed to change the column with PATCH, or None if PATCH cannot change it.
 
-    Columns with a scope are also set at registration.
+    Every column that PATCH can change can also be set when the member is registered.
     """
 
     merge: Callable[[Any, Any], Any] | None = None
@@ -43,7 +43,10 @@ class Column:
     exported: bool = True
 
     erased: bool = False
-    """Whether the column is reset to `empty()` when the member is erased or merged away."""
+    """Whether to reset the column to `empty()` when the member is erased.
+
+    The same reset applies to a duplicate that is merged into another member.
+    """
 
     empty: Callable[[], Any] = lambda: None
 

@@ -26,8 +26,8 @@ IDENTIFYING_INDEXES = (*NUMBER_INDEXES, *NAME_INDEXES)
 A match on NAME_INDEXES is ignored if the personal numbers differ, because relatives can share a
 name and a phone.
 
-The columns have no unique constraint, because a violation could reveal a member in a unit that the
-caller cannot access.
+The columns have no unique constraint. A constraint error could reveal a member whom the caller is
+not allowed to see.
 """
 
 LIKELY_INDEXES = ("email_mark", "phone_mark", "name_birth_mark")
@@ -65,12 +65,13 @@ class Record(Protocol):
 
 
 class Duplicate(Conflict):
-    """Raised when the person is already registered, as member `member_id` in `unit`.
+    """Raised when the person is already registered as a current or former member.
 
-    The message is the same for current and former members. Show `member_id` only to callers who are
-    authorised to see it.
+    `member_id` and `unit` describe the first matching member. Show them only to callers who are
+    authorised to see that member.
 
-    Before returning this error to a caller, write an access log entry for each of `member_ids`.
+    `member_ids` holds all the matching members. Write an access log entry for each before sending
+    this error to a caller.
     """
 
     def __init__(self, matches: Sequence[Match]) -> None:
@@ -137,10 +138,11 @@ def caller_unit() -> str | None:
 
 
 def blocks(tree: Tree, record: Record, unit: str) -> bool:
-    """Return whether a matching record makes a request in `unit` fail as a duplicate.
+    """Return whether an existing record of the same person blocks a request in `unit`.
 
-    If not, the request proceeds as if the record did not exist. The pair then shows up in the
-    duplicates list of a common ancestor unit.
+    A blocked request fails as a duplicate. A record that the caller is not allowed to see never
+    blocks a request. The person can then be registered twice, and appears in the list of possible
+    duplicates.
     """
     caller = caller_unit()
     if caller is not None:
@@ -194,7 +196,8 @@ def update_identity_indexes(
 ) -> None:
     """Recompute a member's blind indexes from their personal data.
 
-    Raises Duplicate if a changed value matches another member, other than `apart_from`.
+    Raises Duplicate if a changed value matches another member. `apart_from` is the id of a member
+    to ignore in that check.
     """
     lock_identities(session)
     member = get_row(session, Member, member_id)

@@ -37,8 +37,8 @@ def describe_member(cls: type[Response], member: Member, **others: Any) -> Respo
 class MemberView:
     """Builds member responses, and logs each access to personal data.
 
-    `vault` is set if the caller can see contact details. `whole` is true if the caller can see all
-    personal data.
+    `vault` is None unless the caller may see contact details. The `whole` flag is true if the
+    caller may see all other personal data too.
     """
 
     session: Session
@@ -68,8 +68,8 @@ class MemberView:
     ) -> Mapping[UUID, ContactResponse]:
         """Return the members' contact details by id, and log the access.
 
-        All values are UNSET if the caller stated no purpose. Otherwise, a value is UNSET if the
-        member's identity is hidden or the caller has no access to their unit.
+        A member's value is UNSET if the caller may not see that member. All values are UNSET if the
+        caller gave no purpose for reading personal data.
         """
         contacts = dict.fromkeys(member_ids, UNSET)
         if self.vault is not None:
@@ -89,7 +89,11 @@ class MemberView:
 class PersonalDataRoutesBase(MembershipRoutesBase):
     @contextmanager
     def open_view(self, purpose: str | None, scope: str = PERSONAL_SCOPE) -> Iterator[MemberView]:
-        """Open a MemberView. If a purpose is given, require `scope` and log accesses."""
+        """Yield a MemberView with its own database session.
+
+        Personal data is available only if a purpose is given. The caller must then have the given
+        scope, and each access is logged.
+        """
         who = self.caller.subject
         if purpose is None:
             with self.database.read_only() as session:
@@ -103,9 +107,10 @@ class PersonalDataRoutesBase(MembershipRoutesBase):
 
     @contextmanager
     def log_refusal(self, purpose: str) -> Iterator[None]:
-        """Record a Duplicate error in the access log, then re-raise it.
+        """Write access log entries if the `with` block raises Duplicate, then re-raise.
 
-        The entry uses a separate transaction, because the failed one is rolled back.
+        The entries are written in a new transaction, because the request's transaction is rolled
+        back.
         """
         try:
             yield

@@ -20,10 +20,12 @@ from services.membership.vocabulary.filters import WordsQuery, has_word
 def lock_eligible_member(
     session: Session, tree: Tree, member_id: UUID, unit: str, field: str, started_on: date
 ) -> Member:
-    """Lock and return the member. Raises Invalid if they cannot start a role in the unit.
+    """Lock and return a member who is about to start a role in the unit.
 
-    Unknown members, former members and members of other units get the same message, so that it
-    reveals nothing. `started_on` must be between the member's join date and today.
+    Raises Invalid unless the id belongs to a current member of the unit or its descendants. The
+    message does not reveal whether the member exists.
+
+    Also raises Invalid unless `started_on` is between the member's join date and today.
     """
     member = session.get(Member, member_id, with_for_update=True)
     if member is None or member.status != "member" or not tree.within(member.unit, unit):

@@ -14,10 +14,13 @@ from services.membership.members.models import Member, PastMembership
 from services.membership.members.schemas import CohortResponse, QuarterResponse, YearResponse
 
 JoinsAndLeaves = dict[tuple[int, int], tuple[int, int]]
-"""Maps (year, month) to (members who joined then, how many of them left within a year)."""
+"""Maps the (year, month) of joining to a pair of counts.
+
+The first is the number of members who joined. The second is how many of them left within a year.
+"""
 
 YEAR_IN_DIGITS = 10_000
-"""Adding this to a date written as the integer YYYYMMDD moves it forward one year."""
+"""Adding this number to a date in the integer form YYYYMMDD adds one year."""
 
 
 def retention_by_year(session: Session, tree: Tree, unit: str) -> list[YearResponse]:
@@ -26,8 +29,9 @@ def retention_by_year(session: Session, tree: Tree, unit: str) -> list[YearRespo
     The result covers memberships that began in the unit or its descendants. Rejoining counts as a
     new membership.
 
-    `left` counts the memberships that ended within twelve months. `share` is `left` divided by
-    `joined`, or None if no members joined. A period is `complete` twelve months after it ends.
+    In each period, the `left` field counts the memberships that ended within twelve months. The
+    `share` field is that count as a fraction of all who joined, or None if nobody joined. The
+    `complete` flag is set twelve months after the period ends.
     """
     counts = _counts(session, tree, unit)
     today = clock.today()

@@ -26,9 +26,10 @@ class MentorshipEnded(MembershipFact, subject="mentorship/{mentorship_id}"):
 
 @dataclass(frozen=True)
 class MentorshipVoided(MembershipFact, subject="mentorship/{mentorship_id}"):
-    """A mentorship's end on `ended_on` was a mistake and has been undone.
+    """A mentorship was ended by mistake on `ended_on`, and has been reopened.
 
-    Subscribers should undo its start and end events. New events with its current state follow.
+    Subscribers should undo the mentorship's start and end events. New events with the mentorship's
+    current state follow.
     """
 
     mentorship_id: UUID

@@ -11,7 +11,7 @@ from services.membership.mentorships.models import Mentorship
 class MentorshipRoutes(MembershipRoutesBase):
     @route("POST", "/mentorships", "membership:welcome", response=schemas.MentorshipResponse)
     def start_mentorship(self, body: schemas.MentorshipRequest) -> Created[Mentorship]:
-        """Start a mentorship in its own transaction."""
+        """Start a mentorship."""
         return self.create(use_cases.start_mentorship, body)
 
     @route(

@@ -57,7 +57,10 @@ def end_mentorship(
 
 
 def end_mentorships(session: Session, mentorships: Sequence[Mentorship], on: date) -> None:
-    """End open mentorships on the given day, or on their start date if that is later."""
+    """End open mentorships on the given day.
+
+    A mentorship that starts after that day is ended on its start date.
+    """
     for mentorship in mentorships:
         mentorship.ended_on = max(on, mentorship.started_on)
     outbox.append(session, *map(_ended, mentorships))
@@ -104,10 +107,10 @@ def erase_mentorships(session: Session, member_id: UUID) -> None:
 
 
 def reassign_mentorships(session: Session, from_id: UUID, into_id: UUID) -> None:
-    """Move one member's mentorships to another.
+    """Move all mentorships from the member `from_id` to the member `into_id`.
 
-    A mentorship is ended if it is between the two members, or would give the mentee a second
-    mentor.
+    An open mentorship between these two members is ended. If both members have a mentor, the
+    mentorship of `from_id` is also ended.
     """
     query = select(Mentorship).where(or_(involves(from_id), involves(into_id)))
     mentorships = session.scalars(for_update(session, query.order_by(Mentorship.id))).all()

@@ -54,10 +54,10 @@ class Drawn(Base):
 
 
 class Invitation(Base):
-    """An anonymous survey invitation: a token hash and the unit that the answer counts for.
+    """An anonymous survey invitation: a token hash and the unit to count the answer in.
 
-    When the survey round closes, all invitations are marked `used`. The table then cannot reveal
-    who answered.
+    When the survey round closes, every invitation is marked as used, even if it was never answered.
+    This hides which invitations were answered.
     """
 
     __tablename__ = "panel_invitation"
@@ -71,8 +71,8 @@ class Invitation(Base):
 class Tally(Base):
     """A district's invitation count and answers for one survey round.
 
-    Each answer is a string with one digit per entry in QUESTIONS, where 0 means not asked. Answers
-    are stored sorted and are removed once published.
+    Each answer is a string with one digit per question in QUESTIONS. A skipped question is stored
+    as 0. The answers are kept sorted, and are deleted after publication.
     """
 
     __tablename__ = "panel_tally"

@@ -9,14 +9,15 @@ from services.membership.panel.events import PanelAnswered
 
 
 def answers_to_publish(wave_id: UUID, answers: Mapping[str, Sequence[str]]) -> list[PanelAnswered]:
-    """Return one event per answer, applying small-cell suppression.
+    """Return one event per survey answer, without exposing small groups of members.
 
-    `answers` maps units to answers in the format of Tally.answers. Answers from small districts are
-    pooled and attributed to the whole party. If the pool is still too small, the next smallest
-    district is added to it.
+    `answers` maps each unit code to that unit's `Tally.answers`.
 
-    Nothing is published if the whole survey round has too few answers. The optional `rewarding`
-    grade is omitted if too few members gave one.
+    Answers from districts with too few answers are pooled and attributed to the whole party. If the
+    pool is still too small, the next smallest district is added to the pool.
+
+    The result is empty if the whole survey has too few answers. The optional `rewarding` grade is
+    omitted if too few members gave one.
     """
     counts = {unit: _count(of_unit) for unit, of_unit in answers.items()}
     asked, rewarding = total([(0, 0), *counts.values()])
@@ -44,13 +45,14 @@ def answers_to_publish(wave_id: UUID, answers: Mapping[str, Sequence[str]]) -> l
 
 
 def _count(answers: Sequence[str]) -> Numbers:
-    """Return the number of answers, and how many include the optional `rewarding` grade."""
+    """Return (number of answers, number of answers with the optional `rewarding` grade)."""
     return len(answers), sum(digits[1] != "0" for digits in answers)
 
 
 def _is_publishable(counts: Numbers) -> bool:
     """Return whether a group has enough answers to be published anonymously.
 
-    Each count must be zero or at least MIN_PANEL_ANSWERS, and one must be nonzero.
+    Every nonzero count must be at least MIN_PANEL_ANSWERS. A group without any answers is not
+    publishable.
     """
     return any(counts) and all(count == 0 or count >= MIN_PANEL_ANSWERS for count in counts)

@@ -31,7 +31,8 @@ MEMBERS_PER_PART = 500
 class Draw(Base):
     """One random sample of members for a survey wave.
 
-    `size` is the requested number of members. `invited` is lower if too few were available.
+    `size` is the requested number of members. `invited` is the actual number, which is lower if too
+    few members were available.
     """
 
     __tablename__ = "panel_draw"
@@ -47,9 +48,10 @@ def invite_sample(
 ) -> tuple[Draw, MemberTokens | None]:
     """Invite a random sample of the members not yet invited to the survey wave.
 
-    Returns the `Draw` row and the (member id, token) pairs, sorted by id. Tokens are not stored, so
-    a repeated request returns None instead of the pairs. If the tokens are lost, invite other
-    members with a new seed.
+    Returns the `Draw` row and the (member id, token) pairs, sorted by member id.
+
+    The tokens cannot be recovered later. A request that repeats an earlier seed therefore gets None
+    in place of the pairs.
     """
     wave = get_row(session, Wave, wave_id, lock=True)
     earlier = session.get(Draw, (wave.id, request.seed))

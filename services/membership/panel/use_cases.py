@@ -59,9 +59,9 @@ def close_wave(session: Session, wave_id: UUID) -> Wave:
 
 
 def close_finished_wave(session: Session, today: date) -> bool:
-    """Close one wave that ended before `today`, and return whether there was one.
+    """Close one open survey wave whose last day has passed. Return False if there is none.
 
-    Replicas can run this concurrently without blocking each other.
+    Several processes can run this at once without blocking each other.
     """
     finished = select(Wave).where(Wave.closed_on.is_(None), Wave.closes_on < today)
     wave = session.scalars(finished.limit(1).with_for_update(skip_locked=True)).one_or_none()

@@ -16,9 +16,9 @@ from services.membership.personal_data.vault import PersonalData
 REGION = "SE"
 MAX_EMAIL_LENGTH = 254
 SIMPLE_EMAIL = re.compile(r"(?=.{1,64}@)[a-z0-9]+(?:[._+-][a-z0-9]+)*@(?P<domain>[a-z0-9.-]+)\Z")
-"""A fast path for common addresses, which skips the validation library.
+"""Matches simple e-mail addresses, which can skip the full validation for speed.
 
-The library would not change the local part of an address that matches this pattern.
+For these addresses, the part before the `@` is already normalised.
 """
 
 PERSONAL_NUMBER = re.compile(r"([0-9]{2})?([0-9]{6})([-+]?)([0-9]{4})")
@@ -64,7 +64,10 @@ def birth_date_of(birth_date: date | str | None, personal_number: str | None) ->
 
 
 def is_younger(person: PersonalData, age: int, today: date) -> bool:
-    """Return whether the person is under `age`, or False if the birth date is unknown."""
+    """Return whether the person is younger than the given age.
+
+    Returns False if the birth date is unknown.
+    """
     born = birth_date_of(person["birth_date"], person["personal_number"])
     if born is None:
         return False
@@ -130,9 +133,10 @@ def _birth_date(personal_number: str) -> date | None:
 
 
 def _century(born: str, sign: str) -> int:
-    """Return the latest century in which the date `YYMMDD` is not in the future.
+    """Return the first two digits of the birth year, for a birth date given as `YYMMDD`.
 
-    A plus sign means one century earlier.
+    The latest century that does not put the date in the future is chosen. If `sign` is "+", the
+    person is 100 or older, so the century before that is chosen.
     """
     today = clock.today()
     day = int(born[4:]) % COORDINATION_DAY_OFFSET

@@ -48,10 +48,12 @@ def list_in_union(
     read: Callable[[Query], Page[Item]],
     encrypted: Callable[[Item], bytes | None],
 ) -> Page[Item]:
-    """Return a page from `read(query)`, filtered by trade union.
+    """Return one page of items, filtered by the trade union in the query.
 
-    Only the last page can be empty. `encrypted` returns an item's encrypted personal data. `vault`
-    is None if the request has no `X-Purpose` header.
+    The `read` callback fetches an unfiltered page. The `encrypted` callback returns an item's
+    encrypted personal data. Pages are fetched until an item matches or none are left.
+
+    Filtering raises Invalid if `vault` is None, which means that the `X-Purpose` header is missing.
     """
     if not query.filters_by_union:
         return read(query)

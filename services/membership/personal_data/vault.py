@@ -25,10 +25,10 @@ class WrongDataKey(Unavailable):
 
 
 class BlindKey(Base):
-    """An encrypted copy of the blind index key.
+    """The key for blind indexes, encrypted with one of the data encryption keys.
 
-    There is one copy per data key in use, so these rows show which data keys are needed to read the
-    database.
+    There is one row for each data encryption key in use. The rows therefore show which keys are
+    needed to read the database.
     """
 
     __tablename__ = "blind_key"
@@ -87,8 +87,8 @@ class Vault:
     def digest(self, kind: str, request: Mapping[str, object]) -> bytes:
         """Return a keyed hash of the request and its sender, for detecting replays.
 
-        The sender is included so that another caller cannot confirm a guess about the encrypted
-        data by replaying it.
+        The hash differs for each sender. Otherwise an attacker could send a guess at someone else's
+        request, and learn that the guess was right when it is accepted as a replay.
         """
         content = {"sender": self._sender, "request": request}
         return self.index(

@@ -45,9 +45,11 @@ ERASE_FUNCTIONS: tuple[Callable[[Session, UUID], None], ...] = (
 def erase_member(session: Session, member_id: UUID, reaches: Reaches) -> tuple[Member, bool]:
     """Erase the personal data of a former member and of their merged duplicates.
 
-    Returns (member, whether anything was erased). Dates, units, source and reason for leaving are
-    kept for statistics. Blind indexes that identify the person are also kept, as are prospect
-    records outside the caller's units.
+    Returns (member, changed). `changed` is False if everything was already erased.
+
+    Dates, units, source and reason for leaving are kept for statistics. Identifying blind indexes
+    are kept, so that an old import cannot restore the person. Prospect records in units that the
+    caller cannot access are not deleted.
     """
     # Lock the member first, so that a concurrent merge cannot change the list of merged duplicates.
     member = get_row(session, Member, member_id, lock=True)

@@ -75,9 +75,9 @@ def rotate_rows(database: Database, cipher: Cipher) -> Iterator[RotatedBatch]:
 
 
 def _record_first_key(database: Database, cipher: Cipher) -> None:
-    """Record that the service needs the current (first configured) key to start.
+    """Record in the database that the service cannot start without the current key.
 
-    Does nothing if no data has been encrypted yet.
+    The current key is the first one configured. Does nothing if no data has been encrypted yet.
     """
     with database.read_only() as session:
         is_used = session.scalar(select(func.count()).select_from(BlindKey))

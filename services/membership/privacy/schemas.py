@@ -18,7 +18,8 @@ ExportedRows = Annotated[list[Mapping[str, object]], fields.List(fields.Dict())]
 class AccessResponse:
     """An entry in the access log.
 
-    `member_id` is the id at the time of access. That member may have been merged since.
+    `member_id` is the id that the member had at the time of access. The member may since have been
+    merged into another member.
     """
 
     member_id: Annotated[UUID, Id()]

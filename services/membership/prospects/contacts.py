@@ -34,8 +34,9 @@ def contact_prospect(
 ) -> tuple[RecruitmentContact, bool]:
     """Record that a prospect was asked to join. Returns (contact, created).
 
-    The answer `declined` marks the prospect as declined. The answer `joined` is only a promise: the
-    prospect counts as joined once a member is registered with the prospect's id.
+    If the answer is "declined", the prospect is marked as declined. If the answer is "joined", the
+    prospect is not yet marked as joined. That happens when a member is registered with the
+    prospect's id.
     """
     prospect = get_prospect(session, prospect_id, lock=True)
     contact, new = create_one(

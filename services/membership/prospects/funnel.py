@@ -25,8 +25,8 @@ def recruitment_funnel(
 ) -> schemas.FunnelResponse:
     """Return the funnel for a unit's subtree, grouped by source and by child unit.
 
-    It counts prospects registered from `first` to `last`, inclusive. Prospects deleted by the
-    retention job are counted. Withdrawn and discarded prospects are not.
+    The `first` and `last` arguments are inclusive limits on the registration date. Prospects with
+    the status DELETED are counted. Prospects with the status WITHDRAWN are not.
     """
     in_period = Prospect.registered_on.between(first or date.min, last or date.max)
     registered = in_period & (Prospect.status != WITHDRAWN)

@@ -35,9 +35,9 @@ def lock_prospects(session: Session, ids: set[UUID | None], reaches: Reaches) ->
 
 
 def claim_prospect(claimed: ClaimedProspects, prospect_id: UUID | None, member_id: UUID) -> None:
-    """Reserve the prospect for this member in `claimed`.
+    """Reserve the prospect for this member by updating the `claimed` dict.
 
-    Raises Invalid if the prospect is unknown or has already become another member.
+    Raises Invalid if the prospect is unknown or is already linked to a different member.
     """
     if prospect_id is None:
         return
@@ -49,9 +49,10 @@ def claim_prospect(claimed: ClaimedProspects, prospect_id: UUID | None, member_i
 
 
 def mark_joined(session: Session, members: Collection[UUID]) -> None:
-    """Mark the prospects of these new members as joined, and erase their personal data.
+    """Mark the prospect records of these new members as joined.
 
-    This includes prospects who had declined or were deleted.
+    The personal data in those records is erased. Declined and deleted prospects are also marked as
+    joined.
     """
     if not members:
         return

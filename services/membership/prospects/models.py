@@ -31,15 +31,17 @@ PERSONAL_FIELDS = ("name", "email", "phone", "union", "birth_year")
 
 
 class Prospect(Base):
-    """A person who agreed on `registered_on` to be contacted about membership.
+    """A person who agreed to be contacted about membership.
 
-    `asked_on` is the day the prospect was first asked to join. `last_asked_on` and `answer`
-    describe the latest contact. The retention period starts on `heard_on`, the day of the latest
-    contact or consent. `personal` holds the encrypted PERSONAL_FIELDS until the prospect joins.
+    `registered_on` is the date of the first consent. `asked_on` is the date the prospect was first
+    asked to join. `last_asked_on` and `answer` describe the latest contact. `heard_on` is the date
+    of the latest contact or consent, and starts the retention period.
 
-    Two fields apply only to prospects from the public form. `wish` is the strongest interest they
-    expressed (see WISHES). `confirmed` means that an officer also registered the person, so the
-    prospect is kept even if the form submissions are removed.
+    `personal` holds the encrypted PERSONAL_FIELDS until the prospect joins.
+
+    `wish` and `confirmed` apply only to prospects from the public form. `wish` is their strongest
+    choice on the form (see WISHES). `confirmed` is true if an officer also registered the person. A
+    confirmed prospect is kept even if their form submissions are removed.
     """
 
     __tablename__ = "prospect"
@@ -69,7 +71,10 @@ class Prospect(Base):
     phone_mark: Mapped[bytes | None] = mapped_column(LargeBinary)
 
     def ask(self, asked_on: date, answer: str | None) -> None:
-        """Record that the prospect was asked to join. The latest-dated answer wins."""
+        """Record that the prospect was asked to join.
+
+        The stored answer is replaced, unless it has a later date than the new answer.
+        """
         if self.status not in OPEN_STATUSES:
             raise Conflict("The prospect has joined or declined.")
         check_not_future("asked_on", asked_on)
@@ -83,7 +88,10 @@ class Prospect(Base):
                 self.decline(asked_on)
 
     def decline(self, declined_on: date) -> bool:
-        """Mark the prospect as declined. Returns False if they already declined on that day."""
+        """Mark the prospect as declined.
+
+        Returns False if the prospect is already marked as declined with the same date.
+        """
         if self.status == "declined" and self.declined_on == declined_on:
             return False
         if self.status not in OPEN_STATUSES:
@@ -98,9 +106,11 @@ class Prospect(Base):
 class InterestKey(Base):
     """One submission of the public interest form.
 
-    `digest` is the hash of the key that lets the sender withdraw the submission. `person_mark` is a
-    blind index for matching later submissions by the same person. A prospect's submissions for one
-    activity share a `signup_id`. The row is deleted with the prospect's personal data.
+    The sender gets a secret key for withdrawing the submission. `digest` is the hash of that key.
+    `person_mark` is a blind index that matches later submissions by the same person.
+
+    A prospect's submissions for the same activity share a `signup_id`. This row is deleted when the
+    prospect's personal data is erased.
     """
 
     __tablename__ = "interest_key"

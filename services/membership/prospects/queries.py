@@ -18,6 +18,9 @@ def get_prospect(session: Session, prospect_id: UUID, *, lock: bool = False) -> 
 
 
 def decrypt_prospect(vault: Vault, prospect: Prospect) -> Mapping[str, object]:
-    """Return a prospect's decrypted personal fields. All are None after they have joined."""
+    """Return a prospect's decrypted personal fields.
+
+    Every field is None if the prospect has joined the party.
+    """
     personal = vault.decrypt(prospect.personal or b"")
     return {name: personal.get(name) for name in PERSONAL_FIELDS}

@@ -34,9 +34,9 @@ ERASED_VALUES: Mapping[str, object] = {
 
 
 def delete_old_prospects(session: Session, before: date, limit: int = 500) -> int:
-    """Delete prospects with no contact or consent since `before`, and return the count.
+    """Delete prospects whose latest contact or consent is older than the cutoff date.
 
-    Replicas can run this concurrently without blocking each other.
+    Returns the number deleted. Replicas can run this concurrently without blocking each other.
     """
     query = (
         select(Prospect.id)
@@ -51,7 +51,10 @@ def delete_old_prospects(session: Session, before: date, limit: int = 500) -> in
 
 
 def withdraw_prospect(session: Session, prospect_id: UUID) -> None:
-    """Erase a prospect and remove them from the funnel. The row must already be locked."""
+    """Erase a prospect's personal data and exclude the prospect from the funnel.
+
+    The caller must hold the row lock.
+    """
     _erase(session, [prospect_id], status=WITHDRAWN)
 
 
@@ -62,10 +65,10 @@ def erase_prospects(session: Session, member_id: UUID) -> None:
 
 
 def delete_same_person(session: Session, member_id: UUID, reaches: Reaches) -> None:
-    """Delete prospects with the member's e-mail or phone, within the caller's units.
+    """Delete prospects in the caller's units who have the member's e-mail or phone.
 
-    Otherwise, erasing the member would make these prospects reappear in the list of people to
-    contact.
+    The list of people to contact hides prospects who match a member. Without this deletion, they
+    would reappear in the list once the member is erased.
     """
     query = select(Prospect.id, Prospect.unit).where(shares_contact_details(Member.id == member_id))
     prospects = [row.id for row in session.execute(query) if reaches(row.unit)]
@@ -73,7 +76,10 @@ def delete_same_person(session: Session, member_id: UUID, reaches: Reaches) -> N
 
 
 def export_prospects(session: Session, _: Vault, member_id: UUID) -> list[Mapping[str, object]]:
-    """Return the member's earlier prospect records, which no longer hold encrypted data."""
+    """Return the prospect records from before the member joined.
+
+    These records contain no encrypted data, because it is erased on joining.
+    """
     rows: list[Mapping[str, object]] = []
     for prospect in session.scalars(select(Prospect).where(Prospect.member_id == member_id)).all():
         query = select(RecruitmentContact).where(RecruitmentContact.prospect_id == prospect.id)

@@ -36,9 +36,9 @@ def list_prospects_to_contact(
 
 
 def members_like(session: Session, tree: Tree, prospect: Prospect) -> Sequence[UUID]:
-    """Return the ids of members in the prospect's unit with the same e-mail or phone.
+    """Return the ids of members who have the prospect's e-mail or phone.
 
-    Such a match keeps the prospect off the list of prospects to contact.
+    Only the prospect's unit and its sub-units are searched.
     """
     marks = {Member.email_mark: prospect.email_mark, Member.phone_mark: prospect.phone_mark}
     same = or_(false(), *(column == mark for column, mark in marks.items() if mark is not None))
@@ -50,7 +50,10 @@ def members_like(session: Session, tree: Tree, prospect: Prospect) -> Sequence[U
 def count_not_yet_asked(
     session: Session, tree: Tree, unit: str = ROOT, selected: ColumnElement[bool] | None = None
 ) -> dict[str, int]:
-    """Count the prospects not yet asked to join, per unit. `selected` is an extra filter."""
+    """Count the prospects not yet asked to join, per unit.
+
+    The `selected` argument is an optional extra SQL filter.
+    """
     rows = session.execute(
         select(Prospect.unit, func.count())
         .where(is_within(Prospect.unit, tree, unit), true() if selected is None else selected)
@@ -61,10 +64,10 @@ def count_not_yet_asked(
 
 
 def shares_contact_details(*conditions: ColumnElement[bool]) -> ColumnElement[bool]:
-    """SQL condition: a member matching `conditions` has the prospect's e-mail or phone.
+    """SQL condition: some member has the prospect's e-mail or phone.
 
-    Either detail is enough. This can wrongly match a member's relative, but it ensures that an
-    expelled member is never asked to join.
+    The member must also satisfy the given conditions. One shared detail is enough, so that an
+    expelled member is never asked to join. As a side effect, a member's relative can match too.
     """
     # Use two subqueries, so that each can use its own index.
     return or_(
@@ -76,16 +79,18 @@ def shares_contact_details(*conditions: ColumnElement[bool]) -> ColumnElement[bo
 def _is_to_contact() -> ColumnElement[bool]:
     """SQL condition: the prospect is not a known member, or came from the public form.
 
-    Prospects from the public form are always listed. Otherwise a caller could use the form to test
-    whether a phone number belongs to a member, bypassing the access log.
+    Prospects from the public form are listed even if they are members. If they were hidden, a
+    caller could submit a phone number and see whether it appears in the list. That would reveal
+    membership without an access log entry.
     """
     return or_(Prospect.wish.is_not(None), ~_is_known_member())
 
 
 def _is_known_member() -> ColumnElement[bool]:
-    """SQL condition: the prospect is or was a member in their unit or its sub-units.
+    """SQL condition: the prospect is a current or former member.
 
-    Membership elsewhere is ignored, because hiding the prospect would reveal that membership.
+    Only membership in the prospect's unit or its sub-units counts. Hiding a prospect who is a
+    member elsewhere would reveal that membership to the unit.
     """
     home, parent = aliased(Unit), aliased(Unit)
     return shares_contact_details(

@@ -29,9 +29,11 @@ def register_prospect(
 ) -> tuple[Prospect, bool]:
     """Register a prospect. Returns (prospect, created).
 
-    If `match` is set, the unit's open prospect for the same person is reused. Requests from the
-    public form (those with a `wish`) never reuse a prospect, because anyone can enter another
-    person's phone number there.
+    If `match` is true and the unit has an open prospect for the same person, that prospect is
+    reused.
+
+    The `wish` argument is given only for requests from the public form. These requests never reuse
+    a prospect, because anyone can enter another person's phone number in the form.
     """
     requested = _new_prospect(request, vault)
     requested.wish = wish

@@ -26,9 +26,10 @@ from services.membership.register.schemas import RegisterRow
 def apply_row(
     session: Session, tree: Tree, vault: Vault, reaches: Reaches, member: Member, row: RegisterRow
 ) -> None:
-    """Update a locked member to match the row.
+    """Update a member to match the imported row.
 
-    Raises a Problem if that is not possible. The caller must then roll back.
+    The caller must hold the lock on the member. Raises a Problem if the row cannot be applied. The
+    caller must then roll back the transaction.
     """
     if row.joined_on and is_return(member, row):
         unit, source = row.unit or member.unit, row.source or "import"
@@ -70,9 +71,10 @@ def _correct(
 
 
 def _move_and_leave(session: Session, tree: Tree, member: Member, row: RegisterRow) -> None:
-    """Apply the row's transfer and departure, if any.
+    """Transfer the member and end their membership, if the imported row says so.
 
-    Rows carry no transfer date, so the transfer is dated `left_on` if that is set, otherwise today.
+    Imported rows have no transfer date. The transfer uses the row's leaving date, or today if there
+    is none.
     """
     if row.left_on:
         member.check_leave_day(row.left_on)

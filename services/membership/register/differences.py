@@ -13,10 +13,9 @@ from services.membership.register.schemas import RegisterRow
 
 
 def differences(member: Member, personal: PersonalData, row: RegisterRow) -> list[str]:
-    """Return the names of the fields in which the row differs from the member.
+    """Return the names of the fields in which the imported row differs from the member.
 
-    If the member has left but the row has neither `left_on` nor `reason`, `left_on` is reported as
-    different.
+    The result includes "left_on" if the member has left the party but the row does not say so.
     """
     encrypted: dict[str, Any] = dict(personal_part(row))
     fields = []

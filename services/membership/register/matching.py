@@ -55,10 +55,11 @@ def find_members(
 
 
 def _choose(tree: Tree, row: RegisterRow, matches: list[Match]) -> Member | Ambiguous | None:
-    """Pick the best match for the row, or return Ambiguous if there is a tie.
+    """Pick the member who best matches the row. Returns Ambiguous if there is a tie.
 
-    Trusted records, such as those created with a party-wide token, rank above other records.
-    Matches by number then rank above matches by name.
+    Trusted member records are preferred, such as those created with a party-wide token. Among
+    equally trusted records, a match on personal number or member number is preferred to a match on
+    name.
     """
     living = [(name, member) for name, member in matches if member.status != "merged"]
     # An untrusted record matches only if the join date is the same. A different date means a new

@@ -101,7 +101,8 @@ class RegisterRoutes(PersonalDataRoutesBase):
 def _with_random_ids(outcomes: list[Outcome[Member]]) -> list[Outcome[Member]]:
     """Replace the ids of members created in a dry run with random ids.
 
-    An id derived from a personal number would identify that person if they joined later.
+    A real member id can be derived from the personal number. If the person joined later, the caller
+    could recognise them by that id.
     """
     random_ids = {each.id: new_id() for each in outcomes if each.created}
     return [replace(each, id=random_ids.get(each.id, each.id)) for each in outcomes]

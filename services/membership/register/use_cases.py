@@ -1,7 +1,4 @@
-"""Imports rows from an external member register.
-
-A row is reported as existing only if it is identical to the stored member.
-"""
+"""Imports rows from an external member register."""
 
 from collections.abc import Sequence
 from dataclasses import dataclass, replace
@@ -91,8 +88,8 @@ class RegisterImport:
     def _names_branch_of(self, member: Member, row: RegisterRow) -> bool:
         """Return whether the row's unit is the branch that the member already belongs to.
 
-        The national register records only branches. Such a row must not move a member out of an
-        association within the branch.
+        The national register records only branches, not the associations inside them. A row that
+        names the member's branch must therefore not move the member out of their association.
         """
         unit = self.tree.get(row.unit or "")
         return (
@@ -122,7 +119,7 @@ class RegisterImport:
         return fields
 
     def _check_not_erased(self, member: Member, row: RegisterRow) -> None:
-        """Raise Erased if the row's earlier join date overlaps an erased membership."""
+        """Raise Erased if the row would backdate the join date into an erased membership."""
         if row.joined_on and row.joined_on < member.joined_on:
             erased = ErasedPeople(self.session, [identifying_indexes(member)])
             if erased.includes(self.tree, member, row.joined_on):

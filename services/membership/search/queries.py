@@ -1,7 +1,8 @@
 """Search queries for members and prospects.
 
-Each returns up to MAX_FOUND results, plus one to signal truncation. There is no total count,
-because a count would disclose information about people who get no access log entry.
+Each search returns at most MAX_FOUND + 1 results. The extra result signals that there are more
+matches. No total count is returned, because it would reveal information about people without
+logging the access.
 """
 
 from collections.abc import Collection

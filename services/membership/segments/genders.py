@@ -8,9 +8,9 @@ GENDERS = ("woman", "man")
 
 
 def set_gender(member: Member, gender: str | None, vault: Vault) -> None:
-    """Store the gender in the member's encrypted data, or remove it if None.
+    """Store the gender in the member's encrypted data. None removes the stored gender.
 
-    The member's row must already be locked.
+    The caller must hold the row lock.
     """
     if not member.personal:
         raise Conflict("The member has been erased or merged.")

@@ -34,7 +34,7 @@ class StoppingProvider(DependencyProvider):
 class StandstillProvider(DependencyProvider):
     """Provides `self.stands_still(members)`, which detects a stable member count.
 
-    It returns True if `members` has the same value as in the previous call.
+    That function returns True if it gets the same count as in the previous call.
     """
 
     def setup(self) -> None:
@@ -69,7 +69,10 @@ class SegmentJobs(MembershipRoutesBase):
 
     @job(20, at_start=False)
     def count_segments_soon(self) -> bool:
-        """Count the segments early, once the member count stops changing after an import."""
+        """Count the segments without waiting for the regular job, for example after an import.
+
+        Counting starts only when the number of members has stopped changing.
+        """
         with self.database.read_only() as session:
             members = members_to_count(session, clock.today())
         if self.stands_still(members):

@@ -9,8 +9,8 @@ from infra.database import Base, Instant
 class SegmentCount(Base):
     """The number of members in one segment of a unit and its sub-units.
 
-    `run` identifies the job run that counted them. `word` names the interest or competence, and is
-    empty for other segments.
+    `run` identifies the job run that produced the count. For an interest or competence segment,
+    `word` is the name of that interest or competence. For other segments, `word` is empty.
     """
 
     __tablename__ = "segment_count"
@@ -25,8 +25,8 @@ class SegmentCount(Base):
 class SegmentRun(Base):
     """A single-row table with the state of the segment count job.
 
-    `run` is the number of the latest run started. `shown` is the number of the finished run whose
-    counts the API returns.
+    Job runs have sequence numbers. `run` identifies the most recently started run. `shown`
+    identifies the finished run whose counts the API returns.
     """
 
     __tablename__ = "counting"

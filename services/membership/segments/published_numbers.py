@@ -19,14 +19,14 @@ MIN_MEMBERS = 500
 """The minimum number of members for a district's counts to be published separately."""
 
 MIN_MOVES = 10
-"""Published counts are updated only after membership changes by at least this much."""
+"""The minimum net change in the member count before published counts are updated."""
 
 
 class Cell(NamedTuple):
-    """Identifies a count by member group (`population`) and segment, such as `young`.
+    """The key of a count: a group of members and a segment, such as "young".
 
-    `population` is `recruited` (joined this year), `earlier` (joined before) or `holders` (elected
-    officials). An empty `segment` means the whole group.
+    The `population` field names the group: "recruited" (joined this year), "earlier" (joined in an
+    earlier year) or "holders" (elected officials). An empty segment means the whole group.
     """
 
     population: str
@@ -34,16 +34,18 @@ class Cell(NamedTuple):
 
 
 NumbersByCell = Mapping[Cell, Mapping[str, Numbers]]
-"""Maps a cell and a district to a tuple of member counts.
+"""Tuples of member counts, keyed by Cell and then by district.
 
-The first count is the members in the segment. The remaining counts cover the members outside it.
+The first count is the number of members in the segment. The other counts cover the members outside
+the segment.
 """
 
 
 class PublishedNumbers(Base):
     """One district's contribution to the published counts.
 
-    `alone` is true if the district is published separately. These rows are never exposed.
+    The `alone` column is true if the district's counts are published separately. The API never
+    returns these rows directly.
     """
 
     __tablename__ = "segment_published"
@@ -83,7 +85,10 @@ class Publication:
         ]
 
     def sums(self, unit: str, *cells: Cell) -> Numbers:
-        """Return the totals for the party or a district, or () if they are not published."""
+        """Return the sum of these cells' counts for the party or a district.
+
+        Returns an empty tuple if the counts are not published for that unit.
+        """
         if unit not in {ROOT, *self._alone}:
             return ()
         return total(
@@ -106,14 +111,17 @@ class Publication:
         return counts
 
     def begin_year(self) -> None:
-        """Move last year's recruits into the `earlier` population."""
+        """Start a new year by moving the "recruited" counts to the "earlier" population."""
         for cell in [cell for cell in self._numbers if cell.population == "recruited"]:
             earlier = self._numbers[Cell("earlier", cell.segment)]
             for district, numbers in self._numbers.pop(cell).items():
                 earlier[district] = total([numbers, earlier.get(district, (0,) * len(numbers))])
 
     def update(self, current: NumbersByCell) -> None:
-        """Publish the current counts, except where the change could reveal individuals."""
+        """Update the published counts to the current values.
+
+        A count keeps its old value if the difference could reveal facts about an individual.
+        """
         self._separate_districts(current)
         for group in (ROOT, *self._alone):
             for population in {cell.population for cell in current}:
@@ -135,9 +143,10 @@ class Publication:
                 self._numbers[cell] = {d: n for d, n in published.items() if d not in old} | new
 
     def _of_group(self, group: str, numbers: Mapping[str, Numbers]) -> dict[str, Numbers]:
-        """Return the counts of the districts in `group`.
+        """Return the counts of the districts in one publication group.
 
-        `group` is either one separately published district, or ROOT for all remaining districts.
+        The `group` argument is the code of a separately published district. ROOT selects all
+        districts that are not published separately.
         """
         return {
             district: each
@@ -148,7 +157,8 @@ class Publication:
     def _separate_districts(self, current: NumbersByCell) -> None:
         """Choose the districts to publish separately, largest first.
 
-        A district qualifies only if both it and the remaining pool are large enough.
+        A district must be large enough to protect its members' privacy. So must the remaining
+        districts taken together, because their total can be found by subtraction.
         """
         sizes: Counter[str] = Counter()
         for population in ("earlier", "recruited"):
@@ -172,12 +182,12 @@ class Publication:
 
 
 def can_replace(published: Iterable[Numbers], current: Numbers, moves: int) -> bool:
-    """Return whether updating the published counts is safe for members' privacy.
+    """Return whether the published counts can be updated without exposing an individual.
 
-    The counts must all rise, or all fall, by at least MIN_PEOPLE. Otherwise the difference could
-    reveal the segment of a member who joined or left.
+    The counts must all rise, or all fall, by at least MIN_PEOPLE. A smaller difference could reveal
+    the segment of a member who joined or left.
 
-    `moves` is the net change in the number of members since the last comparison.
+    The `moves` argument is the net change in the number of members since the last update attempt.
     """
     if not current or min(current) < MIN_PEOPLE:
         return False

@@ -35,10 +35,10 @@ Words = tuple[str, str]
 
 
 class Tally:
-    """Accumulates segment counts as of `today`.
+    """Accumulates segment counts as of one day.
 
-    `members` is the number of members counted so far. `holders` are the ids of members with an
-    elected post.
+    The `holders` argument contains the ids of members with an elected post. The `members` attribute
+    is the number of members counted so far.
     """
 
     def __init__(self, today: date, young_age: int, holders: Collection[UUID] = ()) -> None:
@@ -84,10 +84,10 @@ class Tally:
         return numbers
 
     def word_rows(self, tree: Tree) -> Iterator[list[dict[str, object]]]:
-        """Yield the interest, competence and prospect counts as SegmentCount rows.
+        """Yield the interest, competence and prospect counts as lists of SegmentCount rows.
 
-        These counts need no privacy protection, because the caller can already read the underlying
-        members and prospects.
+        Counts below MIN_PEOPLE are omitted. No further privacy protection is needed, because API
+        callers can already read the underlying members and prospects.
         """
         for (segment, word), counts in list(self._words.items()):
             sums: Counter[str] = Counter()
@@ -101,7 +101,10 @@ class Tally:
             ]
 
     def _parts_of(self, personal: PersonalData) -> dict[str, int]:
-        """Return the person's category index for each segment. Index 0 means in the segment."""
+        """Return the person's category index for each segment (see SEGMENT_PARTS).
+
+        Index 0 means that the person belongs to the segment.
+        """
         union = personal["union"]
         is_official = union is not None and union["official"]
         return {

@@ -51,7 +51,8 @@ def consenting_members(
 ) -> Sequence[ConsentingMember]:
     """Return the consenting members in these units' subtrees, most recently joined first.
 
-    `agreed` is the consent column to check, `TaskConsent.tasks` or `TaskConsent.posts`.
+    The `agreed` argument is the consent column to check: `TaskConsent.tasks` or
+    `TaskConsent.posts`.
     """
     query = (
         select(Member.id, Member.unit, Member.interests, Member.competences)

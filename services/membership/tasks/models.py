@@ -9,8 +9,8 @@ from infra.database.idempotent_create import Replayable
 class LocalTask(Replayable):
     """A volunteer task defined by a unit.
 
-    The task is taken while an open Assignment refers to it. `digest` identifies the request that
-    created the task.
+    The task counts as assigned while it has an Assignment that has not ended. `digest` is the hash
+    of the request that created the task.
     """
 
     __tablename__ = "local_task"

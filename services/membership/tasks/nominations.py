@@ -48,8 +48,9 @@ def candidates_by_competence(session: Session, tree: Tree, unit: str) -> list[Ca
 def office_holders(session: Session, tree: Tree, unit: str) -> Holders:
     """Count the members who hold elected posts in a unit and its sub-units.
 
-    The fractions of young members, union members and women come from the latest published segment
-    counts. They cover elected officials who are members of the unit.
+    The result also gives the fractions of young members, union members and women. These fractions
+    come from the latest published segment counts. They group officials by the unit of their
+    membership, not by the unit of their post.
     """
     query = select(func.count(distinct(Assignment.member_id))).where(
         *HOLDS_ELECTED_POST, is_within(Assignment.unit, tree, unit)

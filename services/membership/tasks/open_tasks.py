@@ -24,8 +24,9 @@ MAX_MEMBERS = 50
 def list_open_tasks(session: Session, tree: Tree, query: OpenTasksQuery) -> Page[OpenTaskResponse]:
     """Return a page of unassigned tasks in a unit and its sub-units.
 
-    Each task suggests willing members from its unit or sub-units, newest members first. Members are
-    matched by `query.competence` if it is set, and otherwise by the task's interests.
+    Each task lists willing members from the task's unit and its sub-units, newest members first. By
+    default, the listed members share an interest with the task. If `query.competence` is set,
+    members with that competence are listed instead.
     """
     check_word(session, "competence", query.competence)
     is_held = exists().where(Assignment.task_id == LocalTask.id, Assignment.ended_on.is_(None))

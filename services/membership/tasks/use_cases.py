@@ -31,7 +31,7 @@ def add_task(session: Session, tree: Tree, request: TaskRequest) -> tuple[LocalT
 
 
 def change_task(session: Session, task: LocalTask, request: TaskPatch) -> None:
-    """Change an unassigned task. The task must already be locked."""
+    """Change an unassigned task. The caller must hold the row lock."""
     changes = provided_fields(request)
     if any(getattr(task, name) != value for name, value in changes.items()):
         _check_not_held(session, task)
@@ -41,7 +41,7 @@ def change_task(session: Session, task: LocalTask, request: TaskPatch) -> None:
 
 
 def withdraw_task(session: Session, task: LocalTask) -> None:
-    """Withdraw an unassigned task, which must already be locked.
+    """Withdraw an unassigned task. The caller must hold the row lock.
 
     Earlier assignments keep the task's title.
     """

@@ -35,7 +35,8 @@ def store_versions(session: Session, units: Iterable[Unit]) -> None:
 def parent_history(session: Session, unit: str) -> list[Place]:
     """Return the unit's parents over time, earliest first.
 
-    A newer version overrides older versions that take effect on or after its date.
+    A backdated version overrides all previously recorded versions with the same or a later
+    effective date.
     """
     query = select(UnitVersion.valid_from, UnitVersion.parent).where(UnitVersion.unit == unit)
     rows = session.execute(query.order_by(UnitVersion.version))
@@ -43,10 +44,10 @@ def parent_history(session: Session, unit: str) -> list[Place]:
 
 
 def versions_after_move(history: Sequence[Place], on: date, parent: str) -> list[Place]:
-    """Return the unit versions that record a move to `parent` on the date `on`.
+    """Return the unit versions needed to record a move to a new parent on a given date.
 
-    Later moves in the history are preserved. The list is empty if the unit already had that parent
-    on that date.
+    Moves with later dates are preserved. The list is empty if the unit already had that parent on
+    that date.
     """
     earlier = [each for each in history if each.valid_from <= on] or [history[0]]
     if earlier[-1].parent == parent:

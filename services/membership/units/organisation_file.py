@@ -43,10 +43,11 @@ def read_units(rows: Iterable[tuple[int, Mapping[str, str]]]) -> list[dict[str, 
 
 
 def parse_units(rows: Iterable[tuple[int, Mapping[str, str]]]) -> list[EditionUnit]:
-    """Build the party, side organisations, districts and branches from numbered CSV rows.
+    """Build the organisation's units from pairs of (row number, CSV row).
 
-    The population of a district or the party is the sum over its branches. Raises Invalid with the
-    columns and rows that are wrong.
+    The result contains the party, side organisations, districts and branches. The populations of
+    the districts and the party are summed from their branches. Raises Invalid, listing the columns
+    and rows that have errors.
     """
     errors: Errors = defaultdict(list)
     branches: list[EditionUnit] = []

@@ -26,9 +26,9 @@ from services.membership.units.history import parent_history, store_versions, ve
 from services.membership.units.organisation_file import PARENT_KIND, check_organisation
 
 FIRST_DAY = date(1900, 1, 1)
-"""The start date of the first units loaded.
+"""The start date given to units in the initial load.
 
-It is early enough for events from any year to find their unit.
+The date is far in the past, so that these units are valid on the date of any event.
 """
 
 MUNICIPALITY_CODE = re.compile(r"[0-9]{4}\Z")
@@ -128,15 +128,16 @@ def register_unit(session: Session, tree: Tree, request: schemas.UnitRequest) ->
 def change_unit(
     session: Session, tree: Tree, code: str, request: schemas.UnitPatch
 ) -> tuple[Unit, bool]:
-    """Rename, move or close a unit, effective from `request.on`.
+    """Rename, move or close a unit. Returns (unit, changed).
 
-    Returns (unit, changed). `tree` must come from `lock_tree`.
+    The `tree` argument must come from `lock_tree`.
 
-    A backdated move lasts until the unit's next recorded move. A rename cannot be backdated past
-    the unit's latest change.
+    The change takes effect on the date in the request. A backdated move applies until the unit's
+    next recorded move. A backdated rename takes effect no earlier than the unit's latest recorded
+    change.
 
-    Raises Conflict if the unit is already closed, or is being closed while it has members or open
-    sub-units.
+    Raises Conflict if the unit is already closed. Also raises Conflict on closing a unit that has
+    members or open sub-units.
     """
     unit, on = get_unit(session, code), request.on
     name = unit.name if request.name is None else request.name
@@ -191,7 +192,10 @@ def _check_move(tree: Tree, unit: Unit, parent: str) -> None:
 def _check_empty(
     session: Session, tree: Tree, codes: Collection[str], listed: Collection[str] = ()
 ) -> None:
-    """Raise Conflict if these units have members, or open children not in `listed`."""
+    """Raise Conflict if any of these units has members or open child units.
+
+    Child units whose codes are in the `listed` argument are ignored.
+    """
     children = [tree.get(child) for code in codes for child in tree.children(code)]
     units = sum(1 for node in children if node and node.open and node.code not in listed)
     query = select(func.count()).where(Member.unit.in_(codes), Member.status == "member")
@@ -203,7 +207,7 @@ def _check_empty(
 def _close_missing(
     session: Session, tree: Tree, known: dict[str, Unit], listed: set[str], day: date
 ) -> list[Unit]:
-    """Close the open districts and branches whose codes are not in `listed`."""
+    """Close the open districts and branches that are missing from the given unit codes."""
     missing = [
         unit
         for code, unit in sorted(known.items())

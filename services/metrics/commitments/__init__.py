@@ -1,1 +1,1 @@
-"""The commitments that a unit has not fulfilled yet."""
+"""Tests listing the commitments that a unit has not fulfilled yet."""

@@ -32,7 +32,10 @@ FIRST_TASK = "first_task."
 
 
 class DayCounter(Base):
-    """A daily counter. `own` covers only the unit, and `value` covers its whole subtree."""
+    """A daily counter for one unit and measure.
+
+    The `own` column counts only the unit itself. The `value` column also includes its descendants.
+    """
 
     __tablename__ = "day_counter"
 

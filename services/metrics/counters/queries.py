@@ -29,8 +29,8 @@ def values_in_year(
 ) -> dict[str, Measures]:
     """Return the year's counter values by unit and measure.
 
-    Measures in `stocks` are running totals as of the end of the year. The other measures (flows)
-    are summed over that year only.
+    The `stocks` argument names the measures that are running totals. These are returned as of the
+    end of the year. All other measures are summed over that year only.
     """
     values: dict[str, Measures] = {unit: defaultdict(int) for unit in units}
     query = _values_in_year(frozenset(stocks), flows)

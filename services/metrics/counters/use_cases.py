@@ -28,9 +28,10 @@ def reversed_increments(increments: Iterable[Increment]) -> list[Increment]:
 def add_increments(
     session: Session, history: "UnitHistory", increments: Iterable[Increment]
 ) -> None:
-    """Add each increment to its unit and to the unit's ancestors on that day.
+    """Add each increment to the counters of its unit and of that unit's ancestors.
 
-    `history` must be current for this transaction. The order of increments does not matter.
+    The ancestors are looked up as of the increment's date. The `history` argument must be up to
+    date in this transaction. The order of increments does not matter.
     """
     own: CounterSums = defaultdict(int)
     for unit, measure, day, amount in increments:
@@ -41,7 +42,11 @@ def add_increments(
 def move_units(
     session: Session, before: "UnitHistory", after: "UnitHistory", units: set[str]
 ) -> None:
-    """Move the counts of `units` and their descendants from the old ancestors to the new."""
+    """Correct the ancestors' counters after these units have moved in the tree.
+
+    The counts of the units and their descendants are subtracted from the old ancestors and added to
+    the new ancestors.
+    """
     affected = sorted({code for unit in units for code in before.below(unit) | after.below(unit)})
     for start in range(0, len(affected), UNITS_PER_BATCH):
         own = _own_sums(session, affected[start : start + UNITS_PER_BATCH])
@@ -111,10 +116,10 @@ class UnitHistory:
         return tuple(path)
 
     def spread(self, unit: str, day: date, amount: int, *, stock: bool) -> Iterator[Share]:
-        """Yield the increments for the unit and its ancestors on `day`.
+        """Yield (unit, day, amount) for the unit and for each of its ancestors on that day.
 
-        If the measure is a running total (`stock`), each later move of the unit also transfers the
-        amount to the new ancestors.
+        Set `stock` if the measure is a running total. If the unit moves later, extra tuples then
+        transfer the amount from the old ancestors to the new ones.
         """
         path = self._fixed_path(unit) or self.path(unit, day)
         yield from ((ancestor, day, amount) for ancestor in path)

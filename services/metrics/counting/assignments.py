@@ -17,8 +17,8 @@ ASSIGNMENTS_LOCK = 20181231
 class Assignment(AssignmentTerm, Base):
     """A member's assignment to a role, stored for counting.
 
-    Member ids are stored only for elected posts. `holder_id` is the id from the event, and
-    `member_id` is the current id after member merges.
+    Member ids are stored only for elected posts. `holder_id` is the member id given in the event.
+    `member_id` is the same, unless that member was merged. Then it is the surviving member's id.
     """
 
     __tablename__ = "counted_assignment"

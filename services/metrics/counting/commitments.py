@@ -21,7 +21,10 @@ COMMITMENTS_LOCK = 20190830
 
 
 class CountedCommitment(Base):
-    """The daily net count for a unit's commitment: times fulfilled minus times reopened."""
+    """The net change in the fulfilment of a unit's commitment on one day.
+
+    Each fulfilment adds 1 to `count`, and each reopening subtracts 1.
+    """
 
     __tablename__ = "counted_commitment"
 
@@ -98,8 +101,9 @@ def _is_fulfilled(key: str, counts: Mapping[date, int], day: date) -> bool:
 def _intervals(key: str, counts: Mapping[date, int]) -> Iterator[Interval]:
     """Yield the date intervals during which the commitment is fulfilled.
 
-    A commitment is fulfilled while the running total of `counts` is positive. The total of a yearly
-    commitment resets every year.
+    The `counts` argument maps each day to fulfilments minus reopenings. The commitment is fulfilled
+    while the running total is positive. For a yearly commitment, the running total resets every
+    year.
     """
     days = sorted(counts)
     total, year = 0, 0

@@ -26,12 +26,18 @@ def member_transferred(data: Data) -> Iterator[Increment]:
 
 
 def member_merged(data: Data) -> Iterator[Increment]:
-    """Reverse the merged member's counts, except for `prospects_joined`."""
+    """Reverse the increments of a duplicate member who was merged into another member.
+
+    The `prospects_joined` counter is left unchanged.
+    """
     yield from membership_voided({**data, "was_prospect": False})
 
 
 def membership_voided(data: Data) -> Iterator[Increment]:
-    """Reverse all of the membership's increments, on their original days."""
+    """Reverse every increment that the voided membership caused.
+
+    Each reversal has the same date as the increment that it cancels.
+    """
     added = [*member_joined(data)]
     for transfer in data["transfers"]:
         added += member_transferred(transfer)

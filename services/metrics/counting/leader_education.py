@@ -74,9 +74,10 @@ def apply_offers(session: Session, events: Sequence[Event]) -> list[Increment]:
 
 
 def apply_merges(session: Session, merges: Sequence[Event]) -> list[Increment]:
-    """Move merged members' elected posts to the surviving members, and return increments.
+    """Apply member merges to elected posts, and return the counter increments.
 
-    Training offers are not moved. Voiding a merge returns the posts to their original holders.
+    A merge moves the duplicate's posts to the surviving member. Voiding the merge moves the posts
+    back. Training offers are not moved.
     """
     lock_assignments(session)
     merged = {merge.data[name] for merge in merges for name in ("member_id", "into_id")}
@@ -148,9 +149,10 @@ def _posts(session: Session, members: Collection[UUID]) -> dict[UUID, list[Elect
 
 
 def _holders(session: Session, events: Sequence[Event]) -> set[UUID]:
-    """Return the ids of the members currently stored for these events' assignments.
+    """Return the member ids stored on the assignments that these events refer to.
 
-    They can differ from the ids in the events, if an earlier event named another member.
+    A stored id can differ from the event's member id, because an earlier event may have named a
+    different member.
     """
     ids = {event.data["assignment_id"] for event in events}
     query = select(Assignment.member_id).where(Assignment.id.in_(ids))

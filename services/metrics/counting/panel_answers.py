@@ -85,8 +85,8 @@ def first_shares(
 ) -> dict[tuple[str, str], float | None]:
     """Return the fraction of positive answers in the first survey wave, by unit and goal.
 
-    The first published wave is the baseline for later ones, so it is returned only once a second
-    wave is published.
+    These fractions are the baselines for later waves. A unit and goal are included only if they
+    have at least two published waves.
     """
     shares: dict[tuple[str, str], float | None] = {}
     with_second_wave = set()
@@ -115,10 +115,10 @@ def _grades(data: Mapping[str, Any]) -> Iterator[tuple[str, bool]]:
 
 
 def _suppress_small_counts(session: Session, waves: Collection[UUID]) -> None:
-    """Hide counts with too few answers, and counts that would reveal them by subtraction.
+    """Hide the counts that are based on too few answers.
 
-    This is needed because earlier releases published survey waves with very few answers in some
-    units.
+    Other counts are hidden too if subtracting them from the party total would reveal a hidden
+    count. Such small counts exist because older versions of the software published them.
     """
     query = select(PanelCount.wave_id, PanelCount.goal, PanelCount.unit, PanelCount.answers)
     cells: dict[tuple[UUID, str], dict[str, Numbers]] = defaultdict(dict)

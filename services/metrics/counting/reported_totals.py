@@ -70,9 +70,9 @@ def store_years(session: Session, events: Sequence[Event]) -> None:
 
 
 def segment_totals(session: Session, unit: str, year: int, day: date) -> dict[str, int | None]:
-    """Return the number of members recruited in `year` up to `day`, per segment.
+    """Return the number of members recruited in the year, per segment.
 
-    A suppressed count is None.
+    The numbers come from the latest report on or before the given day. A suppressed count is None.
     """
     in_period = ReportedSegment.day.between(date(year, 1, 1), min(day, date(year, 12, 31)))
     last_report = select(func.max(ReportedSegment.day)).where(in_period).scalar_subquery()
@@ -84,9 +84,10 @@ def segment_totals(session: Session, unit: str, year: int, day: date) -> dict[st
 
 
 def year_totals(session: Session, unit: str, year: int, day: date) -> dict[str, int | None]:
-    """Return the year's volunteer and workplace totals from the last report up to `day`.
+    """Return the unit's volunteer and workplace totals for the year.
 
-    The values are None if there is no report.
+    The totals come from the latest report on or before the given day. They are None if there is no
+    such report.
     """
     reports = select(ReportedYear).where(
         ReportedYear.unit == unit, ReportedYear.year == year, ReportedYear.day <= day

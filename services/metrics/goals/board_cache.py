@@ -16,9 +16,9 @@ T = TypeVar("T")
 class CachePolicy(NamedTuple):
     """How long a value is served from the cache.
 
-    After `fresh_seconds`, the cached value is still served but is refreshed in the background.
-    After `max_age_seconds`, requests wait for a new value. With `follows_events`, any handled event
-    also marks the value for a background refresh.
+    A value older than `fresh_seconds` is still served, but is refreshed in the background. A value
+    older than `max_age_seconds` is not served, so the request waits for a new value. If
+    `follows_events` is true, handling any event also marks the value for a background refresh.
     """
 
     fresh_seconds: float
@@ -52,8 +52,9 @@ class CacheEntry:
 class BoardCache:
     """Caches goal boards and their inputs by key.
 
-    Any commit in this process invalidates all entries, except commits by event handlers. Their
-    changes appear when the CachePolicy triggers a refresh or `invalidate` is called.
+    A database commit in this process invalidates all entries. Commits by event handlers are the
+    exception. Changes made by event handlers become visible when an entry is refreshed under its
+    CachePolicy, or after a call to `invalidate`.
     """
 
     def __init__(self, database: Database) -> None:

@@ -67,9 +67,10 @@ def reported_figures(session: Session, node: Node, period: Period) -> dict[str, 
 
 
 def days_to_first_task(session: Session, unit: str, period: Period) -> float | None:
-    """Return the median days from joining to a first task, for tasks in the period.
+    """Return the median number of days from joining the party to starting a first task.
 
-    Values above one year are excluded, because those members joined before tasks were recorded.
+    Only first tasks started in the period count. Waits longer than a year are excluded, because
+    those members joined before the system recorded tasks.
     """
     counts = Counter(first_tasks(session, unit, period.year))
     if period.past:

@@ -54,7 +54,10 @@ class EffectiveTargets:
         return self._targets.get((goal.key, unit, False))
 
     def local(self, goal: Goal, unit: str) -> float | None:
-        """Return the target that the unit set for itself, in addition to the assigned one."""
+        """Return the target that the unit set for itself, or None.
+
+        This local target is separate from the target assigned to the unit.
+        """
         return self._targets.get((goal.key, unit, True))
 
     def target(self, goal: Goal, unit: str) -> float | None:
@@ -109,9 +112,10 @@ class EffectiveTargets:
         return (None, None) if share is None else (as_number(share), "first_wave")
 
     def remainder(self, goal: Goal, unit: str, below: Iterable[str]) -> float | None:
-        """Return the unit's target minus the targets of the units in `below`.
+        """Return the unit's target minus the targets of the given sub-units.
 
-        Returns None if the unit has no target, or if the goal is a percentage and cannot be summed.
+        Returns None if the unit has no target. Also returns None for percentage goals, whose
+        targets cannot be summed.
         """
         target = self.target(goal, unit)
         if target is None or goal.kind in SHARES:

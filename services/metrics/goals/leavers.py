@@ -1,8 +1,8 @@
-"""Controls access to the `members_left` goal, which counts leavers.
+"""Controls access to the `members_left` goal, which counts members who left the party.
 
-Deaths and expulsions lower the member count but do not count as leavers. Comparing the two numbers
-can therefore reveal why a person's membership ended. The party-wide total is restricted too,
-because it changes at the same moment as the branch's member count.
+The goal excludes deaths and expulsions. If a branch loses a member and the goal's value stays the
+same, a reader can infer that the member died or was expelled. The party-wide value allows the same
+inference, so it is restricted too.
 """
 
 from collections.abc import Collection
@@ -17,7 +17,7 @@ GOAL_KEY = "members_left"
 def may_read(caller: Caller, key: str, path: Collection[str]) -> bool:
     """Return whether the caller may read the goal for a unit and its subtree.
 
-    `path` is the unit's `Tree.path`.
+    The `path` argument holds the codes of the unit and its ancestors.
     """
     if key != GOAL_KEY:
         return True

@@ -78,10 +78,10 @@ class GoalReader:
     def breakdown(
         self, goal: Goal, unit: str, level: str | None = None
     ) -> schemas.BreakdownResponse:
-        """Return the goal's results per child unit, or per descendant of kind `level`.
+        """Return the goal's results for each child unit.
 
-        The response's `remainder` holds the value and target that the listed units do not account
-        for.
+        If `level` is given, all descendants of that unit kind are listed instead. The response's
+        `remainder` field holds the unit's value and target minus those of the listed units.
         """
         nodes = [n for n in self.units_below(unit, level) if goal.is_followed_in(n.kind)]
         codes = [node.code for node in nodes]

@@ -70,7 +70,10 @@ class UnitResponse:
 
 @dataclass(frozen=True, kw_only=True)
 class Board(UnitResponse):
-    """All goals of one unit in one year. `above` lists its ancestors, the party first."""
+    """All goals of one unit in one year.
+
+    The `above` field lists the unit's ancestors, from the party downwards.
+    """
 
     above: Annotated[list[UnitResponse], ListOf(UnitResponse)]
     year: Annotated[int, Count()]

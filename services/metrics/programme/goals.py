@@ -38,12 +38,13 @@ In smaller units, this data could identify a member.
 class Goal:
     """The definition of a goal: its counters and its target.
 
-    `measures` are counter names, or prefixes if they end with a dot. `baseline` and `target` apply
-    to the whole party.
+    The `measures` field lists counter names. A name that ends with a dot is a prefix. The
+    `baseline` and `target` fields apply to the whole party.
 
-    There are three ways to give every unit a default target. `unit_target` is a fixed value.
-    `unit_kinds` uses the number of open units of those kinds in the subtree, optionally weighted by
-    `per_unit`. `must_grow` uses the previous year's value.
+    Three fields can give every unit a default target. With `unit_target`, the default is that fixed
+    value. With `must_grow`, it is the unit's value in the previous year. With `unit_kinds`, it is
+    the number of open units of those kinds in the unit's subtree. `per_unit` optionally gives each
+    kind a weight.
     """
 
     key: str
@@ -89,8 +90,8 @@ class Goal:
     def split(self, measures: Mapping[str, int]) -> dict[str, int]:
         """Return the goal's value by category, such as recruitment source or leaving reason.
 
-        For the goal that limits leavers, the result also includes reasons that do not count towards
-        the goal.
+        The `members_left` goal lists every leaving reason, including reasons that are excluded from
+        its value.
         """
         names = self.measures
         if self.kind in (Kind.CEILING, Kind.SHARE):

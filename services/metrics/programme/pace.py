@@ -13,9 +13,11 @@ STATUSES = ("met", "on_pace", "behind", "missed", "no_target", "no_baseline")
 class Pace:
     """A goal's status and the numbers behind it. Numbers that do not apply are None.
 
-    `gap` is the expected value minus the actual value. A positive gap is bad, unless the target is
-    an upper limit. `rate_needed` is the daily amount needed from tomorrow to reach the target.
-    `forecast` is a linear extrapolation.
+    `gap` is the expected value minus the actual value. A positive gap means that the goal is
+    behind, unless the target is an upper limit.
+
+    `rate_needed` is the amount needed per day, starting tomorrow, to reach the target. `forecast`
+    is the year-end value by linear extrapolation.
     """
 
     status: str

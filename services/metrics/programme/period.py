@@ -8,9 +8,9 @@ from infra.errors import invalid
 
 
 class Period(NamedTuple):
-    """A reporting year, viewed as of `day`.
+    """A reporting year, viewed as of a given day.
 
-    If `past` is set, the yearly sums exclude everything dated after `day`.
+    If the `past` flag is true, yearly sums exclude everything dated after that day.
     """
 
     year: int

@@ -44,7 +44,7 @@ def get_snapshot(session: Session, unit: str, name: str) -> Snapshot:
 def redact_snapshot(snapshot: Snapshot, caller: Caller, tree: Tree) -> schemas.SnapshotResponse:
     """Remove the goals that the caller may not read, and recompute the checksum.
 
-    The original checksum would let the caller brute-force the removed values.
+    With the checksum of the full snapshot, the caller could find the removed values by brute force.
     """
     if leavers.may_read(caller, leavers.GOAL_KEY, [ROOT]):
         return from_attributes(schemas.SnapshotResponse, snapshot)

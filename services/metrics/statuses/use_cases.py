@@ -22,8 +22,8 @@ WATCHED_KINDS = ("party", "district", "branch")
 class StatusChange(NamedTuple):
     """A goal whose current status differs from the stored status.
 
-    `previous` and `version` come from the stored row. Without a stored row, `previous` is None and
-    `version` is 0.
+    The `previous` field is the stored status, or None if no status is stored. The `version` field
+    is the stored version, or 0 if no status is stored.
     """
 
     unit: str

@@ -18,8 +18,8 @@ def give_target(
 ) -> schemas.TargetResponse:
     """Assign a target to a unit.
 
-    Raises Conflict if the target exceeds the unassigned part of the parent's target, unless `force`
-    is set. Lowering a target is always allowed.
+    Raises Conflict if the child units' targets would add up to more than the parent's target. This
+    check is skipped if `force` is true or if the target is being lowered.
     """
     use_cases.check_value(goal, value, "target")
     use_cases.lock_targets(reader.session)

@@ -22,9 +22,9 @@ DEVIATIONS_95 = 1.96  # z-score of a two-sided 95 % interval
 class Forecast:
     """A forecast of the year's total, with a range from `low` to `high`.
 
-    `by` names the method. "line" is linear extrapolation, with a 95 % prediction interval as the
-    range. "shape" follows the seasonal pattern of earlier years, and its range needs at least two
-    earlier years.
+    The `by` field names the forecast method. The "line" method extrapolates linearly, and its range
+    is a 95 % prediction interval. The "shape" method follows the seasonal pattern of earlier years.
+    It gives a range only if there are at least two earlier years.
     """
 
     value: float | None = None
@@ -87,10 +87,11 @@ def _by_line(value: int, so_far: Sequence[int], total: int) -> Forecast:
 
 
 def _earlier_shares(goal: Goal, amounts: ByDay, year: int, part: float) -> list[float]:
-    """Return how far along each comparable earlier year was at this point in the year.
+    """Return the fraction of its total that each earlier year had reached by this point.
 
-    Each value is a fraction of that year's total. `part` is the elapsed fraction of the year. The
-    list is empty if any value is zero, to avoid division by zero.
+    The `part` argument gives that point as the elapsed fraction of the year. Only comparable years
+    are included. Returns an empty list if any result is zero, because the caller divides by the
+    results.
     """
     by_year: dict[int, dict[date, int]] = defaultdict(dict)
     for day, amount in amounts.items():

@@ -18,7 +18,7 @@ class UnitNumbers:
     """A unit's numbers for comparison with similar units.
 
     For goals that are summed over the year, `rate` is the value per 1,000 members. For other goals,
-    it equals `value`.
+    `rate` equals `value`.
     """
 
     members: int
@@ -30,9 +30,9 @@ PeerGroup = dict[str, UnitNumbers]
 
 
 def peer_groups(reader: GoalReader, goal: Goal, node: Node) -> list[PeerGroup]:
-    """Return the open units of `node`'s kind, grouped by size class.
+    """Return all open units of the same kind as the given unit, grouped by size.
 
-    `node` is included even if it is closed.
+    The given unit is included even if it is closed.
     """
     codes = [n.code for n in reader.tree if n.kind == node.kind and (n.open or n == node)]
     units: PeerGroup = {}

@@ -40,14 +40,14 @@ class StepValues(NamedTuple):
 def goal_series(
     session: Session, tree: Tree, goal: Goal, unit: str, span: tuple[date, date, str], today: date
 ) -> SeriesResponse:
-    """Return a goal's time series.
+    """Return a goal's time series, with one point per day, week or month.
 
-    `span` is (first day, last day, step), where step is "day", "week" or "month". Steps after
-    `today` have no value.
+    The `span` argument is (first day, last day, step). The step is "day", "week" or "month". Future
+    points have no value.
 
-    For goals summed over the year, a point holds the step's sum and the year-to-date `total`. For
-    running totals, it holds the value at the end of the step. For percentages, it also holds the
-    `due` and `on_time` counts.
+    If the goal is summed over the year, each point holds the step's sum and the year-to-date total.
+    If the goal is a running total, each point holds the value at the end of the step. If the goal
+    is a percentage, each point also holds the denominator (`due`) and numerator (`on_time`).
     """
     tree.check_known(unit)
     check_counted(goal)
@@ -120,7 +120,10 @@ def value_up_to(session: Session, goal: Goal, unit: str, day: date) -> float | N
 
 
 def _matching(session: Session, unit: str, names: Collection[str]) -> list[str]:
-    """Expand prefixes to the unit's full measure names, so that queries can use the index."""
+    """Return the unit's stored measure names that match these names or prefixes.
+
+    Querying by full name instead of by prefix lets the database use its index.
+    """
     query = select(YearCounter.measure).where(YearCounter.unit == unit).distinct()
     return [measure for measure in session.scalars(query) if matches(measure, tuple(names))]
 
@@ -170,9 +173,10 @@ class StepReader:
         return [None if end is None else before + totals[end] for end in ends]
 
     def _running_totals(self, *measures: str) -> dict[date, int]:
-        """Return each day's running total since 1 January of the first step's year.
+        """Return the running total of these measures for each day.
 
-        The preceding 31 December is included with the total 0.
+        The totals start on 1 January of the year in which the series begins. The result also maps
+        the day before that to 0.
         """
         first, last = date(self.steps[0].first.year, 1, 1), self.steps[-1].last
         amounts = values_by_day(self.session, self.unit, measures, first, last)

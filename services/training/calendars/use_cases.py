@@ -58,7 +58,7 @@ def check_key(session: Session, tree: Tree, calendar: ParticipantCalendar, key: 
     """Raise Unauthorized unless the key is valid for the calendar.
 
     The key stops working when the member leaves the party or moves out of the unit that created the
-    calendar. Otherwise that unit could keep tracking the member.
+    calendar. This prevents a unit from tracking its former members.
     """
     unit = _unit_of_member(session, calendar.member_id) or ROOT
     has_moved = calendar.unit != ROOT and not tree.within(unit, calendar.unit)

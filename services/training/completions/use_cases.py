@@ -1,7 +1,7 @@
 """Records and voids course completions.
 
-Completing a course fulfils the obligation to offer the member that kind of training, even if no
-training offer was recorded.
+The party is obliged to offer members certain kinds of training. A completed course of the right
+kind fulfils that obligation, even if no offer was recorded.
 """
 
 from collections.abc import Mapping, Sequence
@@ -38,7 +38,8 @@ def complete_course(
 ) -> tuple[Completion, bool]:
     """Record that a member completed a course. Returns (completion, created).
 
-    The member and the course session must already be locked. A rejected request changes nothing.
+    The caller must hold the locks on the member and the course session. A rejected request changes
+    nothing.
     """
     member_id = resolve_merged_ids(session, [request.member_id])[request.member_id]
     is_own = _is_within_reach(session, reaches, member_id)
@@ -189,7 +190,7 @@ def _check_participant(
 ) -> None:
     """Check that the course session has begun and the member is enrolled in it.
 
-    Enrolment is optional for eligible members of the caller's own units.
+    A member of the caller's own units need not be enrolled, but must be eligible to enrol.
     """
     if not course_session.always_open:
         starts_on = course_session.starts_on

@@ -23,10 +23,12 @@ CourseKind = Annotated[str, one_of(COURSE_KINDS)]
 
 
 class Course(Replayable):
-    """A course owned by `unit`. Each change increments `version`.
+    """A course owned by a unit. Each change increments `version`.
 
-    A multi-part programme is modelled as a course whose prerequisites are its parts. An
-    `always_open` course is self-paced. It has one CourseSession, which shares the course's id.
+    A multi-part programme is stored as a course, with the parts as prerequisites.
+
+    If `always_open` is true, the course is self-paced. A self-paced course has one CourseSession,
+    with the same id as the course.
     """
 
     __tablename__ = "course"

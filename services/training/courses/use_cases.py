@@ -56,7 +56,7 @@ def create_course(session: Session, tree: Tree, request: CourseRequest) -> tuple
 
 
 def change_course(session: Session, course: Course, change: CourseChange) -> None:
-    """Update the fields set in `change`. The course must already be locked."""
+    """Apply the provided fields to the course. The caller must hold the row lock."""
     changes = dict(provided_fields(change))
     if "partners" in changes:
         changes["partners"] = changes["partners"] or None

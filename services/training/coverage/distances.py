@@ -15,8 +15,7 @@ Point = tuple[float, float]
 def municipalities_within(code: str, max_km: float) -> list[tuple[int, str]]:
     """Return (km, code) for each municipality within `max_km`, nearest first.
 
-    The list starts with the given municipality, at 0 km. For an unknown code, that is the only
-    entry.
+    The list includes the given municipality, at 0 km. An unknown code returns `[(0, code)]`.
     """
     start = _centres().get(code)
     if start is None:

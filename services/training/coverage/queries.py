@@ -30,8 +30,8 @@ RemoteOffers = dict[CourseKey, CoverageOffer]
 def find_coverage(session: Session, tree: Tree, query: CoverageQuery) -> Page[CoverageResponse]:
     """Return the nearest on-site and the next remote course sessions for each branch.
 
-    The result covers all branches in `query.unit`. For a unit inside a branch, it covers the
-    enclosing branch.
+    The result covers all branches in the queried unit's subtree. If the queried unit is part of a
+    branch, the result covers that branch.
     """
     units = (*tree.path(query.unit), *tree.subtree(query.unit))
     codes = [code for code in units if _is_branch(tree, code)]

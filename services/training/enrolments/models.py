@@ -12,9 +12,11 @@ STATES = ("enrolled", "waiting", "withdrawn")
 class Enrolment(Base):
     """A member's seat in a course session, or their entry on its waiting list.
 
-    `number` is the order of enrolment, starting at 1. `grade` is the participant's rating from 1 to
-    5, and `review_id` makes submitting it idempotent. `offer_id` is the training offer that this
-    enrolment created, if any. `member_id` is None after the member is erased.
+    `number` is the position in enrolment order, starting at 1. `grade` is the participant's rating,
+    from 1 to 5. `review_id` is the idempotency key of the request that submitted the rating.
+
+    `offer_id` identifies the training offer that this enrolment created, if any. `member_id` is
+    None after the member is erased.
     """
 
     __tablename__ = "enrolment"

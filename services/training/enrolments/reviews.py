@@ -1,7 +1,7 @@
 """Participants' ratings (grades) of a course session.
 
-The published mean is updated only after several new ratings arrive, so that callers cannot infer an
-individual rating from the change.
+The published mean is updated only after several new ratings arrive. This prevents callers from
+inferring one person's rating by comparing the old and new means.
 """
 
 from collections.abc import Collection
@@ -36,8 +36,10 @@ def grade_session(
 ) -> tuple[Enrolment, bool]:
     """Store a participant's rating of a course session. Returns (enrolment, created).
 
-    The course session must already be locked. Only the original caller can replay the request, so
-    other callers cannot use replays to guess the rating.
+    The caller must hold the lock on the course session.
+
+    A repeated request succeeds only for the client that first sent it. Other clients get Conflict,
+    so they cannot discover the rating by trying each value.
     """
     member_id = resolve_merged_ids(session, [request.member_id])[request.member_id]
     review_id = uuid5(request.id, context.current().sender or "")

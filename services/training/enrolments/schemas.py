@@ -47,8 +47,8 @@ class EnrolmentsQuery(Paging):
 class WithdrawEnrolmentRequest:
     """A request to withdraw an enrolment.
 
-    Enrolling can count as offering the member a required course, and that training offer normally
-    remains after withdrawal. Set `mistake` to withdraw the offer too.
+    Enrolling a member in a required course can also record a training offer. By default, the offer
+    stays when the enrolment is withdrawn. If `mistake` is true, the offer is withdrawn too.
     """
 
     mistake: Annotated[bool, Flag(load_default=False)]

@@ -33,8 +33,8 @@ def enrol_members(
 ) -> list[Enrolment]:
     """Enrol members atomically, and return their enrolments in the order given.
 
-    The members and the course session must already be locked. Members who do not get a seat are put
-    on the waiting list.
+    Members who do not get a seat go on the waiting list. The caller must hold the row locks on the
+    members and the course session.
     """
     course_session.check_planned()
     enrolments = {
@@ -124,8 +124,10 @@ def fill_free_places(session: Session, course_session: CourseSession) -> None:
 def fit_capacity(session: Session, course_session: CourseSession) -> None:
     """Validate an edited course session, and fill free seats from the waiting list.
 
-    The course session must already be locked. Raises Conflict if more members are enrolled than the
-    new capacity allows, or if the session has completions but now starts in the future.
+    Raises Conflict if more members are enrolled than the new capacity allows. Also raises Conflict
+    if the session now starts in the future although a member has completed it.
+
+    The caller must hold the row lock on the course session.
     """
     if not course_session.has_begun and has_completions(session, course_session.id):
         raise Conflict(COMPLETED)
@@ -138,8 +140,8 @@ def fit_capacity(session: Session, course_session: CourseSession) -> None:
 def cancel_session(session: Session, course_session: CourseSession, reason: str) -> None:
     """Cancel a course session and withdraw all its enrolments.
 
-    The course session must already be locked. Raises Conflict if it has completions, or was already
-    cancelled with a different reason.
+    Raises Conflict if a member has completed the session, or if the session was already cancelled
+    for a different reason. The caller must hold the row lock on the course session.
     """
     if not course_session.cancel(reason):
         return
@@ -152,9 +154,9 @@ def cancel_session(session: Session, course_session: CourseSession, reason: str)
 def _offer_places(
     session: Session, course_session: CourseSession, enrolments: Sequence[Enrolment]
 ) -> None:
-    """Record a training offer for each enrolled member who is entitled to this course.
+    """Record training offers for enrolled members who are owed this kind of training.
 
-    No offers are recorded if the course session has already ended.
+    Does not record offers if the course session has already ended.
     """
     places = {
         each.member_id: each

@@ -25,17 +25,21 @@ def release_places(session: Session, members: Collection[UUID]) -> None:
 
 
 def erase_participants(session: Session, members: Collection[UUID]) -> None:
-    """Anonymise these members' enrolments, and free their seats in unfinished courses."""
+    """Anonymise these members' enrolments.
+
+    The members are first withdrawn from course sessions that have not ended.
+    """
     release_places(session, members)
     enrolments = update(Enrolment).where(Enrolment.member_id.in_(members))
     session.execute(enrolments.values(member_id=None))
 
 
 def reassign_enrolments(session: Session, current_ids: Mapping[UUID, UUID]) -> None:
-    """Move merged duplicates' enrolments and completions to the surviving members.
+    """Move enrolments and completions from duplicate members to the surviving members.
 
-    If both are enrolled in the same course session, one enrolment is kept, in this order of
-    preference: enrolled, waiting, withdrawn. The earlier enrolment wins a tie.
+    If a duplicate and the surviving member have enrolments in the same course session, only one
+    enrolment is kept. The state decides which: "enrolled" is preferred, then "waiting", then
+    "withdrawn". If the states are equal, the earlier enrolment is kept.
     """
     members = {*current_ids, *current_ids.values()}
     course_sessions = _lock_sessions(session, members)

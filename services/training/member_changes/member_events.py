@@ -35,8 +35,10 @@ LEAVE_FIELDS = ("member_id", "left_on", "revision")
 def follow_memberships(session: Session, events: Sequence[Event]) -> None:
     """Update enrolments and calendars after members join or leave.
 
-    The members must already be locked. If a member's leaving is voided as a mistake, their
-    enrolments and calendars are restored. A member who rejoins does not get them back.
+    A member who leaves loses their course seats and access to their calendars. Both are restored if
+    the departure was recorded by mistake, but not if the member rejoins later.
+
+    The caller must hold the row locks on the members.
     """
     changes = store_departures(session, MemberDeparture, events)
     if changes.left:
@@ -49,7 +51,7 @@ def follow_memberships(session: Session, events: Sequence[Event]) -> None:
 
 
 def apply_leaves(session: Session, leaves: Sequence[Event]) -> None:
-    """Cancel leavers' open training obligations, and free their course seats."""
+    """Cancel open obligations and free the course seats of members who left the party."""
     causes = {leave.data["member_id"]: leave for leave in leaves}
     lock_members(session, causes)
     store_revisions(session, leaves)
@@ -92,9 +94,10 @@ def apply_transfers(session: Session, transfers: Sequence[Event]) -> None:
 
 
 def apply_merges(session: Session, merges: Sequence[Event]) -> None:
-    """Cancel all training obligations of merged duplicates, even those already met.
+    """Move training records from duplicate members to the surviving members.
 
-    Their enrolments, completions, training offers and elected posts move to the surviving members.
+    The records are enrolments, completions, training offers and elected posts. All of a duplicate's
+    training obligations are cancelled, even those already met.
     """
     causes = {merge.data["member_id"]: merge for merge in merges}
     targets = {merge.data["member_id"]: merge.data["into_id"] for merge in merges}

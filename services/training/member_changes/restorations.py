@@ -35,7 +35,10 @@ class MovedRecord(Base):
 
 
 def release_and_store_places(session: Session, members: Collection[UUID]) -> None:
-    """Call `release_places`, and record the withdrawn enrolments for `restore_places`."""
+    """Withdraw these members from course sessions that have not ended.
+
+    The withdrawn enrolments are recorded, so that `restore_places` can restore them.
+    """
     held = select(Enrolment.id, Enrolment.member_id).where(
         Enrolment.member_id.in_(members), Enrolment.state != "withdrawn"
     )
@@ -81,7 +84,10 @@ def store_records(session: Session, current_ids: Mapping[UUID, UUID]) -> None:
 
 
 def return_records(session: Session, member_id: UUID, into_id: UUID) -> None:
-    """Move back the records that a merge moved from `member_id` to `into_id`."""
+    """Undo a merge by giving `member_id` their training records back.
+
+    `into_id` is the surviving member, who received the records in the merge.
+    """
     of_member = MovedRecord.member_id == member_id
     records = select(MovedRecord.record_id).where(of_member)
     for model in RECORDS:

@@ -4,9 +4,9 @@ from infra.validation.fields import Code, Count, Data, Day, Flag, Id, Text
 
 
 class MemberData(Data):
-    """Event data about one member.
+    """The data of an event about one member.
 
-    An event is ignored once another event about the member has a higher `revision`.
+    A higher `revision` supersedes the member's events with lower revisions.
     """
 
     member_id = Id(required=True)

@@ -21,7 +21,8 @@ ELECTED_ROLE = "elected_post"
 class ElectedPost(AssignmentTerm, Base):
     """A member's term in an elected post.
 
-    `holder_id` is the original member id, and `member_id` is the current id after merges.
+    `holder_id` is the member id given in the assignment event. `member_id` is the same id, unless
+    that member was merged into another. In that case it is the surviving member's id.
     """
 
     __tablename__ = "post_seen"
@@ -34,10 +35,11 @@ class ElectedPost(AssignmentTerm, Base):
 
 @dataclass(frozen=True, slots=True)
 class ElectedOffice:
-    """A summary of all of one member's elected posts.
+    """A summary of all elected posts that one member holds or has held.
 
-    `since` is the start date of the first post. `current` is true if the member still holds a post.
-    `unit` comes from the oldest post still held, or else from the most recent post.
+    `since` is the start date of the member's first post. `current` is true if the member still
+    holds a post. `unit` is the unit of the oldest post still held. If all posts have ended, it is
+    the unit of the most recent post.
     """
 
     since: date
@@ -46,9 +48,10 @@ class ElectedOffice:
 
 
 def store_posts(session: Session, events: Iterable[Event]) -> dict[UUID, Event]:
-    """Store elected posts from assignment events, and return each member's last event.
+    """Store the elected posts from these assignment events.
 
-    The posts of a merged duplicate are assigned to the surviving member.
+    Returns a map from member id to that member's last event about an elected post. If a member was
+    merged into another, the surviving member gets the posts.
     """
     elected = [event for event in events if event.data["role"] == ELECTED_ROLE]
     members = {event.data["member_id"] for event in elected}

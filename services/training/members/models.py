@@ -47,8 +47,7 @@ class MergedMember(Merge, Base):
 class Transfer(Base):
     """A member's transfer to another unit.
 
-    Transfers on the same day are ordered by event id, which increases over time. Positions in the
-    event feed would not work, because they are reused after a database restore.
+    Transfers on the same day are ordered by `event_id`, because event ids increase over time.
     """
 
     __tablename__ = "move_seen"

@@ -24,7 +24,10 @@ def revisions_of(session: Session, members: Collection[UUID]) -> dict[UUID, int]
 
 
 def is_void(model: Any) -> ColumnElement[bool]:
-    """Return an SQL condition for rows superseded by a later revision of the member."""
+    """Return an SQL condition that matches outdated rows.
+
+    A row is outdated if its `revision` is lower than the member's latest revision.
+    """
     return exists().where(
         KnownMember.member_id == model.member_id, KnownMember.revision > model.revision
     )
@@ -66,6 +69,9 @@ def merged_ids(session: Session, members: Collection[UUID]) -> dict[UUID, UUID |
 
 
 def resolve_merged_ids(session: Session, members: Collection[UUID]) -> dict[UUID, UUID]:
-    """Map each member id to its current id after merges. Cyclic merges are handled safely."""
+    """Map each member id to the id of the surviving member after all merges.
+
+    An unmerged member maps to their own id. A cycle of merges does not cause an endless loop.
+    """
     ends = follow_merges(session, MergedMember, members)
     return {member_id: end.last_id for member_id, end in ends.items()}

@@ -34,8 +34,8 @@ def mark_overdue(session: Session, today: date, limit: int) -> int:
 def announce_deadlines(session: Session, today: date, limit: int) -> int:
     """Publish up to `limit` deadline reminders, and return the count.
 
-    Each obligation gets one reminder 30 days before its deadline and one 7 days before. If both are
-    pending, only the 7-day reminder is published.
+    An obligation gets one reminder 30 days before its deadline, and another 7 days before. If both
+    reminders are due in the same run, only the 7-day reminder is published.
     """
     first, last = TABLE.c.remind_on, TABLE.c.remind_last_on
     # An obligation opened after its deadline gets no reminder, because it becomes overdue

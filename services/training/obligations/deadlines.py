@@ -15,9 +15,10 @@ EDUCATION_MONTHS = 6
 def deadlines_of_join(joined_on: date, *, imported: bool, known_on: date) -> dict[str, date]:
     """Return the deadline for each kind of training that a new member must be offered.
 
-    `known_on` is the day the membership was recorded. For imported members, a deadline that has
-    already passed is recalculated from `known_on`. Imported members who joined over six months
-    earlier need no introduction.
+    Deadlines normally count from the day the member joined. If an imported member's deadline has
+    already passed, it counts from `known_on` instead, which is the day the membership was recorded.
+
+    An imported member who joined more than six months before that day needs no introduction.
     """
     months = {INTRODUCTION: INTRODUCTION_MONTHS, EDUCATION: EDUCATION_MONTHS}
     deadlines = {kind: add_months(joined_on, count) for kind, count in months.items()}

@@ -35,10 +35,11 @@ EVENT_OF_STATUS: Mapping[str, type[ObligationFact]] = {
 class Obligation(Base):
     """The party's obligation to offer a member one kind of training.
 
-    It arises when the member joins or is first elected to a post. Each change increments `version`.
+    An obligation is created when a member joins, or is elected to a post for the first time.
 
-    `opened_in` is the unit that the member joined. `revision` comes from the `member_joined` event.
-    If the member rejoined, `previous_left_on` is the day the previous membership ended.
+    `opened_in` is the unit that the member joined. `version` increases with every change to the
+    obligation. `revision` is copied from the `member_joined` event. `previous_left_on` is the day
+    the member's previous membership ended, if there was one.
     """
 
     __tablename__ = "obligation"
@@ -125,7 +126,8 @@ class Obligation(Base):
     def _first_offer(self, member: MemberState) -> date | None:
         """Return the date of the first training offer recorded during the membership.
 
-        Falls back to the date of the first course completion, and then to None.
+        If there is no offer, return the date of the first course completion. If there is neither,
+        return None.
         """
         if self._is_void(member):
             return None
@@ -163,7 +165,8 @@ def membership_end(
 ) -> date:
     """Return the day a membership ended, or `date.max` if it has not ended.
 
-    `previous_left_on` is the day the member's previous membership ended. It may equal `joined_on`.
+    `previous_left_on` is the day the member's previous membership ended. It is needed because a
+    member can leave and rejoin on the same day.
     """
     ends = [
         day

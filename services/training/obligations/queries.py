@@ -46,7 +46,7 @@ Reaches = Callable[[str], bool]
 
 
 def check_reach(reaches: Reaches, obligations: Iterable[Obligation]) -> None:
-    """Raise Forbidden if the caller has access to none of these obligations' units."""
+    """Raise Forbidden unless the caller can access at least one obligation's unit."""
     if not any(reaches(obligation.unit) for obligation in obligations):
         raise Forbidden("The token does not reach the member's unit. Use one that does.")
 
@@ -70,7 +70,8 @@ def describe_obligations(
 ) -> list[ObligationResponse]:
     """Build the API responses for these obligations.
 
-    If a course completion met an obligation, `completed_in` is the unit that held the course.
+    If an obligation was met by completing a course, the response's `completed_in` field names the
+    unit that held the course.
     """
     is_met_by_completion = and_(
         Completion.member_id == Obligation.member_id,
@@ -147,9 +148,9 @@ def summarise(session: Session, tree: Tree, query: SummaryQuery, today: date) ->
 def summarise_parts(
     session: Session, tree: Tree, query: SummaryQuery, today: date
 ) -> list[SummaryResponse]:
-    """Return a summary of training obligations for each direct child of `query.unit`.
+    """Return one summary of training obligations for each direct child of `query.unit`.
 
-    Any obligations outside the child units go into a final summary for `query.unit` itself.
+    Obligations that belong directly to `query.unit` get an extra summary at the end of the list.
     """
     parts: dict[str, list[StatusCount]] = {child: [] for child in tree.children(query.unit)}
     for row in _count_by_status(session, tree, query, today):

@@ -48,8 +48,8 @@ def open_obligations(session: Session, joins: Sequence[Event]) -> None:
 def _renew_obligations(session: Session, joins: Sequence[Event]) -> None:
     """Apply corrected `member_joined` events to existing training obligations.
 
-    An obligation that matches a corrected event takes over its revision. Obligations left on an
-    older revision are cancelled.
+    If an obligation has the same membership dates as the corrected event, it is updated to the
+    event's revision. Obligations that still have an older revision afterwards are cancelled.
     """
     causes = {join.data["member_id"]: join for join in joins}
     obligations = lock_obligations(session, causes)
@@ -67,10 +67,10 @@ def _renew_obligations(session: Session, joins: Sequence[Event]) -> None:
 
 
 def recompute_leader_education(session: Session, causes: Mapping[UUID, Event]) -> None:
-    """Open, cancel or reopen these members' leader education obligations.
+    """Open, cancel or reopen these members' obligations for leader education.
 
-    An elected member has one such obligation, regardless of the number of posts. The members must
-    already be locked.
+    An elected member has one such obligation, however many posts they hold. The caller must hold
+    the row locks on the members.
     """
     obligations = []
     for member_id, office in elected_offices(session, causes).items():
@@ -88,8 +88,11 @@ def open_introductions(
 ) -> BatchResult:
     """Create digital introduction obligations for up to `limit` members who lack one.
 
-    The obligations are due in one month. The work is finished when the result's `selected` is below
-    `limit`. Former members count in `selected` but not in `changed`.
+    The obligations are due in one month.
+
+    In the result, `selected` is the number of members processed, including former members.
+    `changed` is the number of members who got an open obligation. Call again until `selected` is
+    less than `limit`.
     """
     today = clock.today()
     tree.check_active_on(request.unit, today)
@@ -132,9 +135,10 @@ def _educations_without_introduction(joined_before: date) -> Select[Obligation]:
 
 
 def _insert(session: Session, obligations: Sequence[tuple[Obligation, Event | None]]) -> set[UUID]:
-    """Recompute and insert the obligations that do not exist yet, and return their ids.
+    """Insert the obligations that do not exist yet, and return the inserted ids.
 
-    Each obligation is paired with the event that caused it, or with None.
+    `obligations` holds (obligation, causing event or None) pairs. Each obligation's status is
+    recomputed before the insert.
     """
     states = member_states(session, {obligation.member_id for obligation, _ in obligations})
     rows: list[Obligation] = []

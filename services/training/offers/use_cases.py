@@ -80,8 +80,8 @@ def offer_to_unit(
 ) -> BatchResult:
     """Record a training offer for up to `limit` members who still need one.
 
-    This covers the unit and its sub-units, but skips members who joined after the offer date. The
-    work is finished when the result's `selected` is below `limit`.
+    Members of sub-units are included. Members who joined after the offer date are skipped. Call
+    again until the result's `selected` count is less than `limit`.
     """
     check_not_future("offered_on", request.offered_on)
     tree.check_active_on(request.unit, request.offered_on)
@@ -122,7 +122,10 @@ def offer_owed(
 
 
 def withdraw_offer(session: Session, reaches: Reaches, offer_id: UUID) -> tuple[Offer, bool]:
-    """Withdraw a training offer idempotently. Returns (offer, changed)."""
+    """Withdraw a training offer.
+
+    Returns (offer, True), or (offer, False) if the offer was already withdrawn.
+    """
     offer = get_row(session, Offer, offer_id)
     member_id = lock_known_members(session, [offer.member_id])[offer.member_id]
     obligations = _obligations_of_offer(offer, lock_obligations(session, [member_id])[member_id])
@@ -177,7 +180,9 @@ def _choose_obligation(
 def _obligations_of_offer(offer: Offer, obligations: Sequence[Obligation]) -> list[Obligation]:
     """Return the obligations that this training offer could have fulfilled.
 
-    If the offer came from a merged duplicate, every obligation of the same kind matches.
+    Normally this is only the obligation that the offer refers to. After a member merge, that
+    obligation may not be in the list. All obligations for the same kind of training are then
+    returned.
     """
     of_kind = [each for each in obligations if each.kind == offer.kind]
     return [each for each in of_kind if each.id == offer.obligation_id] or of_kind

@@ -30,10 +30,10 @@ class CourseSession(Replayable):
     """A scheduled session of a course, held by a unit.
 
     `place` is the municipality code, and `address` is the venue. If `open` is true, members of
-    other units can attend. Each change increments `version`.
+    other units can attend. `version` increases with every change to the session.
 
-    `grades` counts all ratings received. `shown_grades` counts the ratings in the published mean,
-    which is updated only after MIN_PEOPLE new ratings arrive.
+    `grades` is the number of ratings received. `shown_grades` is the number of ratings included in
+    the published average. That average is updated only after MIN_PEOPLE new ratings have arrived.
     """
 
     __tablename__ = "course_session"
@@ -86,9 +86,9 @@ class CourseSession(Replayable):
             raise Conflict("The session was cancelled. Choose or create another one.")
 
     def planned_as(self, other: "CourseSession") -> bool:
-        """Whether this session was created with the same values as `other`.
+        """Whether this course session was created with the same values as the given one.
 
-        After an edit the original values are lost, so only the immutable fields are compared.
+        If this session has been edited since its creation, only the immutable fields are compared.
         """
         if any(getattr(self, name) != getattr(other, name) for name in FIXED_FIELDS):
             return False
@@ -98,7 +98,7 @@ class CourseSession(Replayable):
         return all(getattr(self, name) == getattr(other, name) for name in CHANGEABLE_FIELDS)
 
     def change(self, changed: "CourseSession") -> None:
-        """Copy the editable fields from `changed`, and increment the version."""
+        """Copy the editable fields from the given course session, and increment `version`."""
         self.check_has_day()
         self.check_planned()
         for name in CHANGEABLE_FIELDS:

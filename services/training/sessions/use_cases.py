@@ -31,9 +31,9 @@ def plan_session(
 
 
 def change_session(tree: Tree, course_session: CourseSession, change: SessionChange) -> bool:
-    """Apply `change` to the course session, and return whether anything changed.
+    """Apply the requested edits to the course session. Return whether anything changed.
 
-    The course session must already be locked.
+    The caller must hold the row lock on the course session.
     """
     request = replace(from_attributes(SessionRequest, course_session), **provided_fields(change))
     if request.starts_at is not None:
@@ -48,9 +48,9 @@ def change_session(tree: Tree, course_session: CourseSession, change: SessionCha
 
 
 def open_always(session: Session, course: Course) -> None:
-    """Keep the course's placeholder session in sync with its `always_open` flag.
+    """Create, reopen or cancel the placeholder session of a self-paced course.
 
-    The session is created or reopened if the flag is set, and cancelled otherwise.
+    The session is active while `course.always_open` is true, and cancelled otherwise.
     """
     course_session = session.get(CourseSession, course.id)
     if course_session is not None:

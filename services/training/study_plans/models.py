@@ -14,8 +14,11 @@ FIRST_YEAR, LAST_YEAR = 2019, 2098
 class PlannedCourse(Base):
     """How many times a course should be held in one four-year term.
 
-    The number applies to each unit of kind `level` at or below `unit`. `year` is the first year of
-    the term. Setting `sessions` to 0 removes the course from those units' plans.
+    `year` is the first year of the term. `unit` is the unit that set the number. `level` is the
+    kind of unit that must hold the course. For example, a district can set a number for each of its
+    branches.
+
+    If `sessions` is 0, the course is left out of the plan.
     """
 
     __tablename__ = "planned_course"

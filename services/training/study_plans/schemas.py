@@ -14,7 +14,8 @@ MAX_SESSIONS = 1000
 class StudyPlanQuery(UnitQuery):
     """Selects a unit's study plan.
 
-    With `level`, it selects the plan for the unit's sub-units at that level instead.
+    If `level` is given, the query selects the plan that applies to the unit's sub-units of that
+    kind.
     """
 
     level: Annotated[str | None, Word(*LEVELS, load_default=None)]

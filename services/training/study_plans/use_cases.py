@@ -74,8 +74,11 @@ def plan_of_unit(
 ) -> list[schemas.StudyPlanResponse]:
     """Return the courses that a unit plans to hold in a term, sorted by kind and title.
 
-    With `level`, return the plan for the unit's sub-units at that level instead. A course that the
-    unit has not planned itself is inherited from the nearest ancestor that has.
+    If a level such as "branch" is given, return the plan that applies to the unit's sub-units of
+    that kind.
+
+    For each course, the unit's own plan entry is used if there is one. Otherwise, the entry of the
+    nearest ancestor unit is used.
     """
     first_year, level = term_of(year), _check_level(tree, unit, level)
     path = tree.path(unit)
@@ -110,9 +113,9 @@ def plan_of_unit(
 
 
 def _check_level(tree: Tree, unit: str, level: str | None) -> str:
-    """Return `level`, or the unit's own level if it is None.
+    """Return the given level, defaulting to the unit's own level.
 
-    Raises Invalid if the level is higher than the unit's.
+    Raises Invalid if the given level is higher in the organisation than the unit.
     """
     own_level = tree.check_known(unit).kind
     if level is None:
@@ -135,7 +138,7 @@ def _check_number_of_courses(session: Session, planned: schemas.PlannedCourseRes
 def _count_sessions(
     session: Session, tree: Tree, unit: str, first_year: int
 ) -> dict[UUID, tuple[int, int]]:
-    """Return the number of (held, upcoming) course sessions in the term, per course."""
+    """Map each course id to (past sessions, upcoming sessions) in the four-year term."""
     first_day, last_day = date(first_year, 1, 1), date(first_year + TERM_YEARS - 1, 12, 31)
     has_begun = CourseSession.starts_on <= clock.today()
     query = (

@@ -97,7 +97,10 @@ def test_link_stops_working_when_member_is_erased_or_merged(asked: Asked, then: 
 
 
 def test_link_remains_valid_when_rejoined_member_is_corrected(asked: Asked) -> None:
-    """A correction republishes the old `member_left` event, but the link must stay valid."""
+    """Correcting a member who has rejoined republishes their old `member_left` event.
+
+    That event must not revoke the member's current consultation link.
+    """
     system, path = asked.system, f"/members/{asked.member_id}"
     again = {"unit": UNIT, "joined_on": str(today()), "source": "digital"}
     for step, body in {

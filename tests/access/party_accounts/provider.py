@@ -37,8 +37,9 @@ Answer = Callable[[], Response]
 class Provider:
     """An OpenID Connect provider whose behaviour tests can override.
 
-    `claims` overrides claims in ID tokens, and `answers` overrides the response for a path. `asked`
-    holds the query parameters of the latest authorisation request.
+    Set the `claims` attribute to override claims in ID tokens. Set the `answers` attribute to
+    override the HTTP response for a path. The `asked` attribute holds the query parameters of the
+    latest authorisation request.
     """
 
     def __init__(self) -> None:

@@ -55,7 +55,10 @@ def test_each_door_is_counted_as_one_household(database: Database) -> None:
 def test_volunteer_gets_all_doors_of_large_area(
     database: Database, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    """The phone app would show any door missing from the list as already visited."""
+    """The list of doors must be complete.
+
+    If a door were missing, the phone app would show that door as already visited.
+    """
     freeze_clock(monkeypatch, NOW)
     tower = Entrance(label="Tornet", floors=25, doors=40)
     area_id = submit_area(database, polygon=None, households=None, entrances=[tower])[0].id
@@ -106,9 +109,10 @@ def test_doors_cannot_change_once_area_is_assigned_or_visited(
 def test_visit_to_removed_door_is_refused_with_area_error(
     database: Database, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    """An `area_id` error makes the phone resend the conversation without the area.
+    """The error must be on the `area_id` field.
 
-    With any other error, the conversation would be lost.
+    On that error, the phone app resends the conversation without an area. On any other error, the
+    conversation is lost.
     """
     freeze_clock(monkeypatch, NOW)
     area_id = submit_area(database, polygon=None, households=None, entrances=TWO)[0].id

@@ -22,9 +22,9 @@ pytestmark = pytest.mark.frozen(now=NOW)
 
 
 def run_expiry(database: Database, days: float, limit: int = 100) -> tuple[int, int]:
-    """Run expiry and reminders as of NOW + `days`.
+    """Run assignment expiry and reminders at the given number of days after `NOW`.
 
-    Return the number of assignments ended and the number of reminders due.
+    Returns (assignments ended, reminders sent).
     """
     with database.transaction() as session:
         instant = NOW + days * DAY

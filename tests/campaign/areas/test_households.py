@@ -22,7 +22,7 @@ from tests.campaign.factories.visits import (
 
 
 def add(database: Database, area_id: UUID, references: Sequence[str]) -> int:
-    """Add households as the route does, and return the length of the list."""
+    """Add households as the route does, and return how many the area now lists."""
     with database.transaction() as session:
         return add_households(session, get_area_summary(session, area_id, lock=True), references)
 

@@ -28,7 +28,7 @@ def circle(points: int) -> list[list[float]]:
 
 
 def ring_with_point(at: int, point: object) -> list[list[object]]:
-    """Return the outer ring with the point at index `at` replaced."""
+    """Return the sample outer ring, with the point at the given index replaced."""
     return [[*OUTER[:at], point, *OUTER[at + 1 :]]]
 
 

@@ -62,9 +62,10 @@ def run_concurrently(works: Sequence[Callable[[], Any]]) -> list[Any]:
 def during(
     database: Database, first: Callable[[Any], Any], second: Callable[[], Any]
 ) -> Future[Any]:
-    """Run `second` while the transaction of `first` is still open.
+    """Run two functions so that the second one blocks on a lock held by the first.
 
-    The transaction commits once `second` blocks on a lock. Returns the future of `second`.
+    The first function's transaction is committed once the second function is waiting. Returns a
+    Future with the second function's result.
     """
     with ThreadPoolExecutor(1) as pool:
         with database.transaction() as session:

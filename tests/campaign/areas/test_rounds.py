@@ -15,7 +15,7 @@ pytestmark = pytest.mark.frozen(now=NOW)
 
 
 def begin(database: Database, area_id: UUID, number: int) -> int:
-    """Begin round `number` and return the area's resulting round."""
+    """Begin the given door-knocking round, and return the area's current round."""
     with database.transaction() as session:
         area = get_row(session, Area, area_id, lock=True)
         begin_round(session, area, number)

@@ -42,7 +42,10 @@ def move(session: Session, activity: Activity, starts_at: datetime) -> None:
 
 
 def attend(session: Session, activity_id: UUID, *codes: str) -> None:
-    """Record that these units attended, as a caller with a unit-scoped token."""
+    """Record that these units attended the conference.
+
+    The call is made without party-wide permissions.
+    """
     attend_conference(session, units.load_tree(session), activity_id, codes, by_party=False)
 
 

@@ -43,7 +43,10 @@ def answered_consultation(session: Session) -> Consultation:
 
 
 def result_counts(session: Session, asked: Consultation, unit: str) -> dict[str, tuple[Any, ...]]:
-    """Return (total answers, *counts per option) for the unit and each of its children."""
+    """Return the consultation results for the unit and its children, by unit code.
+
+    Each value is a tuple: the total number of answers, followed by one count per option.
+    """
     result = show_results(session, units.load_tree(session), asked, unit)
     return {row.unit: (row.answers, *row.counts) for row in (result, *result.children)}
 

@@ -64,9 +64,10 @@ def test_nothing_is_suppressed_when_no_unit_is_small(answers: dict[str, int]) ->
 @given(st.dictionaries(st.sampled_from(BRANCHES), st.integers(1, 14)))
 @tried(200)
 def test_small_groups_cannot_be_revealed_by_subtracting_results(answers: dict[str, int]) -> None:
-    """Group the answers by the published results that include them.
+    """Subtracting one published result from another must not expose a small group.
 
-    Subtracting results can isolate such a group, so each needs at least `MIN_PEOPLE` answers.
+    Answers that are counted in exactly the same published results form a group. Each group must
+    contain at least `MIN_PEOPLE` answers.
     """
     units = shown_units(answers)
     groups: Counter[frozenset[str]] = Counter()

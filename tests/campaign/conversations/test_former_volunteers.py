@@ -30,7 +30,10 @@ def sample_reports(session: Session) -> None:
 
 
 def sums(session: Session) -> set[tuple[str, str, int]]:
-    """Return the participation rows, and assert that both campaigns have the same ones."""
+    """Return the participation rows as a set of (unit, volunteer, conversations).
+
+    Also asserts that the two sample campaigns have identical rows.
+    """
     columns = (Participation.unit, Participation.volunteer, Participation.conversations)
     rows = [(unit, by, count) for unit, by, count in session.execute(select(*columns))]
     assert sorted(rows) == sorted([*set(rows)] * 2)

@@ -28,7 +28,7 @@ ALL: dict[str, Any] = {
 
 @pytest.fixture(autouse=True)
 def sample_reports(session: Session) -> None:
-    """Store five reports, numbered 0 to 4 in their `count` field."""
+    """Store five reports. Each report's `count` field holds its index, from 0 to 4."""
     reports: list[dict[str, Any]] = [
         {"held_on": date(2023, 3, 1), "arena": "online", "campaign_id": OURS},
         {"held_on": date(2023, 3, 2), "arena": "online", "campaign_id": THEIRS},

@@ -88,7 +88,7 @@ def make_answer(session: Session, consultation_id: UUID, **changes: Any) -> Answ
 
 
 def make_answers(session: Session, consultation_id: UUID, unit: str, counts: Sequence[int]) -> None:
-    """Submit `counts[i]` answers for each option `i`, from members of the unit."""
+    """Submit answers from members of the unit. `counts[i]` members choose option `i`."""
     tree = units.load_tree(session)
     for option, count in enumerate(counts):
         for _ in range(count):

@@ -13,9 +13,10 @@ from infra.events.outbox import OutboxRow
 def published_events(
     source: Session | Database, *names: str, skip: int = 0
 ) -> list[tuple[str, dict[str, Any]]]:
-    """Return (name, data) for each published event.
+    """Return (name, data) for each published event, oldest first.
 
-    `names` limits the result to those event names. `skip` drops the oldest events before filtering.
+    The `skip` argument is the number of initial events to ignore. If event names are given, the
+    remaining events are filtered by name.
     """
     if isinstance(source, Database):
         with source.read_only() as session:

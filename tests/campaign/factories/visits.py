@@ -42,9 +42,9 @@ def make_area_with_households(
     current: int = 1,
     campaign_id: UUID | None = None,
 ) -> UUID:
-    """Create an area with `number` households and return its id.
+    """Create an area with the given number of households, and return the area's id.
 
-    `current` sets the area's door-knocking round.
+    The `current` argument is the door-knocking round that the area is in.
     """
     request = AreaRequest(
         id=uuid4(),
@@ -88,7 +88,7 @@ def make_past_assignment(
 
 
 def make_assigned_area(database: Database, number: int = 5, **changes: Any) -> UUID:
-    """Create an area with `number` households, assign it at `START` and return its id."""
+    """Create an area with households, assign it at `START`, and return the area's id."""
     with database.transaction() as session:
         area_id = make_area_with_households(session, number)
         make_past_assignment(session, area_id, **changes)
@@ -98,7 +98,7 @@ def make_assigned_area(database: Database, number: int = 5, **changes: Any) -> U
 def visit_request(
     area_id: UUID, household: str, outcome: str, hours: float = 1, **changes: Any
 ) -> VisitRequest:
-    """Build a visit request dated `hours` after `START`."""
+    """Build a request for a visit made the given number of hours after `START`."""
     request = VisitRequest(
         id=uuid4(),
         area_id=area_id,
@@ -118,9 +118,10 @@ def submit_visits(session: Session, requests: Sequence[VisitRequest]) -> list[Ou
 
 
 def log_batch(database: Database, *requests: VisitRequest) -> list[Any]:
-    """Log the visits as one batch and return a result for each.
+    """Log the visits as one batch, and return one result per visit.
 
-    The result is True for a new visit, False for a replay, or the set of invalid fields.
+    A new visit gives True, and an already stored visit gives False. A rejected visit gives the set
+    of invalid field names.
     """
     with database.transaction() as session:
         outcomes = submit_visits(session, requests)
@@ -128,7 +129,10 @@ def log_batch(database: Database, *requests: VisitRequest) -> list[Any]:
 
 
 def household_states(database: Database, area_id: UUID) -> dict[str, tuple[int, int, str | None]]:
-    """Return {household reference: (ordinal, latest round, latest outcome)} for the area."""
+    """Return the state of each household in the area, keyed by household reference.
+
+    A state is (position in the household list, latest round, latest outcome).
+    """
     query = select(Household).where(Household.area_id == area_id).order_by(Household.ordinal)
     with database.read_only() as session:
         return {h.reference: (h.ordinal, h.round, h.outcome) for h in session.scalars(query)}
@@ -151,9 +155,9 @@ def round_totals(database: Database, area_id: UUID) -> list[tuple[int, ...]]:
 def published_visit_counts(
     database: Database, area_id: UUID
 ) -> list[tuple[str, int, int, int, int]]:
-    """Return (day, *counts) for each of the area's `visits_logged` events.
+    """Return one tuple for each `visits_logged` event of the area.
 
-    There is one count per visit outcome, in the order of `OUTCOMES`.
+    The tuple holds the date, followed by one visit count for each outcome in `OUTCOMES`.
     """
     items = [data for name, data in published_events(database) if name == "visits_logged"]
     return [

@@ -32,7 +32,10 @@ END = START + DAY
 
 
 def delete(database: Database, days: int) -> int:
-    """Run the retention job `days` days after `END`. Return how many rounds it cleared."""
+    """Run the retention job at the given number of days after `END`.
+
+    Returns the number of door-knocking rounds whose outcomes were deleted.
+    """
     with database.transaction() as session:
         return delete_outcomes(session, END + days * DAY, 10)
 

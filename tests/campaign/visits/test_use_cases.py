@@ -228,7 +228,7 @@ def test_household_state_is_independent_of_arrival_order_and_replays(
 ) -> None:
     """Each item in `stories` describes the visits to one household.
 
-    The item holds the number of `return_later` visits and an optional final outcome.
+    An item is (number of `return_later` visits, final outcome or None).
     """
     area_id = make_assigned_area(database, len(stories))
     histories = [["return_later"] * n + ([last] if last else []) for n, last in stories]

@@ -61,7 +61,7 @@ def void(database: Database, visit_id: UUID) -> None:
 
 
 def conversations(database: Database, campaign_id: UUID) -> tuple[int, int]:
-    """Return the conversation total twice: from the campaign and from published events."""
+    """Return the number of conversations as (campaign total, total from published events)."""
     with database.read_only() as session:
         tree, campaign = units.load_tree(session), session.get_one(Campaign, campaign_id)
         progress = campaign_progress(session, tree, campaign, "SE")

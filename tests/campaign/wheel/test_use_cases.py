@@ -31,7 +31,7 @@ pytestmark = pytest.mark.frozen(today=date(2026, 11, 23))
 
 
 def phases(*days: tuple[str, str]) -> list[WheelPhase]:
-    """Build a uniquely named phase for each (from, to) pair."""
+    """Build a uniquely named phase for each (start date, end date) pair."""
     return [
         WheelPhase(
             name=f"Fas {number}",

@@ -50,7 +50,7 @@ def superuser(stage: Stage) -> Iterator[Connection]:
 def _takes_what_is_free(stage: Stage, held: ExitStack, ours: Connection) -> bool:
     """Disconnect the services and occupy all free database connections.
 
-    Returns True if no service managed to reconnect.
+    Returns True if no service has a connection afterwards.
     """
     with ours.cursor() as cursor:
         cursor.execute(f"SELECT pg_terminate_backend(pid) {SERVICES}")

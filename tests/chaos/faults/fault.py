@@ -15,14 +15,11 @@ ALONE = "alone"
 class Fault:
     """A failure that the chaos suite can inject.
 
-    `strike(stage, random, pace)` causes the failure and repairs it before returning. `pace` scales
-    its duration.
+    The `strike` function causes the failure and then repairs it. Its float argument scales the
+    duration. Faults with the same `family` value never overlap.
 
-    Faults with the same `family` never run at the same time.
-
-    `limit` is the longest allowed pause in event processing, in seconds.
-
-    `after` is the longest allowed recovery time once the fault ends, in seconds.
+    The `limit` field is the longest allowed pause in event processing. The `after` field is the
+    longest allowed recovery time. Both are in seconds.
     """
 
     name: str
@@ -33,8 +30,8 @@ class Fault:
 
 
 def last(chance: Random, pace: float, low: float, high: float) -> None:
-    """Sleep for a random time between `low` and `high` seconds, multiplied by `pace`.
+    """Keep a fault active by sleeping for a random time.
 
-    Faults call this to stay active for a while.
+    The time is between `low` and `high` seconds, multiplied by the `pace` factor.
     """
     time.sleep(chance.uniform(low, high) * pace)

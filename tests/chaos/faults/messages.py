@@ -102,9 +102,9 @@ def first_backwards(stage: Stage, chance: Random, pace: float) -> None:
 
 
 def _turned(node: RabbitNode) -> bool:
-    """Requeue all messages in reverse order, then acknowledge the originals.
+    """Reverse the order of the messages in the metrics queue.
 
-    Returns False if the node is unavailable.
+    Returns False if the broker node is unavailable.
     """
     if not node.running:
         return False

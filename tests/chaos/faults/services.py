@@ -22,7 +22,7 @@ def kill(service: str, stage: Stage, chance: Random, pace: float) -> None:
 
 
 def rolling_restart(stage: Stage, chance: Random, pace: float) -> None:
-    """Restart the services one by one. Each one starts up while the next one stops."""
+    """Restart the services one by one, without waiting for each startup to finish."""
     with ThreadPoolExecutor() as pool:
         starts = []
         for service in SERVICES:

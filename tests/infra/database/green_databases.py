@@ -17,7 +17,10 @@ from infra.database import Database
 
 
 def ticks_while(work):
-    """Run `work` and return its duration and how often a background thread ran meanwhile."""
+    """Call the function while a green thread ticks every 10 ms.
+
+    Returns the number of ticks and the call's duration in seconds.
+    """
     ticks = 0
     done = False
 

@@ -10,7 +10,7 @@ from infra.events.event import Event
 
 
 def plain_decode(body: bytes) -> Event:
-    """Decode an event in the simplest way. `decode` must reject the same messages."""
+    """Decode an event without optimisations, as a reference for testing `decode`."""
     try:
         envelope = orjson.loads(body)
     except orjson.JSONDecodeError as error:

@@ -29,9 +29,9 @@ class UnitMoved(SampleFact, subject="unit/{code}"):
 
 
 def renew(database: Database, version: int) -> tuple[int, bool]:
-    """Bulk-update all older units to `version`.
+    """Raise every unit with a lower version to the given version, in one bulk update.
 
-    Returns the number of updated rows and whether any events were added to the outbox.
+    Returns (number of updated rows, whether events were added to the outbox).
     """
     table = Unit.__table__
     assert isinstance(table, Table)

@@ -25,7 +25,11 @@ JSON = VALUES.filter(lambda value: type(value) is not bytes)
 
 
 def decoded(read: Any, body: bytes) -> Any:
-    """Decode `body` with `read`, and return the event or the type of the underlying error."""
+    """Run the given decoder on the body, and return a result that tests can compare.
+
+    On success, this is a tuple of the event, its body and details of its id. On a DecodeError, it
+    is the type of the exception that caused the error.
+    """
     try:
         event = read(body)
     except DecodeError as error:

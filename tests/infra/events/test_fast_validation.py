@@ -80,7 +80,7 @@ def good(field: Any) -> st.SearchStrategy[Any]:
 
 
 def data_for(schema: type[Schema]) -> st.SearchStrategy[Any]:
-    """Return a strategy for schema data that is valid, incomplete or has wrong values."""
+    """Return a Hypothesis strategy for valid, incomplete and invalid input to the schema."""
     known = {f.data_key or name: f for name, f in schema().load_fields.items()}
     right = st.fixed_dictionaries(
         {key: good(field) for key, field in known.items() if field.required},

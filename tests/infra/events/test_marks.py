@@ -9,7 +9,7 @@ from tests.infra.samples import event
 
 
 def mark(database: Database, subscription: str, *positions: int, epoch: str = "e") -> list[int]:
-    """Mark the events handled, and return the positions that were new."""
+    """Mark the event positions as handled, and return those that were not marked before."""
     with database.transaction() as session:
         events = [event(position, epoch=epoch) for position in positions]
         return [fresh.position for fresh in inbox.mark_handled(session, subscription, events)]

@@ -50,9 +50,9 @@ def quiet(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Iterator[Database]
 
 
 def run(database: Database, *outcomes: Exception | None) -> list[float]:
-    """Run the relay once for each outcome, and return how long it waited each time.
+    """Run one relay iteration per outcome, and return the wait times in seconds.
 
-    An outcome is an exception for the publisher to raise, or None for success.
+    Each outcome is either an exception that the fake publisher raises, or None for success.
     """
     left = list(outcomes)
 

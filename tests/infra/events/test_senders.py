@@ -20,9 +20,9 @@ FORGED_TYPES = [
     "sample.thing_happened.v2",
     "",
 ]
-"""Event types that differ from `TYPE`.
+"""The event types that forged messages are routed as.
 
-A forged message is routed as one of these but claims `TYPE` in its body.
+The body of each forged message claims a different type, the `TYPE` constant.
 """
 
 

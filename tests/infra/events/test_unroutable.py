@@ -1,4 +1,4 @@
-"""Tests that unroutable events are counted until a queue is bound to them."""
+"""Tests the count of unroutable events, which resets once a queue receives the events."""
 
 from collections.abc import Iterator
 from typing import Any

@@ -18,7 +18,10 @@ class Item:
 
 
 def store(items: Sequence[Any]) -> BatchResponse:
-    """Run the items through `store_items`, with odd numbers treated as duplicates."""
+    """Run the items through `store_items`, using a fake store.
+
+    The fake reports items with an odd number as already stored.
+    """
 
     def store_part(part: LoadedItems[Item]) -> list[Outcome[Item]]:
         assert len(part.items) <= PART_ITEMS

@@ -44,7 +44,10 @@ def report(running: Running, unit: str = "1280") -> bytes:
 
 @contextmanager
 def paused(others: Sequence[Running]) -> Iterator[None]:
-    """Suspend the given services, so that their feed polling takes up no request slots."""
+    """Suspend the given services during the block.
+
+    Otherwise their event feed polling would count towards the request limit under test.
+    """
     for running in others:
         running.process.send_signal(signal.SIGSTOP)
     try:

@@ -70,7 +70,7 @@ def test_warning_is_logged_again_after_a_quiet_interval(
 
 
 def fail(text: str) -> None:
-    """Log a ValueError for non-numeric text, or a ZeroDivisionError for a number."""
+    """Log an exception: ZeroDivisionError if the text is an integer, else ValueError."""
     try:
         number = int(text)
         print(number / 0)

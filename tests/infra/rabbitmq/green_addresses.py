@@ -1,7 +1,9 @@
-"""A helper script that prints the event type inferred for each received message.
+"""A helper script that prints the event type inferred from each message's routing.
 
-It runs in its own process, monkey-patched like a service. `green_addresses.py URI` publishes
-through an exchange, and also directly to the queue as the operator would.
+The script publishes two messages through an exchange and one directly to the queue. It runs in its
+own process, with eventlet's monkey patching.
+
+Usage: `green_addresses.py URI`
 """
 
 import infra.startup.runner  # noqa: F401, I001  it patches the standard library, so it comes first

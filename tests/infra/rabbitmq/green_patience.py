@@ -1,7 +1,9 @@
-"""A helper script that prints the broker timeout after each connection attempt.
+"""A helper script that prints how the broker timeout changes, as a JSON list.
 
-It also prints the timeout after a simulated million attempts, and after the broker has answered.
-Run it in its own process as `green_patience.py URIS`.
+The list starts with the timeout after each of 20 connection attempts. Next is the timeout after a
+simulated million attempts. Last is the timeout after a simulated reply from the broker.
+
+Usage: `green_patience.py URIS`
 """
 
 import infra.startup.runner  # noqa: F401, I001  it patches the standard library, so it comes first

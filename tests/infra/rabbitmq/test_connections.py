@@ -73,7 +73,7 @@ def test_reconnect_uses_the_next_node(broker: RabbitServer) -> None:
 
 
 def patience(count: int) -> list[float]:
-    """Return the timeout after each failed connection attempt, and then after a success."""
+    """Return the timeouts that `green_patience.py` prints for `count` unreachable nodes."""
     uris = [f"amqp://guest:guest@127.0.0.1:{port}/" for port in free_ports(count)]
     script = SCRIPT.with_name("green_patience.py")
     found: list[float] = json.loads(printed(script, ";".join(uris)))

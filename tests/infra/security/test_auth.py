@@ -131,7 +131,7 @@ CLAIMS = {"aud": "samtal", "exp": 4_000_000_000, "sub": "x", "scope": "ops", "un
 
 
 def publish(jwks: Path, **keys: ec.EllipticCurvePrivateKey | rsa.RSAPrivateKey) -> None:
-    """Write a JWKS file with these keys, using the argument names as key ids."""
+    """Write the public keys to a JWKS file. Each keyword argument's name is the key id."""
     entries = []
     for key_id, key in keys.items():
         kind: Any = RSAAlgorithm if isinstance(key, rsa.RSAPrivateKey) else ECAlgorithm

@@ -79,7 +79,8 @@ def own(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Site]:
 def shared(real: System, broker: RabbitServer, databases: PostgresServer) -> Site:
     """The shared system on RabbitMQ and PostgreSQL.
 
-    Invalid events are sent straight to the broker, so they never enter the shared event feed.
+    Invalid events are published directly to the broker. This keeps them out of the event feed,
+    which other tests read.
     """
 
     def offer(event: dict[str, Any]) -> None:

@@ -14,7 +14,7 @@ validated: list[str] = []
 
 
 class SlowText(Text):
-    """A text field of up to 5 characters that records when its costly validator runs."""
+    """A text field of up to 5 characters with a validator that records each call."""
 
     def __init__(self, **kwargs: Any) -> None:
         super().__init__(high=5, **kwargs)

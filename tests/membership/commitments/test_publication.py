@@ -22,7 +22,10 @@ Change = tuple[str, str, str]
 
 
 def publish_changes(database: Database) -> list[Change]:
-    """Run the publishing job and return (event name, commitment key, date) per new event."""
+    """Run the job that publishes commitment changes, and return the new events.
+
+    Each event is a tuple of ("fulfilled" or "reopened", commitment key, date).
+    """
     with database.transaction() as session:
         clear_published(session)
         while publish_commitments(session):

@@ -44,9 +44,10 @@ def transfer_in(session: Session, member: Member, unit: str, on: date) -> None:
 
 
 def merge_in(session: Session, vault: Vault, mistake: UUID, into: UUID, reach: Any = str) -> bool:
-    """Merge the duplicate member `mistake` into the member `into`.
+    """Merge a duplicate member into a target member.
 
-    Returns False if the two were already merged.
+    `mistake` is the duplicate's id, and `into` is the target's id. Returns False if the two were
+    already merged.
     """
     return merge_members(session, vault, mistake, into, reach)[1]
 
@@ -111,9 +112,9 @@ def test_merge_event_omits_leaving_date_for_current_member(
 
 
 def rejoined(session: Session, vault: Vault) -> Member:
-    """Create a current member who has left and rejoined twice.
+    """Create a member who has left and rejoined the party twice.
 
-    The member transfers to another unit once in each of the three memberships.
+    Each of the three membership periods includes one transfer to another unit.
     """
     member = join_in(session, vault)
     transfer_in(session, member, "0114", date(2024, 6, 1))

@@ -63,6 +63,6 @@ def seed_mentor(database: Database, vault: Vault, **changes: Any) -> UUID:
 
 
 def create_mentorship(database: Database, request: MentorshipRequest) -> tuple[Mentorship, bool]:
-    """Start a mentorship in its own transaction."""
+    """Start a mentorship."""
     with database.transaction() as session:
         return start_mentorship(session, lock_tree(session), request)

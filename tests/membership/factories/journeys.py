@@ -33,7 +33,7 @@ def obligation_opened(member_id: UUID, kind: str = "digital_introduction", **cha
 
 
 def obligation_met(before: Event, offered_on: date) -> Event:
-    """Build an `obligation_met` event from the obligation's previous event, `before`."""
+    """Build an `obligation_met` event that follows the given obligation event."""
     later = {"version": before.data["version"] + 1, "offered_on": offered_on}
     return training_event(MET, **{**before.data, **later})
 
@@ -50,6 +50,6 @@ def handle_obligations(database: Database, *events: Event) -> None:
 
 
 def handle_completions(database: Database, *events: Event, change: int = 1) -> None:
-    """Apply course completion events. Pass `change=-1` to void them."""
+    """Apply course completion events. Pass `change=-1` to undo the completions instead."""
     with database.transaction() as session:
         apply_completions(session, events, change)

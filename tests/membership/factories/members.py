@@ -132,7 +132,7 @@ def count_members(database: Database) -> int:
 
 
 def personal_number_of(day: str) -> str:
-    """Return a valid personal number for the birth date `day` (YYYYMMDD)."""
+    """Return a valid Swedish personal identity number for a birth date (YYYYMMDD)."""
     digits = f"{day}123"
     return digits + luhn.calc_check_digit(digits[2:])
 

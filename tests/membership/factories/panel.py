@@ -46,7 +46,7 @@ def invite(
 ) -> list[tuple[UUID, str]] | None:
     """Invite a random sample of members, and return (member id, token) pairs.
 
-    Returns None if the same request was already made.
+    Returns None if the call repeats an earlier invitation request.
     """
     with database.transaction() as session:
         tree = load_tree(session)

@@ -25,7 +25,7 @@ TODAY = clock.today()
 
 
 def paid_request(days: int | None, **changes: Any) -> MemberRequest:
-    """Build a registration request for a member whose fee expires in `days` days."""
+    """Build a registration request for a member whose fee expires in this many days."""
     until = None if days is None else TODAY + timedelta(days=days)
     return join_request(paid_until=until, **changes)
 

@@ -28,7 +28,7 @@ ALL = Paging(limit=100, cursor=None)
 
 
 def name(database: Database, unit: str, *members: UUID) -> None:
-    """Name two members as the unit's harassment contacts."""
+    """Appoint the given members as the unit's harassment contacts."""
     with database.transaction() as session:
         name_contacts(session, load_tree(session), unit, members)
 

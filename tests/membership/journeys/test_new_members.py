@@ -37,12 +37,12 @@ TODAY = clock.today()
 
 
 def ahead(days: int) -> date:
-    """Return the date `days` days from today."""
+    """Return today's date plus the given number of days."""
     return TODAY + timedelta(days=days)
 
 
 def new(database: Database, vault: Vault, ago: int = 10, **changes: Any) -> UUID:
-    """Create a member who joined `ago` days ago, and return their id."""
+    """Create a member and return their id. `ago` is the number of days since they joined."""
     return seed_member(database, vault, **{"joined_on": ahead(-ago), **changes})
 
 

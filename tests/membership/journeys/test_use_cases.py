@@ -50,7 +50,7 @@ def nearest(database: Database, member_id: UUID) -> date | None:
 
 
 def rows(database: Database) -> int:
-    """Count all rows in the journey and owed training tables."""
+    """Return the total number of Journey and OwedTraining rows."""
     with database.read_only() as session:
         return sum(
             session.scalar(select(func.count()).select_from(model)) or 0

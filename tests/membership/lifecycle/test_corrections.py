@@ -45,7 +45,7 @@ def stay(
 ) -> dict[UUID, str]:
     """Undo a member's departure.
 
-    Returns a map of id to reason for the assignments and mentorships that could not be reopened.
+    Returns the assignments and mentorships that could not be reopened, as {id: reason}.
     """
     with database.transaction() as session:
         row = get_row(session, Member, member_id, lock=True)

@@ -47,7 +47,7 @@ def former_member(database: Database, vault: Vault) -> Member:
 
 
 def rejoin(database: Database, former_member: Member, **changes: Any) -> tuple[Member, bool]:
-    """Rejoin the member, with `changes` applied to the default request."""
+    """Make the former member a member again. Keyword arguments override request fields."""
     request = replace(RejoinRequest(unit="0114", joined_on=BACK, source="recruiter"), **changes)
     with database.transaction() as session:
         tree = lock_tree(session)

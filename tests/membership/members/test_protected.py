@@ -1,4 +1,4 @@
-"""Tests that only a protected member's own unit can see their identity."""
+"""Tests that a member's protected identity is visible only to the member's own unit."""
 
 from typing import Any
 

@@ -48,7 +48,11 @@ def cohorts(database: Database, unit: str = "SE") -> list[YearResponse]:
 
 
 def year(found: list[YearResponse], wanted: int) -> tuple[int, int, float | None, bool]:
-    """Return one year's figures as (joined, left, share who left, complete)."""
+    """Return the retention figures for the members who joined in the given year.
+
+    The tuple is (number who joined, number who left, share who left, whether the figures are
+    final).
+    """
     (one,) = (each for each in found if each.year == wanted)
     return one.joined, one.left, one.share, one.complete
 
@@ -209,9 +213,9 @@ Lives = list[tuple[str, list[tuple[date, date | None]]]]
 
 @st.composite
 def lives(draw: st.DrawFn) -> Lives:
-    """Generate members as (unit, [(joined_on, left_on), ...]).
+    """Generate random members, each as a unit and a list of membership periods.
 
-    The last `left_on` is None for a current member.
+    A period is (join date, leave date). The leave date is None for an ongoing membership.
     """
     days = st.dates(date(2022, 12, 1), TODAY)
     result: Lives = []

@@ -45,7 +45,7 @@ def post_former_member(membership: Running, **changes: Any) -> Row:
 
 
 def member_events(membership: Running, member: Row, after: int) -> list[Row]:
-    """Return the payloads of the member's events after position `after`."""
+    """Return the payloads of the member's events that follow the given feed position."""
     items = get(membership, f"/events?after={after}&limit=5000")["items"]
     return [item["data"] for item in items if item["data"].get("member_id") == member["id"]]
 

@@ -15,7 +15,10 @@ TOOK_PART, DID_NOT = "145321", "005321"
 
 
 def units(**answers: int) -> Counter[str]:
-    """Return the number of published answers per unit, given the answers per district."""
+    """Return the number of published answers per unit.
+
+    Each keyword argument gives the number of answers submitted in one district.
+    """
     events = answers_to_publish(uuid4(), {unit: [TOOK_PART] * n for unit, n in answers.items()})
     return Counter(event.unit for event in events)
 

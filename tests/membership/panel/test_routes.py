@@ -136,9 +136,9 @@ def test_survey_answer_cannot_be_traced_through_logs_or_events(
 
 
 def wave_events(membership: Running, path: str, after: int) -> list[Row]:
-    """Return the wave's events after feed position `after`.
+    """Return the survey wave's events that follow the given feed position.
 
-    Returns an empty list while the feed still has pending events.
+    Returns an empty list while any event is still waiting for a feed position.
     """
     feed = membership.call("GET", "membership", f"/events?after={after}&limit=5000").json()
     wave_id = path.rsplit("/", 1)[1]

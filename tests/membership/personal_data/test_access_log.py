@@ -42,7 +42,7 @@ PERSONAL_DATA = {
 def get_with_purpose(
     membership: Running, path: str, why: str | None = WHY, scopes: str = SEEING, unit: str = "SE"
 ) -> requests.Response:
-    """Send a GET request with `why` as the X-Purpose header, unless it is None."""
+    """Send a GET request with an X-Purpose header. Pass `why=None` to omit the header."""
     headers = {"Authorization": f"Bearer {membership.token(scopes, unit)}"}
     if why is not None:
         headers["X-Purpose"] = why
@@ -59,7 +59,7 @@ def post_with_personal_data(membership: Running, unit: str = "1280", **told: Any
 
 
 def log_of(membership: Running, member_id: str) -> list[Row]:
-    """Return the member's access log, without the entry that this read adds."""
+    """Return the member's access log, omitting the entry for this request itself."""
     items: list[Row] = get_with_purpose(membership, f"/members/{member_id}/access-log").json()[
         "items"
     ]

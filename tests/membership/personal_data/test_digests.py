@@ -1,4 +1,4 @@
-"""Tests that other callers cannot guess personal data by replaying a request."""
+"""Tests that replaying another caller's request cannot confirm guessed personal data."""
 
 from uuid import uuid4
 

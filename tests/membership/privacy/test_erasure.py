@@ -68,7 +68,10 @@ def become(database: Database, member_id: UUID, **changes: Any) -> None:
 
 
 def erasures(database: Database, *ids: UUID) -> list[str]:
-    """Return the ids in `ids` that have a `member_erased` event, in publication order."""
+    """Return those of the given member ids that have a `member_erased` event.
+
+    The ids are in the order in which the events were published.
+    """
     erased_ids = [
         data["member_id"] for name, data in published_events(database) if name == "member_erased"
     ]

@@ -66,7 +66,7 @@ def sealed(database: Database, member_id: UUID) -> bytes:
 
 
 def total(chunks: list[RotatedBatch], what: str) -> int:
-    """Sum one RotatedBatch field over the batches for `member.personal`."""
+    """Sum the named field over the batches that re-encrypted the `member.personal` column."""
     return sum(getattr(chunk, what) for chunk in chunks if chunk.column == "member.personal")
 
 
@@ -143,9 +143,9 @@ def test_rotation_does_not_change_blind_indexes(database: Database) -> None:
 
 @pytest.fixture
 def unused(any_database: Database) -> Iterator[Database]:
-    """Yield the database, and delete its blind index key afterwards.
+    """Yield the database, and delete the stored blind index key after the test.
 
-    On PostgreSQL, other tests share this database.
+    The cleanup is needed because other tests share the PostgreSQL database.
     """
     yield any_database
     with any_database.transaction() as session:

@@ -40,9 +40,10 @@ def come(
     by: str = "v-1",
     **changes: Any,
 ) -> None:
-    """Register a prospect, and optionally record a recruitment contact and a membership.
+    """Register a prospect, and optionally move them through the recruitment funnel.
 
-    `asked` and `joined` give the dates of these two steps, in days after the prospect's consent.
+    `asked` is the number of days from the prospect's consent until they are asked to join. `joined`
+    is the number of days from consent until they join. None skips that step.
     """
     prospect = create_prospect(database, vault, **changes)
     if asked is not None:

@@ -291,7 +291,10 @@ def test_funnel_route_returns_counts_for_unit(membership: Running) -> None:
 
 
 def after_a_start(home: Path, ports: Any) -> Row:
-    """Start the service, wait for its segment and retention jobs, and return its state."""
+    """Start the service, wait for its segment and retention jobs, and stop it.
+
+    Returns the prospect ids, segment counts, `segment_counted` events, log and exit code.
+    """
     running = fork_server.start(["membership"], home, ports=ports)
     try:
         eventually(lambda: get(running, "/segments")["counted_on"], "the segments are counted")

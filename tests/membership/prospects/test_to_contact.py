@@ -1,4 +1,7 @@
-"""Tests the list of prospects to contact, which omits the unit's former members."""
+"""Tests the list of prospects to contact.
+
+The list omits prospects who are former members of the unit.
+"""
 
 from datetime import UTC, date, datetime
 from uuid import UUID
@@ -34,7 +37,10 @@ def listed_ids(database: Database, unit: str = "SE", status: str | None = None) 
 def former(
     database: Database, vault: Vault, mark: str, value: str, reason: str, unit: str = "1280"
 ) -> Member:
-    """Create a former member whose blind index column `mark` matches `value`."""
+    """Create a former member, and set one blind index column to the index of `value`.
+
+    `mark` is the name of the column.
+    """
     with database.transaction() as session:
         tree = lock_tree(session)
         member, _ = join(session, tree, join_request(email=None, phone=None, unit=unit), vault)

@@ -77,9 +77,10 @@ def is_learned(members: Sequence[Member], index: int) -> bool:
 
 
 def other_worlds(members: Sequence[Member], index: int) -> Iterator[list[Member]]:
-    """Yield copies of `members` in which `members[index]` has the opposite union status.
+    """Yield copies of the member list with one member's trade union status flipped.
 
-    Some copies also flip a second member's status, which keeps the totals unchanged.
+    `index` selects that member. Some copies also flip a second member the opposite way, so that the
+    totals stay the same.
     """
     member = members[index]
     is_in_union = member.union != NONE
@@ -134,7 +135,10 @@ def alike(times: int, union: int, joined: int = 1, left: int = LAST_DAY) -> list
 
 
 def weakened(accepts: Callable[[Numbers, Numbers], bool]) -> Callable[..., bool]:
-    """Return a weaker `can_replace` that checks only `accepts(current, change)`."""
+    """Return a substitute for `can_replace` that applies only the given predicate.
+
+    The predicate receives the current counts and their difference from the published counts.
+    """
 
     def can_replace(published: Iterable[Numbers], current: Numbers, _: int) -> bool:
         return bool(current) and accepts(current, subtract(current, published))

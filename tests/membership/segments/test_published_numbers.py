@@ -56,9 +56,9 @@ def test_large_district_with_small_segment_is_not_published_separately() -> None
 
 
 def test_count_is_suppressed_if_its_increase_reveals_union_membership() -> None:
-    """A suppressed count is at most 4.
+    """A count is only suppressed up to 4, so an attacker knows that it was at most 4.
 
-    If ten members join and the count becomes 14, all ten must be in a union.
+    If ten members then join and 14 is published, all ten must be trade union members.
     """
     for current, published in (((14, 18), ()), ((13, 19), (13, 19))):
         publication = Publication()

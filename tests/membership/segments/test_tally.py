@@ -42,7 +42,10 @@ BRANCHES = ("1280", "1281", "1282", "1283", "1284")
 
 
 def join(database: Database, vault: Vault, times: int, **changes: Any) -> list[Any]:
-    """Create `times` identical members in each branch, or only in `unit` if given."""
+    """Create identical members in each test branch. `times` is the number per branch.
+
+    Pass `unit=` to create them in that unit only.
+    """
     units = [changes.pop("unit")] if "unit" in changes else BRANCHES
     with database.transaction() as session:
         requests = [
@@ -56,7 +59,7 @@ def join(database: Database, vault: Vault, times: int, **changes: Any) -> list[A
 
 
 def tallied(database: Database, vault: Vault, today: date = TODAY, limit: int = 7) -> Tally:
-    """Return a Tally of all members, read in pages of `limit`, and all prospects."""
+    """Return a Tally of all members and prospects. `limit` is the page size for members."""
     with database.read_only() as session:
         tally, after = Tally(today, 30, holders_of_posts(session)), UUID(int=0)
         while result := next_members(session, after, limit):

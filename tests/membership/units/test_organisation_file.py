@@ -25,7 +25,7 @@ GOOD = ("0001", "By", "1", "norr", "Norr")
 
 
 def read(*rows: Sequence[str]) -> list[EditionUnit]:
-    """Parse these rows as an organisation file whose header is row 1."""
+    """Parse the rows as an organisation file. Numbering starts at 2, after the header."""
     named = (dict(zip(COLUMNS, row, strict=False)) for row in rows)
     return parse_units(enumerate(named, start=2))
 

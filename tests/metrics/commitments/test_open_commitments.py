@@ -1,4 +1,4 @@
-"""The commitments that a unit has not fulfilled yet."""
+"""Tests listing the commitments that a unit has not fulfilled yet."""
 
 from datetime import date
 

@@ -36,9 +36,10 @@ def apply_unit_events(session: Session, events: list[Event]) -> None:
 
 @st.composite
 def histories(draw: st.DrawFn) -> tuple[list[Any], list[Any]]:
-    """Generate (increments, the same increments shuffled together with unit events).
+    """Generate random counter increments and unit events.
 
-    A unit's parent always comes earlier in UNITS, which prevents cycles.
+    Returns two lists. The first has only the increments. The second has the increments and the unit
+    events in random order.
     """
     places = [unit_event("SE", 1, None, DAYS[0])]
     for index, code in enumerate(UNITS[1:], start=1):

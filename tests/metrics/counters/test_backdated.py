@@ -81,8 +81,8 @@ class Story:
     def expected(self) -> dict[tuple[str, str, int], int]:
         """Return the counters that the reference model expects.
 
-        Conversations count for the unit's ancestors on the day they were held. Members count for
-        the unit's ancestors at the end of each year.
+        Each count is also added to the unit's ancestors. A conversation uses the unit tree of the
+        day it was held. A member uses the unit tree at the end of each year.
         """
         totals: dict[tuple[str, str, int], int] = {}
         for code, measure, day in self.facts:

@@ -67,7 +67,10 @@ states = st.builds(
 
 
 def recount(events: list[SampleEvent], unit: str, year: int) -> tuple[int, int]:
-    """Return the expected activity and participant counts, from the latest versions."""
+    """Return the expected numbers of activities and participants.
+
+    Only the latest event for each activity counts.
+    """
     last: dict[str, SampleEvent] = {}
     for each in events:
         known = last.get(each[1]["activity_id"])

@@ -119,7 +119,10 @@ def test_commitments_stop_counting_when_unit_closes(metrics: Metrics) -> None:
 
 @st.composite
 def histories(draw: st.DrawFn) -> tuple[list[SampleEvent], list[SampleEvent], list[int]]:
-    """Generate (events, the same events shuffled, indexes of events to deliver twice)."""
+    """Generate random events and a delivery order for them.
+
+    Returns the events, a shuffled copy, and the positions in that copy to deliver twice.
+    """
     events = draw(organisations())
     for _ in range(draw(st.integers(1, 8))):
         place = draw(st.sampled_from(sorted(UNITS))), draw(st.sampled_from(KEYS))

@@ -59,7 +59,7 @@ def asked(key: str, unit: str, day: date) -> SampleEvent:
 
 
 def first_task(unit: str, day: date, days: int, *, first: bool = True) -> SampleEvent:
-    """Return an `assignment_started` event for a member who joined `days` days earlier."""
+    """Return an `assignment_started` event. `days` is the time since the member joined."""
     assignment = {"assignment_id": str(UUID(int=days)), "member_id": IDS[0], "unit": unit}
     task = {"role": "activity_leader", "started_on": str(day)}
     return "assignment_started", {**assignment, **task, "first": first, "days_since_joined": days}
@@ -208,8 +208,8 @@ def _facts(draw: st.DrawFn) -> tuple[SampleEvent, list[Row]]:
 def histories(draw: st.DrawFn) -> tuple[list[SampleEvent], list[Row], list[SampleEvent], list[int]]:
     """Generate a random event history.
 
-    Returns (unit events, expected increments, all events shuffled, indexes of events to deliver
-    twice).
+    Returns four lists: the unit events, the expected counter increments, all events in random
+    order, and the positions of the events to deliver twice.
     """
     organisation = draw(organisations(closing=False))
     result = [_facts(draw) for _ in range(draw(st.integers(0, 10)))]
@@ -235,10 +235,10 @@ def histories(draw: st.DrawFn) -> tuple[list[SampleEvent], list[Row], list[Sampl
 def recount(
     organisation: list[SampleEvent], added: list[Row], day: date
 ) -> dict[tuple[str, str], int]:
-    """Return the expected totals by unit and measure.
+    """Return the expected totals by unit and measure, including sub-units.
 
-    Mentorships are a running total and count for the unit's ancestors on `day`. Other measures
-    cover one year and count for the unit's ancestors on the date of the event.
+    Mentorships are a running total up to the given day, and use that day's unit tree. Other
+    measures cover that day's calendar year, and use the unit tree at the time of each event.
     """
     result: dict[tuple[str, str], int] = defaultdict(int)
     for unit, measure, on, amount in added:

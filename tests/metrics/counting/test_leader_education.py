@@ -162,7 +162,10 @@ def test_series_shows_share_at_end_of_each_month(metrics: Metrics) -> None:
 
 @st.composite
 def histories(draw: st.DrawFn) -> tuple[list[SampleEvent], list[SampleEvent], list[int]]:
-    """Generate (events, the same events shuffled, indexes of events to deliver twice)."""
+    """Generate random events and a delivery order for them.
+
+    Returns the events, a shuffled copy, and the positions in that copy to deliver twice.
+    """
     events = draw(organisations(closing=False))
     members = sorted(OBLIGATIONS)
     for key in POSTS:

@@ -31,7 +31,10 @@ COUNTERS = (DayCounter, YearCounter)
 
 @st.composite
 def member_histories(draw: st.DrawFn) -> tuple[list[SampleEvent], list[SampleEvent]]:
-    """Generate one member's events, and the `member_merged` events that cancel them out."""
+    """Generate one member's random history of joins, transfers and departures.
+
+    Returns those events, and the `member_merged` events that reverse their effect on the counters.
+    """
     day, previous = date(2024, 11, 1), None
     events: list[SampleEvent] = []
     undone: list[SampleEvent] = []
@@ -75,7 +78,10 @@ class CountedFeed:
         self.metrics = Metrics(self.database)
 
     def handle(self, facts: list[SampleEvent], duplicates: list[int] = []) -> "CountedFeed":  # noqa: B006
-        """Publish and handle the events. `duplicates` lists the indexes to deliver twice."""
+        """Publish and handle the events.
+
+        The events at the positions listed in `duplicates` are delivered twice.
+        """
         feed = self.metrics.feeds["membership"]
         for name, data in facts:
             both = {"member_id": str(uuid4()), "into_id": str(uuid4())}
@@ -151,7 +157,11 @@ def test_rejoined_member_is_removed_from_counters_when_merged(
 
 
 def member_goals(system: System, unit: str) -> list[Any]:
-    """Return the branch's member totals for 2025 and 2026, and its 2025 recruits and leavers."""
+    """Return the unit's membership figures from the goal board, as a flat list.
+
+    The list starts with the member totals for 2025 and 2026. Then come the members recruited and
+    the members who left in 2025, each followed by its breakdown.
+    """
     system.settle()
     shown = [fetch_goal(system, "members_total", unit, year)["value"] for year in (2025, 2026)]
     for key in ("members_recruited", "members_left"):

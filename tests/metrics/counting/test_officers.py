@@ -133,7 +133,10 @@ def test_officer_is_not_counted_until_unit_is_registered(tmp_path: Path) -> None
 
 @st.composite
 def histories(draw: st.DrawFn) -> tuple[list[SampleEvent], list[SampleEvent], list[int]]:
-    """Generate (events, the same events shuffled, indexes of events to deliver twice)."""
+    """Generate random events and a delivery order for them.
+
+    Returns the events, a shuffled copy, and the positions in that copy to deliver twice.
+    """
     events = draw(organisations())
     for key in IDS:
         place = draw(st.sampled_from(sorted(UNITS))), draw(st.sampled_from(sorted(ROLES)))
@@ -146,7 +149,10 @@ def histories(draw: st.DrawFn) -> tuple[list[SampleEvent], list[SampleEvent], li
 
 
 def recount(events: list[SampleEvent], day: date) -> dict[tuple[str, str], int]:
-    """Return the expected number of units with an officer on `day`, by subtree and goal."""
+    """Return how many units should have an officer on the given day.
+
+    The result is keyed by (unit, goal). Each count includes the unit's sub-units.
+    """
     payloads = [data for _, data in events]
     ends = {data["assignment_id"]: data["ended_on"] for data in payloads if "ended_on" in data}
     having = {

@@ -1,6 +1,6 @@
 """Tests the counting of members who leave and rejoin.
 
-A returning member counts as a recruit, unless they left in the same year.
+A member who rejoins counts as a new recruit, unless they left earlier in the same year.
 """
 
 import pytest

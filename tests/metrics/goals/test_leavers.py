@@ -1,4 +1,7 @@
-"""Tests who can read the count of leavers, which could reveal why one member left."""
+"""Tests who can read the number of members who left.
+
+Access is restricted because the figure could reveal why an individual member left.
+"""
 
 import csv
 import json

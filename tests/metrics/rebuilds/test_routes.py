@@ -47,7 +47,7 @@ FEEDS_ALONE = pytest.mark.parametrize(
 )
 """Marks tests that behave the same on SQLite and PostgreSQL.
 
-Their SQLite variant runs only in the long test suite.
+The marked tests always run on PostgreSQL, but on SQLite only in the long test suite.
 """
 
 
@@ -68,7 +68,10 @@ def publish_units(metrics: Metrics) -> None:
 
 
 def publish_facts(metrics: Metrics, count: int, seed: int) -> None:
-    """Publish `count` rounds of random events of all kinds, followed by one unit move."""
+    """Publish random events of all kinds, followed by one unit move.
+
+    `count` is the number of iterations. Each iteration publishes several events.
+    """
     rng = random.Random(seed)
     members, campaign = metrics.feeds["membership"], metrics.feeds["campaign"]
     for _ in range(count):
@@ -383,7 +386,11 @@ def leftover_tables(database: Database) -> list[str]:
 
 
 def assert_rebuild_fails(counted: Metrics, why: str, *, spoil: Callable[[], object]) -> None:
-    """Call `spoil`, then assert that a rebuild fails with `why` and changes nothing."""
+    """Assert that a rebuild fails and leaves the counters unchanged.
+
+    `spoil` is called first to set up the failure. `why` is text that the error message must
+    contain.
+    """
     spoil()
     before = rows(counted.database)
     status = rebuild(counted)

@@ -39,7 +39,7 @@ def set_recruitment_target(database: Database, value: int, year: int = 2025) -> 
 
 
 def recruit(database: Database, amount: int, day: date) -> None:
-    """Count `amount` recruited members on `day`."""
+    """Add the given amount to the test branch's counter of recruited members."""
     with database.transaction() as session:
         increment(session, "1280", "recruited.union", day, amount)
 

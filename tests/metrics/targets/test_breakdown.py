@@ -180,9 +180,9 @@ def test_concurrent_targets_cannot_overallocate_parent(empty_postgresql: Databas
 def test_impossible_breakdown_is_refused(
     database: Database, goal: str, unit: str, key: str, error: type[Exception]
 ) -> None:
-    """A breakdown needs a divisible goal, a target, child units and weighting data.
+    """Dividing a target needs a divisible goal, a target, child units and weights.
 
-    The conversations goal has no target in an election year.
+    The "conversations" case fails because that goal has no target in an election year.
     """
     for code in ("1001", "1001-a"):
         assign_target(database, code, 10)

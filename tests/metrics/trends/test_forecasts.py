@@ -17,7 +17,7 @@ APRIL = date(2025, 4, 1)
 
 
 def wave(year: int, early: int, late: int) -> dict[date, int]:
-    """Return a year's daily amounts: `early` on 1 February and `late` on 1 October."""
+    """Return a year's amounts by date, with entries for 1 February and 1 October only."""
     return {date(year, 2, 1): early, date(year, 10, 1): late}
 
 

@@ -32,9 +32,10 @@ FIRST, SECOND, THIRD = WAVES
 OTHERS = ("voice_matters", "influence_local", "influence_regional", "influence_national")
 
 Given = tuple[UUID, str, int]
-"""One survey answer: the wave id, the unit and the grade given to every question.
+"""One survey answer, as (wave id, unit, grade).
 
-Grade 1 also means that the member took part in no activity.
+The same grade is used for every question. An answer with grade 1 also says that the member attended
+no activity.
 """
 
 
@@ -50,7 +51,10 @@ def answered(metrics: Metrics, wave: UUID, unit: str, grade: int) -> Entry:
 
 
 def answer(metrics: Metrics, wave: UUID, **grades: Iterable[int]) -> None:
-    """Publish and handle a wave's answers. Each keyword maps a unit to its grades."""
+    """Publish and handle the answers to a survey wave.
+
+    Each keyword argument is a unit code with a list of grades, one grade per answer.
+    """
     answer_data = [(unit, grade) for unit, unit_grades in grades.items() for grade in unit_grades]
     metrics.handle([answered(metrics, wave, unit, grade) for unit, grade in answer_data])
 
@@ -153,7 +157,7 @@ def test_confidence_intervals_match_published_values() -> None:
 
 @st.composite
 def panels(draw: st.DrawFn) -> tuple[list[Given], list[int]]:
-    """Generate shuffled panel answers and the indexes of answers to redeliver."""
+    """Generate shuffled survey answers, and the positions of those to deliver twice."""
     cells = st.tuples(
         st.sampled_from(sorted(WAVES)),
         st.sampled_from(("SE", "north", "south", "east", "west")),
@@ -193,7 +197,7 @@ def test_only_waves_with_enough_answers_are_published(
 
 
 def _check_differences(shown: dict[str, list[WaveResponse]]) -> None:
-    """Assert that subtracting districts from the party's total never reveals a small cell."""
+    """Assert that the party's total minus any districts never isolates a small group."""
     answers: dict[UUID, dict[str, int]] = defaultdict(dict)
     for unit, result in shown.items():
         for wave in result:

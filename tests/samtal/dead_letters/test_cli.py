@@ -48,7 +48,7 @@ def letters(running: Running) -> list[dict[str, Any]]:
 
 
 def poisoned(running: Running, number: int = 1) -> list[str]:
-    """Publish `number` invalid events and return the ids of their dead letters."""
+    """Publish invalid events and return the ids of the resulting dead letters."""
     home = Path(running.env["SAMTAL_HOME"])
     for _ in range(number):
         poison.into_outbox(home, poison.event(**WRONG))

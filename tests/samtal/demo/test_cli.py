@@ -108,7 +108,10 @@ def test_restarted_demo_keeps_running_until_sigterm(first_run: Path, tmp_path: P
 
 
 def facts(played: Running) -> Counter[str]:
-    """Count the demo's published events by type, ignoring types that timers also publish."""
+    """Count the demo's published events by type.
+
+    Event types that scheduled jobs also publish are left out.
+    """
     result: Counter[str] = Counter()
     for service in ("membership", "campaign", "training"):
         page = played.call("GET", service, "/events?limit=5000").json()

@@ -26,7 +26,7 @@ def facts(story: Story) -> list[Fact]:
 
 
 def played(story: Story, until: date) -> Counter[str]:
-    """Return all requests and bodies up to `until`, as strings for comparison."""
+    """Count the demo's requests and batch items up to the given date, keyed by their text."""
     items = [
         *((member.joined_on, member.body()) for member in story.members),
         *((report.held_on, report.body) for report in story.reports),
@@ -163,7 +163,11 @@ def test_only_non_election_years_have_conversation_target() -> None:
 
 
 def test_members_get_assignments_soon_after_joining(story: Story) -> None:
-    """Long-standing members would skew the median time from joining to a first task."""
+    """The demo gives assignments only to recent members.
+
+    A first assignment for a long-standing member would skew the median time from joining to first
+    assignment.
+    """
     assert story.assignments
     for each in story.assignments:
         assert timedelta(14) <= each.started_on - each.member.joined_on <= timedelta(120)

@@ -53,9 +53,9 @@ class Site:
         return self.uri.replace("guest:guest", f"{name}:secret")
 
     def says(self, *things: str, ok: bool, uri: str = "", api: bool = True) -> str:
-        """Run `samtal doctor` until the named checks have the result `ok`.
+        """Rerun `samtal doctor` until the named checks pass.
 
-        Returns the output lines of those checks.
+        With `ok=False`, waits until they fail instead. Returns the output lines of those checks.
         """
         heads = [f"{'ok    ' if ok else 'not ok'}  {what:<{NAME_WIDTH}}  " for what in things]
         return eventually(lambda: self._lines(heads, uri or self.uri, api), f"it says {heads}", 90)

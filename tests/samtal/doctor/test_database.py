@@ -29,7 +29,7 @@ class Site(NamedTuple):
     server: PostgresServer
 
     def says(self, what: str, url: str = "", **env: str) -> str:
-        """Run the doctor and return its output line for the check named `what`."""
+        """Run `samtal doctor` and return the output line of the named check."""
         url = url or self.server.url("aches_{service}")
         variables = {"SAMTAL_AMQP_URI": NOBODY, "SAMTAL_DATABASE_URL": url, **env}
         # A forked process inherits its parent's fake clock, so start a new process to change the

@@ -51,7 +51,10 @@ def allow(management: ManagementApi, *everyone: User) -> None:
 
 
 def said(*, ok: bool) -> dict[str, str]:
-    """Return the message of each permission check that has the result `ok`, by check name."""
+    """Return the messages of the permission checks that passed, keyed by check name.
+
+    With `ok=False`, returns those of the checks that failed.
+    """
     result = [each for each in doctor.findings(config.load()) if "permissions" in each.name]
     return {each.name: each.text for each in result if each.ok == ok}
 

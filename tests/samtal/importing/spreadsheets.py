@@ -12,9 +12,12 @@ Cell = str | int | date
 SAVED = Path(__file__).parent / "files"
 """The folder of sample spreadsheets with fictional members, saved by LibreOffice.
 
-`members` has a cover sheet, a hidden sheet and the member list, and uses the 1904 date system.
-`two_lists` is a copy in which all sheets are visible. `opened_csv` was made by opening a UTF-8 CSV
-file as Windows-1252.
+The "members" files have a cover sheet, a hidden sheet and the member list. They use the 1904 date
+system.
+
+The "two_lists" files are the same, but with all sheets visible.
+
+The "opened_csv" files come from a UTF-8 CSV file that was wrongly decoded as Windows-1252.
 """
 
 CONTENT_TYPES = """<Types xmlns="http://schemas.openxmlformats.org/package/2006/content-types">

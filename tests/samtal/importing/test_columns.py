@@ -34,7 +34,7 @@ def choose(table: Table, folder: Path, file: Path | None = None) -> Columns:
 
 
 def answer(table: Table, folder: Path, typed: str) -> Result:
-    """Run the interactive column mapping with `typed` as the user's input."""
+    """Run the interactive column mapping with the given text as keyboard input."""
 
     @click.command()
     def command() -> None:

@@ -63,7 +63,7 @@ def renamed(old: str, new: str) -> Callable[[Schema], None]:
 
 
 def added(*, always: bool) -> Callable[[Schema], None]:
-    """Return a schema change that adds a field, which is required if `always` is set."""
+    """Return a schema change that adds a field. With `always=True`, the field is required."""
 
     def change(found: Schema) -> None:
         found["properties"]["new"] = {"type": "boolean"}

@@ -1,4 +1,4 @@
-"""Tests that a webhook's feed position advances past unsubscribed events."""
+"""Tests that a webhook's feed position advances past events it does not subscribe to."""
 
 from pathlib import Path
 from typing import Any

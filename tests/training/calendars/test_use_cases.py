@@ -21,7 +21,7 @@ LEFT = date(2026, 3, 1)
 def create(
     session: Session, tree: Tree, unit: str, member_id: UUID = MEMBER
 ) -> tuple[ParticipantCalendar, str]:
-    """Create a calendar as `unit`, and return the calendar and its access key."""
+    """Create a member's calendar on behalf of the unit. Returns (calendar, access key)."""
     calendar, key = create_calendar(session, tree, unit, member_id, uuid4())
     assert key is not None
     return calendar, key

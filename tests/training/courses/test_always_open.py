@@ -50,9 +50,9 @@ def travel(monkeypatch: pytest.MonkeyPatch, days: timedelta) -> None:
 
 @pytest.fixture
 def introduction(session: Session, tree: Tree, monkeypatch: pytest.MonkeyPatch) -> CourseSession:
-    """The session of an always-open introduction course. Also creates two members.
+    """The session of an always-open introduction course.
 
-    The course is created a year before the members join.
+    The fixture also creates two members, who join a year after the course was created.
     """
     travel(monkeypatch, -A_YEAR)
     open_course = course(session, tree, kind=INTRODUCTION, always_open=True)

@@ -38,7 +38,7 @@ LEADERS = "leader_education"
 def histories(draw: st.DrawFn) -> tuple[list[Event], dict[tuple[UUID, date, date | None], str]]:
     """Generate events in which two members join and leave repeatedly.
 
-    Also returns the expected obligation status for each membership period.
+    Returns the events and the expected status of each membership period's training obligation.
     """
     events: list[Event] = []
     expected: dict[tuple[UUID, date, date | None], str] = {}
@@ -92,7 +92,10 @@ def test_reordering_or_repeating_events_does_not_affect_obligations(
 
 
 def check_events(session: Session) -> None:
-    """Assert that each obligation's opening and any cancellation were published once."""
+    """Assert that each obligation has exactly one `obligation_opened` event.
+
+    A cancelled obligation must also have exactly one `obligation_cancelled` event.
+    """
     events_by_id: dict[str, list[tuple[str, int]]] = {}
     for name, fact in published(session):
         events_by_id.setdefault(fact["obligation_id"], []).append((name, fact["version"]))

@@ -1,4 +1,4 @@
-"""Tests the bulk action that makes existing members due for the introduction course."""
+"""Tests opening introduction course obligations for existing members in bulk."""
 
 from datetime import date
 from typing import Any

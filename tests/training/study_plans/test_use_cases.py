@@ -27,7 +27,7 @@ def set_plan(
     sessions: int | None,
     **more: Any,
 ) -> None:
-    """Set how often a unit plans to hold a course from 2023 to 2026."""
+    """Set how many sessions of a course the unit plans for the period 2023 to 2026."""
     set_planned_sessions(
         session,
         tree,

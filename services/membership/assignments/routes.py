@@ -30,6 +30,7 @@ class AssignmentRoutes(PersonalDataRoutesBase):
         response=schemas.AssignmentResponse,
     )
     def end_assignment(self, assignment_id: UUID, body: schemas.EndRequest) -> Assignment:
+        """End an assignment."""
         with self.database.transaction() as session:
             self._check_role(self.get_reachable(session, Assignment, assignment_id, lock=True).role)
             assignment, _ = use_cases.end_assignment(session, assignment_id, body.ended_on)

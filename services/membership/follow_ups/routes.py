@@ -38,7 +38,7 @@ class FollowUpRoutes(MembershipRoutesBase):
 
     @route("POST", "/follow-ups/<uuid:follow_up_id>/end", "membership:appoint")
     def end_follow_up(
-        self, follow_up_id: UUID, body: schemas.EndRequest
+        self, follow_up_id: UUID, body: schemas.FollowUpEndRequest
     ) -> schemas.FollowUpResponse:
         """End a follow-up."""
         vault = self.open_vault()

@@ -42,7 +42,7 @@ class FollowUpResponse(FollowUpRequest):
 
 
 @dataclass(frozen=True, kw_only=True)
-class EndRequest:
+class FollowUpEndRequest:
     ended_on: Annotated[date, Day(required=True)]
 
 

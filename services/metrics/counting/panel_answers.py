@@ -115,10 +115,9 @@ def _grades(data: Mapping[str, Any]) -> Iterator[tuple[str, bool]]:
 
 
 def _suppress_small_counts(session: Session, waves: Collection[UUID]) -> None:
-    """Hide the counts that are based on too few answers.
+    """Hide counts with too few answers, and counts that would reveal them by subtraction.
 
-    Other counts are hidden too if subtracting them from the party total would reveal a hidden
-    count. Such small counts exist because older versions of the software published them.
+    Each answer is an event of its own, so a count can be small while a wave is still arriving.
     """
     query = select(PanelCount.wave_id, PanelCount.goal, PanelCount.unit, PanelCount.answers)
     cells: dict[tuple[UUID, str], dict[str, Numbers]] = defaultdict(dict)

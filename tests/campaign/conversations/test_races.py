@@ -133,7 +133,7 @@ def test_report_logged_during_erasure_is_stored_anonymously(
     assert conversation.logged_by is None
 
 
-def test_report_author_is_updated_by_erasure_or_merge(postgresql: Database, tree: Tree) -> None:
+def test_report_author_follows_member_merges_and_erasures(postgresql: Database, tree: Tree) -> None:
     erased, merged, into = uuid4(), uuid4(), uuid4()
     with postgresql.transaction() as session:
         first = make_conversation(session, logged_by=str(erased)).id

@@ -60,7 +60,9 @@ def test_vacancies_can_be_filtered_by_role(small_with_club: Database) -> None:
     ]
 
 
-def test_assignment_fills_vacancy_until_it_ends(small_with_club: Database, vault: Vault) -> None:
+def test_post_is_vacant_again_after_assignment_ends(
+    small_with_club: Database, vault: Vault
+) -> None:
     holder = seed_member(small_with_club, vault, unit="0003")
     role = {"role": "welcome_officer", "unit": "0003"}
     assignment, _ = create_assignment(small_with_club, assignment_request(holder, **role))

@@ -114,7 +114,7 @@ def test_undoing_departure_does_not_restore_post_held_by_successor(
         assert [each.id for each in lock_open_assignments(session, former)] == [task.id]
 
 
-def test_memberships_are_combined_when_departure_before_rejoin_is_undone(
+def test_undoing_earlier_departure_combines_two_memberships(
     database: Database, vault: Vault
 ) -> None:
     holder = seed_member(database, vault)

@@ -148,7 +148,7 @@ def test_every_segment_is_counted_for_the_party(database: Database, vault: Vault
     assert (branch["young"], branch["interests"]) == (None, {"skola": 5})
 
 
-def test_large_district_is_published_separately_but_branches_are_not(
+def test_results_are_broken_down_by_district_not_by_branch(
     database: Database, vault: Vault, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setattr(published_numbers, "MIN_MEMBERS", 40)

@@ -68,7 +68,7 @@ def test_officers_are_counted_separately_after_merge_is_voided(
     assert [leader_split(metrics, unit) for unit in ("SE", "1001")] == [{"due": 2}, {"due": 1}]
 
 
-def test_mentorship_is_counted_again_after_its_end_is_voided(metrics: Metrics) -> None:
+def test_resumed_mentorship_counts_as_active(metrics: Metrics) -> None:
     start = {"unit": "1001", "started_on": str(DAYS[0])}
     end = {"unit": "1001", "ended_on": str(DAYS[1])}
     deliver(metrics, ("mentorship_voided", {**start, **end}), ("mentorship_started", start))

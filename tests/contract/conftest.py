@@ -37,7 +37,7 @@ Unchanged = Callable[[], AbstractContextManager[None]]
 
 @pytest.fixture(scope="session")
 def givens() -> Iterator[dict[str, Given]]:
-    """A cache of shared test data by system mode. The `given` fixture fills it."""
+    """Shared test data, keyed by system mode. The `given` fixture fills it."""
     by_mode: dict[str, Given] = {}
     yield by_mode
     for given in by_mode.values():

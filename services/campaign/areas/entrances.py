@@ -33,8 +33,8 @@ def door_references(entrances: Sequence[Entrance]) -> list[str]:
 def count_households(entrances: Sequence[Entrance], households: int | None) -> int:
     """Return the number of households in an area.
 
-    The number defaults to the number of doors in the entrances. Raises Invalid if the `households`
-    argument is smaller than that, or if there are too many doors.
+    Without `households`, each door counts as one household. Raises Invalid if there are more doors
+    than households, or too many doors.
     """
     doors = sum(entrance.floors * entrance.doors for entrance in entrances)
     if doors > MAX_HOUSEHOLDS:

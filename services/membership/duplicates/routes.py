@@ -46,10 +46,10 @@ class DuplicateRoutes(PersonalDataRoutesBase):
 
     @route("POST", "/members/<uuid:member_id>/merge", "membership:write")
     def merge(self, member_id: UUID, body: MergeRequest) -> MemberResponse:
-        """Merge a duplicate into a target member, and return the merged duplicate.
+        """Merge a duplicate into a target member, and return the duplicate's record.
 
-        With the scope `membership:personal`, the target's missing personal data is filled in from
-        the duplicate.
+        If the caller has the scope `membership:personal`, the target's missing personal data is
+        filled in from the duplicate.
         """
         add_personal = PERSONAL_SCOPE in self.caller.scopes
         vault = self.open_vault()

@@ -82,7 +82,7 @@ class MemberRoutes(PersonalDataRoutesBase):
     def read_member(self, member_id: UUID, headers: OptionalPurpose) -> ShownMemberResponse:
         """Read a member.
 
-        Personal data is included with an `X-Purpose` header and the scope `membership:personal`.
+        Reading personal data requires an `X-Purpose` header and the scope `membership:personal`.
         """
         with self.open_view(headers.purpose) as view:
             member = self.get_reachable(view.session, Member, member_id)

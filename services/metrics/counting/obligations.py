@@ -1,4 +1,4 @@
-"""Counts training obligations that are due, and how many were offered on time."""
+"""Counts the members who are owed training, and how many got an offer on time."""
 
 from collections.abc import Iterator
 from datetime import date

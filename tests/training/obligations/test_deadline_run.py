@@ -24,7 +24,7 @@ DUE = date(2026, 7, 31)
 
 
 def announced(session: Session) -> list[tuple[str, int]]:
-    """Return the training kind and days of notice of each `obligation_due_soon` event."""
+    """Return (kind, days until the deadline) for each `obligation_due_soon` event."""
     return [
         (fact["kind"], fact["days"])
         for name, fact in published(session)

@@ -36,7 +36,7 @@ def _open_one(session: Session, now: datetime) -> bool:
 
 def _close_one(session: Session, tree: Tree, now: datetime) -> bool:
     due = select(Consultation).where(
-        Consultation.results.is_(None),
+        Consultation.closed_at.is_(None),
         Consultation.withdrawal_reason.is_(None),
         Consultation.opened_at.is_not(None),
         Consultation.closes_at <= now,
@@ -45,10 +45,8 @@ def _close_one(session: Session, tree: Tree, now: datetime) -> bool:
     if consultation is None:
         return False
     consultation.results = final_results(session, tree, consultation)
-    # Publish the event only once. An older consultation can be closed but have no stored results.
-    if consultation.closed_at is None:
-        consultation.closed_at = now
-        outbox.append(session, _closed_event(tree, consultation, consultation.results))
+    consultation.closed_at = now
+    outbox.append(session, _closed_event(tree, consultation, consultation.results))
     return True
 
 

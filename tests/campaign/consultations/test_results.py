@@ -25,7 +25,6 @@ from tests.campaign.factories.consultations import (
     next_member,
 )
 from tests.campaign.factories.organisation import unit_registered
-from tests.campaign.factories.outbox import published_events
 
 OPTIONS = ["Ja", "Nej"]
 
@@ -102,18 +101,6 @@ def test_published_results_do_not_change_when_units_move(
     units.copy(session, [unit_registered("0002", "branch", "syd", version=2)])
 
     assert result_counts(session, answered_consultation, "SE") == before
-
-
-def test_no_event_is_published_when_results_are_backfilled(
-    session: Session, answered_consultation: Consultation, monkeypatch: pytest.MonkeyPatch
-) -> None:
-    make_answers(session, answered_consultation.id, "0002", (7, 8))
-    answered_consultation.closed_at = answered_consultation.closes_at
-    count = len(published_events(session))
-    close(session, answered_consultation, monkeypatch)
-
-    assert result_counts(session, answered_consultation, "SE")["SE"] == (46, 27, 19)
-    assert len(published_events(session)) == count
 
 
 def test_results_omit_units_that_were_not_consulted(session: Session) -> None:

@@ -17,13 +17,13 @@ class ConferenceRequest:
 
 
 @dataclass(frozen=True, kw_only=True)
-class ConferenceAttendanceReply(ConferenceRequest):
+class ConferenceAttendanceResponse(ConferenceRequest):
     activity_id: Annotated[UUID, Id()]
     held_on: Annotated[date, Day()]
 
 
 @dataclass(frozen=True, kw_only=True)
-class ConferenceReply:
+class ConferenceResponse:
     """A year's conference, with the units that were present and absent.
 
     `wheels` lists the ids of the yearly plans that refer to the conference.

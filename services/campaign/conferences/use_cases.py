@@ -16,7 +16,7 @@ from services.campaign.activities.queries import get_activity
 from services.campaign.activities.use_cases import publish_activity
 from services.campaign.conferences.events import ConferenceAttended
 from services.campaign.conferences.models import UnitPresent
-from services.campaign.conferences.schemas import ConferenceReply
+from services.campaign.conferences.schemas import ConferenceResponse
 from services.campaign.wheel.models import Wheel
 
 INVITED_KINDS = ("branch", "district")
@@ -55,7 +55,7 @@ def attend_conference(
     return activity
 
 
-def conference_of_year(session: Session, tree: Tree, year: int, unit: str) -> ConferenceReply:
+def conference_of_year(session: Session, tree: Tree, year: int, unit: str) -> ConferenceResponse:
     """Return a year's conference, with attendance for a unit and its descendants."""
     # The year in the URL may be too large for the integer column.
     year = min(year, date.max.year)
@@ -73,7 +73,7 @@ def conference_of_year(session: Session, tree: Tree, year: int, unit: str) -> Co
         if node.kind in INVITED_KINDS and (node.open or day < node.valid_from)
     ]
     wheels = select(Wheel.id).where(Wheel.conference_id == activity.id)
-    return ConferenceReply(
+    return ConferenceResponse(
         year=year,
         activity_id=activity.id,
         held_on=day,

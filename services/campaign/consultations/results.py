@@ -10,7 +10,7 @@ from infra.formats import csv
 from infra.organisation.tree import ROOT, Node, Tree
 from infra.validation.schema import from_attributes
 from services.campaign.consultations.models import Answer, AskedUnit, Consultation, Results
-from services.campaign.consultations.schemas import ConsultationsQuery, ResultsReply, UnitResult
+from services.campaign.consultations.schemas import ConsultationsQuery, ResultsResponse, UnitResult
 from services.campaign.consultations.suppression import units_to_show
 
 
@@ -54,7 +54,7 @@ def final_results(session: Session, tree: Tree, consultation: Consultation) -> R
 
 def show_results(
     session: Session, tree: Tree, consultation: Consultation, unit: str
-) -> ResultsReply:
+) -> ResultsResponse:
     """Return the results for a unit, with a breakdown by the child units that were asked.
 
     The counts per option are hidden until the consultation closes.
@@ -73,7 +73,7 @@ def show_results(
         _unit_result(node, *results.get(node.code, [0, *suppressed])) for node in nodes
     ]
     return from_attributes(
-        ResultsReply,
+        ResultsResponse,
         own,
         consultation_id=consultation.id,
         status=consultation.status,
@@ -112,7 +112,7 @@ def _unit_result(node: Node, answers: int | None, *counts: int | None) -> UnitRe
     return UnitResult(unit=node.code, name=node.name, answers=answers, counts=list(counts))
 
 
-def results_as_csv(results: ResultsReply) -> bytes:
+def results_as_csv(results: ResultsResponse) -> bytes:
     """Render the results as CSV, with one row for the unit and one for each child.
 
     The first row is a header. Suppressed cells are empty.

@@ -17,12 +17,12 @@ from services.campaign.consultations.results import list_consultations, results_
 
 
 class ConsultationRoutes(Service):
-    @route("POST", "/consultations", "campaign:write", response=schemas.ConsultationReply)
+    @route("POST", "/consultations", "campaign:write", response=schemas.ConsultationResponse)
     def ask_members(self, body: schemas.ConsultationRequest) -> Created[Consultation]:
         """Plan a consultation."""
         return self.create(use_cases.plan_consultation, body)
 
-    @route("GET", "/consultations", "campaign:read", response=schemas.ConsultationReply)
+    @route("GET", "/consultations", "campaign:read", response=schemas.ConsultationResponse)
     def list_consultations(self, query: schemas.ConsultationsQuery) -> Page[Consultation]:
         """List the consultations addressed to a unit's members, latest opening time first."""
         return self.list_page(list_consultations, query)
@@ -31,7 +31,7 @@ class ConsultationRoutes(Service):
         "GET",
         "/consultations/<uuid:consultation_id>",
         "campaign:read",
-        response=schemas.ConsultationReply,
+        response=schemas.ConsultationResponse,
     )
     def show_consultation(self, consultation_id: UUID) -> Consultation:
         """Show a consultation."""
@@ -42,7 +42,7 @@ class ConsultationRoutes(Service):
         "POST",
         "/consultations/<uuid:consultation_id>/withdraw",
         "campaign:write",
-        response=schemas.ConsultationReply,
+        response=schemas.ConsultationResponse,
     )
     def withdraw_consultation(
         self, consultation_id: UUID, body: schemas.WithdrawConsultationRequest
@@ -54,7 +54,7 @@ class ConsultationRoutes(Service):
         return consultation
 
     @route("GET", "/consultations/<uuid:consultation_id>/question", "campaign:answer")
-    def show_question(self, consultation_id: UUID) -> schemas.QuestionReply:
+    def show_question(self, consultation_id: UUID) -> schemas.QuestionResponse:
         """Show a member the question and any published results.
 
         Requires the token from the member's personal link.
@@ -68,7 +68,7 @@ class ConsultationRoutes(Service):
     @route("POST", "/consultations/<uuid:consultation_id>/answers", "campaign:answer")
     def answer_consultation(
         self, consultation_id: UUID, body: schemas.ConsultationAnswerRequest
-    ) -> Created[schemas.ConsultationAnswerReply]:
+    ) -> Created[schemas.ConsultationAnswerResponse]:
         """Answer an open consultation, using the token from the member's personal link.
 
         Each member can answer only once.
@@ -78,11 +78,11 @@ class ConsultationRoutes(Service):
             answer, is_new = use_cases.answer_consultation(
                 session, self.units.tree(session), consultation_id, body, member_id
             )
-        reply = from_attributes(schemas.ConsultationAnswerReply, answer, id=body.id)
+        reply = from_attributes(schemas.ConsultationAnswerResponse, answer, id=body.id)
         return Created(reply, is_new)
 
     @route("GET", "/consultations/<uuid:consultation_id>/results", "campaign:read")
-    def show_results(self, consultation_id: UUID, query: UnitQuery) -> schemas.ResultsReply:
+    def show_results(self, consultation_id: UUID, query: UnitQuery) -> schemas.ResultsResponse:
         """Show the results for a unit and its direct children.
 
         Results are hidden for units with too few answers.
@@ -95,7 +95,7 @@ class ConsultationRoutes(Service):
         results = self._results(consultation_id, query.unit)
         return Raw(results_as_csv(results), csv.CONTENT_TYPE)
 
-    def _results(self, consultation_id: UUID, unit: str) -> schemas.ResultsReply:
+    def _results(self, consultation_id: UUID, unit: str) -> schemas.ResultsResponse:
         with self.read_only_in(unit) as (session, tree):
             consultation = self._get_consultation(session, consultation_id)
             return show_results(session, tree, consultation, unit)

@@ -50,7 +50,7 @@ class WithdrawConsultationRequest:
 
 
 @dataclass(frozen=True, kw_only=True)
-class ConsultationReply(ConsultationRequest):
+class ConsultationResponse(ConsultationRequest):
     status: Annotated[str, Word(*STATUSES)]
     withdrawal_reason: Annotated[str | None, Text(allow_none=True)]
 
@@ -64,13 +64,13 @@ class ConsultationAnswerRequest:
 
 
 @dataclass(frozen=True, kw_only=True)
-class ConsultationAnswerReply(ConsultationAnswerRequest):
+class ConsultationAnswerResponse(ConsultationAnswerRequest):
     consultation_id: Annotated[UUID, Id()]
     answered_at: Annotated[datetime, Moment()]
 
 
 @dataclass(frozen=True, kw_only=True)
-class QuestionReply:
+class QuestionResponse:
     """A consultation as a member sees it.
 
     `unit_name` is the name of the unit that asks the question.
@@ -113,7 +113,7 @@ class UnitResult:
 
 
 @dataclass(frozen=True, kw_only=True)
-class ResultsReply(UnitResult):
+class ResultsResponse(UnitResult):
     consultation_id: Annotated[UUID, Id()]
     status: Annotated[str, Word(*STATUSES)]
     withdrawal_reason: Annotated[str | None, Text(allow_none=True)]

@@ -16,7 +16,7 @@ from services.campaign.conversation_counts.workplaces_reached import workplaces_
 
 
 class ConversationCountRoutes(Service):
-    @route("GET", "/conversations/topics", "campaign:read", response=schemas.TopicMonthReply)
+    @route("GET", "/conversations/topics", "campaign:read", response=schemas.TopicMonthResponse)
     def list_topic_months(self, query: schemas.TopicMonthsQuery) -> Page[Any]:
         """List the number of conversations by topic and month.
 

@@ -31,7 +31,7 @@ class TopicMonthsQuery(DaysQuery, UnitPageQuery):
 
 
 @dataclass(frozen=True, kw_only=True)
-class TopicMonthReply:
+class TopicMonthResponse:
     month: Annotated[date, Day()]
     topic: Annotated[str, Text()]
     conversations: Annotated[int, Count()]

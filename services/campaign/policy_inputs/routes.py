@@ -8,7 +8,7 @@ from services.campaign.policy_inputs.models import PolicyInput
 
 
 class PolicyInputRoutes(Service):
-    @route("POST", "/policy-inputs", "campaign:write", response=schemas.PolicyInputReply)
+    @route("POST", "/policy-inputs", "campaign:write", response=schemas.PolicyInputResponse)
     def receive_input(self, body: schemas.PolicyInputRequest) -> Created[PolicyInput]:
         """Store a proposal or an opinion from a unit."""
         return self.create(use_cases.receive_input, body)
@@ -17,7 +17,7 @@ class PolicyInputRoutes(Service):
         "POST",
         "/policy-inputs/<uuid:input_id>/take-up",
         "campaign:write",
-        response=schemas.PolicyInputReply,
+        response=schemas.PolicyInputResponse,
     )
     def take_up_input(self, input_id: UUID, body: schemas.TakeUpRequest) -> PolicyInput:
         """Mark a policy proposal or opinion as under consideration."""
@@ -29,7 +29,7 @@ class PolicyInputRoutes(Service):
         "POST",
         "/policy-inputs/<uuid:input_id>/answer",
         "campaign:write",
-        response=schemas.PolicyInputReply,
+        response=schemas.PolicyInputResponse,
     )
     def answer_input(self, input_id: UUID, body: schemas.PolicyAnswerRequest) -> PolicyInput:
         """Answer a policy proposal or opinion."""
@@ -37,7 +37,7 @@ class PolicyInputRoutes(Service):
             self.get_reachable(session, PolicyInput, input_id)
             return use_cases.answer_input(session, input_id, body.text, body.answered_on)
 
-    @route("GET", "/policy-inputs", "campaign:read", response=schemas.PolicyInputReply)
+    @route("GET", "/policy-inputs", "campaign:read", response=schemas.PolicyInputResponse)
     def list_inputs(self, query: schemas.PolicyInputsQuery) -> Page[PolicyInput]:
         """List the policy inputs of a unit and the units below it, newest first."""
         return self.list_page(use_cases.list_inputs, query)

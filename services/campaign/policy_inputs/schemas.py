@@ -22,7 +22,7 @@ class PolicyInputRequest:
 
 
 @dataclass(frozen=True, kw_only=True)
-class PolicyInputReply(PolicyInputRequest):
+class PolicyInputResponse(PolicyInputRequest):
     status: Annotated[str, Word(*STATUSES)]
     received_at: Annotated[datetime, Moment()]
     taken_up_at: Annotated[datetime | None, Moment(allow_none=True)]

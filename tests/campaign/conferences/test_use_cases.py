@@ -13,7 +13,7 @@ from services.campaign.activities.models import Activity
 from services.campaign.activities.queries import get_activity
 from services.campaign.activities.schemas import ActivityChange
 from services.campaign.activities.use_cases import cancel_activity, change_activity, plan_activity
-from services.campaign.conferences.schemas import ConferenceReply
+from services.campaign.conferences.schemas import ConferenceResponse
 from services.campaign.conferences.use_cases import attend_conference, conference_of_year
 from services.campaign.wheel.models import Wheel
 from tests.campaign.factories.activities import activity_request, make_activity
@@ -54,7 +54,7 @@ def attendance_events(session: Session) -> list[Row]:
     return [data for name, data in published_events(session) if name == "conference_attended"]
 
 
-def conference_for_unit(session: Session, unit: str = "SE", year: int = 2026) -> ConferenceReply:
+def conference_for_unit(session: Session, unit: str = "SE", year: int = 2026) -> ConferenceResponse:
     """Return the year's conference, with attendance for the unit."""
     return conference_of_year(session, units.load_tree(session), year, unit)
 
@@ -178,7 +178,7 @@ def test_conference_summary_lists_present_and_absent_units(
     wheel = Wheel(id=uuid4(), **fields, **span, conference_id=activity.id, digest=b"")
     session.add(wheel)
 
-    assert conference_for_unit(session) == ConferenceReply(
+    assert conference_for_unit(session) == ConferenceResponse(
         year=2026,
         activity_id=activity.id,
         held_on=DAY,

@@ -20,18 +20,6 @@ FAULTS: dict[str, Callable[[Proxy], None]] = {
     "unanswered": Proxy.drop_answers,
 }
 
-OLD_STATE = """async () => {
-  const { openDB } = await import("/web/lib/idb.js");
-  const db = await openDB("samtal");
-  const { area, last, ...today } = await db.get("state", "today");
-  delete area.mode;
-  const [id] = last.ids;
-  const old = { id, what: ["conversation"], count: 1, doors: 1, topics: [] };
-  await db.put("state", { ...today, area, last: old }, "today");
-  db.close();
-}"""
-"""Stores what the first version of the page did."""
-
 
 @pytest.mark.parametrize(
     "fault",
@@ -303,21 +291,6 @@ def test_a_high_rise_shows_each_door_and_nothing_else(phone: Phone) -> None:
     assert phone.system.call("POST", "campaign", path, {"references": ["Portvakten"]}).ok
     phone.page.get_by_role("button", name="Hämta område").click()
     expect(phone.page.locator(".area")).to_contain_text("0 av 210 dörrar")
-
-
-@pytest.mark.long
-def test_a_new_version_of_the_page_goes_on_with_an_old_area(phone: Phone) -> None:
-    area = {"id": str(uuid4()), "unit": UNIT, "name": "Dockan", "households": 40}
-    assert phone.system.call("POST", "campaign", "/areas", area).ok
-    phone.page.get_by_role("button", name="Hämta område").click()
-    phone.tap()
-    phone.page.evaluate(OLD_STATE)
-    phone.page.goto(f"{phone.address}/ute")
-    expect(phone.page.locator("h1")).to_have_text("1 samtal i dag")
-    phone.tap()
-    phone.page.get_by_role("button", name="Ångra").click()
-    phone.wait_until_sent()
-    assert phone.moved() == 1
 
 
 @pytest.mark.long

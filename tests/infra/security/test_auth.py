@@ -2,7 +2,7 @@
 
 import json
 import time
-from datetime import date
+from datetime import UTC, date, datetime
 from pathlib import Path
 from typing import Any
 from uuid import uuid4
@@ -17,7 +17,7 @@ from jwt.utils import base64url_encode
 from infra.errors import ConfigError, Forbidden, Unauthorized
 from infra.organisation.tree import Node, Tree
 from infra.security import public_keys
-from infra.security.auth import Caller, Tokens
+from infra.security.auth import Caller, LinkSession, Tokens
 from infra.security.secrets import Secrets
 from tests.process import TOKEN_KEY
 
@@ -37,6 +37,23 @@ def test_signed_token_carries_subject_scopes_and_unit() -> None:
     holder = tokens.caller(f"Bearer {token}")
     assert (holder.subject, holder.unit) == ("kim", "skane")
     assert holder.scopes == {"campaign:read", "campaign:write", "campaign:report"}
+
+
+@pytest.mark.parametrize("scope", ["membership:welcome", "membership:write"])
+def test_broad_membership_scope_includes_registering_people(scope: str) -> None:
+    tokens = Tokens(Secrets(token_key=TOKEN_KEY))
+    holder = tokens.caller(f"Bearer {tokens.sign('kim', scope, 'SE', 60)}")
+    assert {"membership:prospect", "membership:join"} <= holder.scopes
+
+
+def test_device_token_carries_its_session_and_no_resource() -> None:
+    tokens = Tokens(Secrets(token_key=TOKEN_KEY))
+    session = LinkSession(
+        uuid4(), datetime(2026, 5, 1, 17, tzinfo=UTC), datetime(2026, 5, 1, 21, tzinfo=UTC)
+    )
+    token = tokens.sign("phone", "campaign:report", "1280", 60, session=session)
+    holder = tokens.caller(f"Bearer {token}")
+    assert (holder.session, holder.resource) == (session, None)
 
 
 def test_token_for_one_resource_is_rejected_for_others() -> None:

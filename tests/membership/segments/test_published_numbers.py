@@ -67,3 +67,13 @@ def test_count_is_suppressed_if_its_increase_reveals_union_membership() -> None:
         publication.update(counted({"a": current}))
 
         assert publication.sums("SE", EARLIER) == published
+
+
+def test_recruits_count_as_earlier_members_in_new_year() -> None:
+    publication = Publication()
+    publication.update(counted({"a": (30, 70)}, recruited={"a": (10, 20), "b": (6, 9)}))
+
+    publication.begin_year()
+
+    assert publication.sums("SE", EARLIER) == (46, 99)
+    assert ("SE", "union_active", 46) in publication.counts()

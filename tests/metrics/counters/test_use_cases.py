@@ -18,6 +18,7 @@ from services.metrics.counters.queries import values_in_year
 from services.metrics.counters.use_cases import (
     add_increments,
     load_history,
+    reversed_increments,
 )
 from tests.databases import new_database
 from tests.example_counts import tried
@@ -130,3 +131,10 @@ def test_moved_branch_takes_its_members_but_not_past_conversations(database: Dat
     assert totals["north"]["conversations.door"] == 4
     assert totals["south"]["conversations.door"] == 3
     assert (totals["SE"]["members"], totals["SE"]["conversations.door"]) == (10, 7)
+
+
+def test_reversed_increment_has_opposite_amount() -> None:
+    increment = Increment("1280", "conversations.door", DAYS[0], 3)
+    assert reversed_increments([increment]) == [
+        Increment("1280", "conversations.door", DAYS[0], -3)
+    ]

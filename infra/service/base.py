@@ -90,12 +90,12 @@ class Service(DeadLetters, FeedRevocationRoutes, UnitAccess):
         """Raise Unavailable if the settings are incompatible with the stored data."""
 
     @route("GET", "/health/live", None)
-    def live(self) -> dict[str, str]:
+    def check_live(self) -> dict[str, str]:
         """Check that the process responds."""
         return {"status": "live"}
 
     @route("GET", "/health/ready", None)
-    def ready(self) -> dict[str, Any]:
+    def check_ready(self) -> dict[str, Any]:
         """Check that the service is ready to take requests.
 
         The database must be migrated. In embedded mode, the organisation must also be loaded.
@@ -112,7 +112,7 @@ class Service(DeadLetters, FeedRevocationRoutes, UnitAccess):
         return {"status": "ready", "units": units, "demo": self.settings.plays_demo}
 
     @route("GET", "/prometheus", None)
-    def prometheus(self) -> Raw:
+    def get_prometheus_metrics(self) -> Raw:
         """Get this process's metrics in the Prometheus format."""
         return Raw(self.gauges.render(self.read_gauges), "text/plain; version=0.0.4; charset=utf-8")
 
@@ -122,7 +122,7 @@ class Service(DeadLetters, FeedRevocationRoutes, UnitAccess):
         gauges.read(self.database, lag_report, publishing=not self.settings.embedded)
 
     @route("GET", "/openapi.json", None)
-    def openapi(self) -> dict[str, Any]:
+    def get_openapi(self) -> dict[str, Any]:
         """Get this service's OpenAPI 3.1 document."""
         service_cls: type = type(self)
         return openapi.document(service_cls)
@@ -139,7 +139,7 @@ class Service(DeadLetters, FeedRevocationRoutes, UnitAccess):
         return Raw.tagged(*openapi.asset(name))
 
     @route("GET", "/freshness", "events:read")
-    def freshness(self) -> Lag:
+    def get_lag(self) -> Lag:
         """Get this service's lag behind each of its event sources."""
         lag: Lag = self.subscription.lag_report().report()
         # Once this response reports an event as handled, no cached response from before that event
@@ -151,7 +151,7 @@ class Service(DeadLetters, FeedRevocationRoutes, UnitAccess):
         """Drop cached responses. Services that cache responses override this."""
 
     @route("GET", "/events", "events:read")
-    def events(self, query: EventsQuery) -> Raw:
+    def list_events(self, query: EventsQuery) -> Raw:
         """List the events that this service has published, in order of position."""
         after = self._start_position(query)
         with self.database.read_only() as session:
@@ -159,7 +159,7 @@ class Service(DeadLetters, FeedRevocationRoutes, UnitAccess):
         return Raw(feed.render(page), "application/json")
 
     @route("GET", "/events.jsonl", "events:read")
-    def all_events(self, query: FeedQuery) -> Raw:
+    def export_event_lines(self, query: FeedQuery) -> Raw:
         """Stream all events after a position as JSON Lines."""
         start = self._start_position(query)
         return Raw.streamed(

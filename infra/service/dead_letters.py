@@ -112,7 +112,7 @@ class DeadLetters:
             return dead_letters.list_letters(session, self.name, query, query.type, query.set_aside)
 
     @route("GET", "/dead-letters/<uuid:letter_id>", "ops")
-    def show_dead_letter(self, letter_id: UUID) -> LetterResponse:
+    def get_dead_letter(self, letter_id: UUID) -> LetterResponse:
         """Get a dead letter with its error and message. The log has the traceback."""
         self._check_unit()
         with self.database.read_only() as session:

@@ -22,7 +22,7 @@ log = structlog.get_logger("access")
 
 class PartyAccountRoutes(Service):
     @route("GET", "/sign-in", None)
-    def read_sign_in(self, headers: BrowserHeaders) -> schemas.SignInResponse:
+    def get_sign_in(self, headers: BrowserHeaders) -> schemas.SignInResponse:
         """Show whether party account sign-in is available, and list the user's officer posts."""
         if self.settings.openid_client is None:
             return schemas.SignInResponse(address=None, posts=[])
@@ -57,7 +57,7 @@ class PartyAccountRoutes(Service):
         return Raw(json.dumps({"url": url}), "application/json", headers=cookie)
 
     @route("GET", "/sign-in/callback", None)
-    def end_sign_in(self, headers: BrowserHeaders, parameters: Mapping[str, str]) -> Raw:
+    def finish_sign_in(self, headers: BrowserHeaders, parameters: Mapping[str, str]) -> Raw:
         """Handle the provider's callback, and redirect to the start page with the result."""
         client, provider = self._provider()
         try:
@@ -68,7 +68,7 @@ class PartyAccountRoutes(Service):
         return _start_page("posts")
 
     @route("POST", "/sign-in/session", None, response=SessionResponse)
-    def begin_post(self, headers: BrowserHeaders, body: schemas.PostRequest) -> Raw:
+    def open_officer_session(self, headers: BrowserHeaders, body: schemas.PostRequest) -> Raw:
         """Start a 12-hour session in one of the user's officer roles, and set its cookie."""
         headers.check_site()
         self._provider()

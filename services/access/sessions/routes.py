@@ -64,7 +64,7 @@ class SessionRoutes(Service):
         return schemas.TokenResponse(**vars(about), token=token, now=now, ended=ended)
 
     @route("POST", "/codes", None)
-    def create_code(
+    def create_device_code(
         self, headers: schemas.BrowserHeaders, body: schemas.EmptyRequest
     ) -> schemas.CodeResponse:
         """Create a ten-minute code that lets another device continue this session."""
@@ -74,7 +74,7 @@ class SessionRoutes(Service):
             return schemas.CodeResponse(code=codes.create_code(session, device))
 
     @route("POST", "/leave", None, response=schemas.EmptyRequest)
-    def leave(self, headers: schemas.BrowserHeaders, body: schemas.EmptyRequest) -> Raw:
+    def close_session(self, headers: schemas.BrowserHeaders, body: schemas.EmptyRequest) -> Raw:
         """End the session of this device."""
         with self.database.transaction() as session:
             use_cases.close_session(session, headers.secret)

@@ -79,7 +79,7 @@ class ActivityRoutes(Service):
     @route(
         "GET", "/activities/<uuid:activity_id>", "campaign:read", response=schemas.ActivityResponse
     )
-    def show_activity(self, activity_id: UUID) -> Activity:
+    def get_activity(self, activity_id: UUID) -> Activity:
         """Show an activity.
 
         An activity that is open to the public is visible to all units until it has been held.

@@ -36,7 +36,7 @@ class AreaRoutes(Service):
         return self.list_page(queries.list_areas, query)
 
     @route("GET", "/areas/<uuid:area_id>", "campaign:read")
-    def read_area(self, area_id: UUID) -> schemas.AreaDoneResponse:
+    def get_area(self, area_id: UUID) -> schemas.AreaDoneResponse:
         """Show an area with its assignment and its rounds."""
         with self.database.read_only() as session:
             area = self.get_reachable(session, Area, area_id)
@@ -57,7 +57,7 @@ class AreaRoutes(Service):
             return _response(session, area)
 
     @route("POST", "/areas/<uuid:area_id>/rounds", "campaign:write")
-    def begin_round(self, area_id: UUID, body: schemas.RoundRequest) -> schemas.AreaResponse:
+    def begin_area_round(self, area_id: UUID, body: schemas.RoundRequest) -> schemas.AreaResponse:
         """Begin the next door-knocking round in an area. The area must be unassigned."""
         with self.database.transaction() as session:
             area = self.get_reachable(session, Area, area_id, lock=True)
@@ -97,7 +97,7 @@ class AreaRoutes(Service):
         return assignment
 
     @route("POST", "/areas/<uuid:area_id>/households", "campaign:write", max_body=MAX_BODY)
-    def list_households(
+    def add_households(
         self, area_id: UUID, body: household_schemas.HouseholdsRequest
     ) -> household_schemas.HouseholdsResponse:
         """Append households to an area's list, in walking order."""
@@ -109,7 +109,7 @@ class AreaRoutes(Service):
         )
 
     @route("GET", "/areas/<uuid:area_id>/next", "campaign:read")
-    def show_next_doors(
+    def get_next_doors(
         self, area_id: UUID, query: household_schemas.DoorsQuery
     ) -> household_schemas.DoorsResponse:
         """List the next households to visit in an area.
@@ -129,13 +129,13 @@ class AreaRoutes(Service):
         )
 
     @route("GET", "/areas/<uuid:area_id>/progress", "campaign:read")
-    def show_progress(self, area_id: UUID) -> household_schemas.AreaProgressResponse:
+    def get_area_progress(self, area_id: UUID) -> household_schemas.AreaProgressResponse:
         """Show the progress of an area by round."""
         with self.database.read_only() as session:
             return area_progress(session, self._get_area_summary(session, area_id))
 
     @route("GET", "/areas/progress", "campaign:read")
-    def sum_up_progress(self, query: UnitQuery) -> household_schemas.UnitProgressResponse:
+    def get_unit_progress(self, query: UnitQuery) -> household_schemas.UnitProgressResponse:
         """Show the combined progress of all areas in a unit and the units below it, by round."""
         with self.read_only_in(query.unit) as (session, tree):
             return unit_progress(session, tree, query.unit)

@@ -19,7 +19,7 @@ from services.campaign.calendars.keys import (
 
 class CalendarRoutes(Service):
     @route("GET", "/units/<code>/calendar.ics", "campaign:read", keyed=True)
-    def read_calendar(self, code: str, query: schemas.CalendarQuery) -> Raw:
+    def get_unit_calendar(self, code: str, query: schemas.CalendarQuery) -> Raw:
         """Get a unit's calendar in iCalendar format."""
         with self.database.read_only() as session:
             tree = self.units.tree(session)
@@ -33,7 +33,7 @@ class CalendarRoutes(Service):
         return Raw.tagged(text, CONTENT_TYPE)
 
     @route("POST", "/units/<code>/calendar", "campaign:write")
-    def make_calendar_key(
+    def create_calendar_key(
         self, code: str, body: schemas.CalendarKeyRequest
     ) -> Created[schemas.CalendarKeyMade]:
         """Create a key for a unit's calendar. The URL with the key is returned only once."""

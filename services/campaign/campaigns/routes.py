@@ -23,7 +23,7 @@ class CampaignRoutes(Service):
     @route(
         "GET", "/campaigns/<uuid:campaign_id>", "campaign:read", response=schemas.CampaignResponse
     )
-    def show_campaign(self, campaign_id: UUID) -> Campaign:
+    def get_campaign(self, campaign_id: UUID) -> Campaign:
         """Show a campaign."""
         with self.database.read_only() as session:
             campaign = get_row(session, Campaign, campaign_id)
@@ -60,7 +60,7 @@ class CampaignRoutes(Service):
         return campaign
 
     @route("PUT", "/campaigns/<uuid:campaign_id>/goals/<unit>", "campaign:write")
-    def put_campaign_goal(
+    def set_campaign_goal(
         self, campaign_id: UUID, unit: str, body: schemas.CampaignGoalRequest
     ) -> schemas.CampaignGoalResponse:
         """Set a unit's goal in a campaign."""

@@ -25,7 +25,7 @@ class ConferenceRoutes(Service):
         )
 
     @route("GET", "/conferences/<int:year>", "campaign:read")
-    def show_conference(self, year: int, query: UnitQuery) -> schemas.ConferenceResponse:
+    def get_conference(self, year: int, query: UnitQuery) -> schemas.ConferenceResponse:
         """Show a year's conference, with attendance for a unit and all units below it."""
         with self.read_only_in(query.unit) as (session, tree):
             return use_cases.conference_of_year(session, tree, year, query.unit)

@@ -18,7 +18,7 @@ from services.campaign.consultations.results import list_consultations, results_
 
 class ConsultationRoutes(Service):
     @route("POST", "/consultations", "campaign:write", response=schemas.ConsultationResponse)
-    def ask_members(self, body: schemas.ConsultationRequest) -> Created[Consultation]:
+    def plan_consultation(self, body: schemas.ConsultationRequest) -> Created[Consultation]:
         """Plan a consultation."""
         return self.create(use_cases.plan_consultation, body)
 
@@ -33,7 +33,7 @@ class ConsultationRoutes(Service):
         "campaign:read",
         response=schemas.ConsultationResponse,
     )
-    def show_consultation(self, consultation_id: UUID) -> Consultation:
+    def get_consultation(self, consultation_id: UUID) -> Consultation:
         """Show a consultation."""
         with self.database.read_only() as session:
             return self._get_consultation(session, consultation_id)
@@ -54,7 +54,7 @@ class ConsultationRoutes(Service):
         return consultation
 
     @route("GET", "/consultations/<uuid:consultation_id>/question", "campaign:answer")
-    def show_question(self, consultation_id: UUID) -> schemas.QuestionResponse:
+    def get_consultation_question(self, consultation_id: UUID) -> schemas.QuestionResponse:
         """Show a member the question and any published results.
 
         Requires the token from the member's personal link.
@@ -82,7 +82,9 @@ class ConsultationRoutes(Service):
         return Created(reply, is_new)
 
     @route("GET", "/consultations/<uuid:consultation_id>/results", "campaign:read")
-    def show_results(self, consultation_id: UUID, query: UnitQuery) -> schemas.ResultsResponse:
+    def get_consultation_results(
+        self, consultation_id: UUID, query: UnitQuery
+    ) -> schemas.ResultsResponse:
         """Show the results for a unit and its direct children.
 
         Results are hidden for units with too few answers.
@@ -90,7 +92,7 @@ class ConsultationRoutes(Service):
         return self._results(consultation_id, query.unit)
 
     @route("GET", "/consultations/<uuid:consultation_id>/results.csv", "campaign:read")
-    def export_results(self, consultation_id: UUID, query: UnitQuery) -> Raw:
+    def export_consultation_results(self, consultation_id: UUID, query: UnitQuery) -> Raw:
         """Export the results as CSV."""
         results = self._results(consultation_id, query.unit)
         return Raw(results_as_csv(results), csv.CONTENT_TYPE)

@@ -25,7 +25,7 @@ class ConversationCountRoutes(Service):
         return self.list_page(list_topic_months, query)
 
     @route("GET", "/campaigns/<uuid:campaign_id>/progress", "campaign:read")
-    def show_campaign_progress(
+    def get_campaign_progress(
         self, campaign_id: UUID, query: UnitQuery
     ) -> schemas.CampaignProgressResponse:
         """Show the campaign progress of a unit and its direct children."""
@@ -34,7 +34,7 @@ class ConversationCountRoutes(Service):
             return campaign_progress(session, tree, campaign, query.unit)
 
     @route("GET", "/campaigns/<uuid:campaign_id>/silent", "campaign:read")
-    def list_silent(
+    def list_silent_branches(
         self, campaign_id: UUID, query: schemas.SilentQuery
     ) -> Page[schemas.SilentResponse]:
         """List a unit's branches that have no recent conversations in a campaign."""
@@ -44,7 +44,7 @@ class ConversationCountRoutes(Service):
         return Page(branches, None)
 
     @route("GET", "/workplaces/reached", "campaign:read")
-    def count_workplaces(self, query: schemas.ReachedQuery) -> schemas.ReachedResponse:
+    def count_reached_workplaces(self, query: schemas.ReachedQuery) -> schemas.ReachedResponse:
         """Count the workplaces where a unit and its sub-units had conversations in a year."""
         year = query.year or clock.today().year
         with self.read_only_in(query.unit) as (session, tree):

@@ -19,7 +19,7 @@ from services.campaign.volunteers.permissions import check_reference
 
 class HandOutRoutes(Service):
     @route("GET", "/areas/held", "campaign:report")
-    def list_held(self, query: schemas.HeldAreasQuery) -> Page[schemas.HeldAreaResponse]:
+    def list_held_areas(self, query: schemas.HeldAreasQuery) -> Page[schemas.HeldAreaResponse]:
         """List a volunteer's current areas, with the data that the phone app needs."""
         check_reference(self.caller, "assignee", query.assignee)
         assignee = query.assignee or self.caller.subject
@@ -27,7 +27,7 @@ class HandOutRoutes(Service):
             return Page(list_held_areas(session, tree, self.caller.unit, assignee), None)
 
     @route("POST", "/areas/hand-out", "campaign:report", response=AreaAssignmentResponse)
-    def hand_out(self, body: schemas.HandOutRequest) -> Created[AreaAssignment]:
+    def hand_out_area(self, body: schemas.HandOutRequest) -> Created[AreaAssignment]:
         """Assign the next free area of a unit or of a door-knocking activity."""
         check_reference(self.caller, "assignee", body.assignee)
         with self.database.transaction() as session:

@@ -41,7 +41,9 @@ class TemplateRoutes(Service):
     @route(
         "POST", "/templates/<uuid:template_id>/versions", "campaign:write", response=VersionResponse
     )
-    def improve_template(self, template_id: UUID, body: VersionRequest) -> Created[TemplateVersion]:
+    def add_template_version(
+        self, template_id: UUID, body: VersionRequest
+    ) -> Created[TemplateVersion]:
         """Add a version to a template."""
         with self.database.transaction() as session:
             self.get_reachable(session, Template, template_id, lock=True)
@@ -70,7 +72,7 @@ class TemplateRoutes(Service):
         return Page(items, page.next)
 
     @route("GET", "/templates/<uuid:template_id>", "campaign:read")
-    def read_template(self, template_id: UUID, query: TemplateQuery) -> TemplateWhole:
+    def get_template(self, template_id: UUID, query: TemplateQuery) -> TemplateWhole:
         """Show a template with its material and its versions."""
         with self.database.read_only() as session:
             template = get_row(session, Template, template_id)
@@ -87,7 +89,7 @@ class TemplateRoutes(Service):
             return review_template(session, tree, template, body)
 
     @route("GET", "/templates/<uuid:template_id>/reviews", "campaign:read", response=ReviewResponse)
-    def list_reviews(self, template_id: UUID, query: Paging) -> Page[TemplateReview]:
+    def list_template_reviews(self, template_id: UUID, query: Paging) -> Page[TemplateReview]:
         """List a template's reviews, latest version first."""
         with self.database.read_only() as session:
             template = get_row(session, Template, template_id)

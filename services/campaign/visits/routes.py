@@ -112,7 +112,7 @@ class VisitRoutes(Service):
         return tally
 
     @route("POST", "/conversations/void", "campaign:write")
-    def void_reports(self, body: schemas.DeviceVoidRequest) -> schemas.DeviceVoidResponse:
+    def void_device_reports(self, body: schemas.DeviceVoidRequest) -> schemas.DeviceVoidResponse:
         """Void all visits, tallies and conversations that one device reported on one day."""
         with self.read_only_in(body.unit) as (session, tree):
             area_ids = void.list_areas_of_device(session, tree, body)

@@ -35,7 +35,7 @@ class WheelRoutes(Service):
             return queries.list_wheels(session, tree, query, drafts_of)
 
     @route("GET", "/wheels/<uuid:wheel_id>", "campaign:read")
-    def read_wheel(self, wheel_id: UUID, query: schemas.WheelQuery) -> schemas.WheelWhole:
+    def get_wheel(self, wheel_id: UUID, query: schemas.WheelQuery) -> schemas.WheelWhole:
         """Show a yearly plan and its entries, with the overrides of `unit` if it is given."""
         with self.database.read_only() as session:
             tree, wheel, unit = self._read_wheel(session, wheel_id, query.unit)
@@ -69,14 +69,14 @@ class WheelRoutes(Service):
     @route(
         "POST", "/wheels/<uuid:wheel_id>/entries", "campaign:write", response=schemas.EntryResponse
     )
-    def add_entry(self, wheel_id: UUID, body: schemas.EntryRequest) -> Created[WheelEntry]:
+    def add_wheel_entry(self, wheel_id: UUID, body: schemas.EntryRequest) -> Created[WheelEntry]:
         """Add an entry to a yearly plan, which can be a draft or published."""
         with self.database.transaction() as session:
             tree, _ = self._lock_wheel(session, wheel_id)
             return Created(*add_entry(session, tree, wheel_id, body))
 
     @route("GET", "/wheels/<uuid:wheel_id>/entries/<uuid:entry_id>", "campaign:read")
-    def read_entry(
+    def get_wheel_entry(
         self, wheel_id: UUID, entry_id: UUID, query: schemas.WheelQuery
     ) -> schemas.EntryWhole:
         """Show a plan entry and its material, with the overrides of `unit` if it is given."""
@@ -91,7 +91,7 @@ class WheelRoutes(Service):
         "campaign:write",
         response=schemas.EntryResponse,
     )
-    def withdraw_entry(
+    def withdraw_wheel_entry(
         self, wheel_id: UUID, entry_id: UUID, body: schemas.WithdrawRequest
     ) -> WheelEntry:
         """Mark an entry in a yearly plan as withdrawn. The entry is not deleted."""
@@ -105,7 +105,7 @@ class WheelRoutes(Service):
         "campaign:write",
         response=schemas.AdaptationResponse,
     )
-    def adapt_entry(
+    def adapt_wheel_entry(
         self, wheel_id: UUID, entry_id: UUID, unit: str, body: schemas.AdaptationRequest
     ) -> WheelAdaptation:
         """Create or replace a unit's own version of an entry in a yearly plan."""
@@ -114,7 +114,9 @@ class WheelRoutes(Service):
             return adapt_entry(session, tree, wheel, entry_id, unit, body)
 
     @route("GET", "/wheels/<uuid:wheel_id>/adoption", "campaign:read")
-    def read_adoption(self, wheel_id: UUID, query: schemas.WheelQuery) -> schemas.AdoptionResponse:
+    def get_wheel_adoption(
+        self, wheel_id: UUID, query: schemas.WheelQuery
+    ) -> schemas.AdoptionResponse:
         """Show how far a unit and its child units have carried out a yearly plan."""
         with self.database.read_only() as session:
             tree, wheel, unit = self._read_wheel(session, wheel_id, query.unit)

@@ -21,7 +21,9 @@ class CommitmentRoutes(MembershipRoutesBase):
         "membership:organise",
         response=schemas.FulfilmentResponse,
     )
-    def fulfil(self, code: str, commitment: str, body: schemas.FulfilmentRequest) -> Commitment:
+    def fulfil_commitment(
+        self, code: str, commitment: str, body: schemas.FulfilmentRequest
+    ) -> Commitment:
         """Record that a unit has fulfilled a commitment."""
         with self.database.transaction() as session:
             tree = self.tree.get(session, lock=True)

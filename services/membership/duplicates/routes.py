@@ -45,7 +45,7 @@ class DuplicateRoutes(PersonalDataRoutesBase):
         return body
 
     @route("POST", "/members/<uuid:member_id>/merge", "membership:write")
-    def merge(self, member_id: UUID, body: MergeRequest) -> MemberResponse:
+    def merge_member(self, member_id: UUID, body: MergeRequest) -> MemberResponse:
         """Merge a duplicate into a target member, and return the duplicate's record.
 
         If the caller has the scope `membership:personal`, the target's missing personal data is

@@ -14,7 +14,7 @@ from services.membership.follow_ups.support_needs import list_support_needs
 
 class FollowUpRoutes(MembershipRoutesBase):
     @route("GET", "/follow-ups", "membership:read")
-    def list_needs(self, query: UnitQuery) -> Page[schemas.NeedResponse]:
+    def list_support_needs(self, query: UnitQuery) -> Page[schemas.NeedResponse]:
         """List child units in order of their need for support, with their open follow-ups."""
         vault = self.open_vault()
         with self.read_only_in(query.unit) as (session, tree):
@@ -28,7 +28,7 @@ class FollowUpRoutes(MembershipRoutesBase):
         return Page(items, None)
 
     @route("POST", "/follow-ups", "membership:appoint")
-    def agree(self, body: schemas.FollowUpRequest) -> Created[schemas.FollowUpResponse]:
+    def start_follow_up(self, body: schemas.FollowUpRequest) -> Created[schemas.FollowUpResponse]:
         """Record the support that was agreed for a unit."""
         vault = self.open_vault()
         with self.transaction_in(body.unit) as (session, tree):

@@ -16,7 +16,9 @@ class HarassmentRoutes(PersonalDataRoutesBase):
         "membership:write",
         response=schemas.ContactsResponse,
     )
-    def name_contacts(self, code: str, body: schemas.ContactsRequest) -> HarassmentContacts:
+    def set_harassment_contacts(
+        self, code: str, body: schemas.ContactsRequest
+    ) -> HarassmentContacts:
         """Name the two members who receive a unit's harassment reports.
 
         Needs a party-wide token.
@@ -25,7 +27,7 @@ class HarassmentRoutes(PersonalDataRoutesBase):
             return use_cases.name_contacts(session, tree, code, body.members)
 
     @route("GET", "/harassment-contacts", "membership:read", response=schemas.ContactsResponse)
-    def list_contacts(self, query: Paging) -> Page[HarassmentContacts]:
+    def list_harassment_contacts(self, query: Paging) -> Page[HarassmentContacts]:
         """List the units that accept harassment reports, with their two contacts."""
         with self.database.read_only() as session:
             return use_cases.list_contacts(session, query)
@@ -44,7 +46,7 @@ class HarassmentRoutes(PersonalDataRoutesBase):
             return Created(*use_cases.report_harassment(session, vault, body))
 
     @route("GET", "/harassment-reports", PERSONAL_SCOPE)
-    def read_reports(
+    def list_harassment_reports(
         self, query: Paging, headers: RequiredPurpose
     ) -> Page[schemas.HarassmentReportResponse]:
         """Read the harassment reports addressed to the caller.

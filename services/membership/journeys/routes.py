@@ -16,7 +16,7 @@ from services.membership.personal_data.unions import list_in_union
 
 class JourneyRoutes(PersonalDataRoutesBase):
     @route("GET", "/members/<uuid:member_id>/journey", "membership:read")
-    def read_journey(self, member_id: UUID) -> JourneyResponse:
+    def get_journey(self, member_id: UUID) -> JourneyResponse:
         """Show a member's onboarding progress, from joining the party to their first task."""
         with self.database.read_only() as session:
             member = self.get_reachable(session, Member, member_id)

@@ -79,7 +79,7 @@ class MemberRoutes(PersonalDataRoutesBase):
             return Page(view.show_members(page.items, "list"), page.next)
 
     @route("GET", "/members/<uuid:member_id>", "membership:read")
-    def read_member(self, member_id: UUID, headers: OptionalPurpose) -> ShownMemberResponse:
+    def get_member(self, member_id: UUID, headers: OptionalPurpose) -> ShownMemberResponse:
         """Read a member.
 
         Reading personal data requires an `X-Purpose` header and the scope `membership:personal`.
@@ -119,7 +119,7 @@ class MemberRoutes(PersonalDataRoutesBase):
         return describe_member(MemberResponse, member)
 
     @route("POST", "/members/<uuid:member_id>/transfer", "membership:write")
-    def transfer(self, member_id: UUID, body: TransferRequest) -> MemberResponse:
+    def transfer_member(self, member_id: UUID, body: TransferRequest) -> MemberResponse:
         """Move a member to another unit. This does not count as joining or leaving the party."""
         with self.transaction_in(body.unit) as (session, tree):
             self.get_reachable(session, Member, member_id, lock=True)
@@ -162,7 +162,9 @@ class MemberRoutes(PersonalDataRoutesBase):
         return describe_member(MemberResponse, member)
 
     @route("GET", "/lapsing", "membership:read")
-    def list_lapsing(self, query: LapsingQuery, headers: OptionalPurpose) -> Page[LapsingResponse]:
+    def list_lapsing_members(
+        self, query: LapsingQuery, headers: OptionalPurpose
+    ) -> Page[LapsingResponse]:
         """List members of a unit and its descendants whose fee has expired or expires soon."""
         with self.open_view(headers.purpose, query.scope) as view:
             tree = self.authorise_unit(view.session, query.unit)
@@ -181,7 +183,7 @@ class MemberRoutes(PersonalDataRoutesBase):
         return Page(items, page.next)
 
     @route("GET", "/retention", "membership:read")
-    def show_retention(self, query: UnitQuery) -> RetentionResponse:
+    def get_retention(self, query: UnitQuery) -> RetentionResponse:
         """Show how many new members left within a year, by year of joining.
 
         The counts cover the unit and its descendants.

@@ -31,13 +31,13 @@ class PanelRoutes(MembershipRoutesBase):
             return Page(waves_with_counts(session, waves.items), waves.next)
 
     @route("GET", "/panel/waves/<uuid:wave_id>", "membership:read")
-    def read_wave(self, wave_id: UUID) -> schemas.WaveResponse:
+    def get_wave(self, wave_id: UUID) -> schemas.WaveResponse:
         """Read a survey wave."""
         with self.read_only_in(ROOT) as (session, _):
             return _with_counts(session, get_row(session, Wave, wave_id))
 
     @route("POST", "/panel/waves/<uuid:wave_id>/invitations", "membership:panel")
-    def invite(
+    def invite_to_wave(
         self, wave_id: UUID, body: schemas.InvitationsRequest
     ) -> Created[schemas.InvitationsResponse]:
         """Invite a random sample of members to a survey wave.

@@ -28,7 +28,7 @@ class PersonalRoutes(PersonalDataRoutesBase):
         "membership:personal",
         response=AccessResponse,
     )
-    def list_accesses(
+    def list_access_log(
         self, member_id: UUID, query: AccessQuery, headers: RequiredPurpose
     ) -> Page[Access]:
         """List the accesses to a member's personal data, oldest first.

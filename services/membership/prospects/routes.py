@@ -75,7 +75,7 @@ class ProspectRoutes(PersonalDataRoutesBase):
         return Page(items, page.next)
 
     @route("GET", "/prospects/<uuid:prospect_id>", "membership:read")
-    def read_prospect(
+    def get_prospect(
         self, prospect_id: UUID, headers: OptionalPurpose
     ) -> schemas.ShownProspectResponse:
         """Read a prospect.
@@ -96,7 +96,7 @@ class ProspectRoutes(PersonalDataRoutesBase):
         "membership:welcome",
         response=schemas.AskResponse,
     )
-    def ask_prospect(
+    def record_prospect_ask(
         self, prospect_id: UUID, body: schemas.AskRequest
     ) -> Created[RecruitmentContact]:
         """Record that a prospect was asked to join."""
@@ -118,7 +118,7 @@ class ProspectRoutes(PersonalDataRoutesBase):
         return prospect
 
     @route("GET", "/funnel", "membership:read")
-    def show_funnel(self, query: schemas.FunnelQuery) -> schemas.FunnelResponse:
+    def get_funnel(self, query: schemas.FunnelQuery) -> schemas.FunnelResponse:
         """Show how many prospects in a unit and its sub-units were asked, joined or declined."""
         with self.read_only_in(query.unit) as (session, tree):
             return recruitment_funnel(session, tree, query.unit, query.first_day, query.last_day)

@@ -23,7 +23,7 @@ class SegmentRoutes(MembershipRoutesBase):
         return body
 
     @route("GET", "/segments", "membership:read")
-    def show_segments(self, query: UnitQuery) -> SegmentsResponse:
+    def get_segments(self, query: UnitQuery) -> SegmentsResponse:
         """Show the latest segment counts for a unit and its sub-units."""
         with self.read_only_in(query.unit) as (session, _):
             return segments_of_unit(session, query.unit)

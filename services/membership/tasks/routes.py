@@ -46,14 +46,14 @@ class TaskRoutes(MembershipRoutesBase):
         "membership:welcome",
         response=schemas.WillingnessResponse,
     )
-    def tell_willingness(self, member_id: UUID, body: schemas.WillingnessRequest) -> TaskConsent:
+    def set_willingness(self, member_id: UUID, body: schemas.WillingnessRequest) -> TaskConsent:
         """Set whether a member is willing to be considered for tasks and elected posts."""
         with self.database.transaction() as session:
             self.get_reachable(session, Member, member_id, lock=True)
             return set_consent(session, member_id, body)
 
     @route("GET", "/nominations", "membership:read")
-    def nominate(self, query: schemas.NominationsQuery) -> schemas.NominationsResponse:
+    def get_nominations(self, query: schemas.NominationsQuery) -> schemas.NominationsResponse:
         """List ending mandates, candidates and office holders for a nominating committee."""
         with self.read_only_in(query.unit) as (session, tree):
             page = nominations.ending_mandates(session, tree, query)

@@ -75,7 +75,7 @@ class UnitRoutes(MembershipRoutesBase):
         return unit
 
     @route("POST", "/units/editions", "membership:write", max_body=MAX_BODY)
-    def load_edition(self, body: schemas.EditionRequest) -> schemas.EditionResponse:
+    def load_unit_edition(self, body: schemas.EditionRequest) -> schemas.EditionResponse:
         """Replace the whole organisation with a new list of units.
 
         If the list is invalid, nothing is changed.

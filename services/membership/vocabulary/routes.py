@@ -9,13 +9,13 @@ from services.membership.vocabulary.schemas import VocabularyQuery, WordRequest,
 
 class VocabularyRoutes(MembershipRoutesBase):
     @route("GET", "/vocabulary", "membership:read", response=WordResponse)
-    def list_words(self, query: VocabularyQuery) -> Page[VocabularyWord]:
+    def list_vocabulary(self, query: VocabularyQuery) -> Page[VocabularyWord]:
         """List the vocabulary of interests and competences."""
         with self.database.read_only() as session:
             return use_cases.list_words(session, query)
 
     @route("POST", "/vocabulary", "membership:write", response=WordResponse)
-    def add_word(self, body: WordRequest) -> Created[VocabularyWord]:
+    def add_vocabulary_word(self, body: WordRequest) -> Created[VocabularyWord]:
         """Add a word to the vocabulary of the whole party."""
         with self.database.transaction() as session:
             self.authorise_unit(session, ROOT)

@@ -13,7 +13,7 @@ FILES = files.read(
 
 class PageRoutes(Service):
     @route("GET", "/", None)
-    def page(self) -> Raw:
+    def board_page(self) -> Raw:
         """The goal board as a web page."""
         return FILES["index.html"]
 

@@ -41,7 +41,7 @@ class GoalRoutes(WithLag):
         return dump(schemas.BoardResponse, self._board(query.unit, period))
 
     @route("GET", "/goals/<key>", "metrics:read")
-    def goal(self, key: str, query: schemas.BoardQuery) -> schemas.OneGoalResponse:
+    def get_goal(self, key: str, query: schemas.BoardQuery) -> schemas.OneGoalResponse:
         """One goal of a unit, with a year-end forecast.
 
         The forecast uses the seasonal pattern of earlier years, if available.
@@ -76,7 +76,9 @@ class GoalRoutes(WithLag):
         )
 
     @route("GET", "/goals/<key>/breakdown", "metrics:read")
-    def breakdown(self, key: str, query: schemas.BreakdownQuery) -> schemas.BreakdownResponse:
+    def get_goal_breakdown(
+        self, key: str, query: schemas.BreakdownQuery
+    ) -> schemas.BreakdownResponse:
         """A goal's results per child unit, or per descendant unit at the given level."""
         goal, period = get_goal(key), requested_period(query.year, query.as_of)
         with self.database.read_only() as session:

@@ -21,7 +21,7 @@ class RebuildRoutes(Service):
         return Created(*self.rebuilds.begin(body.id))
 
     @route("GET", "/rebuild", "ops", response=RebuildResponse)
-    def rebuild(self) -> Rebuild:
+    def get_rebuild(self) -> Rebuild:
         """The progress or result of the last rebuild."""
         self._check_party_token()
         latest: Rebuild = self.rebuilds.status()

@@ -27,7 +27,7 @@ class SnapshotRoutes(Service):
             return Created(use_cases.redact_snapshot(stored, self.caller, tree), new)
 
     @route("GET", "/snapshots/<name>", "metrics:read")
-    def snapshot(self, name: str, query: SnapshotQuery) -> SnapshotResponse:
+    def get_snapshot(self, name: str, query: SnapshotQuery) -> SnapshotResponse:
         """A unit's snapshot by name. Goals that the caller may not read are omitted."""
         with self.database.read_only() as session:
             stored = use_cases.get_snapshot(session, query.unit, name)

@@ -38,7 +38,7 @@ class TargetRoutes(Service):
         return schemas.TargetsResponse(unit=query.unit, year=period.year, items=targets, next=None)
 
     @route("PUT", TARGET_URL, "metrics:targets")
-    def put_target(
+    def set_target(
         self, key: str, year: int, unit: str, body: schemas.TargetRequest
     ) -> schemas.TargetResponse:
         """Assign a target to a unit.
@@ -81,7 +81,7 @@ class TargetRoutes(Service):
             return breakdown.break_target_down(reader, goal, unit, body, by=by)
 
     @route("GET", f"{TARGET_URL}/history", "metrics:read")
-    def target_history(
+    def get_target_history(
         self, key: str, year: int, unit: str, query: Paging
     ) -> schemas.HistoryResponse:
         """The change history of a unit's baseline and of its targets for one year."""
@@ -93,7 +93,7 @@ class TargetRoutes(Service):
         return schemas.HistoryResponse(items=changes, next=page.next)
 
     @route("PUT", "/baselines/<key>", "metrics:targets")
-    def put_baseline(self, key: str, body: schemas.BaselineRequest) -> schemas.BaselineResponse:
+    def set_baseline(self, key: str, body: schemas.BaselineRequest) -> schemas.BaselineResponse:
         """Set a goal's baseline (its value before the programme) and the baseline's source."""
         goal = get_goal(key)
         with self.database.transaction() as session:

@@ -20,7 +20,7 @@ from services.metrics.trends.units_behind import units_behind_target
 
 class TrendRoutes(Service):
     @route("GET", "/goals/<key>/series", "metrics:read", response=schemas.SeriesResponse)
-    def goal_series(self, key: str, query: schemas.SeriesQuery) -> schemas.SeriesResponse | Raw:
+    def get_goal_series(self, key: str, query: schemas.SeriesQuery) -> schemas.SeriesResponse | Raw:
         """A time series of one goal for a unit. Use `format=csv` to get CSV."""
         goal, today = get_goal(key), clock.today()
         last = query.last or max(today, query.first or today)
@@ -34,7 +34,7 @@ class TrendRoutes(Service):
         return series
 
     @route("GET", "/goals/<key>/comparison", "metrics:read")
-    def compare_unit(self, key: str, query: GoalsQuery) -> schemas.ComparisonResponse:
+    def get_goal_comparison(self, key: str, query: GoalsQuery) -> schemas.ComparisonResponse:
         """One goal of a unit, compared with similar-sized units and with the previous year."""
         goal, period = get_goal(key), requested_period(query.year)
         leavers.check_compare(self.caller, key)
@@ -43,7 +43,7 @@ class TrendRoutes(Service):
             return compare_with_peers(reader, goal, query.unit)
 
     @route("GET", "/goals/<key>/waves", "metrics:read")
-    def goal_waves(self, key: str, query: schemas.WavesQuery) -> schemas.WavesResponse:
+    def get_goal_waves(self, key: str, query: schemas.WavesQuery) -> schemas.WavesResponse:
         """A survey goal's results per wave, with confidence intervals.
 
         Results are available for the party and for districts.
@@ -53,7 +53,7 @@ class TrendRoutes(Service):
             return panel_waves(session, self.units.tree(session), goal, query.unit)
 
     @route("GET", "/weak-units", "metrics:read")
-    def weak_units(self, query: schemas.WeakUnitsQuery) -> schemas.WeakUnitsResponse:
+    def list_units_behind_target(self, query: schemas.WeakUnitsQuery) -> schemas.WeakUnitsResponse:
         """The units that are furthest behind on a goal."""
         goal, period = get_goal(query.goal), requested_period(query.year)
         with_peers = leavers.may_compare(self.caller, goal.key)

@@ -14,7 +14,7 @@ CALENDAR_NAME = "Mina kurser"
 
 class ParticipantCalendarRoutes(Service):
     @route("POST", "/members/<uuid:member_id>/calendar", "training:write")
-    def make_participant_calendar(
+    def create_participant_calendar(
         self, member_id: UUID, body: schemas.ParticipantCalendarRequest
     ) -> Created[schemas.ParticipantCalendarResponse]:
         """Create a member's calendar feed. Its URL is returned only in the first response."""
@@ -27,7 +27,7 @@ class ParticipantCalendarRoutes(Service):
         return Created(response, key is not None)
 
     @route("GET", "/calendars/<uuid:calendar_id>/sessions.ics", "training:read", keyed=True)
-    def read_participant_calendar(
+    def get_participant_calendar(
         self, calendar_id: UUID, query: schemas.ParticipantCalendarQuery
     ) -> Raw:
         """Read a member's course sessions as iCalendar, using a token or the calendar's key."""

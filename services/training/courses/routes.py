@@ -32,7 +32,7 @@ class CourseRoutes(Service):
         return response
 
     @route("PUT", "/courses/<uuid:course_id>/required", "training:write")
-    def require_courses(
+    def set_required_courses(
         self, course_id: UUID, body: schemas.RequiredRequest
     ) -> schemas.CourseResponse:
         """Replace the courses that must be completed before this one."""
@@ -50,7 +50,7 @@ class CourseRoutes(Service):
             return Page(_responses(session, page.items), page.next)
 
     @route("GET", "/courses/<uuid:course_id>", "training:read")
-    def read_course(self, course_id: UUID) -> schemas.CourseResponse:
+    def get_course(self, course_id: UUID) -> schemas.CourseResponse:
         """Read a course with its prerequisites."""
         with self.database.read_only() as session:
             course = get_row(session, Course, course_id)

@@ -34,7 +34,7 @@ class ObligationRoutes(Service):
         return exports.as_json_lines(queries.EXPORT_COLUMNS, read)
 
     @route("GET", "/obligations/summary", "training:read")
-    def summarise_obligations(self, query: schemas.SummaryQuery) -> schemas.SummaryResponse:
+    def get_obligation_summary(self, query: schemas.SummaryQuery) -> schemas.SummaryResponse:
         """Count the obligations of a unit and its descendants by status."""
         with self.read_only_in(query.unit) as (session, tree):
             return queries.summarise(session, tree, query, clock.today())
@@ -58,7 +58,9 @@ class ObligationRoutes(Service):
         return {"items": items, "next": None}
 
     @route("GET", "/obligations/summaries", "training:read")
-    def sum_up_parts(self, query: schemas.SummaryQuery) -> Page[schemas.SummaryResponse]:
+    def list_obligation_summaries(
+        self, query: schemas.SummaryQuery
+    ) -> Page[schemas.SummaryResponse]:
         """Count obligations by status for each direct child unit, and for the unit itself."""
         with self.read_only_in(query.unit) as (session, tree):
             return Page(queries.summarise_parts(session, tree, query, clock.today()), None)

@@ -43,7 +43,7 @@ class SessionRoutes(Service):
         return Page([_response(course_session) for course_session in page.items], page.next)
 
     @route("GET", "/sessions/<uuid:session_id>", "training:read")
-    def read_session(self, session_id: UUID) -> schemas.SessionResponse:
+    def get_session(self, session_id: UUID) -> schemas.SessionResponse:
         """Read a course session.
 
         If the session is marked `open`, callers from any unit can read it.
@@ -55,7 +55,7 @@ class SessionRoutes(Service):
         return _response(course_session)
 
     @route("GET", "/sessions/<uuid:session_id>/calendar.ics", "training:read")
-    def read_session_calendar(self, session_id: UUID) -> Raw:
+    def get_session_calendar(self, session_id: UUID) -> Raw:
         """Read a course session as iCalendar."""
         with self.database.read_only() as session:
             course_session = get_row(session, CourseSession, session_id)

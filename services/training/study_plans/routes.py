@@ -10,7 +10,7 @@ from services.training.study_plans import schemas, use_cases
 
 class StudyPlanRoutes(Service):
     @route("PUT", "/study-plans/<int:year>/<unit>/courses/<uuid:course_id>", "training:write")
-    def plan_course(
+    def set_study_plan_course(
         self, year: int, unit: str, course_id: UUID, body: schemas.PlannedCourseRequest
     ) -> schemas.PlannedCourseResponse:
         """Set how often a unit plans to hold a course in a four-year term.
@@ -21,7 +21,7 @@ class StudyPlanRoutes(Service):
             return use_cases.set_planned_sessions(session, tree, year, unit, course_id, body)
 
     @route("GET", "/study-plans/<int:year>", "training:read")
-    def show_study_plan(
+    def get_study_plan(
         self, year: int, query: schemas.StudyPlanQuery
     ) -> Page[schemas.StudyPlanResponse]:
         """List the courses that a unit plans to hold in a four-year term.
@@ -33,6 +33,6 @@ class StudyPlanRoutes(Service):
         return Page(plan, None)
 
     @route("GET", "/coverage", "training:read")
-    def show_coverage(self, query: CoverageQuery) -> Page[CoverageResponse]:
+    def list_coverage(self, query: CoverageQuery) -> Page[CoverageResponse]:
         """List the upcoming course sessions available to each branch, nearby or remote."""
         return self.list_page(find_coverage, query)

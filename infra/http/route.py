@@ -1,7 +1,7 @@
 """The `@route` decorator, which exposes a service method over HTTP."""
 
 from collections.abc import Callable, Mapping
-from dataclasses import KW_ONLY, dataclass
+from dataclasses import KW_ONLY, dataclass, is_dataclass
 from typing import Any, TypeVar, get_args, get_origin, get_type_hints
 
 from nameko.extensions import Entrypoint, register_entrypoint
@@ -23,7 +23,7 @@ from infra.http.responses import Created, Raw, response_to
 from infra.http.server import HttpServer
 from infra.security.auth import Caller
 from infra.validation.fields import Within
-from infra.validation.schema import has_schema, load, schema_of
+from infra.validation.schema import load, schema_of
 
 Method = TypeVar("Method", bound=Callable[..., Any])
 
@@ -91,7 +91,8 @@ def route(
                 body=hints.get("body"),
                 query=hints.get("query"),
                 headers=hints.get("headers"),
-                response=response or (content if has_schema(content) else None),
+                response=response
+                or (content if is_dataclass(content) and content is not Raw else None),
                 many=container is Page,
                 creates=container is Created,
                 anonymous=anonymous,

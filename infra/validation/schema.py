@@ -1,24 +1,52 @@
-"""Builds marshmallow schemas from annotated request and response dataclasses.
+"""Builds marshmallow schemas from dataclasses.
 
-For example, `held_on: Annotated[date, Day(required=True)]` defines a field's type, its validation
-and its OpenAPI schema.
+id: UUID                            # required, because it has no default
+name: Annotated[str, Text(1, 100)]  # a field or validators refine the type
+email: Email | None = None          # may be null, and may be left out
+note: str = UNSET                   # stays UNSET if it is left out
 """
 
 import sys
-from collections.abc import Callable, Iterator, Mapping
+from collections.abc import Callable, Iterator, Mapping, Sequence
+from copy import copy
+from dataclasses import MISSING, is_dataclass
 from dataclasses import fields as dataclass_fields
-from dataclasses import is_dataclass
+from datetime import date, datetime
 from itertools import islice
-from typing import Any, TypeVar, get_args, get_type_hints
+from types import NoneType, UnionType
+from typing import Annotated, Any, Literal, TypeVar, Union, get_args, get_origin, get_type_hints
+from uuid import UUID
 
-from marshmallow import RAISE, Schema, ValidationError, fields, missing, post_load, validate
+from marshmallow import (
+    EXCLUDE,
+    RAISE,
+    Schema,
+    ValidationError,
+    fields,
+    missing,
+    post_load,
+    validate,
+)
 
 from infra.errors import Invalid
-from infra.validation.fields import safe_field_name
+from infra.validation.fields import Count, Day, Flag, Id, Moment, Text, Word, safe_field_name
 
 Loaded = TypeVar("Loaded")
 
-_SCHEMAS: dict[type[Any], Schema] = {}
+_SCHEMAS: dict[tuple[type[Any], bool], Schema] = {}
+
+PLAIN_FIELDS: dict[Any, Callable[[], fields.Field[Any]]] = {
+    str: Text,
+    int: Count,
+    float: fields.Float,
+    bool: Flag,
+    UUID: Id,
+    date: Day,
+    datetime: Moment,
+    Any: lambda: fields.Raw(allow_none=True),
+    object: lambda: fields.Raw(allow_none=True),
+}
+"""The field for each type that is not annotated with one."""
 
 UNSET: Any = missing
 """The value of a field that a PATCH request leaves out. It is falsy, like None."""
@@ -33,15 +61,13 @@ MAX_UNKNOWN_FIELDS = 10
 class TypedSchema(Schema):
     loads_into: type[Any]
 
-    class Meta:
-        unknown = RAISE
-
     def load(self, data: Any, **kwargs: Any) -> Any:
         """Load `data`, rejecting objects with far too many fields up front.
 
         Reporting each unknown field would be slow.
         """
-        if isinstance(data, dict) and len(data) > len(self.fields) + MAX_UNKNOWN_FIELDS:
+        most = len(self.fields) + MAX_UNKNOWN_FIELDS
+        if self.unknown == RAISE and isinstance(data, dict) and len(data) > most:
             raise ValidationError(
                 f"Has {len(data)} fields. Send only the {len(self.fields)} that are documented."
             )
@@ -52,20 +78,67 @@ class TypedSchema(Schema):
         return self.loads_into(**values)
 
 
-def schema_of(cls: type[Any]) -> Schema:
-    """The schema of a dataclass whose fields are all annotated with marshmallow fields."""
-    if cls not in _SCHEMAS:
-        _SCHEMAS[cls] = _build_schema(cls)
-    return _SCHEMAS[cls]
+def schema_of(cls: type[Any], *, ignore_unknown: bool = False) -> Schema:
+    """The schema of a dataclass. It rejects unknown fields unless `ignore_unknown` is true."""
+    if (cls, ignore_unknown) not in _SCHEMAS:
+        _SCHEMAS[cls, ignore_unknown] = _build_schema(cls, ignore_unknown)
+    return _SCHEMAS[cls, ignore_unknown]
 
 
-def _build_schema(cls: type[Any]) -> Schema:
+def _build_schema(cls: type[Any], ignore_unknown: bool) -> Schema:
     hints = get_type_hints(cls, include_extras=True)
-    declared = {name: get_args(hint)[1] for name, hint in hints.items()}
-    schema: Schema = type(cls.__name__, (TypedSchema,), {"loads_into": cls, **declared})()
+    declared = {}
+    for each in dataclass_fields(cls):
+        field = declared[each.name] = _field_of(hints[each.name], ignore_unknown)
+        if field.load_default is not missing:
+            continue
+        field.required = each.default is MISSING and each.default_factory is MISSING
+        # The dataclass fills in its defaults. This only shows them in OpenAPI.
+        if each.default is not MISSING and each.default is not None:
+            field.load_default = each.default
+    schema_cls = type(cls.__name__, (TypedSchema,), {"loads_into": cls, **declared})
+    schema: Schema = schema_cls(unknown=EXCLUDE if ignore_unknown else RAISE)
     for field in schema.fields.values():
         _check_length_first(field)
     return schema
+
+
+def _field_of(hint: Any, ignore_unknown: bool) -> fields.Field[Any]:
+    """Return a new field for a type. Annotations other than fields and validators are ignored."""
+    origin, arguments = get_origin(hint), get_args(hint)
+    if origin is Annotated:
+        given = [each for each in arguments[1:] if isinstance(each, fields.Field)]
+        # An alias shares its field among all its uses.
+        field = copy(given[-1]) if given else _field_of(arguments[0], ignore_unknown)
+        field.validators = [*field.validators, *filter(callable, arguments[1:])]
+        field.allow_none |= _without_none(arguments[0]) is not None
+        return field
+    if (inner := _without_none(hint)) is not None:
+        field = _field_of(inner, ignore_unknown)
+        field.allow_none = True
+        return field
+    return _plain_field(hint, ignore_unknown)
+
+
+def _without_none(hint: Any) -> Any:
+    """Return X for `X | None`, and None for any other type."""
+    others = [each for each in get_args(hint) if each is not NoneType]
+    return others[0] if get_origin(hint) in (Union, UnionType) and len(others) == 1 else None
+
+
+def _plain_field(hint: Any, ignore_unknown: bool) -> fields.Field[Any]:
+    origin, arguments = get_origin(hint), get_args(hint)
+    if origin is Literal:
+        return Word(*arguments)
+    if origin in (list, Sequence):
+        return fields.List(_field_of(arguments[0], ignore_unknown))
+    if origin in (dict, Mapping):
+        return fields.Dict(*(_field_of(each, ignore_unknown) for each in arguments))
+    if isinstance(hint, type) and is_dataclass(hint):
+        return fields.Nested(schema_of(hint, ignore_unknown=ignore_unknown))
+    if hint not in PLAIN_FIELDS:
+        raise TypeError(f"There is no field for {hint}. Name one with Annotated.")
+    return PLAIN_FIELDS[hint]()
 
 
 def _check_length_first(field: fields.Field[Any]) -> None:
@@ -89,14 +162,6 @@ def _length_check(kind: type[Any], length: validate.Length) -> Callable[[Any], A
         return length(value) if isinstance(value, kind) and len(value) > high else value
 
     return check
-
-
-def has_schema(cls: type[Any]) -> bool:
-    """Whether the fields of a dataclass are annotated with marshmallow fields."""
-    if not is_dataclass(cls):
-        return False
-    hints = get_type_hints(cls, include_extras=True).values()
-    return any(isinstance(each, fields.Field) for hint in hints for each in get_args(hint))
 
 
 def nested(cls: type[Any], **kwargs: Any) -> fields.Nested:

@@ -1,0 +1,84 @@
+"""Tests that a field's type and default decide what its schema accepts."""
+
+from dataclasses import dataclass, field, make_dataclass
+from datetime import date
+from typing import Annotated, Any, Literal
+
+import pytest
+from marshmallow.validate import Length
+
+from infra.errors import Invalid
+from infra.validation.fields import Text
+from infra.validation.schema import UNSET, dump, load, schema_of
+
+Name = Annotated[str, Text(1, 5)]
+
+
+@dataclass(frozen=True, kw_only=True)
+class Part:
+    day: date
+
+
+@dataclass(frozen=True, kw_only=True)
+class Sample:
+    name: Name
+    count: int | None
+    alias: Name | None = None
+    kind: Literal["a", "b"] = "a"
+    parts: Annotated[list[Part], Length(max=1)] = field(default_factory=list)
+    flags: dict[str, bool] = UNSET
+
+
+LEAST = {"name": "Eva", "count": None}
+
+
+def errors(values: dict[str, Any]) -> dict[str, list[str]]:
+    with pytest.raises(Invalid) as refused:
+        load(Sample, values)
+    return refused.value.errors
+
+
+def test_fields_without_default_are_required() -> None:
+    assert list(errors({})) == ["name", "count"]
+
+
+def test_fields_left_out_get_their_defaults() -> None:
+    assert load(Sample, LEAST) == Sample(name="Eva", count=None)
+
+
+def test_only_types_with_none_accept_null() -> None:
+    nulls = dict.fromkeys(schema_of(Sample).fields)
+    assert list(errors(nulls)) == ["name", "kind", "parts", "flags"]
+
+
+@pytest.mark.parametrize(
+    ("values", "name"),
+    [
+        ({"count": "1"}, "count"),
+        ({"alias": "Gunilla"}, "alias"),
+        ({"kind": "c"}, "kind"),
+        ({"parts": [{"day": "20261123"}]}, "parts.0.day"),
+        ({"parts": [{"day": "2026-11-23"}] * 2}, "parts"),
+        ({"flags": {"open": 1}}, "flags.open.value"),
+        ({"other": 1}, "other"),
+    ],
+)
+def test_wrong_value_is_rejected_by_name(values: dict[str, Any], name: str) -> None:
+    assert list(errors(LEAST | values)) == [name]
+
+
+def test_unknown_fields_can_be_ignored_at_every_depth() -> None:
+    unknown = {f"new_{number}": 1 for number in range(50)}
+    values = {**LEAST, **unknown, "parts": [{"day": "2026-11-23", **unknown}]}
+    loaded = schema_of(Sample, ignore_unknown=True).load(values)
+    assert loaded.parts == [Part(day=date(2026, 11, 23))]
+
+
+def test_unset_field_is_left_out_of_a_response() -> None:
+    shown = dump(Sample, Sample(name="Eva", count=1))
+    assert shown == {"name": "Eva", "count": 1, "alias": None, "kind": "a", "parts": []}
+
+
+def test_type_without_a_field_is_refused() -> None:
+    with pytest.raises(TypeError, match="Name one with Annotated"):
+        schema_of(make_dataclass("Odd", [("value", int | str)]))

@@ -3,19 +3,13 @@
 from collections.abc import Mapping
 from typing import Any, TypeVar
 
-from infra.ids import new_id
-from infra.validation.fields import NewId
-from infra.validation.schema import schema_of
+from infra.validation.schema import UNSET, schema_of
 
 Request = TypeVar("Request")
 
 
 def request_of(cls: type[Request], values: Mapping[str, Any]) -> Request:
-    """Build a request of the given class. Omitted fields get their schema defaults."""
-    complete: dict[str, Any] = {}
-    for name, field in schema_of(cls).fields.items():
-        default = field.load_default
-        complete[name] = values.get(name, default() if callable(default) else default)
-        if isinstance(field, NewId) and complete[name] is None:
-            complete[name] = new_id()
-    return cls(**complete)
+    """Build a request from the values that it has fields for. Required fields may be omitted."""
+    fields = schema_of(cls).fields
+    omitted = {name: UNSET for name, field in fields.items() if field.required}
+    return cls(**omitted | {name: values[name] for name in fields if name in values})

@@ -6,13 +6,14 @@ from dataclasses import dataclass
 from typing import Annotated, Any, Generic, TypeVar
 from uuid import UUID
 
-from marshmallow import ValidationError, fields
+from marshmallow import ValidationError
+from marshmallow.validate import Length
 
 from infra.chunks import in_chunks
 from infra.database.idempotent_create import Outcome
 from infra.errors import Problem
 from infra.validation.batch_results import BatchResponse, Result
-from infra.validation.fields import HEX_ID, Items
+from infra.validation.fields import HEX_ID
 from infra.validation.schema import MAX_ERRORS, first_errors, schema_of
 
 MAX_ITEMS = 1000
@@ -31,7 +32,7 @@ Item = TypeVar("Item")
 class Batch:
     """A batch of up to 1,000 items. Each item is validated separately."""
 
-    items: Annotated[list[Any], Items(fields.Raw(allow_none=True), MAX_ITEMS, required=True)]
+    items: Annotated[list[Any], Length(max=MAX_ITEMS)]
 
 
 @dataclass(frozen=True)

@@ -91,8 +91,7 @@ def route(
                 body=hints.get("body"),
                 query=hints.get("query"),
                 headers=hints.get("headers"),
-                response=response
-                or (content if is_dataclass(content) and content is not Raw else None),
+                response=response or (content if _has_schema(content) else None),
                 many=container is Page,
                 creates=container is Created,
                 anonymous=anonymous,
@@ -111,6 +110,10 @@ def _split_result(result: Any) -> tuple[Any, Any]:
     """Split `Page[T]` or `Created[T]` into (wrapper, T). Any other type T gives (None, T)."""
     container = get_origin(result)
     return (container, get_args(result)[0]) if container in (Page, Created) else (None, result)
+
+
+def _has_schema(content: Any) -> bool:
+    return is_dataclass(content) and content is not Raw
 
 
 def _default_limit(body: Any) -> int:

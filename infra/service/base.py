@@ -26,7 +26,7 @@ from infra.service.dependencies import (
 )
 from infra.service.feed_revocations import FeedRevocationRoutes, check_not_revoked
 from infra.service.unit_access import UnitAccess
-from infra.validation.fields import Id, QueryCount, QueryNames
+from infra.validation.fields import QueryCount, QueryNames
 
 OVERRIDABLE = (
     "batch_size",
@@ -44,14 +44,14 @@ OVERRIDABLE = (
 class FeedQuery:
     """Where to start reading the feed: the last position read, and that position's epoch."""
 
-    after: Annotated[int, QueryCount(0, load_default=0)]
-    epoch: Annotated[UUID | None, Id(load_default=None)]
+    after: Annotated[int, QueryCount(0)] = 0
+    epoch: UUID | None = None
 
 
 @dataclass(frozen=True, kw_only=True)
 class EventsQuery(FeedQuery):
-    limit: Annotated[int, QueryCount(1, 5000, load_default=1000)]
-    names: Annotated[list[str] | None, QueryNames(load_default=None)]
+    limit: Annotated[int, QueryCount(1, 5000)] = 1000
+    names: Annotated[list[str] | None, QueryNames()] = None
 
 
 class Service(DeadLetters, FeedRevocationRoutes, UnitAccess):

@@ -8,6 +8,7 @@ from uuid import UUID
 
 import structlog
 from marshmallow import ValidationError, fields, validate
+from marshmallow.validate import Length
 
 from infra.database import Database
 from infra.database.paging import Page
@@ -17,7 +18,7 @@ from infra.events.dead_letters import DeadLetter, Selection
 from infra.http import route
 from infra.organisation.tree import ROOT
 from infra.security.auth import Caller
-from infra.validation.fields import Count, Flag, Id, Items, Moment, QueryFlag, Text
+from infra.validation.fields import QueryFlag
 from infra.validation.query_strings import Paging
 from infra.validation.schema import UNSET, from_attributes, provided_fields
 
@@ -30,31 +31,33 @@ MAX_IDS = 1000
 """The maximum number of ids in one request."""
 
 
-def event_type(**kwargs: Any) -> fields.String:
-    """A field for an event type with its version: `campaign.conversation_logged.v1`."""
-    pattern = dead_letters.TYPE.pattern.replace(r"\Z", "$")
-    shape = {"pattern": pattern, "minLength": 1, "maxLength": dead_letters.MAX_TYPE_LENGTH}
-    return fields.String(metadata=shape, validate=_check_event_type, **kwargs)
-
-
 def _check_event_type(text: str) -> None:
     if dead_letters.valid_type(text) is None:
         raise ValidationError("Not an event type. Example: campaign.conversation_logged.v1.")
 
 
+_TYPE_SHAPE = {
+    "pattern": dead_letters.TYPE.pattern.replace(r"\Z", "$"),
+    "minLength": 1,
+    "maxLength": dead_letters.MAX_TYPE_LENGTH,
+}
+EventType = Annotated[str, fields.String(metadata=_TYPE_SHAPE), _check_event_type]
+"""An event type with its version: `campaign.conversation_logged.v1`."""
+
+
 @dataclass(frozen=True, kw_only=True)
 class LettersQuery(Paging):
-    type: Annotated[str | None, event_type(load_default=None)]
-    set_aside: Annotated[bool | None, QueryFlag(load_default=None)]
+    type: EventType | None = None
+    set_aside: QueryFlag | None = None
 
 
 @dataclass(frozen=True, kw_only=True)
 class SelectionRequest:
     """Selects dead letters. Send exactly one of `ids`, `type` and `all`."""
 
-    ids: Annotated[list[UUID], Items(Id(), MAX_IDS, 1)] = UNSET
-    type: Annotated[str, event_type()] = UNSET
-    all: Annotated[bool, Flag(validate=validate.Equal(True, error="Must be true."))] = UNSET
+    ids: Annotated[list[UUID], Length(1, MAX_IDS)] = UNSET
+    type: EventType = UNSET
+    all: Annotated[bool, validate.Equal(True, error="Must be true.")] = UNSET
 
     def __post_init__(self) -> None:
         if len(provided_fields(self)) != 1:
@@ -64,15 +67,15 @@ class SelectionRequest:
 
 @dataclass(frozen=True, kw_only=True)
 class LetterSummary:
-    id: Annotated[UUID, Id(required=True)]
-    subscription: Annotated[str, Text(required=True)]
-    type: Annotated[str | None, Text(required=True, allow_none=True)]
-    error: Annotated[str, Text(required=True)]
-    attempts: Annotated[int, Count(required=True)]
-    first_failed_at: Annotated[datetime, Moment(required=True)]
-    failed_at: Annotated[datetime, Moment(required=True)]
-    retry_at: Annotated[datetime | None, Moment(required=True, allow_none=True)]
-    set_aside: Annotated[bool, Flag(required=True)]
+    id: UUID
+    subscription: str
+    type: str | None
+    error: str
+    attempts: int
+    first_failed_at: datetime
+    failed_at: datetime
+    retry_at: datetime | None
+    set_aside: bool
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -82,18 +85,18 @@ class LetterResponse(LetterSummary):
     The message is base64-encoded if it is not valid UTF-8.
     """
 
-    body: Annotated[str, Text(required=True)]
-    body_is_base64: Annotated[bool, Flag(required=True)]
+    body: str
+    body_is_base64: bool
 
 
 @dataclass(frozen=True, kw_only=True)
 class Retried:
-    retried: Annotated[int, Count(required=True)]
+    retried: int
 
 
 @dataclass(frozen=True, kw_only=True)
 class Discarded:
-    discarded: Annotated[int, Count(required=True)]
+    discarded: int
 
 
 class DeadLetters:

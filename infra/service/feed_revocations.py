@@ -15,7 +15,7 @@ from infra.http import route
 from infra.organisation.tree import ROOT
 from infra.rabbitmq import users
 from infra.security.auth import Caller
-from infra.validation.fields import Moment, Text
+from infra.validation.fields import Text
 
 log = structlog.get_logger(__name__)
 
@@ -36,8 +36,8 @@ class RevokedTokens:
     A token is revoked if its `iat` claim is earlier than `issued_before`.
     """
 
-    subscriber: Annotated[str, Text(1, 64, required=True)]
-    issued_before: Annotated[datetime, Moment(required=True)]
+    subscriber: Annotated[str, Text(1, 64)]
+    issued_before: datetime
 
 
 class FeedRevocationRoutes:

@@ -7,8 +7,8 @@ from uuid import UUID
 
 from marshmallow import fields
 
-from infra.validation.fields import Count, Id, Text, Word
-from infra.validation.schema import UNSET, ListOf
+from infra.validation.fields import Text, Word
+from infra.validation.schema import UNSET
 
 DIFFERS = "Differs from what is stored."
 """The error message for a field whose value differs from the stored one."""
@@ -21,9 +21,9 @@ class Result:
     A rejected item has `errors`. `id` is null if the item has no valid id.
     """
 
-    index: Annotated[int, Count(required=True)]
-    id: Annotated[UUID | None, Id(required=True, allow_none=True)]
-    status: Annotated[str, Word("created", "changed", "exists", "rejected", required=True)]
+    index: int
+    id: UUID | None
+    status: Annotated[str, Word("created", "changed", "exists", "rejected")]
     errors: Annotated[
         dict[str, list[str]], fields.Dict(keys=fields.String(), values=fields.List(Text()))
     ] = UNSET
@@ -36,8 +36,8 @@ class BatchResponse:
     `changed` counts updated records. It is 0 for endpoints that only create records.
     """
 
-    results: Annotated[Sequence[Result], ListOf(Result, required=True)]
-    created: Annotated[int, Count(required=True)]
-    exists: Annotated[int, Count(required=True)]
-    rejected: Annotated[int, Count(required=True)]
-    changed: Annotated[int, Count(required=True)]
+    results: Sequence[Result]
+    created: int
+    exists: int
+    rejected: int
+    changed: int

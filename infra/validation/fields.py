@@ -6,7 +6,7 @@ They reject values that the databases cannot store.
 import re
 from collections.abc import Collection
 from datetime import UTC, date, datetime
-from typing import Any
+from typing import Annotated, Any
 from uuid import UUID
 
 from marshmallow import EXCLUDE, Schema, ValidationError, fields, validate
@@ -84,12 +84,15 @@ class Code(fields.String):
         return text
 
 
+UnitCode = Annotated[str, Code()]
+
+
 class Within(Code):
     """A filter for a unit and its subtree. The default is the token's unit."""
 
     def __init__(self) -> None:
         description = "Includes all units below it. The default is the token's unit."
-        super().__init__(description, load_default=None)
+        super().__init__(description)
 
 
 class Id(fields.Field[UUID]):
@@ -101,16 +104,18 @@ class Id(fields.Field[UUID]):
         return UUID(value)
 
 
-class NewId(Id):
-    """A client-chosen id for a new record. An id is generated if the client sends none."""
-
+class _IdOrNew(Id):
     def __init__(self) -> None:
-        super().__init__(load_default=None)
+        super().__init__(allow_none=True)
 
     def deserialize(
         self, value: Any, attr: str | None = None, data: Any = None, **kwargs: Any
     ) -> Any:
         return super().deserialize(value, attr, data, **kwargs) or new_id()
+
+
+NewId = Annotated[UUID, _IdOrNew()]
+"""A client-chosen id for a new record. An id is generated if the client sends null or none."""
 
 
 class Day(fields.Field[date]):
@@ -205,9 +210,7 @@ class QueryCount(Count):
         return int(value)
 
 
-class QueryFlag(Word):
-    def __init__(self, **kwargs: Any) -> None:
-        super().__init__("true", "false", post_load=lambda word: word == "true", **kwargs)
+QueryFlag = Annotated[bool, Word("true", "false", post_load=lambda word: word == "true")]
 
 
 class QueryNames(fields.String):

@@ -6,18 +6,19 @@ from typing import Annotated
 
 from marshmallow import ValidationError
 
-from infra.validation.fields import Day, QueryCount, Text, Within
+from infra.validation.fields import Day, QueryCount, Within
+from infra.validation.schema import UNSET
 
 
 @dataclass(frozen=True, kw_only=True)
 class Paging:
-    limit: Annotated[int, QueryCount(1, 500, load_default=100)]
-    cursor: Annotated[str | None, Text(1, 200, load_default=None)]
+    limit: Annotated[int, QueryCount(1, 500)] = 100
+    cursor: str | None = None
 
 
 @dataclass(frozen=True, kw_only=True)
 class UnitQuery:
-    unit: Annotated[str, Within()]
+    unit: Annotated[str, Within()] = UNSET
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -29,8 +30,8 @@ class UnitPageQuery(UnitQuery, Paging):
 class DaysQuery:
     """An inclusive date range. Either end may be left out."""
 
-    first_day: Annotated[date | None, Day(data_key="from", load_default=None)]
-    last_day: Annotated[date | None, Day(data_key="to", load_default=None)]
+    first_day: Annotated[date | None, Day(data_key="from")] = None
+    last_day: Annotated[date | None, Day(data_key="to")] = None
 
     def __post_init__(self) -> None:
         first, last = self.first_day, self.last_day

@@ -12,6 +12,7 @@ from copy import copy
 from dataclasses import MISSING, is_dataclass
 from dataclasses import fields as dataclass_fields
 from datetime import date, datetime
+from inspect import get_annotations
 from itertools import islice
 from types import NoneType, UnionType
 from typing import Annotated, Any, Literal, TypeVar, Union, get_args, get_origin, get_type_hints
@@ -92,15 +93,21 @@ def _build_schema(cls: type[Any], ignore_unknown: bool) -> Schema:
         field = declared[each.name] = _field_of(hints[each.name], ignore_unknown)
         if field.load_default is not missing:
             continue
-        field.required = each.default is MISSING and each.default_factory is MISSING
+        default = each.default if _has_own_default(cls, each.name) else MISSING
+        field.required = default is MISSING and each.default_factory is MISSING
         # The dataclass fills in its defaults. This only shows them in OpenAPI.
-        if each.default is not MISSING and each.default is not None:
-            field.load_default = each.default
+        if default is not MISSING and default is not None:
+            field.load_default = default
     schema_cls = type(cls.__name__, (TypedSchema,), {"loads_into": cls, **declared})
     schema: Schema = schema_cls(unknown=EXCLUDE if ignore_unknown else RAISE)
     for field in schema.fields.values():
         _check_length_first(field)
     return schema
+
+
+def _has_own_default(cls: type[Any], name: str) -> bool:
+    """False for a field redeclared without a default, although Python keeps the inherited one."""
+    return next(name in vars(base) for base in cls.__mro__ if name in get_annotations(base))
 
 
 def _field_of(hint: Any, ignore_unknown: bool) -> fields.Field[Any]:

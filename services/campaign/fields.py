@@ -1,7 +1,7 @@
 """Marshmallow fields and queries that several features share."""
 
 from datetime import date, datetime
-from typing import Any
+from typing import Annotated, Any
 
 from marshmallow import ValidationError, validate
 
@@ -42,3 +42,6 @@ class TopicWord(Text):
     ) -> None:
         super().__init__(high=MAX_TOPIC_LENGTH)
         self.validators.append(validate.Regexp(pattern, error=error))
+
+
+Topics = Annotated[list[Annotated[str, TopicWord()]], validate.Length(max=MAX_TOPICS)]

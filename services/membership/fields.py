@@ -2,12 +2,12 @@
 
 from collections.abc import Callable
 from datetime import UTC, datetime
-from typing import Any
+from typing import Annotated
 
 from marshmallow import ValidationError, validate
 
 from infra.organisation.topics import ALIASES
-from infra.validation.fields import Items, Text
+from infra.validation.fields import Text, check_distinct
 from infra.validation.text_fields import PatternText
 from services.membership.personal_data.normalisation import (
     MAX_EMAIL_LENGTH,
@@ -37,7 +37,7 @@ class NormalisedText(PatternText):
     """
 
     def __init__(
-        self, pattern: str, normalise: Callable[[str], str], error: str, high: int, **kwargs: Any
+        self, pattern: str, normalise: Callable[[str], str], error: str, high: int
     ) -> None:
         def normalise_or_refuse(text: str) -> str:
             try:
@@ -45,31 +45,42 @@ class NormalisedText(PatternText):
             except ValueError:
                 raise ValidationError(error) from None
 
-        super().__init__(pattern, error, high, post_load=normalise_or_refuse, **kwargs)
+        super().__init__(pattern, error, high, post_load=normalise_or_refuse)
 
 
-class Email(NormalisedText):
-    def __init__(self, **kwargs: Any) -> None:
-        pattern = r"[^@\s]+@[^@\s.]+(?:\.[^@\s.]+)+\Z"
-        error = "Not an e-mail address."
-        super().__init__(pattern, normalise_email, error, MAX_EMAIL_LENGTH, **kwargs)
+Email = Annotated[
+    str,
+    NormalisedText(
+        r"[^@\s]+@[^@\s.]+(?:\.[^@\s.]+)+\Z",
+        normalise_email,
+        "Not an e-mail address.",
+        MAX_EMAIL_LENGTH,
+    ),
+]
 
 
-class Phone(NormalisedText):
-    """A telephone number, Swedish unless it has a country code; stored as E.164."""
+Phone = Annotated[
+    str,
+    NormalisedText(
+        rf"\+?(?:[{SEPARATORS}()/.]{{0,3}}[0-9]){{5,15}}\Z",
+        normalise_phone,
+        "Not a telephone number.",
+        high=40,
+    ),
+]
+"""A telephone number, Swedish unless it has a country code; stored as E.164."""
 
-    def __init__(self, **kwargs: Any) -> None:
-        pattern = rf"\+?(?:[{SEPARATORS}()/.]{{0,3}}[0-9]){{5,15}}\Z"
-        super().__init__(pattern, normalise_phone, "Not a telephone number.", 40, **kwargs)
 
-
-class PersonalNumber(NormalisedText):
-    """A Swedish personal or coordination number; stored as YYYYMMDDNNNN."""
-
-    def __init__(self, **kwargs: Any) -> None:
-        error = "Write it as YYYYMMDD-NNNN or YYMMDD-NNNN, with a real birth date and check digit."
-        pattern = rf"[0-9]{{6,8}}[{SEPARATORS}+]{{0,3}}[0-9]{{4}}\Z"
-        super().__init__(pattern, normalise_personal_number, error, 15, **kwargs)
+PersonalNumber = Annotated[
+    str,
+    NormalisedText(
+        rf"[0-9]{{6,8}}[{SEPARATORS}+]{{0,3}}[0-9]{{4}}\Z",
+        normalise_personal_number,
+        "Write it as YYYYMMDD-NNNN or YYMMDD-NNNN, with a real birth date and check digit.",
+        high=15,
+    ),
+]
+"""A Swedish personal or coordination number; stored as YYYYMMDDNNNN."""
 
 
 def current_word(word: str) -> str:
@@ -77,7 +88,9 @@ def current_word(word: str) -> str:
     return REPLACED_WORDS.get(word, word)
 
 
-def text_list(load_default: Any = list) -> Items:
-    """Return a field for a list of vocabulary terms. Obsolete terms are replaced on load."""
-    word = Text(high=50, post_load=current_word)
-    return Items(word, 20, distinct=True, load_default=load_default)
+VocabularyWords = Annotated[
+    list[Annotated[str, Text(high=50, post_load=current_word)]],
+    validate.Length(max=20),
+    check_distinct,
+]
+"""A list of vocabulary terms. Obsolete terms are replaced on load."""

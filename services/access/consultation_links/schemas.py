@@ -2,10 +2,9 @@ from dataclasses import dataclass
 from typing import Annotated
 from uuid import UUID
 
-from marshmallow import fields
+from marshmallow.validate import Length
 
-from infra.validation.fields import Id, Items, Text
-from infra.validation.schema import nested
+from infra.validation.fields import Text, check_distinct
 
 MAX_LINKS = 1000
 
@@ -14,33 +13,33 @@ MAX_LINKS = 1000
 class ConsultationLinksRequest:
     """The members to create consultation links for, up to 1,000 per request."""
 
-    consultation_id: Annotated[UUID, Id(required=True)]
-    member_ids: Annotated[list[UUID], Items(Id(), MAX_LINKS, 1, distinct=True, required=True)]
+    consultation_id: UUID
+    member_ids: Annotated[list[UUID], Length(1, MAX_LINKS), check_distinct]
 
 
 @dataclass(frozen=True, kw_only=True)
 class MemberKey:
     """A member's link key. The link is the site's URL plus `/svara#r=` and the key."""
 
-    member_id: Annotated[UUID, Id()]
-    key: Annotated[str, Text()]
+    member_id: UUID
+    key: str
 
 
 @dataclass(frozen=True, kw_only=True)
 class ConsultationLinksResponse:
     """The new links. Their keys cannot be retrieved again later."""
 
-    links: Annotated[list[MemberKey], fields.List(nested(MemberKey))]
+    links: list[MemberKey]
 
 
 @dataclass(frozen=True, kw_only=True)
 class KeyRequest:
-    key: Annotated[str, Text(high=100, required=True)]
+    key: Annotated[str, Text(high=100)]
 
 
 @dataclass(frozen=True, kw_only=True)
 class AnswerTokenResponse:
     """A ten-minute token that lets the member read and answer this consultation."""
 
-    consultation_id: Annotated[UUID, Id()]
+    consultation_id: UUID
     token: Annotated[str, Text(high=8000)]

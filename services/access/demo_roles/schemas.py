@@ -20,13 +20,13 @@ TRIALS = (
 
 @dataclass(frozen=True, kw_only=True)
 class HostHeader:
-    host: Annotated[str, Text(0, data_key="Host", load_default="")]
-    forwarded: Annotated[str, Text(0, data_key="Forwarded", load_default="")] = ""
-    forwarded_for: Annotated[str, Text(0, data_key="X-Forwarded-For", load_default="")] = ""
-    forwarded_host: Annotated[str, Text(0, data_key="X-Forwarded-Host", load_default="")] = ""
-    scheme: Annotated[str, Text(0, data_key="X-Forwarded-Proto", load_default="")] = ""
-    via: Annotated[str, Text(0, data_key="Via", load_default="")] = ""
-    real_ip: Annotated[str, Text(0, data_key="X-Real-IP", load_default="")] = ""
+    host: Annotated[str, Text(0, data_key="Host")] = ""
+    forwarded: Annotated[str, Text(0, data_key="Forwarded")] = ""
+    forwarded_for: Annotated[str, Text(0, data_key="X-Forwarded-For")] = ""
+    forwarded_host: Annotated[str, Text(0, data_key="X-Forwarded-Host")] = ""
+    scheme: Annotated[str, Text(0, data_key="X-Forwarded-Proto")] = ""
+    via: Annotated[str, Text(0, data_key="Via")] = ""
+    real_ip: Annotated[str, Text(0, data_key="X-Real-IP")] = ""
 
     @property
     def is_loopback(self) -> bool:
@@ -43,15 +43,15 @@ class HostHeader:
 class Trial:
     """A role and unit that users can try in the demo."""
 
-    role: Annotated[str, Text()]
-    unit: Annotated[str, Text()]
-    unit_name: Annotated[str, Text()]
+    role: str
+    unit: str
+    unit_name: str
 
 
 @dataclass(frozen=True, kw_only=True)
 class TrialRequest:
-    role: Annotated[str, Word(*ROLES, required=True)]
-    unit: Annotated[str, Word(*dict.fromkeys(unit for _, unit in TRIALS), required=True)]
+    role: Annotated[str, Word(*ROLES)]
+    unit: Annotated[str, Word(*dict.fromkeys(unit for _, unit in TRIALS))]
 
 
 @dataclass(frozen=True, kw_only=True)

@@ -1,9 +1,10 @@
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from datetime import datetime
 from typing import Annotated
 from uuid import UUID
 
-from infra.validation.fields import Code, Count, Id, Moment, NewId, QueryFlag, Text, Word
+from infra.ids import new_id
+from infra.validation.fields import Count, NewId, QueryFlag, Text, UnitCode, Word
 from infra.validation.query_strings import UnitPageQuery
 from infra.validation.text_fields import Label
 from services.access.roles import ROLES
@@ -24,14 +25,14 @@ class LinkRequest:
     who manage links.
     """
 
-    id: Annotated[UUID, NewId()]
-    role: Annotated[str, Word(*ROLES, required=True)]
-    unit: Annotated[str, Code(required=True)]
-    until: Annotated[datetime, Moment(required=True)]
-    devices: Annotated[int, Count(1, MAX_DEVICES, load_default=1)]
-    label: Annotated[str | None, Label(load_default=None, allow_none=True)]
-    assignment_id: Annotated[UUID | None, Id(load_default=None, allow_none=True)]
-    activity_id: Annotated[UUID | None, Id(load_default=None, allow_none=True)]
+    id: NewId = field(default_factory=new_id)
+    role: Annotated[str, Word(*ROLES)]
+    unit: UnitCode
+    until: datetime
+    devices: Annotated[int, Count(1, MAX_DEVICES)] = 1
+    label: Annotated[str | None, Label()] = None
+    assignment_id: UUID | None = None
+    activity_id: UUID | None = None
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -42,10 +43,10 @@ class LinkResponse(LinkRequest):
     the key.
     """
 
-    opened: Annotated[int, Count()]
-    created_at: Annotated[datetime, Moment()]
-    revoked_at: Annotated[datetime | None, Moment(allow_none=True)]
-    key: Annotated[str | None, Text(allow_none=True)]
+    opened: int
+    created_at: datetime
+    revoked_at: datetime | None
+    key: str | None
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -55,15 +56,15 @@ class LinksQuery(UnitPageQuery):
     The `open` flag selects links by whether they still grant access.
     """
 
-    open: Annotated[bool | None, QueryFlag(load_default=None)]
+    open: QueryFlag | None = None
 
 
 @dataclass(frozen=True, kw_only=True)
 class DeviceRequest:
     """A link's key and the random `id` that identifies the device."""
 
-    key: Annotated[str, Text(high=100, required=True)]
-    id: Annotated[UUID, Id(required=True)]
+    key: Annotated[str, Text(high=100)]
+    id: UUID
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -73,11 +74,11 @@ class LinkPreview:
     The state is `open`, `used` (by other devices), `ended` or `revoked`.
     """
 
-    role: Annotated[str, Text()]
-    unit: Annotated[str, Text()]
-    unit_name: Annotated[str, Text()]
-    until: Annotated[datetime, Moment()]
-    state: Annotated[str, Text()]
+    role: str
+    unit: str
+    unit_name: str
+    until: datetime
+    state: str
 
 
 @dataclass(frozen=True, kw_only=True)

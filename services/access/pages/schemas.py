@@ -1,10 +1,9 @@
 from dataclasses import dataclass
-from typing import Annotated
 
-from infra.validation.fields import Code, Text
+from infra.validation.fields import UnitCode
 
 
 @dataclass(frozen=True, kw_only=True)
 class Branch:
-    code: Annotated[str, Code()]
-    name: Annotated[str, Text()]
+    code: UnitCode
+    name: str

@@ -3,18 +3,17 @@ from dataclasses import dataclass
 from typing import Annotated
 from uuid import UUID
 
-from infra.validation.fields import Id, Text
-from infra.validation.schema import ListOf
+from infra.validation.fields import Text
 
 
 @dataclass(frozen=True, kw_only=True)
 class PostResponse:
     """An officer role that the signed-in user holds and can choose for the session."""
 
-    assignment_id: Annotated[UUID, Id()]
-    role: Annotated[str, Text()]
-    unit: Annotated[str, Text()]
-    unit_name: Annotated[str, Text()]
+    assignment_id: UUID
+    role: str
+    unit: str
+    unit_name: str
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -25,8 +24,8 @@ class SignInResponse:
     officer roles of the user who has just signed in.
     """
 
-    address: Annotated[str | None, Text(allow_none=True)]
-    posts: Annotated[Sequence[PostResponse], ListOf(PostResponse)]
+    address: str | None
+    posts: Sequence[PostResponse]
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -40,5 +39,5 @@ class ProviderResponse:
 class PostRequest:
     """The officer role chosen for the session, and a random `id` for the device."""
 
-    assignment_id: Annotated[UUID, Id(required=True)]
-    id: Annotated[UUID, Id(required=True)]
+    assignment_id: UUID
+    id: UUID

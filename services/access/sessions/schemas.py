@@ -6,7 +6,7 @@ from uuid import UUID
 from werkzeug.http import parse_cookie
 
 from infra.errors import Forbidden
-from infra.validation.fields import Flag, Id, Moment, Text, Word
+from infra.validation.fields import Text, Word
 from infra.validation.query_strings import UnitPageQuery
 from services.access.links.schemas import DeviceRequest
 from services.access.sessions.cookies import SESSION
@@ -16,8 +16,8 @@ from services.access.sessions.cookies import SESSION
 class BrowserHeaders:
     """Headers that the browser sets itself. Other sites cannot change them."""
 
-    cookie: Annotated[str, Text(0, 16_000, data_key="Cookie", load_default="")]
-    site: Annotated[str, Text(data_key="Sec-Fetch-Site", load_default="same-origin")]
+    cookie: Annotated[str, Text(0, 16_000, data_key="Cookie")] = ""
+    site: Annotated[str, Text(data_key="Sec-Fetch-Site")] = "same-origin"
 
     def check_site(self) -> None:
         if self.site != "same-origin":
@@ -47,13 +47,13 @@ class SessionRequest(DeviceRequest):
 class SessionResponse:
     """A session's role, unit and expiry. `subject` is a stable id for the device."""
 
-    role: Annotated[str, Text()]
-    unit: Annotated[str, Text()]
-    unit_name: Annotated[str, Text()]
-    unit_kind: Annotated[str, Text()]
-    until: Annotated[datetime, Moment()]
-    subject: Annotated[str, Text()]
-    activity_id: Annotated[UUID | None, Id(allow_none=True)]
+    role: str
+    unit: str
+    unit_name: str
+    unit_kind: str
+    until: datetime
+    subject: str
+    activity_id: UUID | None
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -65,13 +65,13 @@ class TokenResponse(SessionResponse):
     """
 
     token: Annotated[str, Text(high=8000)]
-    now: Annotated[datetime, Moment()]
-    ended: Annotated[bool, Flag()]
+    now: datetime
+    ended: bool
 
 
 @dataclass(frozen=True, kw_only=True)
 class DevicesQuery(UnitPageQuery):
-    link_id: Annotated[UUID | None, Id(load_default=None)]
+    link_id: UUID | None = None
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -81,21 +81,21 @@ class DeviceResponse:
     `subject` identifies the device in the reports that it sends.
     """
 
-    id: Annotated[UUID, Id()]
-    link_id: Annotated[UUID, Id()]
-    role: Annotated[str, Text()]
-    unit: Annotated[str, Text()]
-    label: Annotated[str | None, Text(allow_none=True)]
-    subject: Annotated[str, Text()]
-    until: Annotated[datetime, Moment()]
-    opened_at: Annotated[datetime, Moment()]
-    used_at: Annotated[datetime, Moment()]
+    id: UUID
+    link_id: UUID
+    role: str
+    unit: str
+    label: str | None
+    subject: str
+    until: datetime
+    opened_at: datetime
+    used_at: datetime
     state: Annotated[str, Word("open", "ended", "revoked")]
 
 
 @dataclass(frozen=True, kw_only=True)
 class CodeResponse:
-    code: Annotated[str, Text()]
+    code: str
 
 
 @dataclass(frozen=True, kw_only=True)

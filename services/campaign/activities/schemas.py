@@ -1,14 +1,16 @@
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from datetime import UTC, date, datetime
-from typing import Annotated, Any
+from typing import Annotated
 from uuid import UUID
 
 from marshmallow import validate
+from marshmallow.validate import Length
 
+from infra.ids import new_id
 from infra.organisation.tree import ROOT
-from infra.validation.fields import Code, Count, Day, Flag, Id, Items, Moment, NewId, Text, Word
+from infra.validation.fields import Count, Day, Id, NewId, Text, UnitCode, Word, check_distinct
 from infra.validation.query_strings import DaysQuery, Paging, UnitQuery
-from infra.validation.schema import UNSET, nested
+from infra.validation.schema import UNSET
 from services.campaign.activities.events import KIND_PATTERN, MAX_GUESTS, MAX_KIND_LENGTH, MODES
 from services.campaign.activities.models import CANCEL_REASONS, LEADER_GROUPS, PARTNERS, STATUSES
 from services.campaign.fields import FIRST_DAY, FIRST_INSTANT, ImpersonalText
@@ -21,51 +23,45 @@ MAX_SIGNATURES = 10_000_000
 LAST_INSTANT = datetime(2100, 1, 1, tzinfo=UTC)
 
 
-class KindWord(Text):
-    def __init__(self, **kwargs: Any) -> None:
-        super().__init__(high=MAX_KIND_LENGTH, **kwargs)
-        pattern = KIND_PATTERN.replace("$", r"\Z")
-        message = "Write words in small letters, a to z, joined by _."
-        self.validators.append(validate.Regexp(pattern, error=message))
+KindWord = Annotated[
+    str,
+    Text(high=MAX_KIND_LENGTH),
+    validate.Regexp(
+        KIND_PATTERN.replace("$", r"\Z"), error="Write words in small letters, a to z, joined by _."
+    ),
+]
 
 
-class Time(Moment):
-    def __init__(self, **kwargs: Any) -> None:
-        bounds = validate.Range(FIRST_INSTANT, LAST_INSTANT, error="Not between 2015 and 2099.")
-        super().__init__(validate=bounds, **kwargs)
+Time = Annotated[
+    datetime, validate.Range(FIRST_INSTANT, LAST_INSTANT, error="Not between 2015 and 2099.")
+]
 
 
-class Link(ImpersonalText):
-    def __init__(self, **kwargs: Any) -> None:
-        super().__init__(high=500, **kwargs)
-        self.validators.append(validate.URL(schemes={"https"}, error="Not an https:// address."))
+Link = Annotated[
+    str, ImpersonalText(high=500), validate.URL(schemes={"https"}, error="Not an https:// address.")
+]
 
 
-class Description(ImpersonalText):
-    """The activity's programme, with its speakers and their subjects."""
-
-    def __init__(self, **kwargs: Any) -> None:
-        super().__init__(high=5000, **kwargs)
+Description = Annotated[str, ImpersonalText(high=5000)]
+"""The activity's programme, with its speakers and their subjects."""
 
 
 @dataclass(frozen=True, kw_only=True)
 class ActivityLeader:
-    group: Annotated[str, Word(*LEADER_GROUPS, required=True)]
+    group: Annotated[str, Word(*LEADER_GROUPS)]
 
 
-class Partners(Items):
-    def __init__(self, **kwargs: Any) -> None:
-        super().__init__(Word(*PARTNERS), len(PARTNERS), distinct=True, **kwargs)
+Partners = Annotated[
+    list[Annotated[str, Word(*PARTNERS)]], Length(max=len(PARTNERS)), check_distinct
+]
 
 
-class OtherPartners(Items):
-    def __init__(self, **kwargs: Any) -> None:
-        super().__init__(ImpersonalText(high=100), MAX_OTHER_PARTNERS, distinct=True, **kwargs)
+OtherPartners = Annotated[
+    list[Annotated[str, ImpersonalText(high=100)]], Length(max=MAX_OTHER_PARTNERS), check_distinct
+]
 
 
-class Areas(Items):
-    def __init__(self, **kwargs: Any) -> None:
-        super().__init__(Id(), MAX_AREAS, distinct=True, **kwargs)
+Areas = Annotated[list[UUID], Length(max=MAX_AREAS), check_distinct]
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -78,41 +74,41 @@ class ActivityRequest:
     in-person participants.
     """
 
-    id: Annotated[UUID, NewId()]
-    unit: Annotated[str, Code(required=True)]
-    kind: Annotated[str, KindWord(required=True)]
-    title: Annotated[str, ImpersonalText(required=True)]
-    description: Annotated[str | None, Description(load_default=None)]
-    mode: Annotated[str, Word(*MODES, required=True)]
-    place: Annotated[str | None, ImpersonalText(load_default=None)]
-    link: Annotated[str | None, Link(load_default=None)]
-    starts_at: Annotated[datetime, Time(required=True)]
-    ends_at: Annotated[datetime, Time(required=True)]
-    open: Annotated[bool | None, Flag(load_default=None)]
-    closed_reason: Annotated[str | None, ImpersonalText(load_default=None)]
-    limit: Annotated[int | None, Count(1, MAX_PLACES, load_default=None)]
-    entry_id: Annotated[UUID | None, Id(load_default=None)]
-    leader: Annotated[ActivityLeader | None, nested(ActivityLeader, load_default=None)]
-    partners: Annotated[list[str], Partners(load_default=list)]
-    other_partners: Annotated[list[str], OtherPartners(load_default=list)]
-    areas: Annotated[list[UUID], Areas(load_default=list)]
-    campaign_id: Annotated[UUID | None, Id(load_default=None)]
+    id: NewId = field(default_factory=new_id)
+    unit: UnitCode
+    kind: KindWord
+    title: Annotated[str, ImpersonalText()]
+    description: Description | None = None
+    mode: Annotated[str, Word(*MODES)]
+    place: Annotated[str | None, ImpersonalText()] = None
+    link: Link | None = None
+    starts_at: Time
+    ends_at: Time
+    open: bool | None = None
+    closed_reason: Annotated[str | None, ImpersonalText()] = None
+    limit: Annotated[int | None, Count(1, MAX_PLACES)] = None
+    entry_id: UUID | None = None
+    leader: ActivityLeader | None = None
+    partners: Partners = field(default_factory=list)
+    other_partners: OtherPartners = field(default_factory=list)
+    areas: Areas = field(default_factory=list)
+    campaign_id: UUID | None = None
 
 
 @dataclass(frozen=True, kw_only=True)
 class ActivityResponse(ActivityRequest):
-    id: Annotated[UUID, Id()]
+    id: UUID
     activity_id: Annotated[UUID, Id(attribute="id", dump_only=True)]
-    held_on: Annotated[date, Day()]
-    open: Annotated[bool, Flag()]
+    held_on: date
+    open: bool
     status: Annotated[str, Word(*STATUSES)]
-    cancel_reason: Annotated[str | None, Text(allow_none=True)]
-    members: Annotated[int, Count()]
-    guests: Annotated[int, Count()]
-    signatures: Annotated[int | None, Count(allow_none=True)]
-    grade: Annotated[int | None, Count(1, 5, allow_none=True)]
-    worked: Annotated[str | None, Text(high=1000, allow_none=True)]
-    improve: Annotated[str | None, Text(high=1000, allow_none=True)]
+    cancel_reason: str | None
+    members: int
+    guests: int
+    signatures: int | None
+    grade: Annotated[int | None, Count(1, 5)]
+    worked: Annotated[str | None, Text(high=1000)]
+    improve: Annotated[str | None, Text(high=1000)]
     version: Annotated[int, Count(1)]
 
 
@@ -120,14 +116,14 @@ class ActivityResponse(ActivityRequest):
 class ListedActivity(ActivityResponse):
     """An activity with its member and prospect sign-up counts, excluding the waiting list."""
 
-    signed_up_members: Annotated[int, Count()]
-    signed_up_prospects: Annotated[int, Count()]
+    signed_up_members: int
+    signed_up_prospects: int
 
 
 @dataclass(frozen=True, kw_only=True)
 class Organiser:
-    name: Annotated[str, Text()]
-    kind: Annotated[str, Text()]
+    name: str
+    kind: str
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -138,27 +134,27 @@ class OpenActivity:
     queried unit and the units below it.
     """
 
-    id: Annotated[UUID, Id()]
-    unit: Annotated[str, Code()]
-    kind: Annotated[str, Text()]
-    title: Annotated[str, Text()]
-    description: Annotated[str | None, Text(high=5000, allow_none=True)]
+    id: UUID
+    unit: UnitCode
+    kind: str
+    title: str
+    description: Annotated[str | None, Text(high=5000)]
     mode: Annotated[str, Word(*MODES)]
-    place: Annotated[str | None, Text(allow_none=True)]
-    starts_at: Annotated[datetime, Moment()]
-    ends_at: Annotated[datetime, Moment()]
-    organiser: Annotated[Organiser | None, nested(Organiser, allow_none=True)]
+    place: str | None
+    starts_at: datetime
+    ends_at: datetime
+    organiser: Organiser | None
 
 
 @dataclass(frozen=True, kw_only=True)
 class OpenActivitiesQuery(Paging):
-    unit: Annotated[str, Code(load_default=ROOT)]
+    unit: UnitCode = ROOT
 
 
 @dataclass(frozen=True, kw_only=True)
 class ActivitiesExportQuery(DaysQuery, UnitQuery):
-    kind: Annotated[str | None, KindWord(load_default=None)]
-    status: Annotated[str | None, Word(*STATUSES, load_default=None)]
+    kind: KindWord | None = None
+    status: Annotated[str | None, Word(*STATUSES)] = None
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -169,26 +165,26 @@ class ActivitiesQuery(ActivitiesExportQuery, Paging):
 @dataclass(frozen=True, kw_only=True)
 class ActivityChange:
     title: Annotated[str, ImpersonalText()] = UNSET
-    description: Annotated[str | None, Description(allow_none=True)] = UNSET
+    description: Description | None = UNSET
     mode: Annotated[str, Word(*MODES)] = UNSET
-    place: Annotated[str | None, ImpersonalText(allow_none=True)] = UNSET
-    link: Annotated[str | None, Link(allow_none=True)] = UNSET
-    starts_at: Annotated[datetime, Time()] = UNSET
-    ends_at: Annotated[datetime, Time()] = UNSET
-    open: Annotated[bool, Flag()] = UNSET
-    closed_reason: Annotated[str | None, ImpersonalText(allow_none=True)] = UNSET
-    limit: Annotated[int | None, Count(1, MAX_PLACES, allow_none=True)] = UNSET
-    entry_id: Annotated[UUID | None, Id(allow_none=True)] = UNSET
-    leader: Annotated[ActivityLeader | None, nested(ActivityLeader, allow_none=True)] = UNSET
-    partners: Annotated[list[str], Partners()] = UNSET
-    other_partners: Annotated[list[str], OtherPartners()] = UNSET
-    areas: Annotated[list[UUID], Areas()] = UNSET
-    campaign_id: Annotated[UUID | None, Id(allow_none=True)] = UNSET
+    place: Annotated[str | None, ImpersonalText()] = UNSET
+    link: Link | None = UNSET
+    starts_at: Time = UNSET
+    ends_at: Time = UNSET
+    open: bool = UNSET
+    closed_reason: Annotated[str | None, ImpersonalText()] = UNSET
+    limit: Annotated[int | None, Count(1, MAX_PLACES)] = UNSET
+    entry_id: UUID | None = UNSET
+    leader: ActivityLeader | None = UNSET
+    partners: Partners = UNSET
+    other_partners: OtherPartners = UNSET
+    areas: Areas = UNSET
+    campaign_id: UUID | None = UNSET
 
 
 @dataclass(frozen=True, kw_only=True)
 class ActivityCancelRequest:
-    reason: Annotated[str, Word(*CANCEL_REASONS, required=True)]
+    reason: Annotated[str, Word(*CANCEL_REASONS)]
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -200,21 +196,21 @@ class AttendanceRequest:
     `signatures` is the number of people who signed a petition.
     """
 
-    members: Annotated[list[UUID], Items(Id(), MAX_MEMBERS, load_default=list)]
-    prospects: Annotated[list[UUID], Items(Id(), MAX_MEMBERS, load_default=list)]
-    guests: Annotated[int | None, Count(0, MAX_GUESTS, load_default=None)]
-    signatures: Annotated[int | None, Count(0, MAX_SIGNATURES, load_default=None)]
-    held_on: Annotated[date | None, Day(FIRST_DAY, load_default=None)]
+    members: Annotated[list[UUID], Length(max=MAX_MEMBERS)] = field(default_factory=list)
+    prospects: Annotated[list[UUID], Length(max=MAX_MEMBERS)] = field(default_factory=list)
+    guests: Annotated[int | None, Count(0, MAX_GUESTS)] = None
+    signatures: Annotated[int | None, Count(0, MAX_SIGNATURES)] = None
+    held_on: Annotated[date | None, Day(FIRST_DAY)] = None
 
 
 @dataclass(frozen=True, kw_only=True)
 class ActivityEvaluationRequest:
-    grade: Annotated[int, Count(1, 5, required=True)]
-    worked: Annotated[str | None, ImpersonalText(high=1000, load_default=None)]
-    improve: Annotated[str | None, ImpersonalText(high=1000, load_default=None)]
+    grade: Annotated[int, Count(1, 5)]
+    worked: Annotated[str | None, ImpersonalText(high=1000)] = None
+    improve: Annotated[str | None, ImpersonalText(high=1000)] = None
 
 
 @dataclass(frozen=True, kw_only=True)
 class ActivityKindRequest:
-    word: Annotated[str, KindWord(required=True)]
-    label: Annotated[str, ImpersonalText(high=100, required=True)]
+    word: KindWord
+    label: Annotated[str, ImpersonalText(high=100)]

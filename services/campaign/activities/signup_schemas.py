@@ -1,10 +1,11 @@
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from typing import Annotated
 from uuid import UUID
 
 from marshmallow import ValidationError
 
-from infra.validation.fields import Count, Data, Flag, Id, NewId, Word
+from infra.ids import new_id
+from infra.validation.fields import Count, Data, Id, NewId, Word
 from infra.validation.query_strings import Paging
 
 SIGNUP_STATUSES = ("signed_up", "waiting", "cancelled")
@@ -21,10 +22,10 @@ class SignedUpData(WithdrawnSignupData):
 
 @dataclass(frozen=True, kw_only=True)
 class SignupRequest:
-    id: Annotated[UUID, NewId()]
-    member_id: Annotated[UUID | None, Id(load_default=None)]
-    prospect_id: Annotated[UUID | None, Id(load_default=None)]
-    remote: Annotated[bool | None, Flag(load_default=None)]
+    id: NewId = field(default_factory=new_id)
+    member_id: UUID | None = None
+    prospect_id: UUID | None = None
+    remote: bool | None = None
 
     def __post_init__(self) -> None:
         if (self.member_id is None) == (self.prospect_id is None):
@@ -33,23 +34,23 @@ class SignupRequest:
 
 @dataclass(frozen=True, kw_only=True)
 class SignupResponse:
-    id: Annotated[UUID, Id()]
-    activity_id: Annotated[UUID, Id()]
+    id: UUID
+    activity_id: UUID
     number: Annotated[int, Count(1)]
-    member_id: Annotated[UUID | None, Id(allow_none=True)]
-    prospect_id: Annotated[UUID | None, Id(allow_none=True)]
-    remote: Annotated[bool, Flag()]
+    member_id: UUID | None
+    prospect_id: UUID | None
+    remote: bool
     status: Annotated[str, Word(*SIGNUP_STATUSES)]
 
 
 @dataclass(frozen=True, kw_only=True)
 class ListedSignup(SignupResponse):
-    attended: Annotated[bool, Flag()]
+    attended: bool
 
 
 @dataclass(frozen=True, kw_only=True)
 class SignupsQuery(Paging):
-    status: Annotated[str | None, Word(*SIGNUP_STATUSES, load_default=None)]
+    status: Annotated[str | None, Word(*SIGNUP_STATUSES)] = None
 
 
 @dataclass(frozen=True, kw_only=True)

@@ -3,10 +3,14 @@ from datetime import datetime
 from typing import Annotated
 from uuid import UUID
 
-from marshmallow import fields
+from marshmallow.validate import Length
 
-from infra.validation.fields import Code, Count, Flag, Id, Items, Moment, QueryCount, Text, Word
-from infra.validation.schema import nested
+from infra.validation.fields import (
+    Count,
+    QueryCount,
+    UnitCode,
+    Word,
+)
 from services.campaign.areas.models import OUTCOMES
 from services.campaign.fields import ImpersonalText
 
@@ -19,8 +23,7 @@ class HouseholdsRequest:
     """Opaque references to households, in walking order."""
 
     references: Annotated[
-        list[str],
-        Items(ImpersonalText(high=MAX_REFERENCE_LENGTH), MAX_HOUSEHOLDS, 1, required=True),
+        list[Annotated[str, ImpersonalText(high=MAX_REFERENCE_LENGTH)]], Length(1, MAX_HOUSEHOLDS)
     ]
 
 
@@ -32,34 +35,34 @@ class HouseholdsResponse:
     of households in the area.
     """
 
-    area_id: Annotated[UUID, Id()]
-    listed: Annotated[int, Count()]
-    households: Annotated[int, Count()]
+    area_id: UUID
+    listed: int
+    households: int
 
 
 @dataclass(frozen=True, kw_only=True)
 class DoorsQuery:
-    limit: Annotated[int, QueryCount(1, 500, load_default=100)]
+    limit: Annotated[int, QueryCount(1, 500)] = 100
 
 
 @dataclass(frozen=True, kw_only=True)
 class DoorResponse:
     """A household and its latest visit. `round` is 0 if it has never been visited."""
 
-    household: Annotated[str, Text()]
-    round: Annotated[int, Count()]
-    outcome: Annotated[str | None, Word(*OUTCOMES, allow_none=True)]
-    visited_at: Annotated[datetime | None, Moment(allow_none=True)]
+    household: str
+    round: int
+    outcome: Annotated[str | None, Word(*OUTCOMES)]
+    visited_at: datetime | None
 
 
 @dataclass(frozen=True, kw_only=True)
 class DoorsResponse:
     """The next households to visit. `truncated` is true if more than `limit` remain."""
 
-    area_id: Annotated[UUID, Id()]
+    area_id: UUID
     round: Annotated[int, Count(1)]
-    doors: Annotated[list[DoorResponse], fields.List(nested(DoorResponse))]
-    truncated: Annotated[bool, Flag()]
+    doors: list[DoorResponse]
+    truncated: bool
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -70,24 +73,24 @@ class RoundResponse:
     """
 
     round: Annotated[int, Count(1)]
-    doors: Annotated[int, Count()]
-    reached: Annotated[int, Count()]
-    conversations: Annotated[int, Count()]
-    share: Annotated[float, fields.Float()]
+    doors: int
+    reached: int
+    conversations: int
+    share: float
 
 
 @dataclass(frozen=True, kw_only=True)
 class AreaProgressResponse:
-    area_id: Annotated[UUID, Id()]
-    unit: Annotated[str, Code()]
-    households: Annotated[int, Count()]
+    area_id: UUID
+    unit: UnitCode
+    households: int
     round: Annotated[int, Count(1)]
-    rounds: Annotated[list[RoundResponse], fields.List(nested(RoundResponse))]
+    rounds: list[RoundResponse]
 
 
 @dataclass(frozen=True, kw_only=True)
 class UnitProgressResponse:
-    unit: Annotated[str, Code()]
-    areas: Annotated[int, Count()]
-    households: Annotated[int, Count()]
-    rounds: Annotated[list[RoundResponse], fields.List(nested(RoundResponse))]
+    unit: UnitCode
+    areas: int
+    households: int
+    rounds: list[RoundResponse]

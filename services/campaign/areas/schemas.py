@@ -1,23 +1,21 @@
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from datetime import datetime
 from typing import Annotated, Any
 from uuid import UUID
 
 from marshmallow import ValidationError, fields
+from marshmallow.validate import Length
 
+from infra.ids import new_id
 from infra.validation.fields import (
-    Code,
     Count,
-    Flag,
-    Id,
-    Items,
-    Moment,
     NewId,
     QueryFlag,
+    UnitCode,
     Word,
 )
 from infra.validation.query_strings import UnitPageQuery
-from infra.validation.schema import UNSET, nested
+from infra.validation.schema import UNSET
 from services.campaign.areas.events import END_REASONS, MODES
 from services.campaign.areas.household_schemas import RoundResponse
 from services.campaign.areas.models import MAX_ROUNDS, RELEASE_REASONS
@@ -35,7 +33,7 @@ class Rings(fields.Field[list[list[Any]]]):
 
     def __init__(self) -> None:
         about = f"Closed rings of [longitude, latitude], outer first. At most {MAX_POINTS} points."
-        super().__init__(required=True, metadata={"type": "array", "description": about})
+        super().__init__(metadata={"type": "array", "description": about})
 
     def _deserialize(
         self, value: Any, attr: str | None, data: Any, **kwargs: Any
@@ -47,7 +45,7 @@ class Rings(fields.Field[list[list[Any]]]):
 
 @dataclass(frozen=True, kw_only=True)
 class GeoPolygon:
-    type: Annotated[str, Word("Polygon", required=True)]
+    type: Annotated[str, Word("Polygon")]
     coordinates: Annotated[list[list[Any]], Rings()]
 
 
@@ -58,19 +56,16 @@ class Entrance:
     `floors` is the number of floors, and `doors` is the number of doors per floor.
     """
 
-    label: Annotated[str, ImpersonalText(high=100, required=True)]
-    floors: Annotated[int, Count(1, MAX_FLOORS, required=True)]
-    doors: Annotated[int, Count(1, MAX_DOORS_PER_FLOOR, required=True)]
+    label: Annotated[str, ImpersonalText(high=100)]
+    floors: Annotated[int, Count(1, MAX_FLOORS)]
+    doors: Annotated[int, Count(1, MAX_DOORS_PER_FLOOR)]
 
 
-class Entrances(Items):
-    """A list of building entrances. Each door becomes a household.
+Entrances = Annotated[list[Entrance], Length(max=MAX_ENTRANCES)]
+"""A list of building entrances. Each door becomes a household.
 
-    For example, household `2.3.1` is entrance 2, floor 3, door 1.
-    """
-
-    def __init__(self) -> None:
-        super().__init__(nested(Entrance), MAX_ENTRANCES, load_default=list)
+For example, household `2.3.1` is entrance 2, floor 3, door 1.
+"""
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -81,15 +76,15 @@ class AreaRequest:
     (`visits`) or only totals (`tally`).
     """
 
-    id: Annotated[UUID, NewId()]
-    unit: Annotated[str, Code(required=True)]
-    name: Annotated[str, ImpersonalText(required=True)]
-    polygon: Annotated[GeoPolygon | None, nested(GeoPolygon, load_default=None)]
-    households: Annotated[int | None, Count(1, MAX_HOUSEHOLDS, load_default=None)]
-    entrances: Annotated[list[Entrance], Entrances()]
-    exclusive: Annotated[bool, Flag(load_default=True)]
-    campaign_id: Annotated[UUID | None, Id(load_default=None)]
-    mode: Annotated[str, Word(*MODES, load_default="tally")]
+    id: NewId = field(default_factory=new_id)
+    unit: UnitCode
+    name: Annotated[str, ImpersonalText()]
+    polygon: GeoPolygon | None = None
+    households: Annotated[int | None, Count(1, MAX_HOUSEHOLDS)] = None
+    entrances: Entrances = field(default_factory=list)
+    exclusive: bool = True
+    campaign_id: UUID | None = None
+    mode: Annotated[str, Word(*MODES)] = "tally"
 
     def __post_init__(self) -> None:
         if self.households is None and not self.entrances:
@@ -105,10 +100,10 @@ class AreaChange:
     """
 
     name: Annotated[str, ImpersonalText()] = UNSET
-    polygon: Annotated[GeoPolygon, nested(GeoPolygon)] = UNSET
+    polygon: GeoPolygon = UNSET
     households: Annotated[int, Count(1, MAX_HOUSEHOLDS)] = UNSET
-    entrances: Annotated[list[Entrance], Items(nested(Entrance), MAX_ENTRANCES, 1)] = UNSET
-    campaign_id: Annotated[UUID | None, Id(allow_none=True)] = UNSET
+    entrances: Annotated[list[Entrance], Length(1, MAX_ENTRANCES)] = UNSET
+    campaign_id: UUID | None = UNSET
     mode: Annotated[str, Word(*MODES)] = UNSET
 
 
@@ -120,24 +115,24 @@ class AreaAssignmentRequest:
     area's mode.
     """
 
-    id: Annotated[UUID, NewId()]
-    assignee: Annotated[str, ImpersonalText(high=64, required=True)]
-    until: Annotated[datetime, Moment(required=True)]
-    mode: Annotated[str | None, Word(*MODES, load_default=None)]
-    assigned_at: Annotated[datetime | None, Moment(load_default=None)]
+    id: NewId = field(default_factory=new_id)
+    assignee: Annotated[str, ImpersonalText(high=64)]
+    until: datetime
+    mode: Annotated[str | None, Word(*MODES)] = None
+    assigned_at: datetime | None = None
 
 
 @dataclass(frozen=True, kw_only=True)
 class AreaAssignmentResponse(AreaAssignmentRequest):
-    area_id: Annotated[UUID, Id()]
-    activity_id: Annotated[UUID | None, Id(allow_none=True)]
-    campaign_id: Annotated[UUID | None, Id(allow_none=True)]
-    unit: Annotated[str, Code()]
+    area_id: UUID
+    activity_id: UUID | None
+    campaign_id: UUID | None
+    unit: UnitCode
     round: Annotated[int, Count(1)]
-    assigned_at: Annotated[datetime, Moment()]
-    ended_at: Annotated[datetime | None, Moment(allow_none=True)]
-    end_reason: Annotated[str | None, Word(*END_REASONS, allow_none=True)]
-    release_reason: Annotated[str | None, Word(*RELEASE_REASONS, allow_none=True)]
+    assigned_at: datetime
+    ended_at: datetime | None
+    end_reason: Annotated[str | None, Word(*END_REASONS)]
+    release_reason: Annotated[str | None, Word(*RELEASE_REASONS)]
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -147,30 +142,28 @@ class ReleaseRequest:
     `assignment_id` defaults to the area's latest assignment.
     """
 
-    assignment_id: Annotated[UUID | None, Id(load_default=None)]
-    reason: Annotated[str | None, Word(*RELEASE_REASONS, load_default=None)]
+    assignment_id: UUID | None = None
+    reason: Annotated[str | None, Word(*RELEASE_REASONS)] = None
 
 
 @dataclass(frozen=True, kw_only=True)
 class AreaResponse(AreaRequest):
     households: Annotated[int, Count(1)]
     round: Annotated[int, Count(1)]
-    created_at: Annotated[datetime, Moment()]
-    assignment: Annotated[
-        AreaAssignmentResponse | None, nested(AreaAssignmentResponse, allow_none=True)
-    ]
+    created_at: datetime
+    assignment: AreaAssignmentResponse | None
 
 
 @dataclass(frozen=True, kw_only=True)
 class AreaDoneResponse(AreaResponse):
-    rounds: Annotated[list[RoundResponse], fields.List(nested(RoundResponse))]
+    rounds: list[RoundResponse]
 
 
 @dataclass(frozen=True, kw_only=True)
 class AreasQuery(UnitPageQuery):
-    free: Annotated[bool | None, QueryFlag(load_default=None)]
+    free: QueryFlag | None = None
 
 
 @dataclass(frozen=True, kw_only=True)
 class RoundRequest:
-    round: Annotated[int, Count(2, MAX_ROUNDS, required=True)]
+    round: Annotated[int, Count(2, MAX_ROUNDS)]

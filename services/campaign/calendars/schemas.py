@@ -1,26 +1,26 @@
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from datetime import datetime
 from typing import Annotated
-from uuid import UUID
 
-from infra.validation.fields import Code, Moment, NewId, Text
+from infra.ids import new_id
+from infra.validation.fields import NewId, Text, UnitCode
 
 
 @dataclass(frozen=True, kw_only=True)
 class CalendarQuery:
-    key: Annotated[str | None, Text(20, 100, load_default=None)]
+    key: Annotated[str | None, Text(20, 100)] = None
 
 
 @dataclass(frozen=True, kw_only=True)
 class CalendarKeyRequest:
-    id: Annotated[UUID, NewId()]
+    id: NewId = field(default_factory=new_id)
 
 
 @dataclass(frozen=True, kw_only=True)
 class CalendarKeyResponse(CalendarKeyRequest):
-    unit: Annotated[str, Code()]
-    made_at: Annotated[datetime, Moment()]
-    revoked_at: Annotated[datetime | None, Moment(allow_none=True)]
+    unit: UnitCode
+    made_at: datetime
+    revoked_at: datetime | None
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -30,7 +30,7 @@ class CalendarKeyMade(CalendarKeyResponse):
     `address` is null if the request repeats an earlier one.
     """
 
-    address: Annotated[str | None, Text(high=500, allow_none=True)]
+    address: Annotated[str | None, Text(high=500)]
 
 
 @dataclass(frozen=True, kw_only=True)

@@ -3,9 +3,9 @@ from datetime import date
 from typing import Annotated
 from uuid import UUID
 
-from marshmallow import fields
+from marshmallow.validate import Length
 
-from infra.validation.fields import Code, Count, Day, Id, Items, Word
+from infra.validation.fields import UnitCode, Word
 from services.campaign.activities.models import STATUSES
 
 MAX_UNITS = 400
@@ -13,13 +13,13 @@ MAX_UNITS = 400
 
 @dataclass(frozen=True, kw_only=True)
 class ConferenceRequest:
-    units: Annotated[list[str], Items(Code(), MAX_UNITS, 1, required=True)]
+    units: Annotated[list[UnitCode], Length(1, MAX_UNITS)]
 
 
 @dataclass(frozen=True, kw_only=True)
 class ConferenceAttendanceResponse(ConferenceRequest):
-    activity_id: Annotated[UUID, Id()]
-    held_on: Annotated[date, Day()]
+    activity_id: UUID
+    held_on: date
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -29,10 +29,10 @@ class ConferenceResponse:
     `wheels` lists the ids of the yearly plans that refer to the conference.
     """
 
-    year: Annotated[int, Count()]
-    activity_id: Annotated[UUID, Id()]
-    held_on: Annotated[date, Day()]
+    year: int
+    activity_id: UUID
+    held_on: date
     status: Annotated[str, Word(*STATUSES)]
-    present: Annotated[list[str], fields.List(Code())]
-    absent: Annotated[list[str], fields.List(Code())]
-    wheels: Annotated[list[UUID], fields.List(Id())]
+    present: list[UnitCode]
+    absent: list[UnitCode]
+    wheels: list[UUID]

@@ -1,13 +1,20 @@
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from datetime import datetime
 from typing import Annotated
 from uuid import UUID
 
-from marshmallow import fields
+from marshmallow.validate import Length
 
-from infra.validation.fields import Code, Count, Flag, Id, Items, Moment, NewId, Text, Word
+from infra.ids import new_id
+from infra.validation.fields import (
+    Count,
+    NewId,
+    Text,
+    UnitCode,
+    Word,
+    check_distinct,
+)
 from infra.validation.query_strings import UnitPageQuery
-from infra.validation.schema import nested
 from services.campaign.consultations.events import MAX_OPTIONS
 from services.campaign.fields import ImpersonalText
 
@@ -25,18 +32,17 @@ class ConsultationRequest:
     `units` selects the units whose members are asked. It defaults to `unit`.
     """
 
-    id: Annotated[UUID, NewId()]
-    unit: Annotated[str, Code(required=True)]
-    question: Annotated[str, ImpersonalText(high=MAX_QUESTION_LENGTH, required=True)]
+    id: NewId = field(default_factory=new_id)
+    unit: UnitCode
+    question: Annotated[str, ImpersonalText(high=MAX_QUESTION_LENGTH)]
     options: Annotated[
-        list[str],
-        Items(ImpersonalText(high=MAX_OPTION_LENGTH), MAX_OPTIONS, 2, distinct=True, required=True),
+        list[Annotated[str, ImpersonalText(high=MAX_OPTION_LENGTH)]],
+        Length(2, MAX_OPTIONS),
+        check_distinct,
     ]
-    units: Annotated[
-        list[str] | None, Items(Code(), MAX_UNITS, 1, distinct=True, load_default=None)
-    ]
-    opens_at: Annotated[datetime, Moment(required=True)]
-    closes_at: Annotated[datetime, Moment(required=True)]
+    units: Annotated[list[UnitCode] | None, Length(1, MAX_UNITS), check_distinct] = None
+    opens_at: datetime
+    closes_at: datetime
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -46,27 +52,27 @@ class WithdrawConsultationRequest:
     `reason` is visible to everyone who can read the consultation.
     """
 
-    reason: Annotated[str, ImpersonalText(high=MAX_REASON_LENGTH, required=True)]
+    reason: Annotated[str, ImpersonalText(high=MAX_REASON_LENGTH)]
 
 
 @dataclass(frozen=True, kw_only=True)
 class ConsultationResponse(ConsultationRequest):
     status: Annotated[str, Word(*STATUSES)]
-    withdrawal_reason: Annotated[str | None, Text(allow_none=True)]
+    withdrawal_reason: str | None
 
 
 @dataclass(frozen=True, kw_only=True)
 class ConsultationAnswerRequest:
     """A member's answer. The token identifies the member."""
 
-    id: Annotated[UUID, NewId()]
-    option: Annotated[int, Count(0, MAX_OPTIONS - 1, required=True)]
+    id: NewId = field(default_factory=new_id)
+    option: Annotated[int, Count(0, MAX_OPTIONS - 1)]
 
 
 @dataclass(frozen=True, kw_only=True)
 class ConsultationAnswerResponse(ConsultationAnswerRequest):
-    consultation_id: Annotated[UUID, Id()]
-    answered_at: Annotated[datetime, Moment()]
+    consultation_id: UUID
+    answered_at: datetime
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -81,20 +87,20 @@ class QuestionResponse:
     """
 
     question: Annotated[str, Text(high=MAX_QUESTION_LENGTH)]
-    options: Annotated[list[str], fields.List(Text())]
-    unit_name: Annotated[str, Text()]
+    options: list[str]
+    unit_name: str
     status: Annotated[str, Word(*STATUSES)]
-    withdrawal_reason: Annotated[str | None, Text(allow_none=True)]
-    opens_at: Annotated[datetime, Moment()]
-    closes_at: Annotated[datetime, Moment()]
-    has_answered: Annotated[bool, Flag()]
-    answers: Annotated[int | None, Count(allow_none=True)]
-    counts: Annotated[list[int | None] | None, fields.List(Count(allow_none=True), allow_none=True)]
+    withdrawal_reason: str | None
+    opens_at: datetime
+    closes_at: datetime
+    has_answered: bool
+    answers: int | None
+    counts: list[int | None] | None
 
 
 @dataclass(frozen=True, kw_only=True)
 class ConsultationsQuery(UnitPageQuery):
-    status: Annotated[str | None, Word(*STATUSES, load_default=None)]
+    status: Annotated[str | None, Word(*STATUSES)] = None
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -106,17 +112,17 @@ class UnitResult:
     the smallest remaining unit are null too.
     """
 
-    unit: Annotated[str, Code()]
-    name: Annotated[str, Text()]
-    answers: Annotated[int | None, Count(allow_none=True)]
-    counts: Annotated[list[int | None], fields.List(Count(allow_none=True))]
+    unit: UnitCode
+    name: str
+    answers: int | None
+    counts: list[int | None]
 
 
 @dataclass(frozen=True, kw_only=True)
 class ResultsResponse(UnitResult):
-    consultation_id: Annotated[UUID, Id()]
+    consultation_id: UUID
     status: Annotated[str, Word(*STATUSES)]
-    withdrawal_reason: Annotated[str | None, Text(allow_none=True)]
+    withdrawal_reason: str | None
     question: Annotated[str, Text(high=MAX_QUESTION_LENGTH)]
-    options: Annotated[list[str], fields.List(Text())]
-    children: Annotated[list[UnitResult], fields.List(nested(UnitResult))]
+    options: list[str]
+    children: list[UnitResult]

@@ -1,14 +1,11 @@
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from datetime import date
 from typing import Annotated
 from uuid import UUID
 
-from marshmallow import fields
-
 from infra import clock
-from infra.validation.fields import Code, Count, Day, Id, QueryCount, Text
+from infra.validation.fields import Count, Day, QueryCount, UnitCode
 from infra.validation.query_strings import DaysQuery, UnitPageQuery, UnitQuery
-from infra.validation.schema import nested
 from services.campaign.fields import FIRST_DAY
 
 MAX_INACTIVE_DAYS = 3660
@@ -26,15 +23,17 @@ class TopicMonthsQuery(DaysQuery, UnitPageQuery):
     The default is the last twelve months.
     """
 
-    first_day: Annotated[date, Day(FIRST_DAY, data_key="from", load_default=_eleven_months_ago)]
-    last_day: Annotated[date, Day(FIRST_DAY, data_key="to", load_default=clock.today)]
+    first_day: Annotated[date, Day(FIRST_DAY, data_key="from")] = field(
+        default_factory=_eleven_months_ago
+    )
+    last_day: Annotated[date, Day(FIRST_DAY, data_key="to")] = field(default_factory=clock.today)
 
 
 @dataclass(frozen=True, kw_only=True)
 class TopicMonthResponse:
-    month: Annotated[date, Day()]
-    topic: Annotated[str, Text()]
-    conversations: Annotated[int, Count()]
+    month: date
+    topic: str
+    conversations: int
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -44,24 +43,24 @@ class CampaignChildResponse:
     `share` is `conversations` divided by `target`, and can exceed 1.
     """
 
-    unit: Annotated[str, Code()]
-    name: Annotated[str, Text()]
-    target: Annotated[int | None, Count(1, allow_none=True)]
-    conversations: Annotated[int, Count()]
-    share: Annotated[float | None, fields.Float(allow_none=True)]
+    unit: UnitCode
+    name: str
+    target: Annotated[int | None, Count(1)]
+    conversations: int
+    share: float | None
 
 
 @dataclass(frozen=True, kw_only=True)
 class CampaignProgressResponse(CampaignChildResponse):
-    campaign_id: Annotated[UUID, Id()]
-    volunteers: Annotated[int, Count()]
-    workplaces: Annotated[int, Count()]
-    children: Annotated[list[CampaignChildResponse], fields.List(nested(CampaignChildResponse))]
+    campaign_id: UUID
+    volunteers: int
+    workplaces: int
+    children: list[CampaignChildResponse]
 
 
 @dataclass(frozen=True, kw_only=True)
 class SilentQuery(UnitQuery):
-    days: Annotated[int, QueryCount(1, MAX_INACTIVE_DAYS, load_default=14)]
+    days: Annotated[int, QueryCount(1, MAX_INACTIVE_DAYS)] = 14
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -71,20 +70,20 @@ class SilentResponse:
     `since` is the date of its last conversation, or null if there was none.
     """
 
-    unit: Annotated[str, Code()]
-    name: Annotated[str, Text()]
-    since: Annotated[date | None, Day(allow_none=True)]
-    days: Annotated[int, Count()]
+    unit: UnitCode
+    name: str
+    since: date | None
+    days: int
 
 
 @dataclass(frozen=True, kw_only=True)
 class ReachedQuery(UnitQuery):
-    year: Annotated[int | None, QueryCount(FIRST_DAY.year, LAST_YEAR, load_default=None)]
+    year: Annotated[int | None, QueryCount(FIRST_DAY.year, LAST_YEAR)] = None
 
 
 @dataclass(frozen=True, kw_only=True)
 class ReachedResponse:
-    unit: Annotated[str, Code()]
+    unit: UnitCode
     year: Annotated[int, Count(FIRST_DAY.year, LAST_YEAR)]
-    workplaces: Annotated[int, Count()]
-    conversations: Annotated[int, Count()]
+    workplaces: int
+    conversations: int

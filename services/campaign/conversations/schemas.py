@@ -1,31 +1,36 @@
 from collections.abc import Iterable, Mapping, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from datetime import date, datetime
 from typing import Annotated
 from uuid import UUID
 
-from marshmallow import fields
-
 from infra.database.idempotent_create import Outcome
+from infra.ids import new_id
 from infra.validation.batch_results import BatchResponse, Result
-from infra.validation.fields import Code, Count, Day, Flag, Id, Items, Moment, NewId, Text, Word
+from infra.validation.fields import (
+    Count,
+    Day,
+    NewId,
+    UnitCode,
+    Word,
+)
 from infra.validation.query_strings import DaysQuery, Paging, UnitQuery
-from infra.validation.schema import UNSET, ListOf, from_attributes
+from infra.validation.schema import UNSET, from_attributes
 from services.campaign.conversations.events import ARENAS, MAX_COUNT
 from services.campaign.conversations.models import VOID_REASONS, Conversation
-from services.campaign.fields import FIRST_DAY, MAX_TOPICS, ImpersonalText, TopicWord
+from services.campaign.fields import FIRST_DAY, ImpersonalText, Topics
 
 
 @dataclass(frozen=True, kw_only=True)
 class ConversationFields:
-    id: Annotated[UUID, NewId()]
-    unit: Annotated[str, Code(required=True)]
-    arena: Annotated[str, Word(*ARENAS, required=True)]
-    held_on: Annotated[date, Day(FIRST_DAY, required=True)]
-    count: Annotated[int, Count(1, MAX_COUNT, load_default=1)]
-    campaign_id: Annotated[UUID | None, Id(load_default=None)]
-    logged_by: Annotated[str | None, ImpersonalText(high=64, load_default=None)]
-    workplace: Annotated[str | None, ImpersonalText(load_default=None)]
+    id: NewId = field(default_factory=new_id)
+    unit: UnitCode
+    arena: Annotated[str, Word(*ARENAS)]
+    held_on: Annotated[date, Day(FIRST_DAY)]
+    count: Annotated[int, Count(1, MAX_COUNT)] = 1
+    campaign_id: UUID | None = None
+    logged_by: Annotated[str | None, ImpersonalText(high=64)] = None
+    workplace: Annotated[str | None, ImpersonalText()] = None
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -36,7 +41,7 @@ class ConversationRequest(ConversationFields):
     report.
     """
 
-    topics: Annotated[list[str], Items(TopicWord(), MAX_TOPICS, load_default=list)]
+    topics: Topics = field(default_factory=list)
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -53,11 +58,11 @@ class DoorConversations(ConversationRequest):
 class ConversationResponse(ConversationFields):
     """A stored report. `corrects` is the id of the voided report that it replaces."""
 
-    online: Annotated[bool, Flag()]
-    corrects: Annotated[UUID | None, Id(allow_none=True)]
-    logged_at: Annotated[datetime, Moment()]
-    voided_at: Annotated[datetime | None, Moment(allow_none=True)]
-    void_reason: Annotated[str | None, Text(allow_none=True)]
+    online: bool
+    corrects: UUID | None
+    logged_at: datetime
+    voided_at: datetime | None
+    void_reason: str | None
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -68,7 +73,7 @@ class LoggedResponse(ConversationResponse):
     campaign's topic list.
     """
 
-    dropped_topics: Annotated[list[str], fields.List(Text())]
+    dropped_topics: list[str]
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -78,32 +83,32 @@ class ReportResult(Result):
     `dropped_topics` lists the report's topics that were not counted.
     """
 
-    dropped_topics: Annotated[list[str], fields.List(Text())] = UNSET
+    dropped_topics: list[str] = UNSET
 
 
 @dataclass(frozen=True, kw_only=True)
 class ReportsResponse(BatchResponse):
     """The result for each report, in request order, and the totals by status."""
 
-    results: Annotated[Sequence[ReportResult], ListOf(ReportResult, required=True)]
+    results: Sequence[ReportResult]
 
 
 @dataclass(frozen=True, kw_only=True)
 class VoidRequest:
-    reason: Annotated[str | None, Word(*VOID_REASONS, load_default=None)]
+    reason: Annotated[str | None, Word(*VOID_REASONS)] = None
 
 
 @dataclass(frozen=True, kw_only=True)
 class CorrectionRequest(ConversationRequest):
     """The complete replacement report. It needs a new id."""
 
-    id: Annotated[UUID, Id(required=True)]
+    id: UUID
 
 
 @dataclass(frozen=True, kw_only=True)
 class ExportQuery(DaysQuery, UnitQuery):
-    arena: Annotated[str | None, Word(*ARENAS, load_default=None)]
-    campaign_id: Annotated[UUID | None, Id(load_default=None)]
+    arena: Annotated[str | None, Word(*ARENAS)] = None
+    campaign_id: UUID | None = None
 
 
 @dataclass(frozen=True, kw_only=True)

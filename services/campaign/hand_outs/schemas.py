@@ -1,22 +1,18 @@
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from datetime import datetime
 from typing import Annotated
 from uuid import UUID
 
-from marshmallow import ValidationError, fields
+from marshmallow import ValidationError
 
 from infra.validation.fields import (
-    Code,
     Count,
-    Id,
-    Moment,
-    Text,
+    UnitCode,
     Word,
 )
-from infra.validation.schema import ListOf, nested
 from services.campaign.areas.events import MODES
 from services.campaign.areas.household_schemas import DoorResponse
-from services.campaign.areas.schemas import AreaAssignmentRequest, Entrance, Entrances
+from services.campaign.areas.schemas import AreaAssignmentRequest, Entrances
 from services.campaign.fields import ImpersonalText
 
 
@@ -24,8 +20,8 @@ from services.campaign.fields import ImpersonalText
 class HandOutRequest(AreaAssignmentRequest):
     """A request for the next free area, either of a unit or of an activity."""
 
-    unit: Annotated[str | None, Code(load_default=None)]
-    activity_id: Annotated[UUID | None, Id(load_default=None)]
+    unit: UnitCode | None = None
+    activity_id: UUID | None = None
 
     def __post_init__(self) -> None:
         if (self.unit is None) == (self.activity_id is None):
@@ -40,9 +36,9 @@ class TakeBackRequest:
     again.
     """
 
-    unit: Annotated[str, Code(required=True)]
-    assignee: Annotated[str, ImpersonalText(high=64, required=True)]
-    done_since: Annotated[datetime | None, Moment(load_default=None)]
+    unit: UnitCode
+    assignee: Annotated[str, ImpersonalText(high=64)]
+    done_since: datetime | None = None
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -53,17 +49,17 @@ class TakeBackResponse:
     done.
     """
 
-    released: Annotated[int, Count()]
-    reopened: Annotated[int, Count()]
+    released: int
+    reopened: int
 
 
 @dataclass(frozen=True, kw_only=True)
 class HeldCampaign:
     """The campaign of an assigned area. `text` is shown to the door-knocking volunteers."""
 
-    id: Annotated[UUID, Id()]
-    name: Annotated[str, Text()]
-    text: Annotated[str | None, Text(allow_none=True)]
+    id: UUID
+    name: str
+    text: str | None
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -74,22 +70,22 @@ class HeldAreaResponse:
     report.
     """
 
-    area_id: Annotated[UUID, Id()]
-    assignment_id: Annotated[UUID, Id()]
-    unit: Annotated[str, Code()]
-    name: Annotated[str, Text()]
+    area_id: UUID
+    assignment_id: UUID
+    unit: UnitCode
+    name: str
     mode: Annotated[str, Word(*MODES)]
-    until: Annotated[datetime, Moment()]
+    until: datetime
     round: Annotated[int, Count(1)]
     households: Annotated[int, Count(1)]
-    entrances: Annotated[list[Entrance], Entrances()]
-    doors: Annotated[list[DoorResponse], ListOf(DoorResponse)]
-    campaign: Annotated[HeldCampaign | None, nested(HeldCampaign, allow_none=True)]
-    topics: Annotated[list[str], fields.List(Text())]
+    entrances: Entrances = field(default_factory=list)
+    doors: list[DoorResponse]
+    campaign: HeldCampaign | None
+    topics: list[str]
 
 
 @dataclass(frozen=True, kw_only=True)
 class HeldAreasQuery:
     """Selects the volunteer whose areas are listed. The default is the token's subject."""
 
-    assignee: Annotated[str | None, ImpersonalText(high=64, load_default=None)]
+    assignee: Annotated[str | None, ImpersonalText(high=64)] = None

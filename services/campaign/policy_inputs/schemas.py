@@ -1,9 +1,9 @@
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from datetime import date, datetime
 from typing import Annotated
-from uuid import UUID
 
-from infra.validation.fields import Code, Day, Moment, NewId, Text, Word
+from infra.ids import new_id
+from infra.validation.fields import Day, NewId, Text, UnitCode, Word
 from infra.validation.query_strings import UnitPageQuery
 from services.campaign.fields import FIRST_DAY, MAX_TOPIC_LENGTH, ImpersonalText
 from services.campaign.policy_inputs.events import ORIGINS
@@ -14,20 +14,20 @@ MAX_TEXT_LENGTH = 2000
 
 @dataclass(frozen=True, kw_only=True)
 class PolicyInputRequest:
-    id: Annotated[UUID, NewId()]
-    unit: Annotated[str, Code(required=True)]
-    topic: Annotated[str, Text(high=MAX_TOPIC_LENGTH, required=True)]
-    text: Annotated[str, ImpersonalText(high=MAX_TEXT_LENGTH, required=True)]
-    origin: Annotated[str, Word(*ORIGINS, data_key="from", required=True)]
+    id: NewId = field(default_factory=new_id)
+    unit: UnitCode
+    topic: Annotated[str, Text(high=MAX_TOPIC_LENGTH)]
+    text: Annotated[str, ImpersonalText(high=MAX_TEXT_LENGTH)]
+    origin: Annotated[str, Word(*ORIGINS, data_key="from")]
 
 
 @dataclass(frozen=True, kw_only=True)
 class PolicyInputResponse(PolicyInputRequest):
     status: Annotated[str, Word(*STATUSES)]
-    received_at: Annotated[datetime, Moment()]
-    taken_up_at: Annotated[datetime | None, Moment(allow_none=True)]
-    answer: Annotated[str | None, ImpersonalText(high=MAX_TEXT_LENGTH, allow_none=True)]
-    answered_on: Annotated[date | None, Day(allow_none=True)]
+    received_at: datetime
+    taken_up_at: datetime | None
+    answer: Annotated[str | None, ImpersonalText(high=MAX_TEXT_LENGTH)]
+    answered_on: date | None
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -37,11 +37,11 @@ class TakeUpRequest:
 
 @dataclass(frozen=True, kw_only=True)
 class PolicyAnswerRequest:
-    text: Annotated[str, ImpersonalText(high=MAX_TEXT_LENGTH, required=True)]
-    answered_on: Annotated[date, Day(FIRST_DAY, required=True)]
+    text: Annotated[str, ImpersonalText(high=MAX_TEXT_LENGTH)]
+    answered_on: Annotated[date, Day(FIRST_DAY)]
 
 
 @dataclass(frozen=True, kw_only=True)
 class PolicyInputsQuery(UnitPageQuery):
-    status: Annotated[str | None, Word(*STATUSES, load_default=None)]
-    topic: Annotated[str | None, Text(high=MAX_TOPIC_LENGTH, load_default=None)]
+    status: Annotated[str | None, Word(*STATUSES)] = None
+    topic: Annotated[str | None, Text(high=MAX_TOPIC_LENGTH)] = None

@@ -1,25 +1,20 @@
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from datetime import date, datetime
 from typing import Annotated
 from uuid import UUID
 
-from marshmallow import fields
+from marshmallow.validate import Length
 
+from infra.ids import new_id
 from infra.validation.fields import (
-    Code,
     Count,
     Day,
-    Flag,
-    Id,
-    Items,
-    Moment,
     NewId,
     QueryCount,
     QueryFlag,
-    Text,
+    UnitCode,
 )
 from infra.validation.query_strings import UnitPageQuery
-from infra.validation.schema import nested
 from services.campaign.activities.schemas import KindWord, Link
 from services.campaign.fields import FIRST_DAY, ImpersonalText
 from services.campaign.templates.models import MAX_VERSIONS
@@ -30,82 +25,80 @@ MAX_LINKS = 20
 
 @dataclass(frozen=True, kw_only=True)
 class LinkToMaterial:
-    title: Annotated[str, ImpersonalText(required=True)]
-    url: Annotated[str, Link(required=True)]
+    title: Annotated[str, ImpersonalText()]
+    url: Link
 
 
 @dataclass(frozen=True, kw_only=True)
 class VersionRequest:
-    id: Annotated[UUID, NewId()]
-    title: Annotated[str, ImpersonalText(required=True)]
-    material: Annotated[str | None, ImpersonalText(high=MAX_MATERIAL_LENGTH, load_default=None)]
-    links: Annotated[
-        list[LinkToMaterial], Items(nested(LinkToMaterial), MAX_LINKS, load_default=list)
-    ]
+    id: NewId = field(default_factory=new_id)
+    title: Annotated[str, ImpersonalText()]
+    material: Annotated[str | None, ImpersonalText(high=MAX_MATERIAL_LENGTH)] = None
+    links: Annotated[list[LinkToMaterial], Length(max=MAX_LINKS)] = field(default_factory=list)
 
 
 @dataclass(frozen=True, kw_only=True)
 class VersionResponse(VersionRequest):
-    template_id: Annotated[UUID, Id()]
-    version: Annotated[int, Count()]
-    created_at: Annotated[datetime, Moment()]
+    template_id: UUID
+    version: int
+    created_at: datetime
 
 
 @dataclass(frozen=True, kw_only=True)
 class TemplateRequest(VersionRequest):
-    unit: Annotated[str, Code(required=True)]
-    kind: Annotated[str | None, KindWord(load_default=None)]
+    unit: UnitCode
+    kind: KindWord | None = None
 
 
 @dataclass(frozen=True, kw_only=True)
 class TemplateResponse(TemplateRequest):
     """A template. `grade` is the average of all reviews, across all versions."""
 
-    version: Annotated[int, Count()]
-    created_at: Annotated[datetime, Moment()]
-    shared_at: Annotated[datetime | None, Moment(allow_none=True)]
-    grade: Annotated[float | None, fields.Float(allow_none=True)]
-    reviews: Annotated[int, Count()]
+    version: int
+    created_at: datetime
+    shared_at: datetime | None
+    grade: float | None
+    reviews: int
 
 
 @dataclass(frozen=True, kw_only=True)
 class TemplateEdition:
-    version: Annotated[int, Count()]
-    title: Annotated[str, Text()]
-    created_at: Annotated[datetime, Moment()]
-    grade: Annotated[float | None, fields.Float(allow_none=True)]
-    reviews: Annotated[int, Count()]
+    version: int
+    title: str
+    created_at: datetime
+    grade: float | None
+    reviews: int
 
 
 @dataclass(frozen=True, kw_only=True)
 class TemplateWhole(TemplateResponse):
-    latest: Annotated[int, Count()]
-    versions: Annotated[list[TemplateEdition], fields.List(nested(TemplateEdition))]
+    latest: int
+    versions: list[TemplateEdition]
 
 
 @dataclass(frozen=True, kw_only=True)
 class TemplateListed:
-    id: Annotated[UUID, Id()]
-    unit: Annotated[str, Code()]
-    kind: Annotated[str | None, Text(allow_none=True)]
-    title: Annotated[str, Text()]
-    has_material: Annotated[bool, Flag()]
-    version: Annotated[int, Count()]
-    created_at: Annotated[datetime, Moment()]
-    shared_at: Annotated[datetime | None, Moment(allow_none=True)]
-    grade: Annotated[float | None, fields.Float(allow_none=True)]
-    reviews: Annotated[int, Count()]
+    id: UUID
+    unit: UnitCode
+    kind: str | None
+    title: str
+    has_material: bool
+    version: int
+    created_at: datetime
+    shared_at: datetime | None
+    grade: float | None
+    reviews: int
 
 
 @dataclass(frozen=True, kw_only=True)
 class TemplatesQuery(UnitPageQuery):
-    kind: Annotated[str | None, KindWord(load_default=None)]
-    shared: Annotated[bool | None, QueryFlag(load_default=None)]
+    kind: KindWord | None = None
+    shared: QueryFlag | None = None
 
 
 @dataclass(frozen=True, kw_only=True)
 class TemplateQuery:
-    version: Annotated[int | None, QueryCount(1, MAX_VERSIONS, load_default=None)]
+    version: Annotated[int | None, QueryCount(1, MAX_VERSIONS)] = None
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -115,14 +108,14 @@ class ShareRequest:
 
 @dataclass(frozen=True, kw_only=True)
 class ReviewRequest:
-    unit: Annotated[str, Code(required=True)]
-    version: Annotated[int | None, Count(1, MAX_VERSIONS, load_default=None)]
-    grade: Annotated[int, Count(1, 5, required=True)]
-    text: Annotated[str | None, ImpersonalText(high=2000, load_default=None)]
-    tried_on: Annotated[date, Day(FIRST_DAY, required=True)]
+    unit: UnitCode
+    version: Annotated[int | None, Count(1, MAX_VERSIONS)] = None
+    grade: Annotated[int, Count(1, 5)]
+    text: Annotated[str | None, ImpersonalText(high=2000)] = None
+    tried_on: Annotated[date, Day(FIRST_DAY)]
 
 
 @dataclass(frozen=True, kw_only=True)
 class ReviewResponse(ReviewRequest):
-    template_id: Annotated[UUID, Id()]
-    reviewed_at: Annotated[datetime, Moment()]
+    template_id: UUID
+    reviewed_at: datetime

@@ -2,10 +2,8 @@ from dataclasses import dataclass
 from datetime import datetime
 from typing import Annotated
 
-from marshmallow import fields
+from marshmallow.validate import Length
 
-from infra.validation.fields import Items, Moment, Text
-from infra.validation.schema import nested
 from services.campaign.fields import TopicWord
 
 MAX_WORDS = 100
@@ -16,13 +14,8 @@ SMALL_WORDS = rf"^{SMALL}+(?:[ -]{SMALL}+)*\Z"
 @dataclass(frozen=True, kw_only=True)
 class TopicsRequest:
     words: Annotated[
-        list[str],
-        Items(
-            TopicWord(SMALL_WORDS, "Write a word or a few, in small letters."),
-            MAX_WORDS,
-            1,
-            required=True,
-        ),
+        list[Annotated[str, TopicWord(SMALL_WORDS, "Write a word or a few, in small letters.")]],
+        Length(1, MAX_WORDS),
     ]
 
 
@@ -34,11 +27,11 @@ class TopicResponse:
     hide outdated topics.
     """
 
-    word: Annotated[str, Text()]
-    alias_of: Annotated[str | None, Text(allow_none=True)]
-    added_at: Annotated[datetime, Moment()]
+    word: str
+    alias_of: str | None
+    added_at: datetime
 
 
 @dataclass(frozen=True, kw_only=True)
 class TopicsResponse:
-    items: Annotated[list[TopicResponse], fields.List(nested(TopicResponse))]
+    items: list[TopicResponse]

@@ -1,16 +1,22 @@
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from datetime import UTC, date, datetime
 from typing import Annotated
 from uuid import UUID
 
-from marshmallow import ValidationError, fields, validate
+from marshmallow import ValidationError, validate
 
 from infra import clock
-from infra.validation.fields import Code, Count, Day, Id, Items, Moment, NewId, Text, Word
+from infra.ids import new_id
+from infra.validation.fields import Count, Day, Moment, NewId, UnitCode, Word
 from services.campaign.areas.household_schemas import MAX_REFERENCE_LENGTH
 from services.campaign.areas.models import OUTCOMES
 from services.campaign.conversations.schemas import VoidRequest
-from services.campaign.fields import FIRST_DAY, FIRST_INSTANT, MAX_TOPICS, ImpersonalText, TopicWord
+from services.campaign.fields import (
+    FIRST_DAY,
+    FIRST_INSTANT,
+    ImpersonalText,
+    Topics,
+)
 
 # Timestamps close to `datetime.max` cannot be converted to UTC.
 LAST_INSTANT = datetime(9000, 1, 1, tzinfo=UTC)
@@ -18,42 +24,38 @@ LAST_INSTANT = datetime(9000, 1, 1, tzinfo=UTC)
 MAX_DOORS_PER_OUTCOME = 10_000
 
 
-class ReportTopics(Items):
-    """The conversation topics of a visit or a tally.
+ReportTopics = Topics
+"""The conversation topics of a visit or a tally.
 
-    Topics are never stored with the report. They appear only in totals per area and day, from the
-    next day onwards.
-    """
-
-    def __init__(self) -> None:
-        super().__init__(TopicWord(), MAX_TOPICS, load_default=list)
+Topics are never stored with the report. They appear only in totals per area and day, from the
+next day onwards.
+"""
 
 
 @dataclass(frozen=True, kw_only=True)
 class VisitFields:
-    id: Annotated[UUID, NewId()]
-    area_id: Annotated[UUID, Id(required=True)]
-    assignment_id: Annotated[UUID | None, Id(load_default=None)]
-    household: Annotated[str, ImpersonalText(high=MAX_REFERENCE_LENGTH, required=True)]
+    id: NewId = field(default_factory=new_id)
+    area_id: UUID
+    assignment_id: UUID | None = None
+    household: Annotated[str, ImpersonalText(high=MAX_REFERENCE_LENGTH)]
     visited_at: Annotated[
         datetime,
         Moment(
-            required=True,
-            validate=validate.Range(FIRST_INSTANT, LAST_INSTANT, error="Not between 2015 and now."),
+            validate=validate.Range(FIRST_INSTANT, LAST_INSTANT, error="Not between 2015 and now.")
         ),
     ]
-    outcome: Annotated[str, Word(*OUTCOMES, required=True)]
+    outcome: Annotated[str, Word(*OUTCOMES)]
 
 
 @dataclass(frozen=True, kw_only=True)
 class VisitRequest(VisitFields):
-    topics: Annotated[list[str], ReportTopics()]
+    topics: ReportTopics = field(default_factory=list)
 
 
 @dataclass(frozen=True, kw_only=True)
 class VisitResponse(VisitFields):
     round: Annotated[int, Count(1)]
-    voided_at: Annotated[datetime | None, Moment(allow_none=True)]
+    voided_at: datetime | None
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -64,18 +66,18 @@ class LoggedVisitResponse(VisitResponse):
     campaign's topic list. If the visit had no conversation, all topics are dropped.
     """
 
-    dropped_topics: Annotated[list[str], fields.List(Text())]
+    dropped_topics: list[str]
 
 
 @dataclass(frozen=True, kw_only=True)
 class TallyFields:
-    id: Annotated[UUID, NewId()]
-    assignment_id: Annotated[UUID | None, Id(load_default=None)]
-    on: Annotated[date, Day(FIRST_DAY, required=True)]
-    no_answer: Annotated[int, Count(0, MAX_DOORS_PER_OUTCOME, required=True)]
-    declined: Annotated[int, Count(0, MAX_DOORS_PER_OUTCOME, required=True)]
-    return_later: Annotated[int, Count(0, MAX_DOORS_PER_OUTCOME, required=True)]
-    conversation: Annotated[int, Count(0, MAX_DOORS_PER_OUTCOME, required=True)]
+    id: NewId = field(default_factory=new_id)
+    assignment_id: UUID | None = None
+    on: Annotated[date, Day(FIRST_DAY)]
+    no_answer: Annotated[int, Count(0, MAX_DOORS_PER_OUTCOME)]
+    declined: Annotated[int, Count(0, MAX_DOORS_PER_OUTCOME)]
+    return_later: Annotated[int, Count(0, MAX_DOORS_PER_OUTCOME)]
+    conversation: Annotated[int, Count(0, MAX_DOORS_PER_OUTCOME)]
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -85,15 +87,15 @@ class TallyRequest(TallyFields):
     `assignment_id` defaults to the area's last assignment on that day.
     """
 
-    topics: Annotated[list[str], ReportTopics()]
+    topics: ReportTopics = field(default_factory=list)
 
 
 @dataclass(frozen=True, kw_only=True)
 class TallyResponse(TallyFields):
-    area_id: Annotated[UUID, Id()]
-    assignment_id: Annotated[UUID, Id()]
+    area_id: UUID
+    assignment_id: UUID
     round: Annotated[int, Count(1)]
-    voided_at: Annotated[datetime | None, Moment(allow_none=True)]
+    voided_at: datetime | None
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -104,7 +106,7 @@ class LoggedTallyResponse(TallyResponse):
     campaign's topic list.
     """
 
-    dropped_topics: Annotated[list[str], fields.List(Text())]
+    dropped_topics: list[str]
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -115,9 +117,9 @@ class DeviceVoidRequest(VoidRequest):
     its area assignment equals `logged_by`.
     """
 
-    unit: Annotated[str, Code(required=True)]
-    logged_by: Annotated[str, ImpersonalText(high=64, required=True)]
-    reported_on: Annotated[date, Day(FIRST_DAY, required=True)]
+    unit: UnitCode
+    logged_by: Annotated[str, ImpersonalText(high=64)]
+    reported_on: Annotated[date, Day(FIRST_DAY)]
 
     def __post_init__(self) -> None:
         if self.reported_on > clock.today():
@@ -133,6 +135,6 @@ class DeviceVoidResponse:
     `conversations` counts only the reports that did not come from a visit or a tally.
     """
 
-    visits: Annotated[int, Count()]
-    tallies: Annotated[int, Count()]
-    conversations: Annotated[int, Count()]
+    visits: int
+    tallies: int
+    conversations: int

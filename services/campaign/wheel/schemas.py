@@ -1,12 +1,21 @@
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from datetime import date, datetime
 from typing import Annotated
 from uuid import UUID
 
-from marshmallow import fields
+from marshmallow.validate import Length
 
-from infra.validation.fields import Code, Count, Day, Flag, Id, Items, Moment, NewId, Text, Word
-from infra.validation.schema import UNSET, nested
+from infra.ids import new_id
+from infra.validation.fields import (
+    Count,
+    Day,
+    NewId,
+    Text,
+    UnitCode,
+    Word,
+    check_distinct,
+)
+from infra.validation.schema import UNSET
 from services.campaign.fields import FIRST_DAY, ImpersonalText
 from services.campaign.templates.models import MAX_VERSIONS
 from services.campaign.templates.schemas import MAX_LINKS, MAX_MATERIAL_LENGTH, LinkToMaterial
@@ -21,20 +30,20 @@ LEVELS = ("party", "district", "branch", "association", "club")
 class WheelPhase:
     """A named period within a yearly plan. The end date `to` is inclusive."""
 
-    name: Annotated[str, ImpersonalText(high=MAX_PHASE_LENGTH, required=True)]
-    from_on: Annotated[date, Day(FIRST_DAY, data_key="from", required=True)]
-    to_on: Annotated[date, Day(FIRST_DAY, data_key="to", required=True)]
+    name: Annotated[str, ImpersonalText(high=MAX_PHASE_LENGTH)]
+    from_on: Annotated[date, Day(FIRST_DAY, data_key="from")]
+    to_on: Annotated[date, Day(FIRST_DAY, data_key="to")]
 
 
 @dataclass(frozen=True, kw_only=True)
 class WheelRequest:
-    id: Annotated[UUID, NewId()]
-    unit: Annotated[str, Code(required=True)]
-    title: Annotated[str, ImpersonalText(required=True)]
-    starts_on: Annotated[date, Day(FIRST_DAY, required=True)]
-    ends_on: Annotated[date, Day(FIRST_DAY, required=True)]
-    phases: Annotated[list[WheelPhase], Items(nested(WheelPhase), MAX_PHASES, load_default=list)]
-    conference_id: Annotated[UUID | None, Id(load_default=None)]
+    id: NewId = field(default_factory=new_id)
+    unit: UnitCode
+    title: Annotated[str, ImpersonalText()]
+    starts_on: Annotated[date, Day(FIRST_DAY)]
+    ends_on: Annotated[date, Day(FIRST_DAY)]
+    phases: Annotated[list[WheelPhase], Length(max=MAX_PHASES)] = field(default_factory=list)
+    conference_id: UUID | None = None
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -44,20 +53,20 @@ class WheelChange:
     title: Annotated[str, ImpersonalText()] = UNSET
     starts_on: Annotated[date, Day(FIRST_DAY)] = UNSET
     ends_on: Annotated[date, Day(FIRST_DAY)] = UNSET
-    phases: Annotated[list[WheelPhase], Items(nested(WheelPhase), MAX_PHASES)] = UNSET
-    conference_id: Annotated[UUID | None, Id(allow_none=True)] = UNSET
+    phases: Annotated[list[WheelPhase], Length(max=MAX_PHASES)] = UNSET
+    conference_id: UUID | None = UNSET
 
 
 @dataclass(frozen=True, kw_only=True)
 class WheelResponse(WheelRequest):
-    previous_id: Annotated[UUID | None, Id(allow_none=True)]
-    created_at: Annotated[datetime, Moment()]
-    published_at: Annotated[datetime | None, Moment(allow_none=True)]
+    previous_id: UUID | None
+    created_at: datetime
+    published_at: datetime | None
 
 
 @dataclass(frozen=True, kw_only=True)
 class WheelQuery:
-    unit: Annotated[str | None, Code(load_default=None)]
+    unit: UnitCode | None = None
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -67,30 +76,30 @@ class PublishRequest:
 
 @dataclass(frozen=True, kw_only=True)
 class NextWheelRequest:
-    id: Annotated[UUID, NewId()]
-    title: Annotated[str, ImpersonalText(required=True)]
-    years: Annotated[int, Count(1, 4, required=True)]
-    conference_id: Annotated[UUID | None, Id(load_default=None)]
+    id: NewId = field(default_factory=new_id)
+    title: Annotated[str, ImpersonalText()]
+    years: Annotated[int, Count(1, 4)]
+    conference_id: UUID | None = None
 
 
 @dataclass(frozen=True, kw_only=True)
 class EntryRequest:
-    id: Annotated[UUID, NewId()]
-    template_id: Annotated[UUID, Id(required=True)]
-    version: Annotated[int | None, Count(1, MAX_VERSIONS, load_default=None)]
-    title: Annotated[str, ImpersonalText(required=True)]
-    phase: Annotated[str | None, Text(high=MAX_PHASE_LENGTH, load_default=None)]
-    from_on: Annotated[date, Day(FIRST_DAY, data_key="from", required=True)]
-    to_on: Annotated[date, Day(FIRST_DAY, data_key="to", required=True)]
-    units: Annotated[list[str], Items(Code(), MAX_UNITS, 1, distinct=True, required=True)]
-    unit_kind: Annotated[str | None, Word(*LEVELS, load_default=None)]
+    id: NewId = field(default_factory=new_id)
+    template_id: UUID
+    version: Annotated[int | None, Count(1, MAX_VERSIONS)] = None
+    title: Annotated[str, ImpersonalText()]
+    phase: Annotated[str | None, Text(high=MAX_PHASE_LENGTH)] = None
+    from_on: Annotated[date, Day(FIRST_DAY, data_key="from")]
+    to_on: Annotated[date, Day(FIRST_DAY, data_key="to")]
+    units: Annotated[list[UnitCode], Length(1, MAX_UNITS), check_distinct]
+    unit_kind: Annotated[str | None, Word(*LEVELS)] = None
 
 
 @dataclass(frozen=True, kw_only=True)
 class EntryResponse(EntryRequest):
-    wheel_id: Annotated[UUID, Id()]
-    created_at: Annotated[datetime, Moment()]
-    withdrawn_at: Annotated[datetime | None, Moment(allow_none=True)]
+    wheel_id: UUID
+    created_at: datetime
+    withdrawn_at: datetime | None
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -101,22 +110,22 @@ class EntryPlanned(EntryResponse):
     one of its ancestors.
     """
 
-    kind: Annotated[str | None, Text(allow_none=True)]
-    dropped: Annotated[bool, Flag()]
-    adapted_by: Annotated[str | None, Code(allow_none=True)]
-    planned: Annotated[int, Count()]
-    held: Annotated[int, Count()]
+    kind: str | None
+    dropped: bool
+    adapted_by: UnitCode | None
+    planned: int
+    held: int
 
 
 @dataclass(frozen=True, kw_only=True)
 class EntryWhole(EntryPlanned):
-    material: Annotated[str | None, Text(high=MAX_MATERIAL_LENGTH, allow_none=True)]
-    links: Annotated[list[LinkToMaterial], fields.List(nested(LinkToMaterial))]
+    material: Annotated[str | None, Text(high=MAX_MATERIAL_LENGTH)]
+    links: list[LinkToMaterial]
 
 
 @dataclass(frozen=True, kw_only=True)
 class WheelWhole(WheelResponse):
-    entries: Annotated[list[EntryPlanned], fields.List(nested(EntryPlanned))]
+    entries: list[EntryPlanned]
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -128,22 +137,20 @@ class WithdrawRequest:
 class AdaptationRequest:
     """A unit's changes to an entry. Omitted fields fall back to the entry's values."""
 
-    title: Annotated[str | None, ImpersonalText(load_default=None)]
-    material: Annotated[str | None, ImpersonalText(high=MAX_MATERIAL_LENGTH, load_default=None)]
-    links: Annotated[
-        list[LinkToMaterial] | None, Items(nested(LinkToMaterial), MAX_LINKS, load_default=None)
-    ]
-    from_on: Annotated[date | None, Day(FIRST_DAY, data_key="from", load_default=None)]
-    to_on: Annotated[date | None, Day(FIRST_DAY, data_key="to", load_default=None)]
-    dropped: Annotated[bool, Flag(load_default=False)]
+    title: Annotated[str | None, ImpersonalText()] = None
+    material: Annotated[str | None, ImpersonalText(high=MAX_MATERIAL_LENGTH)] = None
+    links: Annotated[list[LinkToMaterial] | None, Length(max=MAX_LINKS)] = None
+    from_on: Annotated[date | None, Day(FIRST_DAY, data_key="from")] = None
+    to_on: Annotated[date | None, Day(FIRST_DAY, data_key="to")] = None
+    dropped: bool = False
 
 
 @dataclass(frozen=True, kw_only=True)
 class AdaptationResponse(AdaptationRequest):
-    entry_id: Annotated[UUID, Id()]
-    unit: Annotated[str, Code()]
-    version: Annotated[int, Count()]
-    changed_at: Annotated[datetime, Moment()]
+    entry_id: UUID
+    unit: UnitCode
+    version: int
+    changed_at: datetime
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -154,17 +161,17 @@ class UnitAdoption:
     that have a held activity.
     """
 
-    unit: Annotated[str, Code()]
-    name: Annotated[str, Text()]
-    entries: Annotated[int, Count()]
-    planned: Annotated[int, Count()]
-    held: Annotated[int, Count()]
-    activities_planned: Annotated[int, Count()]
-    activities_held: Annotated[int, Count()]
-    dropped: Annotated[int, Count()]
+    unit: UnitCode
+    name: str
+    entries: int
+    planned: int
+    held: int
+    activities_planned: int
+    activities_held: int
+    dropped: int
 
 
 @dataclass(frozen=True, kw_only=True)
 class AdoptionResponse(UnitAdoption):
-    wheel_id: Annotated[UUID, Id()]
-    children: Annotated[list[UnitAdoption], fields.List(nested(UnitAdoption))]
+    wheel_id: UUID
+    children: list[UnitAdoption]

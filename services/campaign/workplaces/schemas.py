@@ -1,13 +1,13 @@
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from typing import Annotated
-from uuid import UUID
 
-from infra.validation.fields import Code, NewId
+from infra.ids import new_id
+from infra.validation.fields import NewId, UnitCode
 from services.campaign.fields import ImpersonalText
 
 
 @dataclass(frozen=True, kw_only=True)
 class WorkplaceRequest:
-    id: Annotated[UUID, NewId()]
-    unit: Annotated[str, Code(required=True)]
-    name: Annotated[str, ImpersonalText(required=True)]
+    id: NewId = field(default_factory=new_id)
+    unit: UnitCode
+    name: Annotated[str, ImpersonalText()]

@@ -1,9 +1,16 @@
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from datetime import date
 from typing import Annotated
 from uuid import UUID
 
-from infra.validation.fields import Code, Count, Day, Flag, Id, NewId, QueryFlag, Text, Word
+from infra.ids import new_id
+from infra.validation.fields import (
+    Count,
+    NewId,
+    QueryFlag,
+    UnitCode,
+    Word,
+)
 from infra.validation.query_strings import UnitPageQuery
 from infra.validation.schema import UNSET
 from infra.validation.text_fields import Label
@@ -16,17 +23,17 @@ from services.membership.personal_data.contacts import Contact
 class AssignmentRequest:
     """A new assignment. With a `task_id`, `title` defaults to the task's title."""
 
-    id: Annotated[UUID, NewId()]
-    member_id: Annotated[UUID, Id(required=True)]
-    unit: Annotated[str, Code(required=True)]
-    role: Annotated[str, Word(*ROLES, required=True)]
-    title: Annotated[str | None, Label(load_default=None, allow_none=True)]
-    sphere: Annotated[str | None, Word(*SPHERES, load_default=None, allow_none=True)]
-    area: Annotated[str | None, Label(load_default=None, allow_none=True)]
-    question: Annotated[str | None, Label(load_default=None, allow_none=True)]
-    task_id: Annotated[UUID | None, Id(load_default=None, allow_none=True)]
-    started_on: Annotated[date, Day(required=True)]
-    mandate_until: Annotated[date | None, Day(load_default=None, allow_none=True)]
+    id: NewId = field(default_factory=new_id)
+    member_id: UUID
+    unit: UnitCode
+    role: Annotated[str, Word(*ROLES)]
+    title: Annotated[str | None, Label()] = None
+    sphere: Annotated[str | None, Word(*SPHERES)] = None
+    area: Annotated[str | None, Label()] = None
+    question: Annotated[str | None, Label()] = None
+    task_id: UUID | None = None
+    started_on: date
+    mandate_until: date | None = None
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -37,10 +44,10 @@ class AssignmentResponse(AssignmentRequest):
     entered by mistake. Lists omit voided assignments.
     """
 
-    ended_on: Annotated[date | None, Day(allow_none=True)]
-    grade: Annotated[int | None, Count(allow_none=True)]
-    experience: Annotated[str | None, Text(allow_none=True)]
-    voided: Annotated[bool, Flag()]
+    ended_on: date | None
+    grade: int | None
+    experience: str | None
+    voided: bool
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -50,15 +57,15 @@ class ListedAssignment(AssignmentResponse):
 
 @dataclass(frozen=True, kw_only=True)
 class EndRequest:
-    ended_on: Annotated[date, Day(required=True)]
+    ended_on: date
 
 
 @dataclass(frozen=True, kw_only=True)
 class AssignmentEvaluationRequest:
     """An evaluation of a role. Write about the role, not about the person."""
 
-    grade: Annotated[int, Count(1, 5, required=True)]
-    experience: Annotated[str | None, Label(high=1000, load_default=None, allow_none=True)]
+    grade: Annotated[int, Count(1, 5)]
+    experience: Annotated[str | None, Label(high=1000)] = None
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -68,17 +75,17 @@ class VoidRequest:
 
 @dataclass(frozen=True, kw_only=True)
 class AssignmentsQuery(UnitPageQuery):
-    role: Annotated[str | None, Word(*ROLES, load_default=None)]
-    member_id: Annotated[UUID | None, Id(load_default=None)]
-    open: Annotated[bool | None, QueryFlag(load_default=None)]
+    role: Annotated[str | None, Word(*ROLES)] = None
+    member_id: UUID | None = None
+    open: QueryFlag | None = None
 
 
 @dataclass(frozen=True, kw_only=True)
 class VacancyResponse:
-    unit: Annotated[str, Code()]
+    unit: UnitCode
     role: Annotated[str, Word(*UNIT_KINDS_OF_ROLE)]
 
 
 @dataclass(frozen=True, kw_only=True)
 class VacanciesQuery(UnitPageQuery):
-    role: Annotated[str | None, Word(*UNIT_KINDS_OF_ROLE, load_default=None)]
+    role: Annotated[str | None, Word(*UNIT_KINDS_OF_ROLE)] = None

@@ -2,10 +2,8 @@ from dataclasses import dataclass
 from datetime import date
 from typing import Annotated
 
-from marshmallow import fields
-
 from infra.organisation.commitments import LEVEL_OF_KIND, REFORMS
-from infra.validation.fields import Code, Count, Data, Day, Flag, QueryCount, Text, Word
+from infra.validation.fields import Code, Count, Data, Day, Flag, QueryCount, Text, UnitCode, Word
 from infra.validation.query_strings import UnitQuery
 
 
@@ -13,8 +11,8 @@ from infra.validation.query_strings import UnitQuery
 class CommitmentsQuery(UnitQuery):
     """Filters for listing commitments. `year` defaults to the current year."""
 
-    year: Annotated[int | None, QueryCount(2000, 2100, load_default=None)]
-    reform: Annotated[str | None, Word(*REFORMS, load_default=None)]
+    year: Annotated[int | None, QueryCount(2000, 2100)] = None
+    reform: Annotated[str | None, Word(*REFORMS)] = None
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -30,30 +28,30 @@ class CommitmentResponse:
     child units that have the commitment.
     """
 
-    key: Annotated[str, Text()]
+    key: str
     reform: Annotated[str, Word(*REFORMS)]
-    levels: Annotated[list[str], fields.List(Word(*dict.fromkeys(LEVEL_OF_KIND.values())))]
-    yearly: Annotated[bool, Flag()]
-    undertaking: Annotated[str, Text()]
-    undertaking_sv: Annotated[str, Text()]
-    fulfilled_by: Annotated[str | None, Text(allow_none=True)]
-    fulfilled_by_sv: Annotated[str | None, Text(allow_none=True)]
-    own: Annotated[bool, Flag()]
-    fulfilled_on: Annotated[date | None, Day(allow_none=True)]
-    children: Annotated[int, Count()]
-    children_fulfilled: Annotated[int, Count()]
+    levels: list[Annotated[str, Word(*dict.fromkeys(LEVEL_OF_KIND.values()))]]
+    yearly: bool
+    undertaking: str
+    undertaking_sv: str
+    fulfilled_by: str | None
+    fulfilled_by_sv: str | None
+    own: bool
+    fulfilled_on: date | None
+    children: int
+    children_fulfilled: int
 
 
 @dataclass(frozen=True, kw_only=True)
 class FulfilmentRequest:
-    fulfilled_on: Annotated[date, Day(required=True)]
+    fulfilled_on: date
 
 
 @dataclass(frozen=True, kw_only=True)
 class FulfilmentResponse:
-    unit: Annotated[str, Code()]
-    key: Annotated[str, Text()]
-    fulfilled_on: Annotated[date, Day()]
+    unit: UnitCode
+    key: str
+    fulfilled_on: date
 
 
 class HeldData(Data):

@@ -3,9 +3,9 @@ from datetime import date
 from typing import Annotated
 from uuid import UUID
 
-from infra.validation.fields import Code, Day, Id, QueryCount, QueryFlag, Word
+from infra.validation.fields import QueryCount, QueryFlag, UnitCode, Word
 from infra.validation.query_strings import UnitPageQuery
-from infra.validation.schema import UNSET, nested
+from infra.validation.schema import UNSET
 from services.membership.fee_calls.models import ANSWERS
 from services.membership.personal_data.contacts import Contact
 from services.membership.personal_data.unions import UnionQuery
@@ -14,8 +14,8 @@ from services.membership.vocabulary.filters import WordsQuery
 
 @dataclass(frozen=True, kw_only=True)
 class FeeCallRequest:
-    called_on: Annotated[date, Day(required=True)]
-    answer: Annotated[str, Word(*ANSWERS, required=True)]
+    called_on: date
+    answer: Annotated[str, Word(*ANSWERS)]
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -25,7 +25,7 @@ class FeeCallResponse(FeeCallRequest):
     `call_again_on` is null if the member wants to leave the party.
     """
 
-    call_again_on: Annotated[date | None, Day(allow_none=True)]
+    call_again_on: date | None
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -36,8 +36,8 @@ class LapsingQuery(UnitPageQuery, WordsQuery, UnionQuery):
     call is not due yet are hidden. Members who were called today are still listed.
     """
 
-    within: Annotated[int, QueryCount(0, 366, load_default=30)]
-    to_call: Annotated[bool, QueryFlag(load_default=False)]
+    within: Annotated[int, QueryCount(0, 366)] = 30
+    to_call: QueryFlag = False
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -47,9 +47,9 @@ class LapsingResponse:
     `call` is the latest phone call about the fee, with the member's answer.
     """
 
-    id: Annotated[UUID, Id()]
-    unit: Annotated[str, Code()]
-    joined_on: Annotated[date, Day()]
-    paid_until: Annotated[date, Day()]
-    call: Annotated[FeeCallResponse | None, nested(FeeCallResponse, allow_none=True)]
+    id: UUID
+    unit: UnitCode
+    joined_on: date
+    paid_until: date
+    call: FeeCallResponse | None
     contact: Contact = UNSET

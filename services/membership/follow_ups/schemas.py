@@ -1,13 +1,12 @@
 import re
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from datetime import date
 from typing import Annotated, Any
-from uuid import UUID
 
-from marshmallow import ValidationError, fields
+from marshmallow import ValidationError
 
-from infra.validation.fields import Code, Count, Day, Flag, NewId, Text
-from infra.validation.schema import nested
+from infra.ids import new_id
+from infra.validation.fields import NewId, Text, UnitCode
 
 CONTACT_DETAILS = re.compile(
     r"@|(?:\+|(?<![\d.])0)(?:[ ()/.-]{0,3}\d){6}|(?<!\d)(?:\d{2})?\d{6}[-+ ]?\d{4}(?!\d)"
@@ -29,21 +28,21 @@ class Note(Text):
 
 @dataclass(frozen=True, kw_only=True)
 class FollowUpRequest:
-    id: Annotated[UUID, NewId()]
-    unit: Annotated[str, Code(required=True)]
-    agreed_on: Annotated[date, Day(required=True)]
-    until: Annotated[date, Day(required=True)]
-    text: Annotated[str | None, Note(high=2000, load_default=None, allow_none=True)]
+    id: NewId = field(default_factory=new_id)
+    unit: UnitCode
+    agreed_on: date
+    until: date
+    text: Annotated[str | None, Note(high=2000)] = None
 
 
 @dataclass(frozen=True, kw_only=True)
 class FollowUpResponse(FollowUpRequest):
-    ended_on: Annotated[date | None, Day(allow_none=True)]
+    ended_on: date | None
 
 
 @dataclass(frozen=True, kw_only=True)
 class FollowUpEndRequest:
-    ended_on: Annotated[date, Day(required=True)]
+    ended_on: date
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -56,12 +55,12 @@ class NeedResponse:
     `silent` is true if the unit has been inactive for more than 90 days.
     """
 
-    unit: Annotated[str, Code()]
-    name: Annotated[str, Text()]
-    need: Annotated[int, Count()]
-    vacancies: Annotated[list[str], fields.List(Text())]
-    silent: Annotated[bool, Flag()]
-    heard_on: Annotated[date | None, Day(allow_none=True)]
-    members: Annotated[int, Count()]
-    members_a_year_ago: Annotated[int, Count()]
-    follow_ups: Annotated[list[FollowUpResponse], fields.List(nested(FollowUpResponse))]
+    unit: UnitCode
+    name: str
+    need: int
+    vacancies: list[str]
+    silent: bool
+    heard_on: date | None
+    members: int
+    members_a_year_ago: int
+    follow_ups: list[FollowUpResponse]

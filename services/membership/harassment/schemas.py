@@ -1,22 +1,23 @@
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from datetime import datetime
 from typing import Annotated
 from uuid import UUID
 
-from marshmallow import fields
+from marshmallow.validate import Length
 
-from infra.validation.fields import Code, Id, Items, Moment, NewId, Text
+from infra.ids import new_id
+from infra.validation.fields import NewId, Text, UnitCode, check_distinct
 
 
 @dataclass(frozen=True, kw_only=True)
 class ContactsRequest:
-    members: Annotated[list[UUID], Items(Id(), 2, 2, distinct=True, required=True)]
+    members: Annotated[list[UUID], Length(2, 2), check_distinct]
 
 
 @dataclass(frozen=True, kw_only=True)
 class ContactsResponse:
-    unit: Annotated[str, Code()]
-    members: Annotated[list[UUID], fields.List(Id())]
+    unit: UnitCode
+    members: list[UUID]
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -26,9 +27,9 @@ class HarassmentReportRequest:
     `unit` must be the party or a district, and must have harassment contacts.
     """
 
-    id: Annotated[UUID, NewId()]
-    unit: Annotated[str, Code(required=True)]
-    text: Annotated[str, Text(high=10_000, required=True)]
+    id: NewId = field(default_factory=new_id)
+    unit: UnitCode
+    text: Annotated[str, Text(high=10_000)]
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -38,13 +39,13 @@ class ReceiptResponse:
     `members` holds the ids of the two members who can read the report.
     """
 
-    id: Annotated[UUID, Id()]
-    members: Annotated[list[UUID], fields.List(Id())]
+    id: UUID
+    members: list[UUID]
 
 
 @dataclass(frozen=True, kw_only=True)
 class HarassmentReportResponse:
-    id: Annotated[UUID, Id()]
-    unit: Annotated[str, Code()]
-    text: Annotated[str, Text()]
-    reported_at: Annotated[datetime, Moment()]
+    id: UUID
+    unit: UnitCode
+    text: str
+    reported_at: datetime

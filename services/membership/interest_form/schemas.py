@@ -1,19 +1,16 @@
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from typing import Annotated
 from uuid import UUID
 
 from marshmallow import ValidationError
 
-from infra.validation.fields import Code, Flag, Id, NewId, Text, Word
+from infra.ids import new_id
+from infra.validation.fields import NewId, Text, UnitCode, Word
 from services.membership.fields import Email, Phone
 from services.membership.prospects.models import WISHES
 
-
-class Key(Text):
-    """A random withdrawal key that the web page generates."""
-
-    def __init__(self) -> None:
-        super().__init__(22, 100, required=True)
+Key = Annotated[str, Text(22, 100)]
+"""A random withdrawal key that the web page generates."""
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -24,16 +21,16 @@ class InterestRequest:
     attend. `conversation_id` is the conversation with a volunteer that led to the request.
     """
 
-    id: Annotated[UUID, NewId()]
-    key: Annotated[str, Key()]
-    unit: Annotated[str, Code(required=True)]
-    wish: Annotated[str, Word(*WISHES, required=True)]
-    name: Annotated[str, Text(high=100, required=True)]
-    phone: Annotated[str | None, Phone(load_default=None, allow_none=True)]
-    email: Annotated[str | None, Email(load_default=None, allow_none=True)]
-    consent: Annotated[bool, Flag(required=True)]
-    activity_id: Annotated[UUID | None, Id(load_default=None, allow_none=True)]
-    conversation_id: Annotated[UUID | None, Id(load_default=None, allow_none=True)]
+    id: NewId = field(default_factory=new_id)
+    key: Key
+    unit: UnitCode
+    wish: Annotated[str, Word(*WISHES)]
+    name: Annotated[str, Text(high=100)]
+    phone: Phone | None = None
+    email: Email | None = None
+    consent: bool
+    activity_id: UUID | None = None
+    conversation_id: UUID | None = None
 
     def __post_init__(self) -> None:
         if self.phone is None and self.email is None:
@@ -44,7 +41,7 @@ class InterestRequest:
 
 @dataclass(frozen=True, kw_only=True)
 class WithdrawalRequest:
-    key: Annotated[str, Key()]
+    key: Key
 
 
 @dataclass(frozen=True, kw_only=True)

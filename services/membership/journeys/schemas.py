@@ -1,13 +1,10 @@
 from dataclasses import dataclass
 from datetime import date
-from typing import Annotated
 from uuid import UUID
 
-from marshmallow import fields
-
-from infra.validation.fields import Code, Count, Data, Day, Id, Text
+from infra.validation.fields import Code, Count, Data, Day, Id, Text, UnitCode
 from infra.validation.query_strings import UnitPageQuery
-from infra.validation.schema import UNSET, nested
+from infra.validation.schema import UNSET
 from services.membership.assignments.schemas import VacancyResponse
 from services.membership.personal_data.contacts import Contact
 from services.membership.personal_data.unions import UnionQuery
@@ -40,25 +37,25 @@ class AttendedData(Data):
 class Step:
     """One training step. `due_on` is the deadline for offering the training."""
 
-    due_on: Annotated[date | None, Day(allow_none=True)]
-    offered_on: Annotated[date | None, Day(allow_none=True)]
-    completed_on: Annotated[date | None, Day(allow_none=True)]
+    due_on: date | None
+    offered_on: date | None
+    completed_on: date | None
 
 
 @dataclass(frozen=True, kw_only=True)
 class Steps:
-    introduction: Annotated[Step | None, nested(Step, allow_none=True)]
-    education: Annotated[Step | None, nested(Step, allow_none=True)]
-    first_activity_on: Annotated[date | None, Day(allow_none=True)]
+    introduction: Step | None
+    education: Step | None
+    first_activity_on: date | None
 
 
 @dataclass(frozen=True, kw_only=True)
 class JourneyResponse(Steps):
-    member_id: Annotated[UUID, Id()]
-    unit: Annotated[str, Code()]
-    asked_on: Annotated[date | None, Day(allow_none=True)]
-    joined_on: Annotated[date, Day()]
-    first_task_on: Annotated[date | None, Day(allow_none=True)]
+    member_id: UUID
+    unit: UnitCode
+    asked_on: date | None
+    joined_on: date
+    first_task_on: date | None
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -70,10 +67,10 @@ class WelcomeQuery(UnitPageQuery, WordsQuery, UnionQuery):
 class Newcomer(Steps):
     """A new member. `due_on` is the next deadline for offering them training."""
 
-    member_id: Annotated[UUID, Id()]
-    unit: Annotated[str, Code()]
-    joined_on: Annotated[date, Day()]
-    due_on: Annotated[date | None, Day(allow_none=True)]
+    member_id: UUID
+    unit: UnitCode
+    joined_on: date
+    due_on: date | None
     contact: Contact = UNSET
 
 
@@ -81,7 +78,7 @@ class Newcomer(Steps):
 class WelcomeResponse:
     """A page of new members. Every page includes all vacancies and available mentors."""
 
-    items: Annotated[list[Newcomer], fields.List(nested(Newcomer))]
-    next: Annotated[str | None, Text(allow_none=True)]
-    vacancies: Annotated[list[VacancyResponse], fields.List(nested(VacancyResponse))]
-    mentor_ids: Annotated[list[UUID], fields.List(Id())]
+    items: list[Newcomer]
+    next: str | None
+    vacancies: list[VacancyResponse]
+    mentor_ids: list[UUID]

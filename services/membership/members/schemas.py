@@ -1,15 +1,27 @@
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from datetime import date, datetime
 from typing import Annotated
 from uuid import UUID
 
-from marshmallow import ValidationError, fields, missing
+from marshmallow import ValidationError
 
-from infra.validation.fields import Code, Count, Day, Flag, Id, Moment, Text, Word, check_distinct
+from infra.validation.fields import (
+    Count,
+    Text,
+    UnitCode,
+    Word,
+    check_distinct,
+)
 from infra.validation.query_strings import UnitPageQuery
-from infra.validation.schema import UNSET, nested, provided_fields
+from infra.validation.schema import UNSET, provided_fields
 from services.membership.checks import SIDE_ORGANISATIONS
-from services.membership.fields import CONSENT_PERIOD, Email, PersonalNumber, Phone, text_list
+from services.membership.fields import (
+    CONSENT_PERIOD,
+    Email,
+    PersonalNumber,
+    Phone,
+    VocabularyWords,
+)
 from services.membership.members.events import LEAVE_REASONS, SOURCES
 from services.membership.members.models import STATUSES
 from services.membership.personal_data.unions import UnionQuery
@@ -23,47 +35,46 @@ def check_any_field(changes: object) -> None:
 
 @dataclass(frozen=True, kw_only=True)
 class UnionRequest:
-    organisation: Annotated[str, Text(required=True)]
-    official: Annotated[bool, Flag(load_default=False)]
-    consent_at: Annotated[datetime, Moment(required=True, validate=CONSENT_PERIOD)]
+    organisation: str
+    official: bool = False
+    consent_at: Annotated[datetime, CONSENT_PERIOD]
 
 
 @dataclass(frozen=True, kw_only=True)
 class UnionResponse:
-    organisation: Annotated[str, Text()]
-    official: Annotated[bool, Flag()]
-    consent_at: Annotated[datetime, Moment()]
+    organisation: str
+    official: bool
+    consent_at: datetime
 
 
 @dataclass(frozen=True, kw_only=True)
 class MemberRequest:
     # If omitted, the id is derived from the whole request or is random. See `joins._assign_ids`.
-    id: Annotated[UUID | None, Id(load_default=None)]
-    unit: Annotated[str, Code(required=True)]
-    joined_on: Annotated[date, Day(required=True)]
-    source: Annotated[str, Word(*SOURCES, required=True)]
-    prospect_id: Annotated[UUID | None, Id(load_default=None, allow_none=True)]
-    recruited_by: Annotated[str | None, Text(high=64, load_default=None, allow_none=True)]
-    name: Annotated[str, Text(required=True)]
-    email: Annotated[str | None, Email(load_default=None, allow_none=True)]
-    phone: Annotated[str | None, Phone(load_default=None, allow_none=True)]
-    personal_number: Annotated[str | None, PersonalNumber(load_default=None, allow_none=True)]
-    birth_date: Annotated[date | None, Day(date(1900, 1, 1), load_default=None, allow_none=True)]
-    union: Annotated[UnionRequest | None, nested(UnionRequest, load_default=None, allow_none=True)]
-    interests: Annotated[list[str], text_list()]
-    competences: Annotated[list[str], text_list()]
-    affiliations: Annotated[
-        list[str],
-        fields.List(Word(*SIDE_ORGANISATIONS), load_default=list, validate=check_distinct),
-    ]
-    paid_until: Annotated[date | None, Day(load_default=None, allow_none=True)]
+    id: UUID | None = None
+    unit: UnitCode
+    joined_on: date
+    source: Annotated[str, Word(*SOURCES)]
+    prospect_id: UUID | None = None
+    recruited_by: Annotated[str | None, Text(high=64)] = None
+    name: str
+    email: Email | None = None
+    phone: Phone | None = None
+    personal_number: PersonalNumber | None = None
+    birth_date: date | None = None
+    union: UnionRequest | None = None
+    interests: VocabularyWords = field(default_factory=list)
+    competences: VocabularyWords = field(default_factory=list)
+    affiliations: Annotated[list[Annotated[str, Word(*SIDE_ORGANISATIONS)]], check_distinct] = (
+        field(default_factory=list)
+    )
+    paid_until: date | None = None
     # The member's number in another register.
-    member_number: Annotated[str | None, Text(high=40, load_default=None, allow_none=True)]
+    member_number: Annotated[str | None, Text(high=40)] = None
     # Set only when importing a former member. Such members are left out of the statistics.
-    left_on: Annotated[date | None, Day(load_default=None, allow_none=True)]
-    reason: Annotated[str | None, Word(*LEAVE_REASONS, load_default=None, allow_none=True)]
+    left_on: date | None = None
+    reason: Annotated[str | None, Word(*LEAVE_REASONS)] = None
     # Marks a protected identity, which only the member's own unit can see.
-    protected: Annotated[bool, Flag(load_default=False)]
+    protected: bool = False
 
     def __post_init__(self) -> None:
         if (self.left_on is None) != (self.reason is None):
@@ -75,26 +86,26 @@ class MemberRequest:
 class MemberResponse:
     """A member without personal data."""
 
-    id: Annotated[UUID, Id()]
-    unit: Annotated[str, Code()]
+    id: UUID
+    unit: UnitCode
     status: Annotated[str, Word(*STATUSES)]
-    joined_on: Annotated[date, Day()]
+    joined_on: date
     source: Annotated[str, Word(*SOURCES)]
-    prospect_id: Annotated[UUID | None, Id(allow_none=True)]
-    recruited_by: Annotated[str | None, Text(allow_none=True)]
-    left_on: Annotated[date | None, Day(allow_none=True)]
-    reason: Annotated[str | None, Word(*LEAVE_REASONS, allow_none=True)]
-    previous_left_on: Annotated[date | None, Day(allow_none=True)]
-    paid_until: Annotated[date | None, Day(allow_none=True)]
-    interests: Annotated[list[str], fields.List(Text(high=50))]
-    competences: Annotated[list[str], fields.List(Text(high=50))]
-    merged_into: Annotated[UUID | None, Id(allow_none=True)]
+    prospect_id: UUID | None
+    recruited_by: str | None
+    left_on: date | None
+    reason: Annotated[str | None, Word(*LEAVE_REASONS)]
+    previous_left_on: date | None
+    paid_until: date | None
+    interests: list[Annotated[str, Text(high=50)]]
+    competences: list[Annotated[str, Text(high=50)]]
+    merged_into: UUID | None
 
 
 @dataclass(frozen=True, kw_only=True)
 class LeaveRequest:
-    left_on: Annotated[date, Day(required=True)]
-    reason: Annotated[str, Word(*LEAVE_REASONS, required=True)]
+    left_on: date
+    reason: Annotated[str, Word(*LEAVE_REASONS)]
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -104,20 +115,20 @@ class VoidLeaveRequest:
     `left_on` must match the stored date on which the member left.
     """
 
-    left_on: Annotated[date, Day(required=True)]
+    left_on: date
 
 
 @dataclass(frozen=True, kw_only=True)
 class EndedResponse:
     """An assignment or mentorship that could not be reopened, with the reason."""
 
-    id: Annotated[UUID, Id()]
-    reason: Annotated[str, Text()]
+    id: UUID
+    reason: str
 
 
 @dataclass(frozen=True, kw_only=True)
 class RestoredMemberResponse(MemberResponse):
-    not_restored: Annotated[list[EndedResponse], fields.List(nested(EndedResponse))]
+    not_restored: list[EndedResponse]
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -127,10 +138,10 @@ class CorrectionRequest:
     `unit` is the unit that the member joined.
     """
 
-    unit: Annotated[str, Code()] = UNSET
-    joined_on: Annotated[date, Day()] = UNSET
+    unit: UnitCode = UNSET
+    joined_on: date = UNSET
     source: Annotated[str, Word(*SOURCES)] = UNSET
-    left_on: Annotated[date, Day()] = UNSET
+    left_on: date = UNSET
     reason: Annotated[str, Word(*LEAVE_REASONS)] = UNSET
 
     def __post_init__(self) -> None:
@@ -139,41 +150,39 @@ class CorrectionRequest:
 
 @dataclass(frozen=True, kw_only=True)
 class TransferRequest:
-    unit: Annotated[str, Code(required=True)]
-    on: Annotated[date, Day(required=True)]
+    unit: UnitCode
+    on: date
 
 
 @dataclass(frozen=True, kw_only=True)
 class MembersQuery(UnitPageQuery, WordsQuery, UnionQuery):
-    status: Annotated[str | None, Word(*STATUSES, load_default=None)]
+    status: Annotated[str | None, Word(*STATUSES)] = None
 
 
 @dataclass(frozen=True, kw_only=True)
 class RejoinRequest:
-    unit: Annotated[str, Code(required=True)]
-    joined_on: Annotated[date, Day(required=True)]
-    source: Annotated[str, Word(*SOURCES, required=True)]
+    unit: UnitCode
+    joined_on: date
+    source: Annotated[str, Word(*SOURCES)]
 
 
 @dataclass(frozen=True, kw_only=True)
 class MemberPatch:
     """Changes to a member. Null removes a value, and omitted fields stay unchanged."""
 
-    name: Annotated[str, Text()] = UNSET
-    email: Annotated[str | None, Email(allow_none=True)] = UNSET
-    phone: Annotated[str | None, Phone(allow_none=True)] = UNSET
-    personal_number: Annotated[str | None, PersonalNumber(allow_none=True)] = UNSET
-    birth_date: Annotated[date | None, Day(date(1900, 1, 1), allow_none=True)] = UNSET
-    union: Annotated[UnionRequest | None, nested(UnionRequest, allow_none=True)] = UNSET
-    affiliations: Annotated[
-        list[str], fields.List(Word(*SIDE_ORGANISATIONS), validate=check_distinct)
-    ] = UNSET
-    interests: Annotated[list[str], text_list(load_default=missing)] = UNSET
-    competences: Annotated[list[str], text_list(load_default=missing)] = UNSET
-    recruited_by: Annotated[str | None, Text(high=64, allow_none=True)] = UNSET
-    paid_until: Annotated[date | None, Day(allow_none=True)] = UNSET
-    member_number: Annotated[str | None, Text(high=40, allow_none=True)] = UNSET
-    protected: Annotated[bool, Flag()] = UNSET
+    name: str = UNSET
+    email: Email | None = UNSET
+    phone: Phone | None = UNSET
+    personal_number: PersonalNumber | None = UNSET
+    birth_date: date | None = UNSET
+    union: UnionRequest | None = UNSET
+    affiliations: Annotated[list[Annotated[str, Word(*SIDE_ORGANISATIONS)]], check_distinct] = UNSET
+    interests: VocabularyWords = UNSET
+    competences: VocabularyWords = UNSET
+    recruited_by: Annotated[str | None, Text(high=64)] = UNSET
+    paid_until: date | None = UNSET
+    member_number: Annotated[str | None, Text(high=40)] = UNSET
+    protected: bool = UNSET
 
     def __post_init__(self) -> None:
         check_any_field(self)
@@ -183,11 +192,11 @@ class MemberPatch:
 class CohortResponse:
     """Memberships that began in one period, and how many ended within a year."""
 
-    year: Annotated[int, Count()]
-    joined: Annotated[int, Count()]
-    left: Annotated[int, Count()]
-    share: Annotated[float | None, fields.Float(allow_none=True)]
-    complete: Annotated[bool, Flag()]
+    year: int
+    joined: int
+    left: int
+    share: float | None
+    complete: bool
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -197,31 +206,29 @@ class QuarterResponse(CohortResponse):
 
 @dataclass(frozen=True, kw_only=True)
 class YearResponse(CohortResponse):
-    quarters: Annotated[list[QuarterResponse], fields.List(nested(QuarterResponse))]
+    quarters: list[QuarterResponse]
 
 
 @dataclass(frozen=True, kw_only=True)
 class RetentionResponse:
-    unit: Annotated[str, Code()]
-    items: Annotated[list[YearResponse], fields.List(nested(YearResponse))]
-    next: Annotated[str | None, Text(allow_none=True)]
+    unit: UnitCode
+    items: list[YearResponse]
+    next: str | None
 
 
 @dataclass(frozen=True, kw_only=True)
 class PersonalResponse:
     """A member's personal data. After erasure, all fields except `protected` are null."""
 
-    name: Annotated[str | None, Text(allow_none=True)]
-    email: Annotated[str | None, Text(allow_none=True)]
-    phone: Annotated[str | None, Text(allow_none=True)]
-    personal_number: Annotated[str | None, Text(allow_none=True)]
-    birth_date: Annotated[date | None, Day(allow_none=True)]
-    union: Annotated[UnionResponse | None, nested(UnionResponse, allow_none=True)]
-    affiliations: Annotated[
-        list[str] | None, fields.List(Word(*SIDE_ORGANISATIONS), allow_none=True)
-    ]
-    member_number: Annotated[str | None, Text(allow_none=True)]
-    protected: Annotated[bool, Flag()]
+    name: str | None
+    email: str | None
+    phone: str | None
+    personal_number: str | None
+    birth_date: date | None
+    union: UnionResponse | None
+    affiliations: list[Annotated[str, Word(*SIDE_ORGANISATIONS)]] | None
+    member_number: str | None
+    protected: bool
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -231,4 +238,4 @@ class ShownMemberResponse(MemberResponse):
     `personal` requires the `X-Purpose` header and the `membership:personal` scope.
     """
 
-    personal: Annotated[PersonalResponse, nested(PersonalResponse)]
+    personal: PersonalResponse

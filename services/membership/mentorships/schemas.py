@@ -1,29 +1,29 @@
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from datetime import date
-from typing import Annotated
 from uuid import UUID
 
-from infra.validation.fields import Code, Day, Id, NewId, QueryFlag
+from infra.ids import new_id
+from infra.validation.fields import NewId, QueryFlag, UnitCode
 from infra.validation.query_strings import UnitPageQuery
 
 
 @dataclass(frozen=True, kw_only=True)
 class MentorshipRequest:
-    id: Annotated[UUID, NewId()]
-    mentor_id: Annotated[UUID, Id(required=True)]
-    mentee_id: Annotated[UUID, Id(required=True)]
-    unit: Annotated[str, Code(required=True)]
-    started_on: Annotated[date, Day(required=True)]
+    id: NewId = field(default_factory=new_id)
+    mentor_id: UUID
+    mentee_id: UUID
+    unit: UnitCode
+    started_on: date
 
 
 @dataclass(frozen=True, kw_only=True)
 class MentorshipResponse(MentorshipRequest):
-    ended_on: Annotated[date | None, Day(allow_none=True)]
+    ended_on: date | None
 
 
 @dataclass(frozen=True, kw_only=True)
 class MentorshipsQuery(UnitPageQuery):
     """Filters for listing mentorships. `member_id` matches the mentor or the mentee."""
 
-    member_id: Annotated[UUID | None, Id(load_default=None)]
-    open: Annotated[bool | None, QueryFlag(load_default=None)]
+    member_id: UUID | None = None
+    open: QueryFlag | None = None

@@ -1,12 +1,12 @@
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from datetime import date
-from typing import Annotated, Any
+from typing import Annotated
 from uuid import UUID
 
 from marshmallow import ValidationError
 
-from infra.validation.fields import Count, Day, Flag, Id, NewId, Text
-from infra.validation.schema import ListOf
+from infra.ids import new_id
+from infra.validation.fields import Count, NewId, Text
 
 MAX_DRAW_SIZE = 10_000
 """The maximum size of one random sample.
@@ -17,52 +17,49 @@ The limit keeps sampling from blocking other requests for long.
 MAX_SAMPLE = 10_000_000
 
 
-class Grade(Count):
-    """A grade from 1 (not at all) to 5 (very much)."""
-
-    def __init__(self, **kwargs: Any) -> None:
-        super().__init__(1, 5, **kwargs)
+Grade = Annotated[int, Count(1, 5)]
+"""A grade from 1 (not at all) to 5 (very much)."""
 
 
 @dataclass(frozen=True, kw_only=True)
 class WaveRequest:
     """A new panel wave. `sample` limits the number of invitations, and null means no limit."""
 
-    id: Annotated[UUID, NewId()]
-    name: Annotated[str, Text(required=True)]
-    opens_on: Annotated[date, Day(required=True)]
-    closes_on: Annotated[date, Day(required=True)]
-    sample: Annotated[int | None, Count(1, MAX_SAMPLE, load_default=None, allow_none=True)]
+    id: NewId = field(default_factory=new_id)
+    name: str
+    opens_on: date
+    closes_on: date
+    sample: Annotated[int | None, Count(1, MAX_SAMPLE)] = None
 
 
 @dataclass(frozen=True, kw_only=True)
 class WaveResponse(WaveRequest):
-    closed_on: Annotated[date | None, Day(allow_none=True)]
-    invited: Annotated[int, Count()]
-    answered: Annotated[int, Count()]
+    closed_on: date | None
+    invited: int
+    answered: int
 
 
 @dataclass(frozen=True, kw_only=True)
 class InvitationsRequest:
     """A request to invite a random sample. The same seed selects the same members."""
 
-    seed: Annotated[int, Count(required=True)]
-    size: Annotated[int, Count(1, MAX_DRAW_SIZE, required=True)]
+    seed: int
+    size: Annotated[int, Count(1, MAX_DRAW_SIZE)]
 
 
 @dataclass(frozen=True, kw_only=True)
 class InvitedResponse:
-    member_id: Annotated[UUID, Id()]
-    token: Annotated[str, Text()]
+    member_id: UUID
+    token: str
 
 
 @dataclass(frozen=True, kw_only=True)
 class InvitationsResponse(InvitationsRequest):
     """The invited sample. Only the first response includes the invitation tokens."""
 
-    wave_id: Annotated[UUID, Id()]
-    invited: Annotated[int, Count()]
-    invitations: Annotated[list[InvitedResponse], ListOf(InvitedResponse)]
+    wave_id: UUID
+    invited: int
+    invitations: list[InvitedResponse]
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -74,13 +71,13 @@ class CloseRequest:
 class PanelRequest:
     """An anonymous panel answer, authorised by its invitation token."""
 
-    token: Annotated[str, Text(high=100, required=True)]
-    participated: Annotated[bool, Flag(required=True)]
-    rewarding: Annotated[int | None, Grade(load_default=None, allow_none=True)]
-    voice_matters: Annotated[int, Grade(required=True)]
-    influence_local: Annotated[int, Grade(required=True)]
-    influence_regional: Annotated[int, Grade(required=True)]
-    influence_national: Annotated[int, Grade(required=True)]
+    token: Annotated[str, Text(high=100)]
+    participated: bool
+    rewarding: Grade | None = None
+    voice_matters: Grade
+    influence_local: Grade
+    influence_regional: Grade
+    influence_national: Grade
 
     def __post_init__(self) -> None:
         if self.rewarding is not None and not self.participated:
@@ -89,4 +86,4 @@ class PanelRequest:
 
 @dataclass(frozen=True, kw_only=True)
 class PanelTaken:
-    taken: Annotated[bool, Flag()]
+    taken: bool

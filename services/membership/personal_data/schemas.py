@@ -1,6 +1,6 @@
 import re
 from dataclasses import dataclass
-from typing import Annotated, Any
+from typing import Annotated
 
 from marshmallow import ValidationError
 
@@ -14,25 +14,27 @@ def check_no_contact_details(text: str) -> None:
         raise ValidationError("Leave out e-mail addresses and numbers of six digits or more.")
 
 
-class Purpose(Text):
-    """The caller's reason for reading personal data.
+Purpose = Annotated[
+    str,
+    Text(
+        data_key="X-Purpose",
+        metadata={"description": "Why you read personal data. It is stored in the access log."},
+    ),
+    check_no_contact_details,
+]
+"""The caller's reason for reading personal data.
 
-    The reason is stored in the access log, so it must not contain personal data itself.
-    """
-
-    def __init__(self, **kwargs: Any) -> None:
-        about = "Why you read personal data. It is stored in the access log."
-        super().__init__(data_key="X-Purpose", metadata={"description": about}, **kwargs)
-        self.validators.append(check_no_contact_details)
+The reason is stored in the access log, so it must not contain personal data itself.
+"""
 
 
 @dataclass(frozen=True, kw_only=True)
 class OptionalPurpose:
     """The optional `X-Purpose` header. If it is sent, the response includes personal data."""
 
-    purpose: Annotated[str | None, Purpose(load_default=None)]
+    purpose: Purpose | None = None
 
 
 @dataclass(frozen=True, kw_only=True)
 class RequiredPurpose:
-    purpose: Annotated[str, Purpose(required=True)]
+    purpose: Purpose

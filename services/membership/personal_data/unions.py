@@ -2,11 +2,11 @@
 
 from collections.abc import Callable, Mapping
 from dataclasses import dataclass, replace
-from typing import Annotated, Any, TypeVar
+from typing import Any, TypeVar
 
 from infra.database.paging import Page
 from infra.errors import invalid
-from infra.validation.fields import QueryFlag, Text
+from infra.validation.fields import QueryFlag
 from infra.validation.query_strings import Paging
 from services.membership.personal_data.scopes import CONTACTS_SCOPE, PERSONAL_SCOPE
 from services.membership.personal_data.vault import Vault
@@ -22,8 +22,8 @@ class UnionQuery(Paging):
     limit.
     """
 
-    union: Annotated[str | None, Text(load_default=None)]
-    union_official: Annotated[bool | None, QueryFlag(load_default=None)]
+    union: str | None = None
+    union_official: QueryFlag | None = None
 
     @property
     def filters_by_union(self) -> bool:

@@ -4,14 +4,12 @@ from datetime import datetime
 from typing import Annotated
 from uuid import UUID
 
-from marshmallow import fields
-
-from infra.validation.fields import Id, Moment, Text, Word
+from infra.validation.fields import Word
 from infra.validation.query_strings import Paging
 from services.membership.personal_data.access_log import ACCESS_KINDS
 from services.membership.privacy.export import EXPORTS
 
-ExportedRows = Annotated[list[Mapping[str, object]], fields.List(fields.Dict())]
+ExportedRows = list[Mapping[str, object]]
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -22,10 +20,10 @@ class AccessResponse:
     merged into another member.
     """
 
-    member_id: Annotated[UUID, Id()]
-    at: Annotated[datetime, Moment()]
-    who: Annotated[str, Text()]
-    purpose: Annotated[str, Text()]
+    member_id: UUID
+    at: datetime
+    who: str
+    purpose: str
     what: Annotated[str, Word(*ACCESS_KINDS)]
 
 
@@ -42,7 +40,7 @@ class EraseRequest:
 ExportResponse = make_dataclass(
     "ExportResponse",
     [
-        ("member", Annotated[Mapping[str, object], fields.Dict()]),
+        ("member", Mapping[str, object]),
         *((name, ExportedRows) for name in ("merged", *EXPORTS)),
     ],
 )

@@ -1,14 +1,13 @@
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from datetime import date, datetime
 from typing import Annotated
 from uuid import UUID
 
-from marshmallow import fields
-
-from infra.validation.fields import Code, Count, Day, Id, Moment, NewId, Text, Word
+from infra.ids import new_id
+from infra.validation.fields import Count, NewId, Text, UnitCode, Word
 from infra.validation.query_strings import DaysQuery, UnitPageQuery, UnitQuery
-from infra.validation.schema import UNSET, nested
-from services.membership.fields import CONSENT_PERIOD, Email, Phone, text_list
+from infra.validation.schema import UNSET
+from services.membership.fields import CONSENT_PERIOD, Email, Phone, VocabularyWords
 from services.membership.members.events import SOURCES
 from services.membership.members.schemas import UnionRequest, UnionResponse
 from services.membership.personal_data.contacts import Contact
@@ -19,8 +18,8 @@ from services.membership.vocabulary.filters import InterestQuery
 
 @dataclass(frozen=True, kw_only=True)
 class BirthYearRequest:
-    year: Annotated[int, Count(1900, 2100, required=True)]
-    consent_at: Annotated[datetime, Moment(required=True, validate=CONSENT_PERIOD)]
+    year: Annotated[int, Count(1900, 2100)]
+    consent_at: Annotated[datetime, CONSENT_PERIOD]
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -30,20 +29,18 @@ class ProspectRequest:
     `consent_at` is the time of consent. Contact details are optional.
     """
 
-    id: Annotated[UUID, NewId()]
-    unit: Annotated[str, Code(required=True)]
-    consent_at: Annotated[datetime, Moment(required=True, validate=CONSENT_PERIOD)]
-    source: Annotated[str, Word(*SOURCES, required=True)]
-    interests: Annotated[list[str], text_list()]
-    conversation_id: Annotated[UUID | None, Id(load_default=None, allow_none=True)]
-    activity_id: Annotated[UUID | None, Id(load_default=None, allow_none=True)]
-    name: Annotated[str | None, Text(load_default=None, allow_none=True)]
-    email: Annotated[str | None, Email(load_default=None, allow_none=True)]
-    phone: Annotated[str | None, Phone(load_default=None, allow_none=True)]
-    union: Annotated[UnionRequest | None, nested(UnionRequest, load_default=None, allow_none=True)]
-    birth_year: Annotated[
-        BirthYearRequest | None, nested(BirthYearRequest, load_default=None, allow_none=True)
-    ]
+    id: NewId = field(default_factory=new_id)
+    unit: UnitCode
+    consent_at: Annotated[datetime, CONSENT_PERIOD]
+    source: Annotated[str, Word(*SOURCES)]
+    interests: VocabularyWords = field(default_factory=list)
+    conversation_id: UUID | None = None
+    activity_id: UUID | None = None
+    name: str | None = None
+    email: Email | None = None
+    phone: Phone | None = None
+    union: UnionRequest | None = None
+    birth_year: BirthYearRequest | None = None
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -54,22 +51,22 @@ class ProspectResponse:
     expressed on the public form: `know_more`, `come` or `join`, in rising order.
     """
 
-    id: Annotated[UUID, Id()]
-    unit: Annotated[str, Code()]
+    id: UUID
+    unit: UnitCode
     status: Annotated[str, Word(*STATUSES)]
     source: Annotated[str, Word(*SOURCES)]
-    consent_at: Annotated[datetime, Moment()]
-    registered_on: Annotated[date, Day()]
-    interests: Annotated[list[str], fields.List(Text())]
-    conversation_id: Annotated[UUID | None, Id(allow_none=True)]
-    activity_id: Annotated[UUID | None, Id(allow_none=True)]
-    asks: Annotated[int, Count()]
-    asked_on: Annotated[date | None, Day(allow_none=True)]
-    last_asked_on: Annotated[date | None, Day(allow_none=True)]
-    answer: Annotated[str | None, Word(*ANSWERS, allow_none=True)]
-    declined_on: Annotated[date | None, Day(allow_none=True)]
-    joined_on: Annotated[date | None, Day(allow_none=True)]
-    wish: Annotated[str | None, Word(*WISHES, allow_none=True)]
+    consent_at: datetime
+    registered_on: date
+    interests: list[str]
+    conversation_id: UUID | None
+    activity_id: UUID | None
+    asks: int
+    asked_on: date | None
+    last_asked_on: date | None
+    answer: Annotated[str | None, Word(*ANSWERS)]
+    declined_on: date | None
+    joined_on: date | None
+    wish: Annotated[str | None, Word(*WISHES)]
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -77,8 +74,8 @@ class Wish:
     """A choice that a person made on the public page, and the day it was last submitted."""
 
     wish: Annotated[str, Word(*WISHES)]
-    activity_id: Annotated[UUID | None, Id(allow_none=True)]
-    sent_on: Annotated[date, Day()]
+    activity_id: UUID | None
+    sent_on: date
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -88,23 +85,23 @@ class ListedProspect(ProspectResponse):
     `wishes` lists all choices they made on the public page, with `join` first.
     """
 
-    wishes: Annotated[list[Wish], fields.List(nested(Wish))]
+    wishes: list[Wish]
     contact: Contact = UNSET
 
 
 @dataclass(frozen=True, kw_only=True)
 class BirthYearResponse:
-    year: Annotated[int, Count()]
-    consent_at: Annotated[datetime, Moment()]
+    year: int
+    consent_at: datetime
 
 
 @dataclass(frozen=True, kw_only=True)
 class ProspectPersonResponse:
-    name: Annotated[str | None, Text(allow_none=True)]
-    email: Annotated[str | None, Text(allow_none=True)]
-    phone: Annotated[str | None, Text(allow_none=True)]
-    union: Annotated[UnionResponse | None, nested(UnionResponse, allow_none=True)]
-    birth_year: Annotated[BirthYearResponse | None, nested(BirthYearResponse, allow_none=True)]
+    name: str | None
+    email: str | None
+    phone: str | None
+    union: UnionResponse | None
+    birth_year: BirthYearResponse | None
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -114,7 +111,7 @@ class ShownProspectResponse(ProspectResponse):
     `personal` requires the `X-Purpose` header and the `membership:personal` scope.
     """
 
-    personal: Annotated[ProspectPersonResponse, nested(ProspectPersonResponse)]
+    personal: ProspectPersonResponse
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -124,8 +121,8 @@ class ProspectsQuery(UnitPageQuery, InterestQuery, UnionQuery):
     Without `status`, the list contains the prospects who have neither joined nor declined.
     """
 
-    status: Annotated[str | None, Word(*STATUSES, load_default=None)]
-    source: Annotated[str | None, Word(*SOURCES, load_default=None)]
+    status: Annotated[str | None, Word(*STATUSES)] = None
+    source: Annotated[str | None, Word(*SOURCES)] = None
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -135,24 +132,24 @@ class AskRequest:
     `by` is an opaque reference to the person who asked.
     """
 
-    id: Annotated[UUID, NewId()]
-    asked_on: Annotated[date, Day(required=True)]
-    by: Annotated[str, Text(high=64, required=True)]
-    answer: Annotated[str | None, Word(*ANSWERS, load_default=None, allow_none=True)]
+    id: NewId = field(default_factory=new_id)
+    asked_on: date
+    by: Annotated[str, Text(high=64)]
+    answer: Annotated[str | None, Word(*ANSWERS)] = None
 
 
 @dataclass(frozen=True, kw_only=True)
 class AskResponse:
-    id: Annotated[UUID, Id()]
-    prospect_id: Annotated[UUID, Id()]
-    asked_on: Annotated[date, Day()]
-    by: Annotated[str, Text()]
-    answer: Annotated[str | None, Word(*ANSWERS, allow_none=True)]
+    id: UUID
+    prospect_id: UUID
+    asked_on: date
+    by: str
+    answer: Annotated[str | None, Word(*ANSWERS)]
 
 
 @dataclass(frozen=True, kw_only=True)
 class DeclineRequest:
-    declined_on: Annotated[date, Day(required=True)]
+    declined_on: date
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -165,32 +162,32 @@ class FunnelSource:
     """Funnel counts for one source. `days_to_ask` and `days_to_join` are medians."""
 
     source: Annotated[str, Word(*SOURCES)]
-    prospects: Annotated[int, Count()]
-    asked: Annotated[int, Count()]
-    joined: Annotated[int, Count()]
-    declined: Annotated[int, Count()]
-    days_to_ask: Annotated[float | None, fields.Float(allow_none=True)]
-    days_to_join: Annotated[float | None, fields.Float(allow_none=True)]
+    prospects: int
+    asked: int
+    joined: int
+    declined: int
+    days_to_ask: float | None
+    days_to_join: float | None
 
 
 @dataclass(frozen=True, kw_only=True)
 class FunnelRemainder:
     """Funnel counts for a group of prospects. `askers` is the number of distinct recruiters."""
 
-    prospects: Annotated[int, Count()]
-    asked: Annotated[int, Count()]
-    joined: Annotated[int, Count()]
-    declined: Annotated[int, Count()]
-    not_yet_asked: Annotated[int, Count()]
-    askers: Annotated[int, Count()]
+    prospects: int
+    asked: int
+    joined: int
+    declined: int
+    not_yet_asked: int
+    askers: int
 
 
 @dataclass(frozen=True, kw_only=True)
 class FunnelChild(FunnelRemainder):
     """Funnel counts for one child unit, including its sub-units."""
 
-    unit: Annotated[str, Code()]
-    name: Annotated[str, Text()]
+    unit: UnitCode
+    name: str
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -200,7 +197,7 @@ class FunnelResponse:
     `remainder` counts the prospects that belong to no child unit.
     """
 
-    unit: Annotated[str, Code()]
-    sources: Annotated[list[FunnelSource], fields.List(nested(FunnelSource))]
-    children: Annotated[list[FunnelChild], fields.List(nested(FunnelChild))]
-    remainder: Annotated[FunnelRemainder, nested(FunnelRemainder)]
+    unit: UnitCode
+    sources: list[FunnelSource]
+    children: list[FunnelChild]
+    remainder: FunnelRemainder

@@ -1,7 +1,7 @@
 from collections.abc import Sequence
 from dataclasses import dataclass, replace
 from functools import partial
-from typing import Annotated, Any
+from typing import Any
 
 from sqlalchemy.orm import Session
 
@@ -11,7 +11,6 @@ from infra.http import route
 from infra.http.batch import Batch, LoadedItems, store_items
 from infra.ids import new_id
 from infra.validation.batch_results import BatchResponse
-from infra.validation.fields import Flag
 from services.membership.lifecycle.joins import JOINING, join_all
 from services.membership.members.identity_indexes import Duplicate
 from services.membership.members.member_view import PersonalDataRoutesBase
@@ -37,9 +36,9 @@ class MembersBatch(Batch):
     With `dry_run`, nothing is stored, and the response shows what would happen.
     """
 
-    compare: Annotated[bool, Flag(load_default=False)]
-    update: Annotated[bool, Flag(load_default=False)]
-    dry_run: Annotated[bool, Flag(load_default=False)]
+    compare: bool = False
+    update: bool = False
+    dry_run: bool = False
 
 
 class RegisterRoutes(PersonalDataRoutesBase):

@@ -6,8 +6,8 @@ from uuid import UUID
 from marshmallow import ValidationError
 
 from infra.errors import Invalid
-from infra.validation.fields import Code, Day, Id, Word
-from infra.validation.schema import first_errors, provided_fields, schema_of
+from infra.validation.fields import UnitCode, Word
+from infra.validation.schema import first_errors, provided_fields
 from services.membership.members.events import LEAVE_REASONS, SOURCES
 from services.membership.members.schemas import MemberPatch, MemberRequest
 
@@ -19,13 +19,13 @@ class RegisterRow(MemberPatch):
     Null and omitted fields are ignored.
     """
 
-    id: Annotated[UUID | None, Id(allow_none=True)] = None
-    unit: Annotated[str | None, Code(allow_none=True)] = None
-    joined_on: Annotated[date | None, Day(allow_none=True)] = None
-    source: Annotated[str | None, Word(*SOURCES, allow_none=True)] = None
-    prospect_id: Annotated[UUID | None, Id(allow_none=True)] = None
-    left_on: Annotated[date | None, Day(allow_none=True)] = None
-    reason: Annotated[str | None, Word(*LEAVE_REASONS, allow_none=True)] = None
+    id: UUID | None = None
+    unit: UnitCode | None = None
+    joined_on: date | None = None
+    source: Annotated[str | None, Word(*SOURCES)] = None
+    prospect_id: UUID | None = None
+    left_on: date | None = None
+    reason: Annotated[str | None, Word(*LEAVE_REASONS)] = None
 
     @property
     def stated(self) -> dict[str, Any]:
@@ -37,9 +37,6 @@ class RegisterRow(MemberPatch):
         if missing := [name for name in ("name", "unit", "joined_on") if name not in values]:
             text = "No member matches this row, and a new one needs this field."
             raise Invalid("Some fields are missing.", {name: [text] for name in missing})
-        for name, field in schema_of(MemberRequest).fields.items():
-            default = field.load_default
-            values.setdefault(name, default() if callable(default) else default)
         try:
             return MemberRequest(**values)
         except ValidationError as error:

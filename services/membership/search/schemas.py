@@ -1,10 +1,9 @@
 from dataclasses import dataclass
 from typing import Annotated
 
-from marshmallow import ValidationError, fields
+from marshmallow import ValidationError
 
-from infra.validation.fields import Code, Flag, Text
-from infra.validation.schema import nested
+from infra.validation.fields import Text, UnitCode
 from services.membership.fields import Email, PersonalNumber, Phone
 from services.membership.members.schemas import ShownMemberResponse
 from services.membership.personal_data.contacts import Contact
@@ -22,10 +21,10 @@ class PersonSearchRequest:
     are ignored.
     """
 
-    unit: Annotated[str | None, Code(load_default=None)]
-    name: Annotated[str | None, Text(load_default=None)]
-    phone: Annotated[str | None, Phone(load_default=None)]
-    email: Annotated[str | None, Email(load_default=None)]
+    unit: UnitCode | None = None
+    name: str | None = None
+    phone: Phone | None = None
+    email: Email | None = None
 
     def __post_init__(self) -> None:
         details = {name: value for name, value in vars(self).items() if name != "unit"}
@@ -42,8 +41,8 @@ class SearchRequest(PersonSearchRequest):
     `name` matches the start of any word in the name, ignoring accents.
     """
 
-    personal_number: Annotated[str | None, PersonalNumber(load_default=None)]
-    member_number: Annotated[str | None, Text(high=40, load_default=None)]
+    personal_number: PersonalNumber | None = None
+    member_number: Annotated[str | None, Text(high=40)] = None
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -60,8 +59,8 @@ class SearchResponse:
     If `truncated` is true, there are more matches, so narrow the search.
     """
 
-    members: Annotated[list[FoundMember], fields.List(nested(FoundMember))]
-    truncated: Annotated[bool, Flag()]
+    members: list[FoundMember]
+    truncated: bool
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -76,5 +75,5 @@ class ProspectSearchResponse:
     If `truncated` is true, there are more matches, so narrow the search.
     """
 
-    prospects: Annotated[list[FoundProspect], fields.List(nested(FoundProspect))]
-    truncated: Annotated[bool, Flag()]
+    prospects: list[FoundProspect]
+    truncated: bool

@@ -2,10 +2,7 @@ from dataclasses import dataclass
 from datetime import date
 from typing import Annotated
 
-from marshmallow import fields
-
-from infra.validation.fields import Code, Count, Day, Text, Word
-from infra.validation.schema import nested
+from infra.validation.fields import UnitCode, Word
 from services.membership.segments.genders import GENDERS
 
 
@@ -13,13 +10,13 @@ from services.membership.segments.genders import GENDERS
 class GenderRequest:
     """The gender that a member chose to state. Null removes it."""
 
-    gender: Annotated[str | None, Word(*GENDERS, required=True, allow_none=True)]
+    gender: Annotated[str | None, Word(*GENDERS)]
 
 
 @dataclass(frozen=True, kw_only=True)
 class CountedWord:
-    word: Annotated[str, Text()]
-    count: Annotated[int, Count()]
+    word: str
+    count: int
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -31,11 +28,11 @@ class SegmentsResponse:
     only after enough members have joined or left.
     """
 
-    unit: Annotated[str, Code()]
-    counted_on: Annotated[date | None, Day(allow_none=True)]
-    young: Annotated[int | None, Count(allow_none=True)]
-    union_active: Annotated[int | None, Count(allow_none=True)]
-    union_official: Annotated[int | None, Count(allow_none=True)]
-    not_yet_asked: Annotated[int | None, Count(allow_none=True)]
-    interests: Annotated[list[CountedWord], fields.List(nested(CountedWord))]
-    competences: Annotated[list[CountedWord], fields.List(nested(CountedWord))]
+    unit: UnitCode
+    counted_on: date | None
+    young: int | None
+    union_active: int | None
+    union_official: int | None
+    not_yet_asked: int | None
+    interests: list[CountedWord]
+    competences: list[CountedWord]

@@ -1,37 +1,32 @@
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from datetime import date, datetime
 from typing import Annotated
 from uuid import UUID
 
-from marshmallow import ValidationError, fields, missing
+from marshmallow import ValidationError
 
+from infra.ids import new_id
 from infra.validation.fields import (
-    Code,
-    Count,
-    Day,
-    Flag,
-    Id,
-    Moment,
     NewId,
     QueryCount,
-    Text,
+    UnitCode,
     Word,
 )
 from infra.validation.query_strings import UnitPageQuery
-from infra.validation.schema import UNSET, nested, provided_fields
+from infra.validation.schema import UNSET, provided_fields
 from infra.validation.text_fields import Label
 from services.membership.assignments.events import SPHERES
-from services.membership.fields import CONSENT_PERIOD, text_list
+from services.membership.fields import CONSENT_PERIOD, VocabularyWords
 from services.membership.vocabulary.filters import InterestQuery
 from services.membership.vocabulary.schemas import VocabularyText
 
 
 @dataclass(frozen=True, kw_only=True)
 class TaskRequest:
-    id: Annotated[UUID, NewId()]
-    unit: Annotated[str, Code(required=True)]
-    title: Annotated[str, Label(required=True)]
-    interests: Annotated[list[str], text_list()]
+    id: NewId = field(default_factory=new_id)
+    unit: UnitCode
+    title: Annotated[str, Label()]
+    interests: VocabularyWords = field(default_factory=list)
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -42,7 +37,7 @@ class OpenTasksQuery(UnitPageQuery, InterestQuery):
     interests.
     """
 
-    competence: Annotated[str | None, VocabularyText(load_default=None)]
+    competence: VocabularyText | None = None
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -50,7 +45,7 @@ class TaskPatch:
     """A partial update. Omitted fields are left unchanged."""
 
     title: Annotated[str, Label()] = UNSET
-    interests: Annotated[list[str], text_list(load_default=missing)] = UNSET
+    interests: VocabularyWords = UNSET
 
     def __post_init__(self) -> None:
         if not provided_fields(self):
@@ -69,43 +64,43 @@ class OpenTaskResponse:
     `member_ids` lists suitable members. `truncated` is true if there are more.
     """
 
-    id: Annotated[UUID, Id()]
-    unit: Annotated[str, Code()]
-    title: Annotated[str, Text()]
-    interests: Annotated[list[str], fields.List(Text())]
-    member_ids: Annotated[list[UUID], fields.List(Id())]
-    truncated: Annotated[bool, Flag()]
+    id: UUID
+    unit: UnitCode
+    title: str
+    interests: list[str]
+    member_ids: list[UUID]
+    truncated: bool
 
 
 @dataclass(frozen=True, kw_only=True)
 class WillingnessRequest:
     """Whether a member is willing to be considered for tasks and for elected posts."""
 
-    tasks: Annotated[bool, Flag(required=True)]
-    posts: Annotated[bool, Flag(required=True)]
-    consent_at: Annotated[datetime, Moment(required=True, validate=CONSENT_PERIOD)]
+    tasks: bool
+    posts: bool
+    consent_at: Annotated[datetime, CONSENT_PERIOD]
 
 
 @dataclass(frozen=True, kw_only=True)
 class WillingnessResponse(WillingnessRequest):
-    member_id: Annotated[UUID, Id()]
+    member_id: UUID
 
 
 @dataclass(frozen=True, kw_only=True)
 class NominationsQuery(UnitPageQuery):
     """Selects the mandates that end within `months` months."""
 
-    months: Annotated[int, QueryCount(0, 120, load_default=12)]
+    months: Annotated[int, QueryCount(0, 120)] = 12
 
 
 @dataclass(frozen=True, kw_only=True)
 class Mandate:
-    id: Annotated[UUID, Id()]
-    unit: Annotated[str, Code()]
-    title: Annotated[str, Text()]
+    id: UUID
+    unit: UnitCode
+    title: str
     sphere: Annotated[str, Word(*SPHERES)]
-    member_id: Annotated[UUID, Id()]
-    mandate_until: Annotated[date, Day()]
+    member_id: UUID
+    mandate_until: date
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -115,9 +110,9 @@ class Candidates:
     `members` is their total number. `member_ids` lists up to 50 of them.
     """
 
-    competence: Annotated[str, Text()]
-    members: Annotated[int, Count()]
-    member_ids: Annotated[list[UUID], fields.List(Id())]
+    competence: str
+    members: int
+    member_ids: list[UUID]
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -129,17 +124,17 @@ class Holders:
     small to publish.
     """
 
-    members: Annotated[int, Count()]
-    young: Annotated[float | None, fields.Float(allow_none=True)]
-    union: Annotated[float | None, fields.Float(allow_none=True)]
-    women: Annotated[float | None, fields.Float(allow_none=True)]
+    members: int
+    young: float | None
+    union: float | None
+    women: float | None
 
 
 @dataclass(frozen=True, kw_only=True)
 class NominationsResponse:
     """A page of mandates. Every page includes the same `candidates` and `holders`."""
 
-    items: Annotated[list[Mandate], fields.List(nested(Mandate))]
-    next: Annotated[str | None, Text(allow_none=True)]
-    candidates: Annotated[list[Candidates], fields.List(nested(Candidates))]
-    holders: Annotated[Holders, nested(Holders)]
+    items: list[Mandate]
+    next: str | None
+    candidates: list[Candidates]
+    holders: Holders

@@ -8,7 +8,7 @@ from sqlalchemy import ColumnElement, String, cast, or_, true
 from sqlalchemy.orm import InstrumentedAttribute, Session
 
 from infra.errors import invalid
-from infra.validation.fields import QueryFlag
+from infra.validation.fields import QueryFlag, Text
 from services.membership.fields import current_word
 from services.membership.vocabulary.models import VocabularyWord
 from services.membership.vocabulary.schemas import VocabularyText
@@ -16,7 +16,7 @@ from services.membership.vocabulary.schemas import VocabularyText
 
 @dataclass(frozen=True, kw_only=True)
 class InterestQuery:
-    interest: Annotated[str | None, VocabularyText(load_default=None, post_load=current_word)]
+    interest: Annotated[VocabularyText, Text(high=50, post_load=current_word)] | None = None
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -27,8 +27,8 @@ class WordsQuery(InterestQuery):
     selects those with none.
     """
 
-    competence: Annotated[str | None, VocabularyText(load_default=None)]
-    mapped: Annotated[bool | None, QueryFlag(load_default=None)]
+    competence: VocabularyText | None = None
+    mapped: QueryFlag | None = None
 
     @property
     def filters_by_words(self) -> bool:

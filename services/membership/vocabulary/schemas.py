@@ -1,5 +1,5 @@
 from dataclasses import dataclass
-from typing import Annotated, Any
+from typing import Annotated
 
 from marshmallow import ValidationError
 
@@ -13,10 +13,7 @@ def _check_word(text: str) -> None:
         raise ValidationError("Write it in lower case, with letters, digits and - _ or a space.")
 
 
-class VocabularyText(Text):
-    def __init__(self, **kwargs: Any) -> None:
-        super().__init__(high=50, **kwargs)
-        self.validators.append(_check_word)
+VocabularyText = Annotated[str, Text(high=50), _check_word]
 
 
 class TopicData(Data):
@@ -27,9 +24,9 @@ class TopicData(Data):
 class WordRequest:
     """A word to add to the vocabulary. `label` defaults to the word itself."""
 
-    kind: Annotated[str, Word(*WORD_KINDS, required=True)]
-    word: Annotated[str, VocabularyText(required=True)]
-    label: Annotated[str | None, Text(high=100, load_default=None, allow_none=True)]
+    kind: Annotated[str, Word(*WORD_KINDS)]
+    word: VocabularyText
+    label: Annotated[str | None, Text(high=100)] = None
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -41,4 +38,4 @@ class WordResponse:
 
 @dataclass(frozen=True, kw_only=True)
 class VocabularyQuery(Paging):
-    kind: Annotated[str | None, Word(*WORD_KINDS, load_default=None)]
+    kind: Annotated[str | None, Word(*WORD_KINDS)] = None

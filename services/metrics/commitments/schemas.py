@@ -1,10 +1,6 @@
 from dataclasses import dataclass
-from typing import Annotated
 
-from marshmallow import fields
-
-from infra.validation.fields import Code, Count, Flag, Text
-from infra.validation.schema import nested
+from infra.validation.fields import UnitCode
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -15,16 +11,16 @@ class OpenCommitment:
     fulfilment must be recorded manually.
     """
 
-    key: Annotated[str, Text()]
-    yearly: Annotated[bool, Flag()]
-    undertaking: Annotated[str, Text()]
-    undertaking_sv: Annotated[str, Text()]
-    fulfilled_by: Annotated[str | None, Text(allow_none=True)]
-    fulfilled_by_sv: Annotated[str | None, Text(allow_none=True)]
+    key: str
+    yearly: bool
+    undertaking: str
+    undertaking_sv: str
+    fulfilled_by: str | None
+    fulfilled_by_sv: str | None
 
 
 @dataclass(frozen=True, kw_only=True)
 class OpenCommitmentsResponse:
-    unit: Annotated[str, Code()]
-    year: Annotated[int, Count()]
-    commitments: Annotated[list[OpenCommitment], fields.List(nested(OpenCommitment))]
+    unit: UnitCode
+    year: int
+    commitments: list[OpenCommitment]

@@ -6,8 +6,7 @@ from typing import Annotated, Any
 
 from marshmallow import fields
 
-from infra.validation.fields import Code, Count, Day, Flag, QueryCount, Text, Word
-from infra.validation.schema import ListOf, nested
+from infra.validation.fields import Day, QueryCount, UnitCode, Word
 from services.metrics.programme.goals import Kind
 from services.metrics.programme.pace import STATUSES
 
@@ -21,34 +20,32 @@ class Figure(fields.Float):
         return value
 
 
-Number = Annotated[float | None, Figure(allow_none=True)]
+Number = Annotated[float | None, Figure()]
 Status = Annotated[str, Word(*STATUSES)]
 CountsByName = Annotated[dict[str, int], fields.Dict(fields.String(), fields.Integer())]
 
 
 @dataclass(frozen=True, kw_only=True)
 class GoalsQuery:
-    unit: Annotated[str, Code(load_default="SE")]
-    year: Annotated[int | None, QueryCount(FIRST_YEAR, LAST_YEAR, load_default=None)]
+    unit: UnitCode = "SE"
+    year: Annotated[int | None, QueryCount(FIRST_YEAR, LAST_YEAR)] = None
 
 
 @dataclass(frozen=True, kw_only=True)
 class BoardQuery(GoalsQuery):
-    as_of: Annotated[date | None, Day(date(FIRST_YEAR, 1, 1), load_default=None)]
+    as_of: Annotated[date | None, Day(date(FIRST_YEAR, 1, 1))] = None
 
 
 @dataclass(frozen=True, kw_only=True)
 class BreakdownQuery(BoardQuery):
     """The query for a goal breakdown. Without `level`, it lists the direct child units."""
 
-    level: Annotated[
-        str | None, Word("district", "branch", "association", "club", load_default=None)
-    ]
+    level: Annotated[str | None, Word("district", "branch", "association", "club")] = None
 
 
 @dataclass(frozen=True, kw_only=True)
 class GoalResponse:
-    key: Annotated[str, Text()]
+    key: str
     kind: Annotated[str, Word(*(kind.value for kind in Kind))]
     value: Number
     target: Number
@@ -64,8 +61,8 @@ class GoalResponse:
 
 @dataclass(frozen=True, kw_only=True)
 class UnitResponse:
-    unit: Annotated[str, Code()]
-    name: Annotated[str, Text()]
+    unit: UnitCode
+    name: str
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -75,13 +72,11 @@ class Board(UnitResponse):
     The `above` field lists the unit's ancestors, from the party downwards.
     """
 
-    above: Annotated[list[UnitResponse], ListOf(UnitResponse)]
-    year: Annotated[int, Count()]
-    as_of: Annotated[date, Day()]
-    goals: Annotated[list[GoalResponse], ListOf(GoalResponse)]
-    counters: Annotated[
-        dict[str, float | None], fields.Dict(fields.String(), Figure(allow_none=True))
-    ]
+    above: list[UnitResponse]
+    year: int
+    as_of: date
+    goals: list[GoalResponse]
+    counters: dict[str, Number]
     counter_splits: Annotated[
         dict[str, dict[str, int]],
         fields.Dict(fields.String(), fields.Dict(fields.String(), fields.Integer())),
@@ -95,8 +90,8 @@ class BoardResponse(Board):
     `behind_seconds` is the age of the oldest unhandled event. It is null just after startup.
     """
 
-    current: Annotated[bool, Flag()]
-    behind_seconds: Annotated[int | None, Count(allow_none=True)]
+    current: bool
+    behind_seconds: int | None
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -107,21 +102,21 @@ class OneGoalResponse(GoalResponse):
     shown on the goal board.
     """
 
-    unit: Annotated[str, Code()]
-    name: Annotated[str, Text()]
-    year: Annotated[int, Count()]
-    as_of: Annotated[date, Day()]
-    current: Annotated[bool, Flag()]
-    behind_seconds: Annotated[int | None, Count(allow_none=True)]
+    unit: UnitCode
+    name: str
+    year: int
+    as_of: date
+    current: bool
+    behind_seconds: int | None
     forecast_line: Number
-    forecast_by: Annotated[str | None, Word("line", "shape", allow_none=True)]
+    forecast_by: Annotated[str | None, Word("line", "shape")]
     forecast_low: Number
     forecast_high: Number
 
 
 @dataclass(frozen=True, kw_only=True)
 class ChildResponse(UnitResponse):
-    parent: Annotated[str, Code()]
+    parent: UnitCode
     value: Number
     target: Number
     local_target: Number
@@ -138,8 +133,8 @@ class RemainderResponse:
 
 @dataclass(frozen=True, kw_only=True)
 class BreakdownResponse:
-    key: Annotated[str, Text()]
-    unit: Annotated[str, Code()]
-    year: Annotated[int, Count()]
-    children: Annotated[list[ChildResponse], ListOf(ChildResponse)]
-    remainder: Annotated[RemainderResponse, nested(RemainderResponse)]
+    key: str
+    unit: UnitCode
+    year: int
+    children: list[ChildResponse]
+    remainder: RemainderResponse

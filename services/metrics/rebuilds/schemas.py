@@ -1,35 +1,33 @@
 """Request and response schemas for counter rebuilds."""
 
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from datetime import datetime
 from typing import Annotated
 from uuid import UUID
 
-from marshmallow import fields
-
-from infra.validation.fields import Count, Id, Moment, NewId, Text, Word
-from infra.validation.schema import nested
+from infra.ids import new_id
+from infra.validation.fields import NewId, Text, Word
 
 
 @dataclass(frozen=True, kw_only=True)
 class RebuildRequest:
-    id: Annotated[UUID, NewId()]
+    id: NewId = field(default_factory=new_id)
 
 
 @dataclass(frozen=True, kw_only=True)
 class SourceResponse:
-    source: Annotated[str, Text()]
-    position: Annotated[int, Count()]
-    head: Annotated[int, Count()]
+    source: str
+    position: int
+    head: int
 
 
 @dataclass(frozen=True, kw_only=True)
 class RebuildResponse:
     """The status of the latest rebuild. `state` is idle if none has been run."""
 
-    id: Annotated[UUID | None, Id(allow_none=True)]
+    id: UUID | None
     state: Annotated[str, Word("idle", "running", "done", "failed")]
-    sources: Annotated[list[SourceResponse], fields.List(nested(SourceResponse))]
-    started_at: Annotated[datetime | None, Moment(allow_none=True)]
-    finished_at: Annotated[datetime | None, Moment(allow_none=True)]
-    error: Annotated[str | None, Text(high=1000, allow_none=True)]
+    sources: list[SourceResponse]
+    started_at: datetime | None
+    finished_at: datetime | None
+    error: Annotated[str | None, Text(high=1000)]

@@ -8,8 +8,8 @@ from typing import Annotated, Any
 import orjson
 from marshmallow import ValidationError, fields
 
-from infra.validation.fields import Code, Count, Day, Moment, Text
-from infra.validation.schema import ListOf, schema_of
+from infra.validation.fields import Count, Day, UnitCode
+from infra.validation.schema import schema_of
 from services.metrics.goals.schemas import FIRST_YEAR, LAST_YEAR, GoalResponse, UnitResponse
 
 NAME = re.compile(r"^[a-z0-9][a-z0-9-]{0,63}\Z")
@@ -29,28 +29,28 @@ class SnapshotName(fields.String):
 
 @dataclass(frozen=True, kw_only=True)
 class SnapshotRequest:
-    name: Annotated[str, SnapshotName(required=True)]
-    unit: Annotated[str, Code(load_default="SE")]
-    year: Annotated[int, Count(FIRST_YEAR, LAST_YEAR, required=True)]
-    as_of: Annotated[date | None, Day(date(FIRST_YEAR, 1, 1), load_default=None)]
+    name: Annotated[str, SnapshotName()]
+    unit: UnitCode = "SE"
+    year: Annotated[int, Count(FIRST_YEAR, LAST_YEAR)]
+    as_of: Annotated[date | None, Day(date(FIRST_YEAR, 1, 1))] = None
 
 
 @dataclass(frozen=True, kw_only=True)
 class SnapshotQuery:
-    unit: Annotated[str, Code(load_default="SE")]
+    unit: UnitCode = "SE"
 
 
 @dataclass(frozen=True, kw_only=True)
 class FrozenUnitResponse(UnitResponse):
-    goals: Annotated[list[GoalResponse], ListOf(GoalResponse)]
+    goals: list[GoalResponse]
 
 
 @dataclass(frozen=True, kw_only=True)
 class FrozenResponse:
-    unit: Annotated[str, Code()]
-    year: Annotated[int, Count()]
-    as_of: Annotated[date, Day()]
-    units: Annotated[list[FrozenUnitResponse], ListOf(FrozenUnitResponse)]
+    unit: UnitCode
+    year: int
+    as_of: date
+    units: list[FrozenUnitResponse]
 
 
 class StoredContent(fields.Nested):
@@ -68,6 +68,6 @@ class SnapshotResponse:
     """A snapshot. `checksum` is the SHA-256 of `content` as compact JSON with sorted keys."""
 
     name: Annotated[str, SnapshotName()]
-    taken_at: Annotated[datetime, Moment()]
-    checksum: Annotated[str, Text()]
+    taken_at: datetime
+    checksum: str
     content: Annotated[str, StoredContent()]

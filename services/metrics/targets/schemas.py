@@ -6,8 +6,7 @@ from typing import Annotated
 
 from marshmallow import ValidationError, fields
 
-from infra.validation.fields import Code, Count, Flag, Moment, QueryFlag, Text, Word
-from infra.validation.schema import ListOf
+from infra.validation.fields import QueryFlag, UnitCode, Word
 from services.metrics.goals.effective_targets import ORIGINS
 from services.metrics.goals.schemas import Figure, Number, UnitResponse
 
@@ -25,7 +24,7 @@ def _check_amount(value: object) -> None:
 
 
 AMOUNT_SHAPE = {"type": "number", "minimum": 0, "maximum": MAX_AMOUNT}
-Amount = Annotated[float, fields.Raw(required=True, validate=_check_amount, metadata=AMOUNT_SHAPE)]
+Amount = Annotated[float, fields.Raw(validate=_check_amount, metadata=AMOUNT_SHAPE)]
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -37,40 +36,40 @@ class TargetRequest:
     """
 
     target: Amount
-    local: Annotated[bool, Flag(load_default=False)]
-    force: Annotated[bool, Flag(load_default=False)]
+    local: bool = False
+    force: bool = False
 
 
 @dataclass(frozen=True, kw_only=True)
 class WithdrawalQuery:
-    local: Annotated[bool, QueryFlag(load_default=False)]
+    local: QueryFlag = False
 
 
 @dataclass(frozen=True, kw_only=True)
 class BreakDownRequest:
-    by: Annotated[str, Word(*BREAKDOWN_KEYS, required=True)]
-    preview: Annotated[bool, Flag(load_default=False)]
+    by: Annotated[str, Word(*BREAKDOWN_KEYS)]
+    preview: bool = False
 
 
 @dataclass(frozen=True, kw_only=True)
 class BaselineRequest:
     value: Amount
-    source: Annotated[str, Text(required=True)]
-    unit: Annotated[str, Code(load_default="SE")]
+    source: str
+    unit: UnitCode = "SE"
 
 
 @dataclass(frozen=True, kw_only=True)
 class TargetResponse:
-    key: Annotated[str, Text()]
-    year: Annotated[int, Count()]
-    unit: Annotated[str, Code()]
+    key: str
+    year: int
+    unit: UnitCode
     target: Number
-    local: Annotated[bool, Flag()]
+    local: bool
 
 
 @dataclass(frozen=True, kw_only=True)
 class PartResponse(UnitResponse):
-    weight: Annotated[int, Count()]
+    weight: int
     target: Annotated[float, Figure()]
     previous: Number
     local_target: Number
@@ -78,13 +77,13 @@ class PartResponse(UnitResponse):
 
 @dataclass(frozen=True, kw_only=True)
 class BreakDownResponse:
-    key: Annotated[str, Text()]
-    year: Annotated[int, Count()]
-    unit: Annotated[str, Code()]
+    key: str
+    year: int
+    unit: UnitCode
     target: Annotated[float, Figure()]
     by: Annotated[str, Word(*BREAKDOWN_KEYS)]
-    preview: Annotated[bool, Flag()]
-    children: Annotated[list[PartResponse], ListOf(PartResponse)]
+    preview: bool
+    children: list[PartResponse]
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -93,43 +92,43 @@ class ChangeResponse:
     how: Annotated[str, Word(*CHANGE_REASONS)]
     previous: Number
     value: Number
-    source: Annotated[str | None, Text(allow_none=True)]
-    changed_by: Annotated[str, Text()]
-    changed_at: Annotated[datetime, Moment()]
+    source: str | None
+    changed_by: str
+    changed_at: datetime
 
 
 @dataclass(frozen=True, kw_only=True)
 class HistoryResponse:
-    items: Annotated[list[ChangeResponse], ListOf(ChangeResponse)]
-    next: Annotated[str | None, Text(allow_none=True)]
+    items: list[ChangeResponse]
+    next: str | None
 
 
 @dataclass(frozen=True, kw_only=True)
 class ListedTarget:
     """A goal's targets and baseline. `broken_down` is the part assigned to child units."""
 
-    key: Annotated[str, Text()]
+    key: str
     target: Number
-    target_from: Annotated[str | None, Word(*ORIGINS, allow_none=True)]
+    target_from: Annotated[str | None, Word(*ORIGINS)]
     local_target: Number
     baseline: Number
-    baseline_source: Annotated[str | None, Text(allow_none=True)]
-    divisible: Annotated[bool, Flag()]
+    baseline_source: str | None
+    divisible: bool
     broken_down: Number
     remainder: Number
 
 
 @dataclass(frozen=True, kw_only=True)
 class TargetsResponse:
-    unit: Annotated[str, Code()]
-    year: Annotated[int, Count()]
-    items: Annotated[list[ListedTarget], ListOf(ListedTarget)]
-    next: Annotated[str | None, Text(allow_none=True)]
+    unit: UnitCode
+    year: int
+    items: list[ListedTarget]
+    next: str | None
 
 
 @dataclass(frozen=True, kw_only=True)
 class BaselineResponse:
-    key: Annotated[str, Text()]
-    unit: Annotated[str, Code()]
+    key: str
+    unit: UnitCode
     value: Annotated[float, Figure()]
-    source: Annotated[str, Text()]
+    source: str

@@ -8,8 +8,7 @@ from uuid import UUID
 
 from marshmallow import ValidationError, fields
 
-from infra.validation.fields import Code, Count, Day, Flag, Id, QueryCount, Text, Word
-from infra.validation.schema import ListOf, nested
+from infra.validation.fields import Day, QueryCount, UnitCode, Word
 from services.metrics.goals import schemas
 from services.metrics.programme.goals import GOALS
 
@@ -25,47 +24,47 @@ def _check_last_day(day: date) -> None:
         raise ValidationError(f"After {LAST_DAY.isoformat()}.")
 
 
-SeriesDay = partial(Day, FIRST_DAY, load_default=None, validate=_check_last_day)
+SeriesDay = partial(Day, FIRST_DAY, validate=_check_last_day)
 
 
 @dataclass(frozen=True, kw_only=True)
 class SeriesQuery:
-    unit: Annotated[str, Code(load_default="SE")]
-    first: Annotated[date | None, SeriesDay(data_key="from")]
-    last: Annotated[date | None, SeriesDay(data_key="to")]
-    step: Annotated[str, Word(*STEPS, load_default="day")]
-    format: Annotated[str, Word("json", "csv", load_default="json")]
+    unit: UnitCode = "SE"
+    first: Annotated[date | None, SeriesDay(data_key="from")] = None
+    last: Annotated[date | None, SeriesDay(data_key="to")] = None
+    step: Annotated[str, Word(*STEPS)] = "day"
+    format: Annotated[str, Word("json", "csv")] = "json"
 
 
 @dataclass(frozen=True, kw_only=True)
 class WeakUnitsQuery(schemas.GoalsQuery):
     """The query for units behind target. Without `level`, only child units are compared."""
 
-    goal: Annotated[str, Word(*GOALS, required=True)]
-    level: Annotated[str | None, Word(*KIND_OF_LEVEL, load_default=None)]
-    limit: Annotated[int, QueryCount(1, 500, load_default=10)]
+    goal: Annotated[str, Word(*GOALS)]
+    level: Annotated[str | None, Word(*KIND_OF_LEVEL)] = None
+    limit: Annotated[int, QueryCount(1, 500)] = 10
 
 
 @dataclass(frozen=True, kw_only=True)
 class PointResponse:
-    label: Annotated[str, Text()]
+    label: str
     first: Annotated[date, Day(data_key="from")]
     last: Annotated[date, Day(data_key="to")]
     value: schemas.Number
     total: schemas.Number
-    due: Annotated[int | None, Count(allow_none=True)]
-    on_time: Annotated[int | None, Count(allow_none=True)]
+    due: int | None
+    on_time: int | None
     expected: schemas.Number
 
 
 @dataclass(frozen=True, kw_only=True)
 class SeriesResponse:
-    key: Annotated[str, Text()]
-    unit: Annotated[str, Code()]
+    key: str
+    unit: UnitCode
     first: Annotated[date, Day(data_key="from")]
     last: Annotated[date, Day(data_key="to")]
     step: Annotated[str, Word(*STEPS)]
-    points: Annotated[list[PointResponse], ListOf(PointResponse)]
+    points: list[PointResponse]
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -91,11 +90,11 @@ class WeakUnitsResponse:
     `units` lists up to `limit` units, and `total` is the full count.
     """
 
-    goal: Annotated[str, Text()]
-    unit: Annotated[str, Code()]
-    year: Annotated[int, Count()]
-    total: Annotated[int, Count()]
-    units: Annotated[list[WeakUnitResponse], ListOf(WeakUnitResponse)]
+    goal: str
+    unit: UnitCode
+    year: int
+    total: int
+    units: list[WeakUnitResponse]
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -105,39 +104,39 @@ class SizeClassResponse:
     Group number 1 contains the smallest units.
     """
 
-    kind: Annotated[str, Text()]
-    number: Annotated[int, Count()]
-    units: Annotated[int, Count()]
+    kind: str
+    number: int
+    units: int
     fewest_members: Annotated[int, fields.Integer()]
     most_members: Annotated[int, fields.Integer()]
 
 
 @dataclass(frozen=True, kw_only=True)
 class LastYearResponse:
-    as_of: Annotated[date, Day()]
+    as_of: date
     value: schemas.Number
 
 
 @dataclass(frozen=True, kw_only=True)
 class ComparisonResponse:
-    key: Annotated[str, Text()]
-    unit: Annotated[str, Code()]
-    name: Annotated[str, Text()]
-    year: Annotated[int, Count()]
-    as_of: Annotated[date, Day()]
+    key: str
+    unit: UnitCode
+    name: str
+    year: int
+    as_of: date
     value: schemas.Number
     members: Annotated[int, fields.Integer()]
     per_1000_members: schemas.Number
-    size_class: Annotated[SizeClassResponse, nested(SizeClassResponse)]
+    size_class: SizeClassResponse
     compared_by: Annotated[str, Word("per_1000_members", "value")]
     median: schemas.Number
-    rank: Annotated[int | None, Count(allow_none=True)]
-    last_year: Annotated[LastYearResponse | None, nested(LastYearResponse, allow_none=True)]
+    rank: int | None
+    last_year: LastYearResponse | None
 
 
 @dataclass(frozen=True, kw_only=True)
 class WavesQuery:
-    unit: Annotated[str, Code(load_default="SE")]
+    unit: UnitCode = "SE"
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -148,20 +147,20 @@ class WaveResponse:
     answers.
     """
 
-    wave_id: Annotated[UUID, Id()]
-    closed_on: Annotated[date, Day()]
-    hidden: Annotated[bool, Flag()]
-    answers: Annotated[int | None, Count(allow_none=True)]
+    wave_id: UUID
+    closed_on: date
+    hidden: bool
+    answers: int | None
     share: schemas.Number
     low: schemas.Number
     high: schemas.Number
     change: schemas.Number
-    more_than_noise: Annotated[bool | None, Flag(allow_none=True)]
+    more_than_noise: bool | None
 
 
 @dataclass(frozen=True, kw_only=True)
 class WavesResponse:
-    key: Annotated[str, Text()]
-    unit: Annotated[str, Code()]
-    name: Annotated[str, Text()]
-    waves: Annotated[list[WaveResponse], ListOf(WaveResponse)]
+    key: str
+    unit: UnitCode
+    name: str
+    waves: list[WaveResponse]

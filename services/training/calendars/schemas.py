@@ -1,21 +1,22 @@
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from datetime import datetime
 from typing import Annotated
 from uuid import UUID
 
-from infra.validation.fields import Id, Moment, NewId, Text
+from infra.ids import new_id
+from infra.validation.fields import NewId, Text
 
 
 @dataclass(frozen=True, kw_only=True)
 class ParticipantCalendarQuery:
     """The calendar's key, for callers without a token."""
 
-    key: Annotated[str | None, Text(20, 100, load_default=None)]
+    key: Annotated[str | None, Text(20, 100)] = None
 
 
 @dataclass(frozen=True, kw_only=True)
 class ParticipantCalendarRequest:
-    id: Annotated[UUID, NewId()]
+    id: NewId = field(default_factory=new_id)
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -25,10 +26,10 @@ class ParticipantCalendarResponse(ParticipantCalendarRequest):
     `address` is its URL, including the secret key, and is returned only on creation.
     """
 
-    member_id: Annotated[UUID, Id()]
-    made_at: Annotated[datetime, Moment()]
-    revoked_at: Annotated[datetime | None, Moment(allow_none=True)]
-    address: Annotated[str | None, Text(high=500, allow_none=True)]
+    member_id: UUID
+    made_at: datetime
+    revoked_at: datetime | None
+    address: Annotated[str | None, Text(high=500)]
 
 
 @dataclass(frozen=True, kw_only=True)

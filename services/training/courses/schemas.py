@@ -1,12 +1,21 @@
-from dataclasses import dataclass
-from typing import Annotated, Any
+from dataclasses import dataclass, field
+from typing import Annotated
 from uuid import UUID
 
 from marshmallow import fields, validate
+from marshmallow.validate import Length
 
+from infra.ids import new_id
 from infra.organisation.tree import ROOT
 from infra.security.cell_suppression import MIN_PEOPLE
-from infra.validation.fields import Code, Count, Flag, Id, Items, NewId, Text, Word
+from infra.validation.fields import (
+    Count,
+    NewId,
+    Text,
+    UnitCode,
+    Word,
+    check_distinct,
+)
 from infra.validation.query_strings import UnitPageQuery
 from infra.validation.schema import UNSET
 from services.training.courses.models import COURSE_KINDS
@@ -14,25 +23,16 @@ from services.training.courses.models import COURSE_KINDS
 MAX_REQUIRED = 20
 
 
-class Required(Items):
-    """The ids of a course's prerequisites."""
-
-    def __init__(self, **kwargs: Any) -> None:
-        super().__init__(Id(), MAX_REQUIRED, distinct=True, **kwargs)
+Prerequisites = Annotated[list[UUID], Length(max=MAX_REQUIRED), check_distinct]
+"""The ids of a course's prerequisites."""
 
 
-class Description(Text):
-    """The course's content and material."""
-
-    def __init__(self, **kwargs: Any) -> None:
-        super().__init__(high=20_000, **kwargs)
+Description = Annotated[str, Text(high=20_000)]
+"""The course's content and material."""
 
 
-class Partners(Items):
-    """The organisations that run the course together with the party."""
-
-    def __init__(self, **kwargs: Any) -> None:
-        super().__init__(Text(high=100), 20, distinct=True, **kwargs)
+Partners = Annotated[list[Annotated[str, Text(high=100)]], Length(max=20), check_distinct]
+"""The organisations that run the course together with the party."""
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -43,24 +43,24 @@ class CourseRequest:
     with the same id as the course. Members start the course by enrolling in that session.
     """
 
-    id: Annotated[UUID, NewId()]
-    kind: Annotated[str, Word(*COURSE_KINDS, required=True)]
-    title: Annotated[str, Text(required=True)]
-    unit: Annotated[str, Code(load_default=ROOT)]
-    description: Annotated[str | None, Description(load_default=None)]
-    partners: Annotated[list[str], Partners(load_default=list)]
-    required: Annotated[list[UUID], Required(load_default=list)]
-    always_open: Annotated[bool, Flag(load_default=False)]
+    id: NewId = field(default_factory=new_id)
+    kind: Annotated[str, Word(*COURSE_KINDS)]
+    title: str
+    unit: UnitCode = ROOT
+    description: Description | None = None
+    partners: Partners = field(default_factory=list)
+    required: Prerequisites = field(default_factory=list)
+    always_open: bool = False
 
 
 @dataclass(frozen=True, kw_only=True)
 class CourseChange:
     """The fields to change. Omitted fields keep their values."""
 
-    title: Annotated[str, Text()] = UNSET
-    description: Annotated[str | None, Description(allow_none=True)] = UNSET
-    partners: Annotated[list[str], Partners()] = UNSET
-    always_open: Annotated[bool, Flag()] = UNSET
+    title: str = UNSET
+    description: Description | None = UNSET
+    partners: Partners = UNSET
+    always_open: bool = UNSET
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -68,15 +68,15 @@ class CourseResponse(CourseRequest):
     """A course. `grade` is its mean rating, or null if there are too few reviews."""
 
     version: Annotated[int, Count(1)]
-    grade: Annotated[float | None, fields.Float(allow_none=True, validate=validate.Range(1, 5))]
-    reviews: Annotated[int | None, Count(MIN_PEOPLE, allow_none=True)]
+    grade: Annotated[float | None, fields.Float(validate=validate.Range(1, 5))]
+    reviews: Annotated[int | None, Count(MIN_PEOPLE)]
 
 
 @dataclass(frozen=True, kw_only=True)
 class CoursesQuery(UnitPageQuery):
-    kind: Annotated[str | None, Word(*COURSE_KINDS, load_default=None)]
+    kind: Annotated[str | None, Word(*COURSE_KINDS)] = None
 
 
 @dataclass(frozen=True, kw_only=True)
 class RequiredRequest:
-    required: Annotated[list[UUID], Required(required=True)]
+    required: Prerequisites

@@ -1,13 +1,13 @@
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from datetime import datetime
 from typing import Annotated
 from uuid import UUID
 
-from marshmallow import fields
+from marshmallow.validate import Length
 
-from infra.validation.fields import Count, Flag, Id, Items, Moment, NewId, Word
+from infra.ids import new_id
+from infra.validation.fields import Count, NewId, Word, check_distinct
 from infra.validation.query_strings import Paging
-from infra.validation.schema import nested
 from services.training.enrolments.models import STATES
 
 MAX_MEMBERS = 1000
@@ -15,7 +15,7 @@ MAX_MEMBERS = 1000
 
 @dataclass(frozen=True, kw_only=True)
 class EnrolRequest:
-    member_ids: Annotated[list[UUID], Items(Id(), MAX_MEMBERS, 1, distinct=True, required=True)]
+    member_ids: Annotated[list[UUID], Length(1, MAX_MEMBERS), check_distinct]
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -25,22 +25,22 @@ class EnrolmentResponse:
     `number` is its position in the order of enrolment. `member_id` is null for an erased member.
     """
 
-    member_id: Annotated[UUID | None, Id(allow_none=True)]
+    member_id: UUID | None
     number: Annotated[int, Count(1)]
     state: Annotated[str, Word(*STATES)]
-    enrolled_at: Annotated[datetime, Moment()]
+    enrolled_at: datetime
 
 
 @dataclass(frozen=True, kw_only=True)
 class EnrolledResponse:
     """The enrolments, in the same order as the members in the request."""
 
-    items: Annotated[list[EnrolmentResponse], fields.List(nested(EnrolmentResponse))]
+    items: list[EnrolmentResponse]
 
 
 @dataclass(frozen=True, kw_only=True)
 class EnrolmentsQuery(Paging):
-    state: Annotated[str | None, Word(*STATES, load_default=None)]
+    state: Annotated[str | None, Word(*STATES)] = None
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -51,16 +51,16 @@ class WithdrawEnrolmentRequest:
     stays when the enrolment is withdrawn. If `mistake` is true, the offer is withdrawn too.
     """
 
-    mistake: Annotated[bool, Flag(load_default=False)]
+    mistake: bool = False
 
 
 @dataclass(frozen=True, kw_only=True)
 class SessionReviewRequest:
-    id: Annotated[UUID, NewId()]
-    member_id: Annotated[UUID, Id(required=True)]
-    grade: Annotated[int, Count(1, 5, required=True)]
+    id: NewId = field(default_factory=new_id)
+    member_id: UUID
+    grade: Annotated[int, Count(1, 5)]
 
 
 @dataclass(frozen=True, kw_only=True)
 class SessionReviewResponse(SessionReviewRequest):
-    session_id: Annotated[UUID, Id()]
+    session_id: UUID

@@ -3,10 +3,8 @@ from datetime import date
 from typing import Annotated
 from uuid import UUID
 
-from marshmallow import fields
-
 from infra.organisation.tree import ROOT
-from infra.validation.fields import Code, Count, Day, Flag, Id, Word
+from infra.validation.fields import Count, Id, UnitCode, Word
 from infra.validation.query_strings import Paging, UnitQuery
 from services.training.courses.models import OBLIGATION_KINDS
 from services.training.obligations.deadlines import INTRODUCTION
@@ -20,28 +18,28 @@ class ObligationResponse:
     If a completed course met the obligation, `completed_in` is the unit that held the course.
     """
 
-    id: Annotated[UUID, Id()]
+    id: UUID
     obligation_id: Annotated[UUID, Id(attribute="id", dump_only=True)]
-    member_id: Annotated[UUID, Id()]
-    unit: Annotated[str, Code()]
+    member_id: UUID
+    unit: UnitCode
     kind: Annotated[str, Word(*OBLIGATION_KINDS)]
-    opened_on: Annotated[date, Day()]
-    due_on: Annotated[date | None, Day(allow_none=True)]
-    offered_on: Annotated[date | None, Day(allow_none=True)]
-    on_time: Annotated[bool | None, Flag(allow_none=True)]
+    opened_on: date
+    due_on: date | None
+    offered_on: date | None
+    on_time: bool | None
     status: Annotated[str, Word(*STATUSES)]
     version: Annotated[int, Count(1)]
-    completed_in: Annotated[str | None, Code(allow_none=True)]
+    completed_in: UnitCode | None
 
 
 @dataclass(frozen=True, kw_only=True)
 class SummaryQuery(UnitQuery):
-    kind: Annotated[str | None, Word(*OBLIGATION_KINDS, load_default=None)]
+    kind: Annotated[str | None, Word(*OBLIGATION_KINDS)] = None
 
 
 @dataclass(frozen=True, kw_only=True)
 class ObligationsExportQuery(SummaryQuery):
-    status: Annotated[str | None, Word(*STATUSES, load_default=None)]
+    status: Annotated[str | None, Word(*STATUSES)] = None
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -57,19 +55,19 @@ class SummaryResponse:
     that sum is 0.
     """
 
-    unit: Annotated[str, Code()]
-    open: Annotated[int, Count()]
-    due_in_30_days: Annotated[int, Count()]
-    overdue: Annotated[int, Count()]
-    met: Annotated[int, Count()]
-    met_late: Annotated[int, Count()]
-    cancelled: Annotated[int, Count()]
-    on_time_share: Annotated[float | None, fields.Float(allow_none=True)]
+    unit: UnitCode
+    open: int
+    due_in_30_days: int
+    overdue: int
+    met: int
+    met_late: int
+    cancelled: int
+    on_time_share: float | None
 
 
 @dataclass(frozen=True, kw_only=True)
 class MemberRequest:
-    member_id: Annotated[UUID, Id(required=True)]
+    member_id: UUID
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -79,12 +77,12 @@ class OpeningRequest:
     `most` is the maximum number of members to include. Null means no limit.
     """
 
-    unit: Annotated[str, Code(load_default=ROOT)]
-    kind: Annotated[str, Word(INTRODUCTION, required=True)]
-    joined_before: Annotated[date, Day(required=True)]
-    most: Annotated[int | None, Count(1, load_default=None, allow_none=True)]
+    unit: UnitCode = ROOT
+    kind: Annotated[str, Word(INTRODUCTION)]
+    joined_before: date
+    most: Annotated[int | None, Count(1)] = None
 
 
 @dataclass(frozen=True, kw_only=True)
 class OpeningResponse:
-    opened: Annotated[int, Count()]
+    opened: int

@@ -1,13 +1,14 @@
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from datetime import UTC, date, datetime
-from typing import Annotated, Any
+from typing import Annotated
 from uuid import UUID
 
 from marshmallow import ValidationError, fields, validate
 
 from infra.clock import STOCKHOLM
+from infra.ids import new_id
 from infra.security.cell_suppression import MIN_PEOPLE
-from infra.validation.fields import Code, Count, Day, Flag, Id, Moment, NewId, Text, Word
+from infra.validation.fields import Count, Day, NewId, Text, UnitCode, Word
 from infra.validation.query_strings import UnitPageQuery
 from infra.validation.schema import UNSET
 from services.training.sessions.models import CANCEL_REASONS, MODES, STATUSES
@@ -17,16 +18,14 @@ LAST_END = datetime(2100, 1, 1, tzinfo=UTC)
 MAX_CAPACITY = 10_000
 
 
-class SessionTime(Moment):
-    def __init__(self, **kwargs: Any) -> None:
-        bounds = validate.Range(FIRST_START, LAST_END, error="Is before 1900 or after 2099.")
-        super().__init__(validate=bounds, **kwargs)
+SessionTime = Annotated[
+    datetime, validate.Range(FIRST_START, LAST_END, error="Is before 1900 or after 2099.")
+]
 
 
-class SessionLink(Text):
-    def __init__(self, **kwargs: Any) -> None:
-        super().__init__(high=500, **kwargs)
-        self.validators.append(validate.URL(schemes={"https"}, error="Must start with https://."))
+SessionLink = Annotated[
+    str, Text(high=500), validate.URL(schemes={"https"}, error="Must start with https://.")
+]
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -37,18 +36,18 @@ class SessionRequest:
     unless `open` is false.
     """
 
-    id: Annotated[UUID, NewId()]
-    course_id: Annotated[UUID, Id(required=True)]
-    unit: Annotated[str, Code(required=True)]
-    starts_on: Annotated[date | None, Day(load_default=None)]
-    starts_at: Annotated[datetime | None, SessionTime(load_default=None, allow_none=True)]
-    ends_at: Annotated[datetime | None, SessionTime(load_default=None, allow_none=True)]
-    mode: Annotated[str, Word(*MODES, required=True)]
-    place: Annotated[str | None, Code(load_default=None, allow_none=True)]
-    address: Annotated[str | None, Text(high=200, load_default=None, allow_none=True)]
-    link: Annotated[str | None, SessionLink(load_default=None, allow_none=True)]
-    capacity: Annotated[int | None, Count(1, MAX_CAPACITY, load_default=None, allow_none=True)]
-    open: Annotated[bool, Flag(load_default=True)]
+    id: NewId = field(default_factory=new_id)
+    course_id: UUID
+    unit: UnitCode
+    starts_on: date | None = None
+    starts_at: SessionTime | None = None
+    ends_at: SessionTime | None = None
+    mode: Annotated[str, Word(*MODES)]
+    place: UnitCode | None = None
+    address: Annotated[str | None, Text(high=200)] = None
+    link: SessionLink | None = None
+    capacity: Annotated[int | None, Count(1, MAX_CAPACITY)] = None
+    open: bool = True
 
     def __post_init__(self) -> None:
         if self.starts_on is None and self.starts_at is None:
@@ -59,13 +58,13 @@ class SessionRequest:
 class SessionChange:
     """The fields to change. Omitted fields keep their values."""
 
-    starts_at: Annotated[datetime, SessionTime()] = UNSET
-    ends_at: Annotated[datetime, SessionTime()] = UNSET
-    place: Annotated[str | None, Code(allow_none=True)] = UNSET
-    address: Annotated[str | None, Text(high=200, allow_none=True)] = UNSET
-    link: Annotated[str | None, SessionLink(allow_none=True)] = UNSET
-    capacity: Annotated[int | None, Count(1, MAX_CAPACITY, allow_none=True)] = UNSET
-    open: Annotated[bool, Flag()] = UNSET
+    starts_at: SessionTime = UNSET
+    ends_at: SessionTime = UNSET
+    place: UnitCode | None = UNSET
+    address: Annotated[str | None, Text(high=200)] = UNSET
+    link: SessionLink | None = UNSET
+    capacity: Annotated[int | None, Count(1, MAX_CAPACITY)] = UNSET
+    open: bool = UNSET
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -73,18 +72,18 @@ class SessionResponse(SessionRequest):
     """A course session. `grade` is its mean rating, or null with too few reviews."""
 
     status: Annotated[str, Word(*STATUSES)]
-    cancel_reason: Annotated[str | None, Word(*CANCEL_REASONS, allow_none=True)]
+    cancel_reason: Annotated[str | None, Word(*CANCEL_REASONS)]
     version: Annotated[int, Count(1)]
-    grade: Annotated[float | None, fields.Float(allow_none=True, validate=validate.Range(1, 5))]
-    reviews: Annotated[int | None, Count(MIN_PEOPLE, allow_none=True)]
+    grade: Annotated[float | None, fields.Float(validate=validate.Range(1, 5))]
+    reviews: Annotated[int | None, Count(MIN_PEOPLE)]
 
 
 @dataclass(frozen=True, kw_only=True)
 class SessionsQuery(UnitPageQuery):
-    course_id: Annotated[UUID | None, Id(load_default=None)]
-    from_: Annotated[date | None, Day(data_key="from", load_default=None)]
+    course_id: UUID | None = None
+    from_: Annotated[date | None, Day(data_key="from")] = None
 
 
 @dataclass(frozen=True, kw_only=True)
 class SessionCancelRequest:
-    reason: Annotated[str, Word(*CANCEL_REASONS, required=True)]
+    reason: Annotated[str, Word(*CANCEL_REASONS)]

@@ -2,7 +2,7 @@ from dataclasses import dataclass
 from typing import Annotated
 from uuid import UUID
 
-from infra.validation.fields import Code, Count, Id, Text, Word
+from infra.validation.fields import Count, UnitCode, Word
 from infra.validation.query_strings import UnitQuery
 from services.training.courses.models import COURSE_KINDS
 from services.training.study_plans.models import FIRST_YEAR, LAST_YEAR, LEVELS
@@ -18,7 +18,7 @@ class StudyPlanQuery(UnitQuery):
     kind.
     """
 
-    level: Annotated[str | None, Word(*LEVELS, load_default=None)]
+    level: Annotated[str | None, Word(*LEVELS)] = None
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -30,8 +30,8 @@ class PlannedCourseRequest:
     kind.
     """
 
-    sessions: Annotated[int | None, Count(0, MAX_SESSIONS, required=True, allow_none=True)]
-    level: Annotated[str | None, Word(*LEVELS, load_default=None)]
+    sessions: Annotated[int | None, Count(0, MAX_SESSIONS)]
+    level: Annotated[str | None, Word(*LEVELS)] = None
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -39,8 +39,8 @@ class PlannedCourseResponse(PlannedCourseRequest):
     """A stored study plan entry. `year` is the first year of the term."""
 
     year: Annotated[int, Count(FIRST_YEAR, LAST_YEAR)]
-    unit: Annotated[str, Code()]
-    course_id: Annotated[UUID, Id()]
+    unit: UnitCode
+    course_id: UUID
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -52,10 +52,10 @@ class StudyPlanResponse:
     sub-units.
     """
 
-    course_id: Annotated[UUID, Id()]
+    course_id: UUID
     kind: Annotated[str, Word(*COURSE_KINDS)]
-    title: Annotated[str, Text()]
+    title: str
     sessions: Annotated[int, Count(1, MAX_SESSIONS)]
-    said_by: Annotated[str, Code()]
-    held: Annotated[int, Count()]
-    to_come: Annotated[int, Count()]
+    said_by: UnitCode
+    held: int
+    to_come: int

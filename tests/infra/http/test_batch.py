@@ -2,19 +2,18 @@
 
 from collections.abc import Sequence
 from dataclasses import dataclass
-from typing import Annotated, Any
+from typing import Any
 from uuid import UUID
 
 from infra.database.idempotent_create import Outcome
 from infra.http.batch import PART_ITEMS, LoadedItems, store_items
 from infra.validation.batch_results import BatchResponse
-from infra.validation.fields import Count
 from infra.validation.schema import MAX_ERRORS
 
 
 @dataclass(frozen=True, kw_only=True)
 class Item:
-    number: Annotated[int, Count(required=True)]
+    number: int
 
 
 def store(items: Sequence[Any]) -> BatchResponse:

@@ -16,8 +16,8 @@ from infra.validation.fields import Text
 class SampleHeaders:
     """Declares one optional and one required header."""
 
-    why: Annotated[str | None, Text(data_key="X-Why", load_default=None)]
-    how: Annotated[str, Text(high=9, data_key="X-How", required=True)]
+    why: Annotated[str | None, Text(data_key="X-Why")] = None
+    how: Annotated[str, Text(high=9, data_key="X-How")]
 
 
 def request_with(**headers: str) -> HttpRequest:

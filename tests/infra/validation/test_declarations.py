@@ -42,6 +42,14 @@ def test_fields_without_default_are_required() -> None:
     assert list(errors({})) == ["name", "count"]
 
 
+def test_field_redeclared_without_default_is_required() -> None:
+    @dataclass(frozen=True, kw_only=True)
+    class Stricter(Sample):
+        alias: Name | None
+
+    assert schema_of(Stricter).fields["alias"].required
+
+
 def test_fields_left_out_get_their_defaults() -> None:
     assert load(Sample, LEAST) == Sample(name="Eva", count=None)
 

@@ -1,14 +1,14 @@
 """Tests that oversized requests are rejected quickly and with a short response."""
 
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from typing import Annotated, Any
 
 import pytest
-from marshmallow import fields
+from marshmallow.validate import Length
 
 from infra.errors import Invalid
-from infra.validation.fields import Count, Items, Text
-from infra.validation.schema import MAX_ERRORS, load, nested
+from infra.validation.fields import Text
+from infra.validation.schema import MAX_ERRORS, load
 
 validated: list[str] = []
 
@@ -23,14 +23,14 @@ class SlowText(Text):
 
 @dataclass(frozen=True, kw_only=True)
 class Part:
-    number: Annotated[int, Count(required=True)]
+    number: int
 
 
 @dataclass(frozen=True, kw_only=True)
 class Sample:
-    text: Annotated[str | None, SlowText(load_default=None, allow_none=True)]
-    texts: Annotated[list[str], Items(SlowText(), 3, load_default=list)]
-    parts: Annotated[list[Part], fields.List(nested(Part), load_default=list)]
+    text: Annotated[str | None, SlowText()] = None
+    texts: Annotated[list[Annotated[str, SlowText()]], Length(max=3)] = field(default_factory=list)
+    parts: list[Part] = field(default_factory=list)
 
 
 def refusal(values: dict[str, Any]) -> Invalid:

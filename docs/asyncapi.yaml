@@ -1845,7 +1845,7 @@ operations:
     - $ref: '#/channels/membership.assignment_ended.v1/messages/event'
     tags:
     - name: metrics
-    description: Reads `unit`, `assignment_id`, `member_id`, `role`, `revision`, `ended_on`.
+    description: Reads `assignment_id`, `member_id`, `unit`, `role`, `revision`, `ended_on`.
   training.follow_posts.membership.assignment_ended.v1:
     action: receive
     channel:
@@ -1854,7 +1854,7 @@ operations:
     - $ref: '#/channels/membership.assignment_ended.v1/messages/event'
     tags:
     - name: training
-    description: Reads `member_id`, `revision`, `assignment_id`, `unit`, `role`, `ended_on`.
+    description: Reads `assignment_id`, `member_id`, `unit`, `role`, `revision`, `ended_on`.
   access.follow_posts.membership.assignment_started.v1:
     action: receive
     channel:
@@ -1872,7 +1872,7 @@ operations:
     - $ref: '#/channels/membership.assignment_started.v1/messages/event'
     tags:
     - name: metrics
-    description: Reads `unit`, `assignment_id`, `member_id`, `role`, `revision`, `started_on`, `first`,
+    description: Reads `assignment_id`, `member_id`, `unit`, `role`, `revision`, `started_on`, `first`,
       `days_since_joined`.
   training.follow_posts.membership.assignment_started.v1:
     action: receive
@@ -1882,7 +1882,7 @@ operations:
     - $ref: '#/channels/membership.assignment_started.v1/messages/event'
     tags:
     - name: training
-    description: Reads `member_id`, `revision`, `assignment_id`, `unit`, `role`, `started_on`.
+    description: Reads `assignment_id`, `member_id`, `unit`, `role`, `revision`, `started_on`.
   access.follow_posts.membership.assignment_voided.v1:
     action: receive
     channel:
@@ -1900,7 +1900,7 @@ operations:
     - $ref: '#/channels/membership.assignment_voided.v1/messages/event'
     tags:
     - name: metrics
-    description: Reads `unit`, `assignment_id`, `member_id`, `role`, `revision`, `started_on`, `first`,
+    description: Reads `assignment_id`, `member_id`, `unit`, `role`, `revision`, `started_on`, `first`,
       `days_since_joined`.
   training.follow_posts.membership.assignment_voided.v1:
     action: receive
@@ -1910,7 +1910,7 @@ operations:
     - $ref: '#/channels/membership.assignment_voided.v1/messages/event'
     tags:
     - name: training
-    description: Reads `member_id`, `revision`, `assignment_id`, `unit`, `role`.
+    description: Reads `assignment_id`, `member_id`, `unit`, `role`, `revision`.
   metrics.count_commitments.membership.commitment_fulfilled.v1:
     action: receive
     channel:
@@ -1982,7 +1982,7 @@ operations:
     - $ref: '#/channels/membership.member_joined.v1/messages/event'
     tags:
     - name: training
-    description: Reads `member_id`, `revision`, `unit`, `joined_on`, `source`, `previous_left_on`.
+    description: Reads `member_id`, `revision`, `unit`, `joined_on`, `previous_left_on`, `source`.
   campaign.store_leaves.membership.member_left.v1:
     action: receive
     channel:
@@ -2027,7 +2027,7 @@ operations:
     - $ref: '#/channels/membership.member_merged.v1/messages/event'
     tags:
     - name: campaign
-    description: Reads `member_id`, `revision`, `into_id`.
+    description: Reads `member_id`, `into_id`, `revision`.
   metrics.count_merges.membership.member_merged.v1:
     action: receive
     channel:
@@ -2046,7 +2046,7 @@ operations:
     - $ref: '#/channels/membership.member_merged.v1/messages/event'
     tags:
     - name: training
-    description: Reads `member_id`, `revision`, `into_id`.
+    description: Reads `member_id`, `into_id`, `revision`.
   campaign.store_transfers.membership.member_transferred.v1:
     action: receive
     channel:
@@ -2137,7 +2137,7 @@ operations:
     - $ref: '#/channels/membership.merge_voided.v1/messages/event'
     tags:
     - name: training
-    description: Reads `member_id`, `revision`, `into_id`.
+    description: Reads `member_id`, `into_id`, `revision`.
   metrics.count_panel.membership.panel_answered.v1:
     action: receive
     channel:
@@ -2309,7 +2309,7 @@ operations:
     - $ref: '#/channels/training.course_completed.v1/messages/event'
     tags:
     - name: membership
-    description: Reads `member_id`, `unit`, `kind`, `completed_on`.
+    description: Reads `unit`, `kind`, `completed_on`, `member_id`.
   metrics.count_others.training.course_completed.v1:
     action: receive
     channel:
@@ -2327,7 +2327,7 @@ operations:
     - $ref: '#/channels/training.course_completion_voided.v1/messages/event'
     tags:
     - name: membership
-    description: Reads `member_id`, `unit`, `kind`, `completed_on`.
+    description: Reads `unit`, `kind`, `completed_on`, `member_id`.
   metrics.count_others.training.course_completion_voided.v1:
     action: receive
     channel:

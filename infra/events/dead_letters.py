@@ -13,6 +13,7 @@ from collections.abc import Sequence
 from contextlib import suppress
 from dataclasses import dataclass
 from datetime import datetime, timedelta
+from typing import Any
 from uuid import UUID, uuid5
 
 from sqlalchemy import ColumnElement, LargeBinary, String, Text, delete, func, select, update
@@ -64,7 +65,7 @@ class DeadLetter(Base):
         """Whether all retries are used up. API responses and logs call this `set_aside`."""
         return self.retry_at is None
 
-    def event(self) -> Event | None:
+    def event(self) -> Event[Any] | None:
         """Decode the stored event without validating its data.
 
         Returns None if the message is invalid or its source is spoofed.
@@ -161,7 +162,7 @@ def discard(session: Session, subscription: str, selection: Selection) -> int:
     """
     query = select(DeadLetter.id).where(*_conditions(subscription, selection))
     ids = session.scalars(for_update(session, query.order_by(DeadLetter.id))).all()
-    events: list[Event] = []
+    events: list[Event[Any]] = []
     for start in range(0, len(ids), BATCH_SIZE):
         batch = DeadLetter.id.in_(ids[start : start + BATCH_SIZE])
         columns = (DeadLetter.type, DeadLetter.body)
@@ -224,7 +225,7 @@ def _conditions(subscription: str, selection: Selection) -> list[ColumnElement[b
     return conditions
 
 
-def _event_of(event_type: str | None, body: bytes) -> Event | None:
+def _event_of(event_type: str | None, body: bytes) -> Event[Any] | None:
     with suppress(DecodeError):
         event = decode(body)
         if event.type == event_type and event.has_type_of_source:

@@ -2,10 +2,11 @@
 
 import re
 from collections.abc import Callable, Mapping
+from dataclasses import is_dataclass
 from datetime import date, datetime
 from functools import lru_cache
 from sys import intern
-from typing import Any, ClassVar, NamedTuple
+from typing import Any, ClassVar, Generic, NamedTuple, TypeVar, get_args, get_type_hints
 from uuid import UUID
 
 import orjson
@@ -86,8 +87,11 @@ class Fact:
         return {as_published(n): value for n, value in vars(self).items() if value is not None}
 
 
-class Event(NamedTuple):
-    """An event as a consumer receives it.
+Data_co = TypeVar("Data_co", covariant=True)
+
+
+class Event(NamedTuple, Generic[Data_co]):
+    """An event as a consumer receives it. `data` is a dataclass of the fields that it reads.
 
     `position` is its sequence number in the producer's feed. `epoch` identifies the feed's
     generation, which changes when the producer's database is restored. `body` is the raw message.
@@ -97,7 +101,7 @@ class Event(NamedTuple):
     source: str
     type: str
     time: str
-    data: Mapping[str, Any]
+    data: Data_co
     position: int
     epoch: str
     correlation_id: str | None = None
@@ -115,11 +119,21 @@ class Event(NamedTuple):
         return clock.day_of(datetime.fromisoformat(self.time))
 
 
-Load = Callable[[str, Mapping[str, Any]], Mapping[str, Any]]
+def data_class_of(handler: Callable[..., None], declared: type[Any] | None = None) -> type[Any]:
+    """Return `X` of a handler's `events: list[Event[X]]`, or `declared`, which must be an `X`."""
+    (event,) = get_args(get_type_hints(handler)["events"])
+    (hinted,) = get_args(event)
+    cls: type[Any] = declared or hinted
+    if not is_dataclass(cls) or not issubclass(cls, hinted):
+        raise TypeError(f"{handler.__name__} needs a dataclass that fits its type hint, not {cls}.")
+    return cls
+
+
+Load = Callable[[str, Mapping[str, Any]], object]
 """Validates and converts the data of an event type."""
 
 
-def decode(body: bytes, load: Load = lambda _, data: data) -> Event:
+def decode(body: bytes, load: Load = lambda _, data: data) -> Event[Any]:
     """Decode a message into an Event. Raises DecodeError if the message is invalid.
 
     `load` is called with the event type and the raw data, and returns the event's data.

@@ -1,58 +1,40 @@
-"""Validates event data ten times faster than marshmallow (see docs/performance.md).
+"""Loads event data several times faster than a marshmallow schema (see docs/performance.md).
 
 The same unit codes, dates and enum values occur in many events, so each field caches its results.
 """
 
-from collections.abc import Mapping
-from functools import lru_cache
-from typing import Any, Protocol
+from collections.abc import Callable, Mapping
+from functools import cache, lru_cache
+from typing import Any
 
-from marshmallow import Schema, ValidationError, fields, missing
+from marshmallow import ValidationError, fields
 
-from infra.validation.fields import Data, Id
+from infra.validation.fields import Id
+from infra.validation.schema import schema_of
 
 CACHE_SIZE = 4096
 
 
-class Fields(Protocol):
-    """A loader for the event fields that a consumer reads, such as a marshmallow schema."""
+@cache
+def loader_of(cls: type[Any]) -> Callable[[Mapping[str, Any]], Any]:
+    """Return a function with the same results and errors as the schema of the dataclass `cls`.
 
-    def load(self, data: Mapping[str, Any]) -> Any:
-        """Return the converted fields. Raises ValidationError for invalid data."""
+    It ignores unknown fields.
+    """
+    schema = schema_of(cls, ignore_unknown=True)
+    known = [(name, each.data_key or name, _cached(each)) for name, each in schema.fields.items()]
 
-
-class FastSchema:
-    """A faster wrapper around a marshmallow schema, with the same results and errors."""
-
-    def __init__(self, schema: Schema) -> None:
-        self._schema = schema
-        self._fields = [
-            (name, field.data_key or name, field, _cached(field))
-            for name, field in schema.load_fields.items()
-        ]
-
-    def load(self, data: Mapping[str, Any]) -> Any:
+    def load(data: Mapping[str, Any]) -> Any:
         try:
-            return self._load(data)
+            return cls(**{name: convert(data[key]) for name, key, convert in known if key in data})
         except (TypeError, ValidationError):
-            # Fall back to the full schema, which reports all invalid fields together.
-            return self._schema.load(data)
+            # A field is missing or invalid. The schema reports all such fields together.
+            return schema.load(data)
 
-    def _load(self, data: Mapping[str, Any]) -> dict[str, Any]:
-        loaded = {}
-        for name, key, field, deserialize in self._fields:
-            value = deserialize(data[key]) if key in data else field.deserialize(missing)
-            if value is not missing:
-                loaded[name] = value
-        return loaded
+    return load
 
 
-def make_fast(schema: Schema) -> Fields:
-    """Wrap `schema` in a FastSchema, unless it defines hooks or other methods."""
-    return FastSchema(schema) if dir(type(schema)) == dir(Data) else schema
-
-
-def _cached(field: fields.Field[Any]) -> Any:
+def _cached(field: fields.Field[Any]) -> Callable[[Any], Any]:
     # Caching does not help here: ids rarely repeat, and lists and objects are not hashable.
     if isinstance(field, Id | fields.List | fields.Nested):
         return field.deserialize

@@ -6,7 +6,7 @@ need 16,000 rows. Marks are never deleted, so duplicates of any age are detected
 
 from collections import defaultdict
 from collections.abc import Iterable, Mapping, Sequence
-from typing import cast
+from typing import Any, cast
 
 from sqlalchemy import BigInteger, LargeBinary, String, Table, bindparam, select, text, tuple_
 from sqlalchemy.orm import Mapped, Session, mapped_column
@@ -56,14 +56,16 @@ LOCK_BLOCKS = (
 )
 
 
-def mark_handled(session: Session, subscription: str, events: Iterable[Event]) -> list[Event]:
+def mark_handled(
+    session: Session, subscription: str, events: Iterable[Event[Any]]
+) -> list[Event[Any]]:
     """Mark `events` handled and return the new ones, in order and without duplicates.
 
     The marks stay locked until the commit, so only one replica sees an event as new.
     """
     places = [(event, *_place(event.source, event.epoch, event.position)) for event in events]
     blocks = _lock_blocks(session, subscription, {key for _, key, _, _ in places})
-    new: list[Event] = []
+    new: list[Event[Any]] = []
     changed: set[Key] = set()
     for event, key, byte, mask in places:
         if not blocks[key][byte] & mask:
@@ -74,7 +76,7 @@ def mark_handled(session: Session, subscription: str, events: Iterable[Event]) -
     return new
 
 
-def handled(session: Session, subscription: str, events: Sequence[Event]) -> list[Event]:
+def handled(session: Session, subscription: str, events: Sequence[Event[Any]]) -> list[Event[Any]]:
     keys = {_place(event.source, event.epoch, event.position)[0] for event in events}
     blocks = _read_blocks(session, subscription, keys)
     return [e for e in events if is_marked(blocks, e.source, e.epoch, e.position)]

@@ -58,7 +58,7 @@ RETURNING count
 COUNT_WAITING = text("SELECT count(*) FROM (SELECT FROM outbox LIMIT :limit) AS waiting")
 
 
-def append(session: Session, *facts: Fact, cause: Event | None = None) -> None:
+def append(session: Session, *facts: Fact, cause: Event[object] | None = None) -> None:
     """Add events to the outbox, to be published if the transaction commits.
 
     `cause` is the incoming event that triggered the new events, if any.
@@ -66,7 +66,7 @@ def append(session: Session, *facts: Fact, cause: Event | None = None) -> None:
     append_all(session, [(fact, cause) for fact in facts])
 
 
-def append_all(session: Session, facts: Iterable[tuple[Fact, Event | None]]) -> None:
+def append_all(session: Session, facts: Iterable[tuple[Fact, Event[object] | None]]) -> None:
     """Like `append`, but takes (event, cause) pairs."""
     now = clock.now()
     if rows := [_row(fact, cause, now) for fact, cause in facts]:
@@ -103,7 +103,7 @@ def _move_on_sqlite(session: Session, head: int, limit: int) -> int:
     return len(ids)
 
 
-def _row(fact: Fact, cause: Event | None, now: datetime) -> dict[str, object]:
+def _row(fact: Fact, cause: Event[object] | None, now: datetime) -> dict[str, object]:
     origin = context.current()
     if cause is not None:
         correlation_id = cause.correlation_id or str(cause.id)

@@ -5,6 +5,7 @@ batch is bisected to find the failing event, which becomes a dead letter. Databa
 to the consumer, which retries the same messages.
 """
 
+import builtins
 import time
 from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass, field
@@ -23,7 +24,7 @@ from infra.errors import DecodeError
 from infra.events import dead_letters, inbox
 from infra.events.dead_letters import DeadLetter
 from infra.events.event import Event, decode, routing_key, type_of
-from infra.events.fast_validation import Fields
+from infra.events.fast_validation import loader_of
 from infra.events.feed_table import Entry
 from infra.observability import telemetry, tracing
 
@@ -33,27 +34,21 @@ BATCH_SIZE = 12_000
 """Messages in one transaction. A large batch is faster: it writes each counter only once."""
 
 MAX_LOGGED_AGE = timedelta(days=1)
-"""The correlation id of an event older than this is not logged.
-
-Such events mostly arrive during a catch-up.
-"""
+"""Older events mostly arrive during a catch-up, so their correlation ids are not logged."""
 
 CORRELATIONS_PER_LINE = 100
 
 FOREIGN = "the event did not come from the service that publishes its type"
 
-Handle = Callable[[Session, list[Event]], None]
+Handle = Callable[[Session, list[Event[Any]]], None]
 
 
 @dataclass(frozen=True, slots=True)
 class Handler:
-    """The handler for one event type.
-
-    `fields` validates and converts each event's data, and `handle` receives the events in batches.
-    """
+    """`handle` receives batches of events of one type, with data loaded into `data_class`."""
 
     type: str
-    fields: Fields
+    data_class: builtins.type
     handle: Handle
 
     @property
@@ -67,7 +62,7 @@ class UndecodableMessage:
     error: DecodeError
 
 
-Message = Event | UndecodableMessage
+Message = Event[Any] | UndecodableMessage
 
 
 @dataclass
@@ -140,18 +135,17 @@ class Subscription:
             self._retry_one(letter_id)
         return len(letters)
 
-    def _load(self, event_type: str, data: Mapping[str, Any]) -> Mapping[str, Any]:
+    def _load(self, event_type: str, data: Mapping[str, Any]) -> object:
         handler = self.handlers.get(event_type)
         if handler is None:
             reason = f"{self.name} does not subscribe to this type or version"
             raise DecodeError(reason, event_type)
         try:
-            loaded: Mapping[str, Any] = handler.fields.load(data)
+            return loader_of(handler.data_class)(data)
         except ValidationError as error:
             raise DecodeError(f"the data is wrong: {error}", event_type) from error
-        return loaded
 
-    def _handle_or_split(self, events: list[Event]) -> None:
+    def _handle_or_split(self, events: list[Event[Any]]) -> None:
         started = time.perf_counter()
         try:
             with (
@@ -172,14 +166,14 @@ class Subscription:
         else:
             self._log_handled(new, len(events) - len(new), time.perf_counter() - started)
 
-    def _handle_new(self, session: Session, events: list[Event]) -> list[Event]:
+    def _handle_new(self, session: Session, events: list[Event[Any]]) -> list[Event[Any]]:
         """Handle the events that are not duplicates, and return them."""
         new = inbox.mark_handled(session, self.name, events)
         # Group by type first, which is faster than hashing a handler for each event.
-        by_type: dict[str, list[Event]] = {}
+        by_type: dict[str, list[Event[Any]]] = {}
         for event in new:
             by_type.setdefault(event.type, []).append(event)
-        by_handle: dict[Handle, list[Event]] = {}
+        by_handle: dict[Handle, list[Event[Any]]] = {}
         for event_type, events_of_type in by_type.items():
             by_handle.setdefault(self.handlers[event_type].handle, []).extend(events_of_type)
         for handle, group in by_handle.items():
@@ -188,7 +182,7 @@ class Subscription:
         telemetry.HANDLED.labels(self.name, "duplicate").inc(len(events) - len(new))
         return new
 
-    def _log_handled(self, new: list[Event], duplicates: int, seconds: float) -> None:
+    def _log_handled(self, new: list[Event[Any]], duplicates: int, seconds: float) -> None:
         """Log the batch with the correlation ids of its events, so that a request can be traced."""
         if not log.is_enabled_for(INFO):
             return

@@ -89,7 +89,7 @@ def publishing(service: str, entries: Sequence[Entry]) -> Iterator[None]:
 
 
 @contextmanager
-def handling(subscription: str, events: list[Event]) -> Iterator[list[Event]]:
+def handling(subscription: str, events: list[Event[Any]]) -> Iterator[list[Event[Any]]]:
     """Record a span for each event that the block handles.
 
     Yields copies of the events whose `traceparent` points to the new spans.

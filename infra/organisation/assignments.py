@@ -3,13 +3,36 @@
 Events can arrive in any order.
 """
 
+from dataclasses import dataclass
 from datetime import date
+from typing import Annotated
+from uuid import UUID
 
 from sqlalchemy.orm import Mapped, mapped_column
 
 from infra.events.event import Event
+from infra.validation.fields import Text, UnitCode
 
 VOIDED_EVENT = "membership.assignment_voided.v1"
+
+
+@dataclass(frozen=True, kw_only=True)
+class AssignmentData:
+    assignment_id: UUID
+    member_id: UUID
+    unit: UnitCode
+    role: Annotated[str, Text(1, 40)]
+    revision: int = 0
+
+
+@dataclass(frozen=True, kw_only=True)
+class StartedData(AssignmentData):
+    started_on: date
+
+
+@dataclass(frozen=True, kw_only=True)
+class EndedData(AssignmentData):
+    ended_on: date
 
 
 class AssignmentTerm:
@@ -23,17 +46,19 @@ class AssignmentTerm:
     ended_on: Mapped[date | None]
     revision: Mapped[int] = mapped_column(server_default="0")
 
-    def apply(self, event: Event) -> bool:
+    def apply(self, event: Event[AssignmentData]) -> bool:
         """Apply a start, end or void event. Events with an outdated revision are ignored.
 
         Returns True if the event set the start date.
         """
-        revision = event.data["revision"]
+        revision = event.data.revision
         if revision > self.revision:
             self.started_on = self.ended_on = None
             self.revision = revision
         if revision < self.revision or event.type == VOIDED_EVENT:
             return False
-        self.started_on = event.data.get("started_on", self.started_on)
-        self.ended_on = event.data.get("ended_on", self.ended_on)
-        return "started_on" in event.data
+        if isinstance(event.data, StartedData):
+            self.started_on = event.data.started_on
+        if isinstance(event.data, EndedData):
+            self.ended_on = event.data.ended_on
+        return isinstance(event.data, StartedData)

@@ -1,6 +1,7 @@
 """Tracks which members have left the party. Events can arrive in any order."""
 
 from collections.abc import Collection, Sequence
+from dataclasses import dataclass
 from datetime import date
 from typing import Any, NamedTuple
 from uuid import UUID
@@ -10,6 +11,28 @@ from sqlalchemy.orm import Mapped, Session, mapped_column
 
 from infra.database import upsert_all
 from infra.events.event import Event
+from infra.validation.fields import UnitCode
+
+
+@dataclass(frozen=True, kw_only=True)
+class MemberData:
+    """A higher `revision` supersedes the member's events with lower revisions."""
+
+    member_id: UUID
+    revision: int = 0
+
+
+@dataclass(frozen=True, kw_only=True)
+class JoinedData(MemberData):
+    unit: UnitCode
+    joined_on: date
+    previous_left_on: date | None = None
+
+
+@dataclass(frozen=True, kw_only=True)
+class LeftData(MemberData):
+    left_on: date
+    rejoined: bool | None = None
 
 
 class Departure:
@@ -52,7 +75,7 @@ class Changes(NamedTuple):
     reinstated: set[UUID]
 
 
-def affects_departures(event: Event) -> bool:
+def affects_departures(event: Event[JoinedData | LeftData]) -> bool:
     """Whether the event can change the departures table.
 
     Returns False for a member's first registration, for example.
@@ -60,7 +83,9 @@ def affects_departures(event: Event) -> bool:
     return _state_of(event) != _State()
 
 
-def store_departures(session: Session, model: Any, events: Sequence[Event]) -> Changes:
+def store_departures(
+    session: Session, model: Any, events: Sequence[Event[JoinedData | LeftData]]
+) -> Changes:
     """Update the departures table from membership events, and return the changes.
 
     The caller must hold a lock on the affected members.
@@ -69,14 +94,14 @@ def store_departures(session: Session, model: Any, events: Sequence[Event]) -> C
     changes = Changes(set(), set(), set())
     if not events:
         return changes
-    member_ids = {event.data["member_id"] for event in events}
+    member_ids = {event.data.member_id for event in events}
     columns = [getattr(model, name) for name in _State._fields]
     stored = select(model.member_id, *columns).where(model.member_id.in_(member_ids))
     before = dict.fromkeys(member_ids, _State())
     before |= {member_id: _State(*values) for member_id, *values in session.execute(stored)}
     after = dict(before)
     for event in events:
-        member_id = event.data["member_id"]
+        member_id = event.data.member_id
         after[member_id] = after[member_id].combine(_state_of(event))
     rows = [{"member_id": member_id, **state._asdict()} for member_id, state in after.items()]
     upsert_all(session, model, rows, *_State._fields)
@@ -97,8 +122,8 @@ def departed(session: Session, model: Any, member_ids: Collection[UUID]) -> set[
     return set(session.scalars(query))
 
 
-def _state_of(event: Event) -> _State:
+def _state_of(event: Event[JoinedData | LeftData]) -> _State:
     data = event.data
-    left_on = data.get("left_on") or date.min
-    rejoined_after = left_on if data.get("rejoined") else data.get("previous_left_on")
-    return _State(data["revision"], left_on, rejoined_after or date.min)
+    if isinstance(data, LeftData):
+        return _State(data.revision, data.left_on, data.left_on if data.rejoined else date.min)
+    return _State(data.revision, date.min, data.previous_left_on or date.min)

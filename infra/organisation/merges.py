@@ -1,6 +1,7 @@
 """Maintains local records of merged duplicate members. Events can arrive in any order."""
 
 from collections.abc import Collection, Mapping, Sequence
+from dataclasses import dataclass
 from typing import Any, NamedTuple
 from uuid import UUID
 
@@ -11,6 +12,13 @@ from infra.database.queries import rows_by_id
 from infra.events.event import Event
 
 VOIDED_EVENT = "membership.merge_voided.v1"
+
+
+@dataclass(frozen=True, kw_only=True)
+class MergeData:
+    member_id: UUID
+    into_id: UUID
+    revision: int = 0
 
 
 class Merge:
@@ -24,18 +32,18 @@ class Merge:
     revision: Mapped[int] = mapped_column(server_default="0")
 
 
-def store_merges(session: Session, model: Any, merges: Sequence[Event]) -> None:
+def store_merges(session: Session, model: Any, merges: Sequence[Event[MergeData]]) -> None:
     """Store member merges and their reversals. The event with the highest revision wins."""
-    stored = rows_by_id(session, model, {merge.data["member_id"] for merge in merges})
+    stored = rows_by_id(session, model, {merge.data.member_id for merge in merges})
     for merge in merges:
-        member_id, revision = merge.data["member_id"], merge.data["revision"]
+        member_id, revision = merge.data.member_id, merge.data.revision
         is_void = merge.type == VOIDED_EVENT
         if member_id not in stored:
             stored[member_id] = model(member_id=member_id, revision=-1)
             session.add(stored[member_id])
         known = stored[member_id]
         if revision > known.revision or (revision == known.revision and not is_void):
-            known.into_id = member_id if is_void else merge.data["into_id"]
+            known.into_id = member_id if is_void else merge.data.into_id
             known.revision = revision
     session.flush()
 

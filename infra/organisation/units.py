@@ -6,8 +6,9 @@ The membership service owns the tree. Other services copy it from `unit_register
 
 import time
 from collections.abc import Callable, Iterable
+from dataclasses import dataclass
 from datetime import date
-from typing import Generic, TypeVar, cast
+from typing import Annotated, Generic, TypeVar, cast
 from weakref import WeakKeyDictionary
 
 from sqlalchemy import BigInteger, String, Table, select, update
@@ -16,12 +17,27 @@ from sqlalchemy.orm import Mapped, Session, mapped_column
 from infra.database import STARTED_AT, Base, for_update, upsert_all
 from infra.events.event import Event
 from infra.organisation.tree import Node, Tree
+from infra.validation.fields import Count, Text, UnitCode
 
 TREE_CHANGED = "tree_changed"
 """The `session.info` key that is set when a transaction changes the unit tree."""
 
 CACHE_SECONDS = 1.0
 T = TypeVar("T")
+
+
+@dataclass(frozen=True, kw_only=True)
+class UnitData:
+    """The fields of `unit_registered` and `unit_changed` that services copy."""
+
+    code: UnitCode
+    name: Annotated[str, Text(1, 200)]
+    kind: Annotated[str, Text(1, 20)]
+    parent: UnitCode | None = None
+    population: int | None = None
+    open: bool
+    version: Annotated[int, Count(1)]
+    valid_from: date
 
 
 class Unit(Base):
@@ -123,14 +139,14 @@ def changed(session: Session) -> None:
     session.info[TREE_CHANGED] = True
 
 
-def copy(session: Session, events: Iterable[Event]) -> list[tuple[Unit | None, Unit]]:
+def copy(session: Session, events: Iterable[Event[UnitData]]) -> list[tuple[Unit | None, Unit]]:
     """Apply `unit_registered` and `unit_changed` events, ignoring outdated versions.
 
     Returns an `(old_unit, new_unit)` pair for each change. `old_unit` is None for a newly
     registered unit.
     """
     changed(session)
-    received = [Unit(**event.data) for event in events]
+    received = [Unit(**vars(event.data)) for event in events]
     codes = {unit.code for unit in received}
     rows = session.scalars(for_update(session, select(Unit).where(Unit.code.in_(codes))))
     latest = {unit.code: unit for unit in rows}

@@ -5,11 +5,10 @@ from functools import partial
 from typing import Any
 from uuid import UUID
 
-from marshmallow import Schema
 from nameko.extensions import Entrypoint, SharedExtension
 
 from infra.events import local_bus
-from infra.events.fast_validation import make_fast
+from infra.events.event import data_class_of
 from infra.events.feed import Feed, RemoteFeed
 from infra.events.feed_reader import FeedReader
 from infra.events.lag_report import LagReport
@@ -71,8 +70,8 @@ class SubscriptionRunner(SharedExtension):
 class Subscribe(Entrypoint):
     """Subscribes the decorated method to an event type.
 
-    The method receives a database session and a list of events. The events are validated against
-    the `fields` schema.
+    The method receives a database session and `events: list[Event[X]]`, where X is a dataclass of
+    the fields that it reads. If its event types need different classes, `data_class` names each.
 
     Each event takes effect exactly once. The method's writes commit in the same transaction as the
     deduplication record.
@@ -80,17 +79,18 @@ class Subscribe(Entrypoint):
 
     runner = SubscriptionRunner()
 
-    def __init__(self, event_type: str, fields: type[Schema]) -> None:
+    def __init__(self, event_type: str, data_class: type[Any] | None = None) -> None:
         super().__init__()
         self.event_type = event_type
-        self.fields = fields
+        self.data_class = data_class
 
     def setup(self) -> None:
         if any(handler.type == self.event_type for handler in self.runner.handlers):
             raise ValueError(f"Two methods subscribe to {self.event_type}. Make them one.")
         # Event types that share a handler method are passed to it in one batch.
         handle = self.runner.methods.setdefault(self.method_name, self.call)
-        handler = Handler(self.event_type, make_fast(self.fields()), handle)
+        method = getattr(self.container.service_cls, self.method_name)
+        handler = Handler(self.event_type, data_class_of(method, self.data_class), handle)
         self.runner.handlers.append(handler)
 
     def stop(self) -> None:

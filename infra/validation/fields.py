@@ -9,7 +9,7 @@ from datetime import UTC, date, datetime
 from typing import Annotated, Any
 from uuid import UUID
 
-from marshmallow import EXCLUDE, Schema, ValidationError, fields, validate
+from marshmallow import ValidationError, fields, validate
 
 from infra.events.schema_hints import CODE, CODE_PATTERN
 from infra.ids import new_id
@@ -35,13 +35,6 @@ NOT_IN_A_LINE = re.compile("[\x00-\x1f\x7f-\x9f\u2028\u2029\ud800-\udfff]")
 NOT_IN_A_TEXT = re.compile(
     "\r(?!\n)|[\x00-\x08\x0b\x0c\x0e-\x1f\x7f-\x9f\u2028\u2029\ud800-\udfff]"
 )
-
-
-class Data(Schema):
-    """Base schema for the event fields that a consumer reads. Other fields are ignored."""
-
-    class Meta:
-        unknown = EXCLUDE
 
 
 class Text(fields.String):
@@ -228,19 +221,6 @@ class QueryNames(fields.String):
                 "Not a list of event names. Separate them by commas: unit_registered,unit_changed."
             )
         return text
-
-
-class UnitData(Data):
-    """The fields of `unit_registered` and `unit_changed` that services copy locally."""
-
-    code = Code(required=True)
-    name = Text(high=200, required=True)
-    kind = Text(high=20, required=True)
-    parent = Code(load_default=None)
-    population = Count(load_default=None)
-    open = Flag(required=True)
-    version = Count(1, required=True)
-    valid_from = Day(required=True)
 
 
 def check_distinct(values: Collection[object]) -> None:

@@ -1,11 +1,14 @@
 """Finds the events that the services subscribe to."""
 
+import inspect
 from typing import Any, NamedTuple
 
 from marshmallow import Schema
 
 from infra.config import SERVICES
+from infra.events.event import data_class_of
 from infra.service.subscribe import Subscribe
+from infra.validation.schema import schema_of
 from samtal.run import service_class
 
 
@@ -15,11 +18,15 @@ class Subscribed(NamedTuple):
     service: str
     method: str
     event_type: str
-    reads: type[Schema]
+    data_class: type[Any]
+
+    @property
+    def schema(self) -> Schema:
+        return schema_of(self.data_class, ignore_unknown=True)
 
     @property
     def field_names(self) -> list[str]:
-        fields = self.reads().load_fields
+        fields = self.schema.load_fields
         return [field.data_key or name for name, field in fields.items()]
 
 
@@ -31,8 +38,10 @@ def subscriptions() -> list[Subscribed]:
 
 def of_class(service: Any) -> list[Subscribed]:
     return [
-        Subscribed(service.name, name, entrypoint.event_type, entrypoint.fields)
-        for name in dir(service)
-        for entrypoint in getattr(getattr(service, name), "nameko_entrypoints", ())
+        Subscribed(
+            service.name, name, entrypoint.event_type, data_class_of(method, entrypoint.data_class)
+        )
+        for name, method in inspect.getmembers(service)
+        for entrypoint in getattr(method, "nameko_entrypoints", ())
         if isinstance(entrypoint, Subscribe)
     ]

@@ -4,14 +4,14 @@ The first argument names the bug, which the chaos suite is expected to detect. F
 -m tests.chaos.command no-marks run metrics` runs the metrics service with the "no-marks" bug.
 """
 
-import infra.startup.runner  # noqa: F401, I001  it patches the standard library, so it comes first
-
 import sys
 from collections.abc import Callable, Sequence
+from typing import Any
 
 from eventlet.hubs import poll
 from sqlalchemy.orm import Session
 
+import infra.startup.runner  # noqa: F401  it patches the standard library, so it comes first
 from infra.events import inbox
 from infra.events.event import Event
 from infra.events.subscription import Message
@@ -31,7 +31,7 @@ def no_marks() -> None:
     """Inject a bug that treats duplicate events as new."""
     marking = inbox.mark_handled
 
-    def mark(session: Session, subscription: str, events: Sequence[Event]) -> list[Event]:
+    def mark(session: Session, subscription: str, events: Sequence[Event[Any]]) -> list[Event[Any]]:
         marking(session, subscription, events)
         return list(events)
 

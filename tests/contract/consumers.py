@@ -2,10 +2,10 @@
 
 from collections.abc import Iterator, Mapping
 
-from marshmallow import Schema, ValidationError, missing
+from marshmallow import Schema, ValidationError
 
 from infra.events.event import Fact, decode
-from infra.events.fast_validation import FastSchema, make_fast
+from infra.events.fast_validation import loader_of
 from samtal.published import schema
 from samtal.published.samples import bodies
 from samtal.published.subscriptions import Subscribed
@@ -19,11 +19,8 @@ def wrong(subscribed: Subscribed, facts: Mapping[str, type[Fact]]) -> Iterator[s
         yield f"{who} subscribes to {subscribed.event_type}, which nobody publishes"
         return
     where = f"{who}, {subscribed.event_type}"
-    reads = subscribed.reads()
-    yield from (f"{where}: {each}" for each in _unmatched(reads, schema.of(fact)))
-    if not isinstance(make_fast(reads), FastSchema):
-        yield f"{where}: fast_validation.py knows no fast way to load {type(reads).__name__}"
-    yield from (f"{where}: {each}" for each in _refused(reads, fact))
+    yield from (f"{where}: {each}" for each in _unmatched(subscribed.schema, schema.of(fact)))
+    yield from (f"{where}: {each}" for each in _refused(subscribed, fact))
 
 
 def _unmatched(reads: Schema, published: schema.Schema) -> Iterator[str]:
@@ -34,16 +31,14 @@ def _unmatched(reads: Schema, published: schema.Schema) -> Iterator[str]:
             yield f"{key} is not in the event"
         elif field.required and not always:
             yield f"{key} is required, but may be left out"
-        elif not field.required and not always and field.load_default is missing:
-            yield f"{key} may be left out, and has no load_default"
 
 
-def _refused(reads: Schema, fact: type[Fact]) -> Iterator[str]:
+def _refused(subscribed: Subscribed, fact: type[Fact]) -> Iterator[str]:
     for body in bodies(fact):
         data = decode(body).data
         try:
-            loaded = reads.load(data)
+            loaded = subscribed.schema.load(data)
         except ValidationError as error:
             yield f"refuses {data}: {error}"
         else:
-            assert make_fast(reads).load(data) == loaded
+            assert loader_of(subscribed.data_class)(data) == loaded

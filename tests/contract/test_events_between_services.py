@@ -1,8 +1,8 @@
 """Each subscriber's schema is compatible with the events that other services publish."""
 
-from dataclasses import dataclass
-from datetime import date
-from typing import Annotated
+from dataclasses import dataclass, make_dataclass
+from datetime import date, datetime
+from typing import Annotated, Any, Literal
 from uuid import UUID
 
 import orjson
@@ -13,7 +13,7 @@ from infra.config import SERVICES
 from infra.events.event import Event, Fact, decode
 from infra.events.schema_hints import UnitCode, between, characters, one_of
 from infra.service import subscribe
-from infra.validation.fields import Code, Count, Data, Day, Id, Moment, Text, Word
+from infra.validation.fields import Code, Count, Day, Text
 from samtal.catalogue import facts
 from samtal.published import schema
 from samtal.published.samples import bodies
@@ -88,42 +88,42 @@ class ThingHappened(SampleFact, subject="thing/{thing_id}"):
     note: Annotated[str, characters(1, 80)] | None
 
 
-def subscribed(**fields: object) -> Subscribed:
-    """Return a subscription to `ThingHappened` that reads the given fields."""
-    return Subscribed("some", "hear", ThingHappened.type(), Data.from_dict(fields))
+def subscribed(*fields: Any) -> Subscribed:
+    """Return a subscription to `ThingHappened` that reads fields of (name, type[, default])."""
+    return Subscribed("some", "hear", ThingHappened.type(), make_dataclass("Read", fields))
 
 
 def test_compatible_consumer_schema_passes_check() -> None:
     reads = subscribed(
-        thing_id=Id(required=True),
-        place=Code(required=True, data_key="unit"),
-        kind=Text(high=40, required=True),
-        count=Count(required=True),
-        note=Text(load_default=None),
+        ("thing_id", UUID),
+        ("place", Annotated[str, Code(data_key="unit")]),
+        ("kind", Annotated[str, Text(1, 40)]),
+        ("count", int),
+        ("note", str | None, None),
     )
     assert list(wrong(reads, {ThingHappened.type(): ThingHappened})) == []
 
 
 @pytest.mark.parametrize(
-    ("fields", "said"),
+    ("field", "said"),
     [
-        ({"color": Text(load_default=None)}, "color is not in the event"),
-        ({"unit": Code(data_key="branch", required=True)}, "branch is not in the event"),
-        ({"note": Text(required=True)}, "note is required, but may be left out"),
-        ({"note": Text(high=80)}, "note may be left out, and has no load_default"),
-        ({"unit": Id(required=True)}, "Not a valid UUID"),
-        ({"on": Count(required=True)}, "Not a whole number"),
-        ({"on": Day(date(2000, 1, 1), required=True)}, "Use 2000-01-01 or a later day"),
-        ({"count": Count(1, required=True)}, "Must be greater than or equal to 1"),
-        ({"count": Count(0, 8, required=True)}, "Must be greater than or equal to 0 and less"),
-        ({"kind": Word("good", required=True)}, "Must be one of: good"),
-        ({"kind": Text(high=3, required=True)}, "Length must be between 1 and 3"),
-        ({"note": Text(high=40, load_default=None)}, "Length must be between 1 and 40"),
-        ({"on": Moment(load_default=None)}, "Not an instant"),
+        (("color", str | None, None), "color is not in the event"),
+        (("unit", Annotated[str, Code(data_key="branch")]), "branch is not in the event"),
+        (("note", str), "note is required, but may be left out"),
+        (("note", str | None), "note is required, but may be left out"),
+        (("unit", UUID), "Not a valid UUID"),
+        (("on", int), "Not a whole number"),
+        (("on", Annotated[date, Day(date(2000, 1, 1))]), "Use 2000-01-01 or a later day"),
+        (("count", Annotated[int, Count(1)]), "Must be greater than or equal to 1"),
+        (("count", Annotated[int, Count(0, 8)]), "Must be greater than or equal to 0 and less"),
+        (("kind", Literal["good"]), "Must be one of: good"),
+        (("kind", Annotated[str, Text(1, 3)]), "Length must be between 1 and 3"),
+        (("note", Annotated[str, Text(1, 40)] | None, None), "Length must be between 1 and 40"),
+        (("on", datetime | None, None), "Not an instant"),
     ],
 )
-def test_incompatible_consumer_schema_is_reported(fields: dict[str, object], said: str) -> None:
-    found = list(wrong(subscribed(**fields), {ThingHappened.type(): ThingHappened}))
+def test_incompatible_consumer_schema_is_reported(field: tuple[Any, ...], said: str) -> None:
+    found = list(wrong(subscribed(field), {ThingHappened.type(): ThingHappened}))
     assert any(said in sentence for sentence in found), found
 
 
@@ -133,8 +133,8 @@ def test_subscription_to_unpublished_event_is_reported() -> None:
 
         name = "listener"
 
-        @subscribe("sample.thing_happened.v2", Data)
-        def hear(self, session: object, events: list[Event]) -> None:
+        @subscribe("sample.thing_happened.v2")
+        def hear(self, session: object, events: list[Event[ThingHappened]]) -> None:
             """Never called."""
 
     (one,) = of_class(Listener)

@@ -36,6 +36,6 @@ def test_every_subscriber_schema_accepts_unknown_enum_values() -> None:
     for each in subscriptions():
         data = decode(next(bodies(by_type[each.event_type]))).data
         unknown = dict.fromkeys(enums_of(schemas[each.event_type]), NEW_VALUE)
-        errors[each.service, each.event_type] = each.reads().validate({**data, **unknown})
+        errors[each.service, each.event_type] = each.schema.validate({**data, **unknown})
 
     assert {key: messages for key, messages in errors.items() if messages} == {}

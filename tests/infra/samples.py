@@ -28,13 +28,13 @@ class ThingUntold(SampleFact, subject="thing/{number}", anonymous=True):
     number: int
 
 
-def event(position: int, number: int = 1, *, epoch: str = "e", **data: Any) -> Event:
+def event(position: int, number: int = 1, *, epoch: str = "e", **data: Any) -> Event[Any]:
     """Build a sample event as a consumer would receive it."""
     found = {"number": number, **data}
     return Event(uuid4(), "sample", "sample.thing_happened.v1", "", found, position, epoch)
 
 
-def published(database: Database, *numbers: int) -> list[Event]:
+def published(database: Database, *numbers: int) -> list[Event[Any]]:
     """Publish one sample event per number, and return all events in the feed."""
     for number in numbers:
         with database.transaction() as session:

@@ -1,5 +1,6 @@
 """A test subscription whose handler fails on demand, and dead letter helpers."""
 
+from dataclasses import dataclass
 from datetime import timedelta
 
 from sqlalchemy import select, update
@@ -12,14 +13,14 @@ from infra.events import feed_table
 from infra.events.dead_letters import DeadLetter
 from infra.events.event import Event
 from infra.events.subscription import Handler, Subscription
-from infra.validation.fields import Count, Data
 from tests.infra.samples import published
 
 TYPE = "sample.thing_happened.v1"
 
 
-class ThingData(Data):
-    number = Count(required=True)
+@dataclass(frozen=True, kw_only=True)
+class ThingData:
+    number: int
 
 
 class Takes:
@@ -33,12 +34,12 @@ class Takes:
         self.poison: set[int] = set()
         self.away = False
         self.subscription = Subscription("sub", database)
-        self.subscription.add(Handler(TYPE, ThingData(), self.handle))
+        self.subscription.add(Handler(TYPE, ThingData, self.handle))
 
-    def handle(self, session: Session, events: list[Event]) -> None:
+    def handle(self, session: Session, events: list[Event[ThingData]]) -> None:
         if self.away:
             raise OperationalError("", {}, Exception("the database is away"))
-        numbers = [event.data["number"] for event in events]
+        numbers = [event.data.number for event in events]
         for number in numbers:
             if number in self.poison:
                 raise RuntimeError(f"cannot take {number}")

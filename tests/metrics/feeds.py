@@ -10,7 +10,7 @@ from sqlalchemy import or_, select
 from sqlalchemy.orm import Session
 
 from infra.database import Base, Database
-from infra.events.event import Event
+from infra.events.event import Event, data_class_of
 from infra.events.feed_table import Entry, Page
 from infra.events.inbox import Handled
 from infra.events.rebuild.job import Plan
@@ -63,7 +63,8 @@ class Metrics:
         self.subscription = Subscription("metrics", database)
         service = MetricsService()
         for method, entrypoint in subscriptions(service):
-            self.subscription.add(Handler(entrypoint.event_type, entrypoint.fields(), method))
+            data_class = data_class_of(method, entrypoint.data_class)
+            self.subscription.add(Handler(entrypoint.event_type, data_class, method))
         self.delivered = dict.fromkeys(self.feeds, 0)
 
     def deliver(self, limit: int = 10**9) -> None:
@@ -90,10 +91,10 @@ class Metrics:
         """
         before = self.subscription.handlers[event_type]
 
-        def fail(_session: Session, _events: list[Event]) -> None:
+        def fail(_session: Session, _events: list[Event[object]]) -> None:
             raise error
 
-        self.subscription.add(Handler(event_type, before.fields, fail))
+        self.subscription.add(Handler(event_type, before.data_class, fail))
         return before
 
 

@@ -1,9 +1,10 @@
 """Helpers that create test data for the training service and read the results."""
 
 from collections.abc import Callable, Iterator, Sequence
+from dataclasses import replace
 from datetime import UTC, date, datetime, timedelta
 from pathlib import Path
-from typing import Any
+from typing import Any, TypeVar
 from uuid import UUID, uuid4
 
 import orjson
@@ -15,7 +16,11 @@ from infra.database.queries import get_row
 from infra.events.event import Event
 from infra.events.outbox import OutboxRow
 from infra.organisation import units
+from infra.organisation.assignments import AssignmentData, EndedData, StartedData
+from infra.organisation.departures import LeftData, MemberData
+from infra.organisation.merges import MergeData
 from infra.organisation.tree import Tree
+from infra.organisation.units import UnitData
 from services.training.completions.schemas import CompletionRequest
 from services.training.completions.use_cases import complete_course
 from services.training.courses.models import Course
@@ -23,8 +28,10 @@ from services.training.courses.schemas import CourseRequest
 from services.training.courses.use_cases import create_course
 from services.training.enrolments.models import Enrolment
 from services.training.enrolments.use_cases import enrol_members
+from services.training.member_changes.schemas import ErasedData, TransferredData
 from services.training.members.locks import lock_known_members
 from services.training.obligations.models import Obligation
+from services.training.obligations.schemas import JoinedSourceData
 from services.training.offers.schemas import OfferRequest
 from services.training.offers.use_cases import record_offer
 from services.training.records.models import Completion
@@ -41,38 +48,41 @@ MEMBER = UUID("11111111-1111-4111-8111-111111111111")
 OTHER = UUID("22222222-2222-4222-8222-222222222222")
 
 
+Data = TypeVar("Data")
+Revised = TypeVar("Revised", bound=MemberData | AssignmentData)
+
+
 def membership_event(
     kind: str,
-    data: dict[str, Any],
+    data: Data,
     time: str = "2026-03-01T12:00:00.000000Z",
     event_id: UUID | None = None,
-) -> Event:
+) -> Event[Data]:
     return Event(
         id=event_id or uuid4(),
         source="membership",
         type=f"membership.{kind}.v1",
         time=time,
-        data={"revision": 0, **data} if "member_id" in data else data,
+        data=data,
         position=1,
         epoch="one",
         correlation_id="the-request",
     )
 
 
-def registered(code: str, kind: str, parent: str | None, *, is_open: bool = True) -> Event:
-    return membership_event(
-        "unit_registered",
-        {
-            "code": code,
-            "name": code.title(),
-            "kind": kind,
-            "parent": parent,
-            "population": None,
-            "open": is_open,
-            "version": 1,
-            "valid_from": date(2015, 1, 1),
-        },
+def registered(
+    code: str, kind: str, parent: str | None, *, is_open: bool = True
+) -> Event[UnitData]:
+    data = UnitData(
+        code=code,
+        name=code.title(),
+        kind=kind,
+        parent=parent,
+        open=is_open,
+        version=1,
+        valid_from=date(2015, 1, 1),
     )
+    return membership_event("unit_registered", data)
 
 
 def joined(
@@ -83,39 +93,38 @@ def joined(
     source: str = "digital",
     previous_left_on: date | None = None,
     time: str = "2026-03-01T12:00:00.000000Z",
-) -> Event:
-    return membership_event(
-        "member_joined",
-        {
-            "member_id": member_id,
-            "unit": unit,
-            "joined_on": joined_on,
-            "source": source,
-            "previous_left_on": previous_left_on,
-        },
-        time,
+) -> Event[JoinedSourceData]:
+    data = JoinedSourceData(
+        member_id=member_id,
+        unit=unit,
+        joined_on=joined_on,
+        source=source,
+        previous_left_on=previous_left_on,
     )
+    return membership_event("member_joined", data, time)
 
 
-def left(left_on: date, member_id: UUID = MEMBER, *, rejoined: bool = False) -> Event:
-    data = {"member_id": member_id, "left_on": left_on, "rejoined": rejoined}
+def left(left_on: date, member_id: UUID = MEMBER, *, rejoined: bool = False) -> Event[LeftData]:
+    data = LeftData(member_id=member_id, left_on=left_on, rejoined=rejoined)
     return membership_event("member_left", data)
 
 
-def merged(member_id: UUID = MEMBER, into_id: UUID = OTHER) -> Event:
-    return membership_event("member_merged", {"member_id": member_id, "into_id": into_id})
+def merged(member_id: UUID = MEMBER, into_id: UUID = OTHER) -> Event[MergeData]:
+    return membership_event("member_merged", MergeData(member_id=member_id, into_id=into_id))
 
 
-def erased(member_id: UUID = MEMBER) -> Event:
-    return membership_event("member_erased", {"member_id": member_id})
+def erased(member_id: UUID = MEMBER) -> Event[ErasedData]:
+    return membership_event("member_erased", ErasedData(member_id=member_id))
 
 
-def transferred(on: date, to_unit: str, member_id: UUID = MEMBER, *, number: int = 1) -> Event:
+def transferred(
+    on: date, to_unit: str, member_id: UUID = MEMBER, *, number: int = 1
+) -> Event[TransferredData]:
     """Build a `member_transferred` event.
 
     `number` is a sequence number that decides the order of transfers on the same day.
     """
-    data = {"member_id": member_id, "to_unit": to_unit, "on": on}
+    data = TransferredData(member_id=member_id, to_unit=to_unit, on=on)
     event_id = UUID(int=(number << 64) + member_id.int % 2**64)
     return membership_event("member_transferred", data, event_id=event_id)
 
@@ -127,9 +136,15 @@ def elected(
     *,
     unit: str = "1280",
     role: str = "elected_post",
-) -> Event:
-    about = {"assignment_id": assignment_id, "member_id": member_id, "unit": unit, "role": role}
-    return membership_event("assignment_started", {**about, "started_on": started_on})
+) -> Event[StartedData]:
+    data = StartedData(
+        assignment_id=assignment_id,
+        member_id=member_id,
+        unit=unit,
+        role=role,
+        started_on=started_on,
+    )
+    return membership_event("assignment_started", data)
 
 
 def resigned(
@@ -139,12 +154,14 @@ def resigned(
     *,
     unit: str = "1280",
     role: str = "elected_post",
-) -> Event:
-    about = {"assignment_id": assignment_id, "member_id": member_id, "unit": unit, "role": role}
-    return membership_event("assignment_ended", {**about, "ended_on": ended_on})
+) -> Event[EndedData]:
+    data = EndedData(
+        assignment_id=assignment_id, member_id=member_id, unit=unit, role=role, ended_on=ended_on
+    )
+    return membership_event("assignment_ended", data)
 
 
-def deliver(session: Session, events: Sequence[Event]) -> None:
+def deliver(session: Session, events: Sequence[Event[object]]) -> None:
     """Pass each event in a batch to the handler for its type, as the subscription does."""
     for handler, names in HANDLERS:
         batch = [event for event in events if event.type.split(".")[1] in names]
@@ -153,7 +170,7 @@ def deliver(session: Session, events: Sequence[Event]) -> None:
 
 
 SERVICE = TrainingService()
-HANDLERS: list[tuple[Callable[[Session, list[Event]], None], tuple[str, ...]]] = [
+HANDLERS: list[tuple[Callable[[Session, list[Event[Any]]], None], tuple[str, ...]]] = [
     (SERVICE.open_obligations, ("member_joined",)),
     (SERVICE.cancel_obligations, ("member_left",)),
     (SERVICE.move_obligations, ("member_transferred",)),
@@ -307,6 +324,6 @@ def completions(session: Session) -> Iterator[tuple[UUID, UUID]]:
         yield each.member_id, each.course_id
 
 
-def revised(event: Event, revision: int = 1, **changes: Any) -> Event:
+def revised(event: Event[Revised], revision: int = 1, **changes: Any) -> Event[Revised]:
     """Return a corrected copy of the event, with a new id and the given revision."""
-    return event._replace(id=uuid4(), data={**event.data, **changes, "revision": revision})
+    return event._replace(id=uuid4(), data=replace(event.data, **changes, revision=revision))

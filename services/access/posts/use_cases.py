@@ -6,25 +6,31 @@ from sqlalchemy.orm import Session
 
 from infra.database import for_update
 from infra.events.event import Event
+from infra.organisation.assignments import AssignmentData
 from services.access.posts.models import Post
 from services.access.roles import POSTS
 
 
-def follow_posts(session: Session, events: Sequence[Event]) -> None:
+def follow_posts(session: Session, events: Sequence[Event[AssignmentData]]) -> None:
     """Create or update officer posts from assignment events."""
-    events = [event for event in events if event.data["role"] in POSTS]
-    ids = {event.data["assignment_id"] for event in events}
+    events = [event for event in events if event.data.role in POSTS]
+    ids = {event.data.assignment_id for event in events}
     query = select(Post).where(Post.assignment_id.in_(ids)).order_by(Post.assignment_id)
     posts = {post.assignment_id: post for post in session.scalars(for_update(session, query))}
     for event in events:
         data = event.data
-        key = data["assignment_id"]
+        key = data.assignment_id
         if key not in posts:
-            names = ("assignment_id", "member_id", "unit", "role")
-            posts[key] = Post(**{name: data[name] for name in names}, revision=0)
+            posts[key] = Post(
+                assignment_id=key,
+                member_id=data.member_id,
+                unit=data.unit,
+                role=data.role,
+                revision=0,
+            )
             session.add(posts[key])
         if posts[key].apply(event):
-            posts[key].member_id = data["member_id"]
+            posts[key].member_id = data.member_id
 
 
 def reassign_posts(session: Session, member_id: UUID, into_id: UUID) -> None:

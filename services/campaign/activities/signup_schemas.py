@@ -5,19 +5,21 @@ from uuid import UUID
 from marshmallow import ValidationError
 
 from infra.ids import new_id
-from infra.validation.fields import Count, Data, Id, NewId, Word
+from infra.validation.fields import Count, NewId, Word
 from infra.validation.query_strings import Paging
 
 SIGNUP_STATUSES = ("signed_up", "waiting", "cancelled")
 
 
-class WithdrawnSignupData(Data):
-    activity_id = Id(required=True)
-    signup_id = Id(required=True)
+@dataclass(frozen=True, kw_only=True)
+class WithdrawnSignupData:
+    activity_id: UUID
+    signup_id: UUID
 
 
+@dataclass(frozen=True, kw_only=True)
 class SignedUpData(WithdrawnSignupData):
-    prospect_id = Id(required=True)
+    prospect_id: UUID
 
 
 @dataclass(frozen=True, kw_only=True)

@@ -1,14 +1,13 @@
 from sqlalchemy.orm import Session
 
 from infra.events.event import Event
+from infra.organisation.departures import LeftData, MemberData
+from infra.organisation.merges import MergeData
 from infra.service import Service, subscribe
 from services.campaign.member_events.schemas import (
     ErasedData,
-    JoinedData,
-    LeftData,
-    MergedData,
+    JoinedProspectData,
     TransferredData,
-    VoidedMergeData,
     WithdrawnData,
 )
 from services.campaign.member_events.use_cases import (
@@ -21,33 +20,33 @@ from services.campaign.members.known_members import store_units
 
 
 class MemberHandlers(Service):
-    @subscribe("membership.member_joined.v1", JoinedData)
-    def store_joins(self, session: Session, events: list[Event]) -> None:
+    @subscribe("membership.member_joined.v1")
+    def store_joins(self, session: Session, events: list[Event[JoinedProspectData]]) -> None:
         follow_memberships(session, events)
-        store_units(session, events, "joined_on", "unit")
+        store_units(session, events, lambda data: (data.joined_on, data.unit))
 
-    @subscribe("membership.member_left.v1", LeftData)
-    def store_leaves(self, session: Session, events: list[Event]) -> None:
+    @subscribe("membership.member_left.v1")
+    def store_leaves(self, session: Session, events: list[Event[LeftData]]) -> None:
         follow_memberships(session, events)
 
-    @subscribe("membership.member_transferred.v1", TransferredData)
-    def store_transfers(self, session: Session, events: list[Event]) -> None:
-        store_units(session, events, "on", "to_unit")
+    @subscribe("membership.member_transferred.v1")
+    def store_transfers(self, session: Session, events: list[Event[TransferredData]]) -> None:
+        store_units(session, events, lambda data: (data.on, data.to_unit))
 
-    @subscribe("membership.member_erased.v1", ErasedData)
-    def forget_members(self, session: Session, events: list[Event]) -> None:
-        erase_members(session, {event.data["member_id"] for event in events})
+    @subscribe("membership.member_erased.v1")
+    def forget_members(self, session: Session, events: list[Event[ErasedData]]) -> None:
+        erase_members(session, {event.data.member_id for event in events})
 
-    @subscribe("membership.prospect_withdrawn.v1", WithdrawnData)
-    def forget_prospects(self, session: Session, events: list[Event]) -> None:
-        erase_members(session, {event.data["prospect_id"] for event in events})
+    @subscribe("membership.prospect_withdrawn.v1")
+    def forget_prospects(self, session: Session, events: list[Event[WithdrawnData]]) -> None:
+        erase_members(session, {event.data.prospect_id for event in events})
 
-    @subscribe("membership.member_merged.v1", MergedData)
-    def merge_members(self, session: Session, events: list[Event]) -> None:
+    @subscribe("membership.member_merged.v1")
+    def merge_members(self, session: Session, events: list[Event[MergeData]]) -> None:
         for event in events:
-            merge_members(session, **event.data)
+            merge_members(session, event.data.member_id, event.data.into_id, event.data.revision)
 
-    @subscribe("membership.merge_voided.v1", VoidedMergeData)
-    def void_merges(self, session: Session, events: list[Event]) -> None:
+    @subscribe("membership.merge_voided.v1")
+    def void_merges(self, session: Session, events: list[Event[MemberData]]) -> None:
         for event in events:
-            void_merge(session, **event.data)
+            void_merge(session, event.data.member_id, event.data.revision)

@@ -1,40 +1,27 @@
-from infra.validation.fields import Code, Count, Data, Day, Flag, Id
+from dataclasses import dataclass
+from datetime import date
+from uuid import UUID
+
+from infra.organisation.departures import JoinedData, MemberData
+from infra.validation.fields import UnitCode
 
 
-class ErasedData(Data):
-    member_id = Id(required=True)
+@dataclass(frozen=True, kw_only=True)
+class ErasedData:
+    member_id: UUID
 
 
-class WithdrawnData(Data):
-    prospect_id = Id(required=True)
+@dataclass(frozen=True, kw_only=True)
+class WithdrawnData:
+    prospect_id: UUID
 
 
-class VoidedMergeData(Data):
-    """The data of an event about one member.
-
-    A higher `revision` supersedes the member's events with lower revisions.
-    """
-
-    member_id = Id(required=True)
-    revision = Count(load_default=0)
+@dataclass(frozen=True, kw_only=True)
+class JoinedProspectData(JoinedData):
+    prospect_id: UUID | None = None
 
 
-class JoinedData(VoidedMergeData):
-    unit = Code(required=True)
-    joined_on = Day(required=True)
-    previous_left_on = Day(load_default=None)
-    prospect_id = Id(load_default=None)
-
-
-class LeftData(VoidedMergeData):
-    left_on = Day(required=True)
-    rejoined = Flag(load_default=False, allow_none=True)
-
-
-class TransferredData(VoidedMergeData):
-    to_unit = Code(required=True)
-    on = Day(required=True)
-
-
-class MergedData(VoidedMergeData):
-    into_id = Id(required=True)
+@dataclass(frozen=True, kw_only=True)
+class TransferredData(MemberData):
+    to_unit: UnitCode
+    on: date

@@ -6,6 +6,7 @@ from uuid import UUID
 from sqlalchemy.orm import Session
 
 from infra.events.event import Event
+from infra.organisation.departures import JoinedData, LeftData
 from services.campaign.activities.attendance import erase_attendance, reassign_attendance
 from services.campaign.areas.assignments import erase_assignees, reassign_areas, release_areas_of
 from services.campaign.consultations.use_cases import erase_respondents, reassign_answers
@@ -13,6 +14,7 @@ from services.campaign.conversations.former_volunteers import (
     erase_volunteers,
     reassign_conversations,
 )
+from services.campaign.member_events.schemas import JoinedProspectData
 from services.campaign.member_events.signups import (
     erase_signups,
     make_cancellations_final,
@@ -33,7 +35,7 @@ from services.campaign.members.former_members import (
 from services.campaign.members.known_members import delete_known_members
 
 
-def follow_memberships(session: Session, events: Sequence[Event]) -> None:
+def follow_memberships(session: Session, events: Sequence[Event[JoinedData | LeftData]]) -> None:
     """Handle events about members joining and leaving the party.
 
     When a member leaves, their areas are released and their sign-ups are cancelled. If the
@@ -48,8 +50,8 @@ def follow_memberships(session: Session, events: Sequence[Event]) -> None:
     if changes.rejoined:
         make_cancellations_final(session, changes.rejoined)
     for event in events:
-        if prospect_id := event.data.get("prospect_id"):
-            _follow_prospect(session, prospect_id, event.data["member_id"])
+        if isinstance(event.data, JoinedProspectData) and event.data.prospect_id:
+            _follow_prospect(session, event.data.prospect_id, event.data.member_id)
 
 
 def _follow_prospect(session: Session, prospect_id: UUID, member_id: UUID) -> None:

@@ -13,6 +13,8 @@ from infra.events.event import Event
 from infra.organisation.departures import (
     Changes,
     Departure,
+    JoinedData,
+    LeftData,
     affects_departures,
     departed,
     store_departures,
@@ -40,7 +42,9 @@ class MemberDeparture(Departure, Base):
     __tablename__ = "member_departure"
 
 
-def store_joins_and_leaves(session: Session, events: Sequence[Event]) -> Changes:
+def store_joins_and_leaves(
+    session: Session, events: Sequence[Event[JoinedData | LeftData]]
+) -> Changes:
     if any(map(affects_departures, events)):
         advisory_lock(session, MERGES_LOCK_ID)
     return store_departures(session, MemberDeparture, events)

@@ -1,7 +1,8 @@
 """Tracks each member's unit from membership events, which may arrive in any order."""
 
-from collections.abc import Collection, Iterable, Mapping, Sequence
+from collections.abc import Callable, Collection, Iterable, Mapping, Sequence
 from datetime import date
+from typing import TypeVar
 from uuid import UUID
 
 from sqlalchemy import String, delete, select
@@ -10,7 +11,10 @@ from sqlalchemy.orm import Mapped, Session, mapped_column
 from infra.database import Base, insert_ignore
 from infra.errors import Invalid
 from infra.events.event import Event
+from infra.organisation.departures import MemberData
 from services.campaign.members.former_members import MemberDeparture, resolve_member_ids
+
+Data = TypeVar("Data", bound=MemberData)
 
 
 class MemberUnit(Base):
@@ -29,17 +33,23 @@ class MemberUnit(Base):
     unit: Mapped[str] = mapped_column(String(64))
 
 
-def store_units(session: Session, events: Sequence[Event], day_field: str, unit_field: str) -> None:
-    rows = [
-        {
-            "member_id": event.data["member_id"],
-            "event_id": event.id,
-            "since": event.data[day_field],
-            "revision": event.data["revision"],
-            "unit": event.data[unit_field],
-        }
-        for event in events
-    ]
+def store_units(
+    session: Session, events: Sequence[Event[Data]], place_of: Callable[[Data], tuple[date, str]]
+) -> None:
+    """Store a row per event. `place_of` returns the event's start date and unit."""
+    rows = []
+    for event in events:
+        data = event.data
+        since, unit = place_of(data)
+        rows.append(
+            {
+                "member_id": data.member_id,
+                "event_id": event.id,
+                "since": since,
+                "revision": data.revision,
+                "unit": unit,
+            }
+        )
     insert_ignore(session, MemberUnit, rows, "event_id")
 
 

@@ -2,8 +2,8 @@ from sqlalchemy.orm import Session
 
 from infra.events.event import Event
 from infra.service import Service, subscribe
-from services.membership.commitments import schemas
 from services.membership.facts import fact_counts
+from services.membership.facts.schemas import ActivityData, BreakdownData, GoalStatusData, HeldData
 
 
 class CommitmentHandlers(Service):
@@ -12,26 +12,26 @@ class CommitmentHandlers(Service):
     Completed courses are counted by `JourneyHandlers` instead.
     """
 
-    @subscribe("campaign.conversation_logged.v1", schemas.HeldData)
-    def count_conversations(self, session: Session, events: list[Event]) -> None:
+    @subscribe("campaign.conversation_logged.v1")
+    def count_conversations(self, session: Session, events: list[Event[HeldData]]) -> None:
         fact_counts.count_facts(session, fact_counts.held_facts("conversation", events))
 
-    @subscribe("campaign.conversation_voided.v1", schemas.HeldData)
-    def take_back_conversations(self, session: Session, events: list[Event]) -> None:
+    @subscribe("campaign.conversation_voided.v1")
+    def take_back_conversations(self, session: Session, events: list[Event[HeldData]]) -> None:
         fact_counts.count_facts(session, fact_counts.held_facts("conversation", events), -1)
 
-    @subscribe("campaign.activity_held.v1", schemas.ActivityData)
-    def count_activities(self, session: Session, events: list[Event]) -> None:
+    @subscribe("campaign.activity_held.v1")
+    def count_activities(self, session: Session, events: list[Event[ActivityData]]) -> None:
         fact_counts.count_facts(session, fact_counts.activity_facts(events))
 
-    @subscribe("campaign.conference_attended.v1", schemas.HeldData)
-    def count_attendance(self, session: Session, events: list[Event]) -> None:
+    @subscribe("campaign.conference_attended.v1")
+    def count_attendance(self, session: Session, events: list[Event[HeldData]]) -> None:
         fact_counts.count_facts(session, fact_counts.held_facts("conference_attended", events))
 
-    @subscribe("metrics.goal_status_changed.v1", schemas.GoalStatusData)
-    def count_targets(self, session: Session, events: list[Event]) -> None:
+    @subscribe("metrics.goal_status_changed.v1")
+    def count_targets(self, session: Session, events: list[Event[GoalStatusData]]) -> None:
         fact_counts.count_facts(session, fact_counts.target_facts(session, events))
 
-    @subscribe("metrics.target_broken_down.v1", schemas.BreakdownData)
-    def count_breakdowns(self, session: Session, events: list[Event]) -> None:
+    @subscribe("metrics.target_broken_down.v1")
+    def count_breakdowns(self, session: Session, events: list[Event[BreakdownData]]) -> None:
         fact_counts.count_facts(session, fact_counts.breakdown_facts(events))

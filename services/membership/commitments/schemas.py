@@ -3,7 +3,7 @@ from datetime import date
 from typing import Annotated
 
 from infra.organisation.commitments import LEVEL_OF_KIND, REFORMS
-from infra.validation.fields import Code, Count, Data, Day, Flag, QueryCount, Text, UnitCode, Word
+from infra.validation.fields import QueryCount, UnitCode, Word
 from infra.validation.query_strings import UnitQuery
 
 
@@ -52,25 +52,3 @@ class FulfilmentResponse:
     unit: UnitCode
     key: str
     fulfilled_on: date
-
-
-class HeldData(Data):
-    unit = Code(required=True)
-    held_on = Day(required=True)
-
-
-class ActivityData(HeldData):
-    kind = Text(high=40, required=True)
-    open = Flag(required=True)
-
-
-class GoalStatusData(Data):
-    unit = Code(required=True)
-    goal = Text(high=60, required=True)
-    year = Count(1900, 9998, required=True)
-    status = Text(high=20, required=True)
-
-
-class BreakdownData(Data):
-    unit = Code(required=True)
-    year = Count(1900, 9998, required=True)

@@ -15,6 +15,13 @@ from infra.events.event import Event
 from infra.organisation.tree import ROOT
 from infra.organisation.units import Unit
 from services.membership.facts.models import FactChange, FactCount
+from services.membership.facts.schemas import (
+    ActivityData,
+    BreakdownData,
+    CourseData,
+    GoalStatusData,
+    HeldData,
+)
 
 Fact = tuple[str, str, date]
 """One counted event, as (unit code, event name, date)."""
@@ -73,39 +80,39 @@ def note_changes(session: Session, changes: Collection[tuple[str, int]]) -> None
     upsert_all(session, FactChange, rows, "year")
 
 
-def held_facts(fact: str, events: Iterable[Event]) -> Iterator[Fact]:
+def held_facts(fact: str, events: Iterable[Event[HeldData]]) -> Iterator[Fact]:
     """Yield a (unit, name, date held) tuple for each event, using `fact` as the name."""
     for event in events:
-        yield event.data["unit"], fact, event.data["held_on"]
+        yield event.data.unit, fact, event.data.held_on
 
 
-def activity_facts(events: Iterable[Event]) -> Iterator[Fact]:
+def activity_facts(events: Iterable[Event[ActivityData]]) -> Iterator[Fact]:
     """Yield the (unit, name, date) tuples to count for activities that were held.
 
     Correcting an activity's attendance adds the activity to the counts a second time. These counts
     are never decreased.
     """
     for event in events:
-        unit, day = event.data["unit"], event.data["held_on"]
+        unit, day = event.data.unit, event.data.held_on
         yield unit, "activity", day
-        yield unit, f"activity.{event.data['kind']}", day
-        if event.data["open"]:
+        yield unit, f"activity.{event.data.kind}", day
+        if event.data.open:
             yield unit, "open_activity", day
 
 
-def course_facts(events: Iterable[Event]) -> Iterator[Fact]:
+def course_facts(events: Iterable[Event[CourseData]]) -> Iterator[Fact]:
     for event in events:
-        unit, day = event.data["unit"], event.data["completed_on"]
+        unit, day = event.data.unit, event.data.completed_on
         yield unit, "course", day
-        yield unit, f"course.{event.data['kind']}", day
+        yield unit, f"course.{event.data.kind}", day
 
 
-def breakdown_facts(events: Iterable[Event]) -> Iterator[Fact]:
+def breakdown_facts(events: Iterable[Event[BreakdownData]]) -> Iterator[Fact]:
     for event in events:
-        yield event.data["unit"], "district_target", _within_year(event.day, event.data["year"])
+        yield event.data.unit, "district_target", _within_year(event.day, event.data.year)
 
 
-def target_facts(session: Session, events: Iterable[Event]) -> Iterator[Fact]:
+def target_facts(session: Session, events: Iterable[Event[GoalStatusData]]) -> Iterator[Fact]:
     """Yield a tuple to count for each event that shows that a district has a target.
 
     The tuple is counted for the party, not for the district. It is evidence that the party has
@@ -114,9 +121,9 @@ def target_facts(session: Session, events: Iterable[Event]) -> Iterator[Fact]:
     districts = set(session.scalars(select(Unit.code).where(Unit.kind == "district")))
     for event in events:
         data = event.data
-        has_target = data["goal"] in DIVIDED_GOALS and data["status"] != "no_target"
-        if has_target and data["unit"] in districts:
-            yield ROOT, "district_target", _within_year(event.day, data["year"])
+        has_target = data.goal in DIVIDED_GOALS and data.status != "no_target"
+        if has_target and data.unit in districts:
+            yield ROOT, "district_target", _within_year(event.day, data.year)
 
 
 def last_day(fact: str, since: date) -> ScalarSelect[date]:

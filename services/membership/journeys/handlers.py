@@ -12,22 +12,22 @@ from services.membership.journeys.use_cases import (
 
 
 class JourneyHandlers(Service):
-    @subscribe("training.obligation_opened.v1", ObligationData)
-    @subscribe("training.obligation_met.v1", ObligationData)
-    @subscribe("training.obligation_reopened.v1", ObligationData)
-    def follow_obligations(self, session: Session, events: list[Event]) -> None:
+    @subscribe("training.obligation_opened.v1")
+    @subscribe("training.obligation_met.v1")
+    @subscribe("training.obligation_reopened.v1")
+    def follow_obligations(self, session: Session, events: list[Event[ObligationData]]) -> None:
         apply_obligations(session, events)
 
-    @subscribe("training.course_completed.v1", CompletedData)
-    def follow_courses(self, session: Session, events: list[Event]) -> None:
+    @subscribe("training.course_completed.v1")
+    def follow_courses(self, session: Session, events: list[Event[CompletedData]]) -> None:
         apply_completions(session, events)
         count_facts(session, course_facts(events))
 
-    @subscribe("training.course_completion_voided.v1", CompletedData)
-    def follow_voided_courses(self, session: Session, events: list[Event]) -> None:
+    @subscribe("training.course_completion_voided.v1")
+    def follow_voided_courses(self, session: Session, events: list[Event[CompletedData]]) -> None:
         apply_completions(session, events, -1)
         count_facts(session, course_facts(events), -1)
 
-    @subscribe("campaign.activity_attended.v1", AttendedData)
-    def follow_activities(self, session: Session, events: list[Event]) -> None:
+    @subscribe("campaign.activity_attended.v1")
+    def follow_activities(self, session: Session, events: list[Event[AttendedData]]) -> None:
         apply_attendance(session, events)

@@ -1,36 +1,38 @@
 from dataclasses import dataclass
 from datetime import date
+from typing import Annotated
 from uuid import UUID
 
-from infra.validation.fields import Code, Count, Data, Day, Id, Text, UnitCode
+from infra.validation.fields import Count, Text, UnitCode
 from infra.validation.query_strings import UnitPageQuery
 from infra.validation.schema import UNSET
 from services.membership.assignments.schemas import VacancyResponse
+from services.membership.facts.schemas import CourseData
 from services.membership.personal_data.contacts import Contact
 from services.membership.personal_data.unions import UnionQuery
 from services.membership.vocabulary.filters import WordsQuery
 
 
-class ObligationData(Data):
-    obligation_id = Id(required=True)
-    member_id = Id(required=True)
-    kind = Text(high=40, required=True)
-    opened_on = Day(required=True)
-    version = Count(1, required=True)
-    due_on = Day(load_default=None)
-    offered_on = Day(load_default=None)
+@dataclass(frozen=True, kw_only=True)
+class ObligationData:
+    obligation_id: UUID
+    member_id: UUID
+    kind: Annotated[str, Text(1, 40)]
+    opened_on: date
+    version: Annotated[int, Count(1)]
+    due_on: date | None = None
+    offered_on: date | None = None
 
 
-class CompletedData(Data):
-    member_id = Id(required=True)
-    unit = Code(required=True)
-    kind = Text(high=40, required=True)
-    completed_on = Day(required=True)
+@dataclass(frozen=True, kw_only=True)
+class CompletedData(CourseData):
+    member_id: UUID
 
 
-class AttendedData(Data):
-    member_id = Id(required=True)
-    held_on = Day(required=True)
+@dataclass(frozen=True, kw_only=True)
+class AttendedData:
+    member_id: UUID
+    held_on: date
 
 
 @dataclass(frozen=True, kw_only=True)

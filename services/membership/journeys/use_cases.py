@@ -23,25 +23,28 @@ from services.membership.journeys.queries import (
     journey_steps,
     owed_training,
 )
+from services.membership.journeys.schemas import AttendedData, CompletedData, ObligationData
 from services.membership.members.models import Member
 from services.membership.personal_data.vault import Vault
 
 
-def apply_obligations(session: Session, events: Iterable[Event]) -> None:
-    obligations = [Obligation(**event.data) for event in events if event.data["kind"] in STEPS]
+def apply_obligations(session: Session, events: Iterable[Event[ObligationData]]) -> None:
+    obligations = [Obligation(**vars(event.data)) for event in events if event.data.kind in STEPS]
     removed = _removed_members(session, {each.member_id for each in obligations})
     store_owed_training(session, [each for each in obligations if each.member_id not in removed])
 
 
-def apply_completions(session: Session, events: Iterable[Event], change: int = 1) -> None:
+def apply_completions(
+    session: Session, events: Iterable[Event[CompletedData]], change: int = 1
+) -> None:
     """Count course completions by day, and store each member's first completion.
 
     Pass `change=-1` to undo completions. Events may arrive in any order.
     """
     counts = Counter(
-        (event.data["member_id"], event.data["kind"], event.data["completed_on"])
+        (event.data.member_id, event.data.kind, event.data.completed_on)
         for event in events
-        if event.data["kind"] in STEPS
+        if event.data.kind in STEPS
     )
     removed = _removed_members(session, {member_id for member_id, _, _ in counts})
     rows: list[dict[str, Any]] = [
@@ -58,12 +61,12 @@ def apply_completions(session: Session, events: Iterable[Event], change: int = 1
         upsert_all(session, Journey, first_days, column.key)
 
 
-def apply_attendance(session: Session, events: Iterable[Event]) -> None:
+def apply_attendance(session: Session, events: Iterable[Event[AttendedData]]) -> None:
     """Record the day on which each member first attended an activity.
 
     Unknown member ids are skipped, because the campaign service does not validate them.
     """
-    days = [(event.data["member_id"], event.data["held_on"]) for event in events]
+    days = [(event.data.member_id, event.data.held_on) for event in events]
     query = select(Member.id).where(Member.id.in_({member for member, _ in days}))
     members = set(session.scalars(query))
     known = [(member, day) for member, day in days if member in members]

@@ -7,6 +7,6 @@ from services.membership.vocabulary.use_cases import add_interests
 
 
 class VocabularyHandlers(Service):
-    @subscribe("campaign.topic_added.v1", TopicData)
-    def add_topics(self, session: Session, events: list[Event]) -> None:
-        add_interests(session, {event.data["word"] for event in events})
+    @subscribe("campaign.topic_added.v1")
+    def add_topics(self, session: Session, events: list[Event[TopicData]]) -> None:
+        add_interests(session, {event.data.word for event in events})

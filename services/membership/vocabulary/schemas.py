@@ -3,7 +3,7 @@ from typing import Annotated
 
 from marshmallow import ValidationError
 
-from infra.validation.fields import Data, Text, Word
+from infra.validation.fields import Text, Word
 from infra.validation.query_strings import Paging
 from services.membership.vocabulary.models import WORD_KINDS, is_word
 
@@ -16,8 +16,9 @@ def _check_word(text: str) -> None:
 VocabularyText = Annotated[str, Text(high=50), _check_word]
 
 
-class TopicData(Data):
-    word = Text(high=50, required=True)
+@dataclass(frozen=True, kw_only=True)
+class TopicData:
+    word: Annotated[str, Text(1, 50)]
 
 
 @dataclass(frozen=True, kw_only=True)

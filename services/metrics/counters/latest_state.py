@@ -22,7 +22,7 @@ class LatestState(Base):
     version: Mapped[int]
 
     @classmethod
-    def from_event(cls, event: Event) -> Self:
+    def from_event(cls, event: Event[Any]) -> Self:
         """Build the state that the event describes, with every column set."""
         raise NotImplementedError
 
@@ -35,7 +35,7 @@ State = TypeVar("State", bound=LatestState)
 
 
 def apply_latest(
-    session: Session, model: type[LatestState], events: Sequence[Event]
+    session: Session, model: type[LatestState], events: Sequence[Event[Any]]
 ) -> list[Increment]:
     increments: list[Increment] = []
     for before, after in store_latest(session, model, events):
@@ -46,7 +46,7 @@ def apply_latest(
 
 
 def store_latest(
-    session: Session, model: type[State], events: Sequence[Event]
+    session: Session, model: type[State], events: Sequence[Event[Any]]
 ) -> list[tuple[State | None, State]]:
     """Store the latest state for each id and return the changes as (old, new) pairs.
 

@@ -13,6 +13,7 @@ from sqlalchemy.orm import Session
 from infra.database import increment_all, insert_ignore
 from infra.events.event import Event
 from infra.organisation.unit_history import Place, resolve_places
+from infra.organisation.units import UnitData
 from services.metrics.counters.models import STOCKS, DayCounter, Increment, UnitVersion, YearCounter
 
 UNITS_PER_BATCH = 300
@@ -158,17 +159,17 @@ class UnitHistory:
             path = after
 
 
-def store_unit_versions(session: Session, events: Iterable[Event]) -> set[str]:
+def store_unit_versions(session: Session, events: Iterable[Event[UnitData]]) -> set[str]:
     """Store the unit versions from events, and return the units that got a new version.
 
     The events may arrive in any order.
     """
     new_versions = [
         UnitVersion(
-            unit=event.data["code"],
-            version=event.data["version"],
-            parent=event.data["parent"],
-            valid_from=event.data["valid_from"],
+            unit=event.data.code,
+            version=event.data.version,
+            parent=event.data.parent,
+            valid_from=event.data.valid_from,
         )
         for event in events
     ]

@@ -10,6 +10,7 @@ from sqlalchemy.orm import Mapped, mapped_column
 from infra.events.event import Event
 from services.metrics.counters.latest_state import LatestState
 from services.metrics.counters.models import Increment
+from services.metrics.counting.schemas import ActivityData
 
 
 class CountedActivity(LatestState):
@@ -23,10 +24,17 @@ class CountedActivity(LatestState):
     guests: Mapped[int]
 
     @classmethod
-    def from_event(cls, event: Event) -> Self:
-        data = dict(event.data)
+    def from_event(cls, event: Event[ActivityData]) -> Self:
+        data = event.data
         return cls(
-            id=data.pop("activity_id"), held=event.type == "campaign.activity_held.v1", **data
+            id=data.activity_id,
+            version=data.version,
+            unit=data.unit,
+            kind=data.kind,
+            held_on=data.held_on,
+            held=event.type == "campaign.activity_held.v1",
+            members=data.members,
+            guests=data.guests,
         )
 
     def increments(self, sign: int) -> Iterator[Increment]:

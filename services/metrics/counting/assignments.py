@@ -9,7 +9,7 @@ from sqlalchemy.orm import Mapped, Session, mapped_column
 from infra.database import Base, advisory_lock
 from infra.database.queries import rows_by_id
 from infra.events.event import Event
-from infra.organisation.assignments import AssignmentTerm
+from infra.organisation.assignments import AssignmentData, AssignmentTerm
 
 ASSIGNMENTS_LOCK = 20181231
 
@@ -37,23 +37,25 @@ def lock_assignments(session: Session) -> None:
 
 
 def store_assignments(
-    session: Session, events: Sequence[Event], member_ids: Mapping[UUID, UUID] | None = None
+    session: Session,
+    events: Sequence[Event[AssignmentData]],
+    member_ids: Mapping[UUID, UUID] | None = None,
 ) -> None:
     """Store assignment start, end and void events.
 
     `member_ids` maps the member ids in the events to their current ids after merges.
     """
-    stored = rows_by_id(session, Assignment, {event.data["assignment_id"] for event in events})
+    stored = rows_by_id(session, Assignment, {event.data.assignment_id for event in events})
     for event in events:
         data = event.data
-        assignment = stored.get(data["assignment_id"])
+        assignment = stored.get(data.assignment_id)
         if assignment is None:
             assignment = Assignment(
-                id=data["assignment_id"], unit=data["unit"], role=data["role"], revision=0
+                id=data.assignment_id, unit=data.unit, role=data.role, revision=0
             )
             stored[assignment.id] = assignment
             session.add(assignment)
         if assignment.apply(event) and member_ids is not None:
-            assignment.holder_id = data["member_id"]
-            assignment.member_id = member_ids[data["member_id"]]
+            assignment.holder_id = data.member_id
+            assignment.member_id = member_ids[data.member_id]
     session.flush()

@@ -16,6 +16,7 @@ from infra.organisation.commitments import CATALOGUE, level_of
 from services.metrics.counters.intervals import Interval, UnitStates, interval_steps, unit_states
 from services.metrics.counters.models import Increment
 from services.metrics.counters.use_cases import reversed_increments
+from services.metrics.counting.schemas import CommitmentData, ReopenedData
 
 COMMITMENTS_LOCK = 20190830
 
@@ -34,7 +35,9 @@ class CountedCommitment(Base):
     count: Mapped[int] = mapped_column(server_default="1")
 
 
-def apply_commitments(session: Session, events: Sequence[Event]) -> list[Increment]:
+def apply_commitments(
+    session: Session, events: Sequence[Event[CommitmentData | ReopenedData]]
+) -> list[Increment]:
     """Store fulfilled and reopened commitments and return the counter increments.
 
     The caller must have locked the units.
@@ -42,10 +45,12 @@ def apply_commitments(session: Session, events: Sequence[Event]) -> list[Increme
     counts: Counter[tuple[str, str, date]] = Counter()
     for event in events:
         data = event.data
-        if data["key"] in CATALOGUE:
-            is_fulfilled = "fulfilled_on" in data
-            day = data["fulfilled_on" if is_fulfilled else "reopened_on"]
-            counts[data["unit"], data["key"], day] += 1 if is_fulfilled else -1
+        if data.key not in CATALOGUE:
+            continue
+        if isinstance(data, CommitmentData):
+            counts[data.unit, data.key, data.fulfilled_on] += 1
+        else:
+            counts[data.unit, data.key, data.reopened_on] -= 1
     if not counts:
         return []
     advisory_lock(session, COMMITMENTS_LOCK)

@@ -1,70 +1,82 @@
 """Stateless counting rules for statistics that are not tied to a goal."""
 
 from collections.abc import Callable, Iterator, Sequence
+from typing import Any
 
 from infra.events.event import Event
 from services.metrics.counters.models import FIRST_TASK, Increment
 from services.metrics.counters.use_cases import reversed_increments
 from services.metrics.counting import prospects_asked
+from services.metrics.counting.schemas import (
+    CourseData,
+    MentorshipEndedData,
+    MentorshipStartedData,
+    PolicyAnswerData,
+    PolicyInputData,
+    ProspectData,
+    TaskData,
+    VoidedMentorshipData,
+    WithdrawnProspectData,
+)
 
 
-def prospect_registered(event: Event) -> Iterator[Increment]:
+def prospect_registered(event: Event[ProspectData]) -> Iterator[Increment]:
     data = event.data
-    day = data["registered_on"]
-    yield Increment(data["unit"], f"prospects.{data['source']}", day, 1)
+    day = data.registered_on
+    yield Increment(data.unit, f"prospects.{data.source}", day, 1)
 
 
-def prospect_withdrawn(event: Event) -> Iterator[Increment]:
+def prospect_withdrawn(event: Event[WithdrawnProspectData]) -> Iterator[Increment]:
     yield from reversed_increments([*prospect_registered(event)])
-    if event.data["asked_on"] is not None:
-        yield Increment(event.data["unit"], prospects_asked.MEASURE, event.data["asked_on"], -1)
+    if event.data.asked_on is not None:
+        yield Increment(event.data.unit, prospects_asked.MEASURE, event.data.asked_on, -1)
 
 
-def mentorship_started(event: Event) -> Iterator[Increment]:
-    yield Increment(event.data["unit"], "mentorships", event.data["started_on"], 1)
+def mentorship_started(event: Event[MentorshipStartedData]) -> Iterator[Increment]:
+    yield Increment(event.data.unit, "mentorships", event.data.started_on, 1)
 
 
-def mentorship_ended(event: Event) -> Iterator[Increment]:
-    yield Increment(event.data["unit"], "mentorships", event.data["ended_on"], -1)
+def mentorship_ended(event: Event[MentorshipEndedData]) -> Iterator[Increment]:
+    yield Increment(event.data.unit, "mentorships", event.data.ended_on, -1)
 
 
-def mentorship_voided(event: Event) -> Iterator[Increment]:
+def mentorship_voided(event: Event[VoidedMentorshipData]) -> Iterator[Increment]:
     yield from reversed_increments([*mentorship_started(event), *mentorship_ended(event)])
 
 
-def course_completed(event: Event) -> Iterator[Increment]:
+def course_completed(event: Event[CourseData]) -> Iterator[Increment]:
     data = event.data
-    yield Increment(data["unit"], f"courses.{data['kind']}", data["completed_on"], 1)
+    yield Increment(data.unit, f"courses.{data.kind}", data.completed_on, 1)
 
 
-def course_completion_voided(event: Event) -> Iterator[Increment]:
+def course_completion_voided(event: Event[CourseData]) -> Iterator[Increment]:
     for completed in course_completed(event):
         yield completed._replace(amount=-completed.amount)
 
 
-def policy_input_received(event: Event) -> Iterator[Increment]:
-    yield Increment(event.data["unit"], f"policy_inputs.{event.data['origin']}", event.day, 1)
+def policy_input_received(event: Event[PolicyInputData]) -> Iterator[Increment]:
+    yield Increment(event.data.unit, f"policy_inputs.{event.data.origin}", event.day, 1)
 
 
-def policy_input_answered(event: Event) -> Iterator[Increment]:
+def policy_input_answered(event: Event[PolicyAnswerData]) -> Iterator[Increment]:
     data = event.data
-    day = data["answered_on"]
-    yield Increment(data["unit"], f"policy_inputs_answered.{data['origin']}", day, 1)
+    day = data.answered_on
+    yield Increment(data.unit, f"policy_inputs_answered.{data.origin}", day, 1)
 
 
-def task_started(event: Event) -> Iterator[Increment]:
+def task_started(event: Event[TaskData]) -> Iterator[Increment]:
     """Add a member's first task to the histogram of days since joining."""
     data = event.data
-    if data["first"]:
-        measure = f"{FIRST_TASK}{data['days_since_joined']}"
-        yield Increment(data["unit"], measure, data["started_on"], 1)
+    if data.first:
+        measure = f"{FIRST_TASK}{data.days_since_joined}"
+        yield Increment(data.unit, measure, data.started_on, 1)
 
 
-def task_voided(event: Event) -> Iterator[Increment]:
+def task_voided(event: Event[TaskData]) -> Iterator[Increment]:
     yield from reversed_increments(task_started(event))
 
 
-RULES: dict[str, Callable[[Event], Iterator[Increment]]] = {
+RULES: dict[str, Callable[[Event[Any]], Iterator[Increment]]] = {
     "membership.prospect_registered.v1": prospect_registered,
     "membership.prospect_withdrawn.v1": prospect_withdrawn,
     "membership.mentorship_started.v1": mentorship_started,
@@ -79,6 +91,6 @@ RULES: dict[str, Callable[[Event], Iterator[Increment]]] = {
 }
 
 
-def increments_of(events: Sequence[Event]) -> list[Increment]:
+def increments_of(events: Sequence[Event[object]]) -> list[Increment]:
     rules = [(event, RULES[event.type]) for event in events if event.type in RULES]
     return [increment for event, rule in rules for increment in rule(event)]

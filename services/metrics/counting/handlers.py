@@ -6,9 +6,10 @@ from sqlalchemy.orm import Session
 
 from infra.events.event import Event
 from infra.organisation import units
-from infra.organisation.units import VersionCache
+from infra.organisation.assignments import AssignmentData, EndedData
+from infra.organisation.merges import MergeData
+from infra.organisation.units import UnitData, VersionCache
 from infra.service import Service, subscribe
-from infra.validation.fields import UnitData
 from services.metrics.counters.intervals import unit_states
 from services.metrics.counters.latest_state import apply_latest
 from services.metrics.counters.models import Increment
@@ -42,44 +43,48 @@ class CountingHandlers(Service):
     @subscribe("campaign.conversation_logged.v1", schemas.ConversationData)
     @subscribe("campaign.conversation_voided.v1", schemas.ConversationData)
     @subscribe("campaign.conference_attended.v1", schemas.ConferenceData)
-    def count(self, session: Session, events: list[Event]) -> None:
+    def count(self, session: Session, events: list[Event[object]]) -> None:
         rules = [(event, goal_rules.RULES[event.type]) for event in events]
         increments = [increment for event, rule in rules for increment in rule(event.data)]
         add_increments(session, self._lock_units(session), increments)
 
-    @subscribe("membership.member_merged.v1", schemas.MergedData)
-    def count_merges(self, session: Session, events: list[Event]) -> None:
+    @subscribe("membership.member_merged.v1")
+    def count_merges(self, session: Session, events: list[Event[schemas.MergedData]]) -> None:
         history = self._lock_units(session)
         increments = [each for event in events for each in goal_rules.member_merged(event.data)]
         add_increments(session, history, [*increments, *apply_merges(session, events)])
 
-    @subscribe("membership.merge_voided.v1", schemas.VoidedMergeData)
-    def void_merges(self, session: Session, events: list[Event]) -> None:
+    @subscribe("membership.merge_voided.v1")
+    def void_merges(self, session: Session, events: list[Event[MergeData]]) -> None:
         add_increments(session, self._lock_units(session), apply_merges(session, events))
 
-    @subscribe("training.obligation_opened.v1", schemas.ObligationData)
-    @subscribe("training.obligation_met.v1", schemas.ObligationData)
-    @subscribe("training.obligation_overdue.v1", schemas.ObligationData)
-    @subscribe("training.obligation_cancelled.v1", schemas.ObligationData)
-    @subscribe("training.obligation_reopened.v1", schemas.ObligationData)
-    @subscribe("training.obligation_moved.v1", schemas.ObligationData)
-    def count_obligations(self, session: Session, events: list[Event]) -> None:
+    @subscribe("training.obligation_opened.v1")
+    @subscribe("training.obligation_met.v1")
+    @subscribe("training.obligation_overdue.v1")
+    @subscribe("training.obligation_cancelled.v1")
+    @subscribe("training.obligation_reopened.v1")
+    @subscribe("training.obligation_moved.v1")
+    def count_obligations(
+        self, session: Session, events: list[Event[schemas.ObligationData]]
+    ) -> None:
         history = self._lock_units(session)
-        others = [event for event in events if event.data["kind"] != LEADER_EDUCATION]
+        others = [event for event in events if event.data.kind != LEADER_EDUCATION]
         increments = apply_latest(session, CountedObligation, others)
         add_increments(session, history, [*increments, *apply_offers(session, events)])
 
-    @subscribe("membership.assignment_started.v1", schemas.StartedData)
-    @subscribe("membership.assignment_ended.v1", schemas.EndedData)
-    @subscribe("membership.assignment_voided.v1", schemas.VoidedAssignmentData)
-    def count_assignments(self, session: Session, events: list[Event]) -> None:
+    @subscribe("membership.assignment_started.v1", schemas.TaskData)
+    @subscribe("membership.assignment_ended.v1", EndedData)
+    @subscribe("membership.assignment_voided.v1", schemas.TaskData)
+    def count_assignments(self, session: Session, events: list[Event[AssignmentData]]) -> None:
         history = self._lock_units(session)
         increments = [*apply_officers(session, events), *apply_posts(session, events)]
         add_increments(session, history, [*increments, *increments_of(events)])
 
     @subscribe("membership.commitment_fulfilled.v1", schemas.CommitmentData)
     @subscribe("membership.commitment_reopened.v1", schemas.ReopenedData)
-    def count_commitments(self, session: Session, events: list[Event]) -> None:
+    def count_commitments(
+        self, session: Session, events: list[Event[schemas.CommitmentData | schemas.ReopenedData]]
+    ) -> None:
         history = self._lock_units(session)
         add_increments(session, history, apply_commitments(session, events))
 
@@ -92,38 +97,38 @@ class CountingHandlers(Service):
     @subscribe("training.course_completion_voided.v1", schemas.CourseData)
     @subscribe("campaign.policy_input_received.v1", schemas.PolicyInputData)
     @subscribe("campaign.policy_input_answered.v1", schemas.PolicyAnswerData)
-    def count_others(self, session: Session, events: list[Event]) -> None:
+    def count_others(self, session: Session, events: list[Event[object]]) -> None:
         add_increments(session, self._lock_units(session), increments_of(events))
 
-    @subscribe("membership.prospect_asked.v1", schemas.AskData)
-    def count_asks(self, session: Session, events: list[Event]) -> None:
+    @subscribe("membership.prospect_asked.v1")
+    def count_asks(self, session: Session, events: list[Event[schemas.AskData]]) -> None:
         history = self._lock_units(session)
         add_increments(session, history, apply_asks(session, events))
 
-    @subscribe("campaign.activity_held.v1", schemas.ActivityData)
-    @subscribe("campaign.activity_cancelled.v1", schemas.ActivityData)
-    def count_activities(self, session: Session, events: list[Event]) -> None:
+    @subscribe("campaign.activity_held.v1")
+    @subscribe("campaign.activity_cancelled.v1")
+    def count_activities(self, session: Session, events: list[Event[schemas.ActivityData]]) -> None:
         history = self._lock_units(session)
         add_increments(session, history, apply_latest(session, CountedActivity, events))
 
-    @subscribe("membership.segment_counted.v1", schemas.SegmentData)
-    def count_segments(self, session: Session, events: list[Event]) -> None:
+    @subscribe("membership.segment_counted.v1")
+    def count_segments(self, session: Session, events: list[Event[schemas.SegmentData]]) -> None:
         store_segments(session, events)
 
-    @subscribe("campaign.year_counted.v1", schemas.YearData)
-    def count_years(self, session: Session, events: list[Event]) -> None:
+    @subscribe("campaign.year_counted.v1")
+    def count_years(self, session: Session, events: list[Event[schemas.YearData]]) -> None:
         store_years(session, events)
 
-    @subscribe("membership.panel_answered.v1", schemas.PanelData)
-    def count_panel(self, session: Session, events: list[Event]) -> None:
+    @subscribe("membership.panel_answered.v1")
+    def count_panel(self, session: Session, events: list[Event[schemas.PanelData]]) -> None:
         apply_answers(session, events)
 
-    @subscribe("membership.unit_registered.v1", UnitData)
-    @subscribe("membership.unit_changed.v1", UnitData)
-    def place_units(self, session: Session, events: list[Event]) -> None:
+    @subscribe("membership.unit_registered.v1")
+    @subscribe("membership.unit_changed.v1")
+    def place_units(self, session: Session, events: list[Event[UnitData]]) -> None:
         """Store unit changes, and correct the counters of the affected units."""
         units.changed(session)
-        codes = {event.data["code"] for event in events}
+        codes = {event.data.code for event in events}
         old_history, old_counts = load_history(session), _counted_by_unit(session, codes)
         units.copy(session, events)
         moved = store_unit_versions(session, events)

@@ -10,13 +10,15 @@ from sqlalchemy import select
 from sqlalchemy.orm import Mapped, Session, mapped_column
 
 from infra.events.event import Event
-from infra.organisation.merges import store_merges
+from infra.organisation.assignments import AssignmentData
+from infra.organisation.merges import MergeData, store_merges
 from services.metrics.counters.latest_state import LatestState, store_latest
 from services.metrics.counters.models import Increment
 from services.metrics.counters.use_cases import reversed_increments
 from services.metrics.counting.assignments import Assignment, lock_assignments, store_assignments
 from services.metrics.counting.merged_members import MergedMember, resolve_merged_ids
 from services.metrics.counting.obligations import CANCELLED_EVENT, LEADER_EDUCATION
+from services.metrics.counting.schemas import ObligationData
 
 DUE, OFFERED = f"{LEADER_EDUCATION}.due", f"{LEADER_EDUCATION}.on_time"
 
@@ -28,13 +30,13 @@ class CountedOffer(LatestState):
     offered_on: Mapped[date | None]
 
     @classmethod
-    def from_event(cls, event: Event) -> Self:
+    def from_event(cls, event: Event[ObligationData]) -> Self:
         data = event.data
         return cls(
-            id=data["obligation_id"],
-            version=data["version"],
-            member_id=data["member_id"],
-            offered_on=None if event.type == CANCELLED_EVENT else data["offered_on"],
+            id=data.obligation_id,
+            version=data.version,
+            member_id=data.member_id,
+            offered_on=None if event.type == CANCELLED_EVENT else data.offered_on,
         )
 
 
@@ -50,37 +52,37 @@ class ElectedPost(NamedTuple):
         return self.started_on <= day and (self.ended_on is None or day < self.ended_on)
 
 
-def apply_posts(session: Session, events: Sequence[Event]) -> list[Increment]:
-    elected = [event for event in events if event.data["role"] == "elected_post"]
+def apply_posts(session: Session, events: Sequence[Event[AssignmentData]]) -> list[Increment]:
+    elected = [event for event in events if event.data.role == "elected_post"]
     if not elected:
         return []
     lock_assignments(session)
-    current_ids = resolve_merged_ids(session, {event.data["member_id"] for event in elected})
+    current_ids = resolve_merged_ids(session, {event.data.member_id for event in elected})
     members = {*current_ids.values(), *_holders(session, elected)}
     before = counted_leaders(session, members)
     store_assignments(session, elected, current_ids)
     return [*reversed_increments(before), *counted_leaders(session, members)]
 
 
-def apply_offers(session: Session, events: Sequence[Event]) -> list[Increment]:
-    offers = [event for event in events if event.data["kind"] == LEADER_EDUCATION]
+def apply_offers(session: Session, events: Sequence[Event[ObligationData]]) -> list[Increment]:
+    offers = [event for event in events if event.data.kind == LEADER_EDUCATION]
     if not offers:
         return []
     lock_assignments(session)
-    members = {event.data["member_id"] for event in offers}
+    members = {event.data.member_id for event in offers}
     before = counted_leaders(session, members)
     store_latest(session, CountedOffer, offers)
     return [*reversed_increments(before), *counted_leaders(session, members)]
 
 
-def apply_merges(session: Session, merges: Sequence[Event]) -> list[Increment]:
+def apply_merges(session: Session, merges: Sequence[Event[MergeData]]) -> list[Increment]:
     """Apply member merges to elected posts, and return the counter increments.
 
     A merge moves the duplicate's posts to the surviving member. Voiding the merge moves the posts
     back. Training offers are not moved.
     """
     lock_assignments(session)
-    merged = {merge.data[name] for merge in merges for name in ("member_id", "into_id")}
+    merged = {each for merge in merges for each in (merge.data.member_id, merge.data.into_id)}
     members = {*merged, *resolve_merged_ids(session, merged).values()}
     store_merges(session, MergedMember, merges)
     members |= set(resolve_merged_ids(session, merged).values())
@@ -148,12 +150,12 @@ def _posts(session: Session, members: Collection[UUID]) -> dict[UUID, list[Elect
     return posts
 
 
-def _holders(session: Session, events: Sequence[Event]) -> set[UUID]:
+def _holders(session: Session, events: Sequence[Event[AssignmentData]]) -> set[UUID]:
     """Return the member ids stored on the assignments that these events refer to.
 
     A stored id can differ from the event's member id, because an earlier event may have named a
     different member.
     """
-    ids = {event.data["assignment_id"] for event in events}
+    ids = {event.data.assignment_id for event in events}
     query = select(Assignment.member_id).where(Assignment.id.in_(ids))
     return {member_id for member_id in session.scalars(query) if member_id is not None}

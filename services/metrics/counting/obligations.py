@@ -10,6 +10,7 @@ from sqlalchemy.orm import Mapped, mapped_column
 from infra.events.event import Event
 from services.metrics.counters.latest_state import LatestState
 from services.metrics.counters.models import Increment
+from services.metrics.counting.schemas import ObligationData
 
 LEADER_EDUCATION = "leader_education"
 CANCELLED_EVENT = "training.obligation_cancelled.v1"
@@ -27,16 +28,16 @@ class CountedObligation(LatestState):
     on_time: Mapped[bool]
 
     @classmethod
-    def from_event(cls, event: Event) -> Self:
+    def from_event(cls, event: Event[ObligationData]) -> Self:
         data = event.data
         return cls(
-            id=data["obligation_id"],
-            version=data["version"],
-            unit=data["unit"],
-            kind=data["kind"],
-            due_on=data["due_on"],
+            id=data.obligation_id,
+            version=data.version,
+            unit=data.unit,
+            kind=data.kind,
+            due_on=data.due_on,
             counted=event.type != CANCELLED_EVENT,
-            on_time=bool(data["on_time"]),
+            on_time=bool(data.on_time),
         )
 
     def increments(self, sign: int) -> Iterator[Increment]:

@@ -7,6 +7,7 @@ from sqlalchemy import select
 from sqlalchemy.orm import Session
 
 from infra.events.event import Event
+from infra.organisation.assignments import AssignmentData
 from services.metrics.counters.intervals import Interval, UnitStates, interval_steps, unit_states
 from services.metrics.counters.models import Increment
 from services.metrics.counters.use_cases import reversed_increments
@@ -20,16 +21,16 @@ GOAL_OF_ROLE = {
 }
 
 
-def apply_officers(session: Session, events: Sequence[Event]) -> list[Increment]:
+def apply_officers(session: Session, events: Sequence[Event[AssignmentData]]) -> list[Increment]:
     """Store officer assignment events and return the counter increments.
 
     The caller must have locked the units.
     """
-    offices = [event for event in events if event.data["role"] in GOAL_OF_ROLE]
+    offices = [event for event in events if event.data.role in GOAL_OF_ROLE]
     if not offices:
         return []
     lock_assignments(session)
-    units = unit_states(session, {event.data["unit"] for event in offices})
+    units = unit_states(session, {event.data.unit for event in offices})
     before = units_with_officers(session, units)
     store_assignments(session, offices)
     return [*reversed_increments(before), *units_with_officers(session, units)]

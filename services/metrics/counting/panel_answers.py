@@ -1,9 +1,8 @@
 """Counts the answers to the member survey, per survey wave."""
 
 from collections import defaultdict
-from collections.abc import Collection, Iterator, Mapping, Sequence
+from collections.abc import Collection, Iterator, Sequence
 from datetime import date
-from typing import Any
 from uuid import UUID
 
 from sqlalchemy import Select, String, select
@@ -13,11 +12,11 @@ from infra.database import Base, advisory_lock, increment_all, update_all
 from infra.events.event import Event
 from infra.organisation.tree import ROOT
 from infra.security.cell_suppression import MIN_PANEL_ANSWERS, Numbers, parts_to_show
+from services.metrics.counting.schemas import PanelData
 from services.metrics.programme.goals import ratio
 
 PANEL_LOCK = 20181201
 MIN_GOOD_GRADE = 4  # on a scale of 1 to 5
-GRADED_GOALS = ("voice_matters", "influence_local", "influence_regional", "influence_national")
 
 
 class PanelCount(Base):
@@ -37,7 +36,7 @@ class PanelCount(Base):
     shown: Mapped[bool]
 
 
-def apply_answers(session: Session, events: Sequence[Event]) -> None:
+def apply_answers(session: Session, events: Sequence[Event[PanelData]]) -> None:
     """Count survey answers for their unit and for the party.
 
     The answers are dated on the day that the survey wave closed.
@@ -45,8 +44,8 @@ def apply_answers(session: Session, events: Sequence[Event]) -> None:
     answers: dict[tuple[str, str, UUID, date], list[bool]] = defaultdict(list)
     for event in events:
         for goal, is_good in _grades(event.data):
-            for unit in {event.data["unit"], ROOT}:
-                answers[unit, goal, event.data["wave_id"], event.day].append(is_good)
+            for unit in {event.data.unit, ROOT}:
+                answers[unit, goal, event.data.wave_id, event.day].append(is_good)
     rows = [
         {
             "unit": unit,
@@ -61,7 +60,7 @@ def apply_answers(session: Session, events: Sequence[Event]) -> None:
     ]
     advisory_lock(session, PANEL_LOCK)
     increment_all(session, PanelCount, rows, "answers", "good")
-    _suppress_small_counts(session, {event.data["wave_id"] for event in events})
+    _suppress_small_counts(session, {event.data.wave_id for event in events})
 
 
 def latest_answers(
@@ -106,12 +105,15 @@ def _published_counts(units: Collection[str]) -> Select[str, str, int, int]:
     return select(*columns).where(PanelCount.unit.in_(units), PanelCount.shown)
 
 
-def _grades(data: Mapping[str, Any]) -> Iterator[tuple[str, bool]]:
-    yield "local_participation", data["participated"]
+def _grades(data: PanelData) -> Iterator[tuple[str, bool]]:
+    yield "local_participation", data.participated
     # Only members who participated in an activity get this question.
-    if data["rewarding"] is not None:
-        yield "rewarding_conversation", data["rewarding"] >= MIN_GOOD_GRADE
-    yield from ((goal, data[goal] >= MIN_GOOD_GRADE) for goal in GRADED_GOALS)
+    if data.rewarding is not None:
+        yield "rewarding_conversation", data.rewarding >= MIN_GOOD_GRADE
+    yield "voice_matters", data.voice_matters >= MIN_GOOD_GRADE
+    yield "influence_local", data.influence_local >= MIN_GOOD_GRADE
+    yield "influence_regional", data.influence_regional >= MIN_GOOD_GRADE
+    yield "influence_national", data.influence_national >= MIN_GOOD_GRADE
 
 
 def _suppress_small_counts(session: Session, waves: Collection[UUID]) -> None:

@@ -10,6 +10,7 @@ from sqlalchemy.orm import Mapped, Session, mapped_column
 from infra.database import Base, for_update, insert_ignore
 from infra.events.event import Event
 from services.metrics.counters.models import Increment
+from services.metrics.counting.schemas import AskData
 
 MEASURE = "prospects_asked"
 
@@ -22,12 +23,12 @@ class CountedAsk(Base):
     unit: Mapped[str] = mapped_column(String(64))
 
 
-def apply_asks(session: Session, events: Sequence[Event]) -> list[Increment]:
+def apply_asks(session: Session, events: Sequence[Event[AskData]]) -> list[Increment]:
     """Store the date each prospect was first asked to join, and return the increments."""
     first: dict[UUID, tuple[date, str]] = {}
     for event in events:
-        ask = event.data["asked_on"], event.data["unit"]
-        prospect_id = event.data["prospect_id"]
+        ask = event.data.asked_on, event.data.unit
+        prospect_id = event.data.prospect_id
         first[prospect_id] = min(ask, first.get(prospect_id, ask))
     rows = [
         {"prospect_id": prospect_id, "asked_on": day, "unit": unit}

@@ -8,6 +8,7 @@ from sqlalchemy.orm import Mapped, Session, mapped_column
 
 from infra.database import Base, insert_ignore
 from infra.events.event import Event
+from services.metrics.counting.schemas import SegmentData, YearData
 
 SEGMENTS = {
     "young_recruited": "young_recruited",
@@ -41,28 +42,28 @@ class ReportedYear(Base):
     workplaces_reached: Mapped[int]
 
 
-def store_segments(session: Session, events: Sequence[Event]) -> None:
+def store_segments(session: Session, events: Sequence[Event[SegmentData]]) -> None:
     segments = [
         ReportedSegment(
-            day=event.data["on"],
-            unit=event.data["unit"],
-            segment=event.data["segment"],
-            count=event.data["count"],
+            day=event.data.on,
+            unit=event.data.unit,
+            segment=event.data.segment,
+            count=event.data.count,
         )
         for event in events
     ]
     insert_ignore(session, ReportedSegment, segments, "unit")
 
 
-def store_years(session: Session, events: Sequence[Event]) -> None:
+def store_years(session: Session, events: Sequence[Event[YearData]]) -> None:
     years = [
         ReportedYear(
-            unit=event.data["unit"],
-            year=event.data["year"],
-            version=event.data["version"],
+            unit=event.data.unit,
+            year=event.data.year,
+            version=event.data.version,
             day=event.day,
-            volunteers=event.data["volunteers"],
-            workplaces_reached=event.data["workplaces"],
+            volunteers=event.data.volunteers,
+            workplaces_reached=event.data.workplaces,
         )
         for event in events
     ]

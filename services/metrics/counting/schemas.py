@@ -1,175 +1,185 @@
 """Schemas for the event fields that the metrics service reads from other services."""
 
-from marshmallow import fields
+from dataclasses import dataclass
+from datetime import date
+from typing import Annotated
+from uuid import UUID
 
-from infra.validation.fields import Code, Count, Data, Day, Flag, Id, Text
+from infra.organisation.assignments import StartedData
+from infra.organisation.merges import MergeData
+from infra.validation.fields import Count, Text, UnitCode
 
 
-class UnitFact(Data):
-    unit = Code(required=True)
+@dataclass(frozen=True, kw_only=True)
+class UnitFact:
+    unit: UnitCode
 
 
+@dataclass(frozen=True, kw_only=True)
 class MembershipData(UnitFact):
-    joined_on = Day(required=True)
-    source = Text(high=40, required=True)
-    previous_left_on = Day(load_default=None)
+    joined_on: date
+    source: Annotated[str, Text(1, 40)]
+    previous_left_on: date | None = None
 
 
+@dataclass(frozen=True, kw_only=True)
 class JoinedData(MembershipData):
-    was_prospect = Flag(load_default=False)
+    was_prospect: bool = False
 
 
+@dataclass(frozen=True, kw_only=True)
 class LeftData(UnitFact):
-    left_on = Day(required=True)
-    reason = Text(high=40, required=True)
+    left_on: date
+    reason: Annotated[str, Text(1, 40)]
 
 
-class TransferredData(Data):
-    from_unit = Code(required=True)
-    to_unit = Code(required=True)
-    on = Day(required=True)
+@dataclass(frozen=True, kw_only=True)
+class TransferredData:
+    from_unit: UnitCode
+    to_unit: UnitCode
+    on: date
 
 
+@dataclass(frozen=True, kw_only=True)
 class WholeMembershipData(MembershipData):
     """A membership with its transfers and, if it has ended, the leaving date and reason."""
 
-    transfers = fields.List(fields.Nested(TransferredData), required=True)
-    left_unit = Code(load_default=None)
-    left_on = Day(load_default=None)
-    reason = Text(high=40, load_default=None)
+    transfers: list[TransferredData]
+    left_unit: UnitCode | None = None
+    left_on: date | None = None
+    reason: Annotated[str, Text(1, 40)] | None = None
 
 
+@dataclass(frozen=True, kw_only=True)
 class VoidedMembershipData(WholeMembershipData, JoinedData):
     pass
 
 
-class VoidedMergeData(Data):
-    member_id = Id(required=True)
-    into_id = Id(required=True)
-    revision = Count(load_default=0)
-
-
-class MergedData(WholeMembershipData, VoidedMergeData):
+@dataclass(frozen=True, kw_only=True)
+class MergedData(WholeMembershipData, MergeData):
     """A duplicate membership and the member it was merged into."""
 
 
+@dataclass(frozen=True, kw_only=True)
 class ConversationData(UnitFact):
-    arena = Text(high=40, required=True)
-    held_on = Day(required=True)
-    count = Count(1, required=True)
+    arena: Annotated[str, Text(1, 40)]
+    held_on: date
+    count: Annotated[int, Count(1)]
 
 
-class AssignmentData(UnitFact):
-    assignment_id = Id(required=True)
-    member_id = Id(required=True)
-    role = Text(high=40, required=True)
-    revision = Count(load_default=0)
+@dataclass(frozen=True, kw_only=True)
+class TaskData(StartedData):
+    first: bool = False
+    days_since_joined: int = 0
 
 
-class StartedData(AssignmentData):
-    started_on = Day(required=True)
-    first = Flag(load_default=False)
-    days_since_joined = Count(load_default=0)
-
-
-class EndedData(AssignmentData):
-    ended_on = Day(required=True)
-
-
-class VoidedAssignmentData(StartedData):
-    """The fields of a voided assignment, as originally published."""
-
-
+@dataclass(frozen=True, kw_only=True)
 class CommitmentData(UnitFact):
-    key = Text(high=64, required=True)
-    fulfilled_on = Day(required=True)
+    key: Annotated[str, Text(1, 64)]
+    fulfilled_on: date
 
 
+@dataclass(frozen=True, kw_only=True)
 class ReopenedData(UnitFact):
-    key = Text(high=64, required=True)
-    reopened_on = Day(required=True)
+    key: Annotated[str, Text(1, 64)]
+    reopened_on: date
 
 
+@dataclass(frozen=True, kw_only=True)
 class ObligationData(UnitFact):
-    obligation_id = Id(required=True)
-    member_id = Id(required=True)
-    kind = Text(high=40, required=True)
-    due_on = Day(load_default=None)
-    offered_on = Day(load_default=None)
-    on_time = Flag(load_default=None)
-    version = Count(1, required=True)
+    obligation_id: UUID
+    member_id: UUID
+    kind: Annotated[str, Text(1, 40)]
+    due_on: date | None = None
+    offered_on: date | None = None
+    on_time: bool | None = None
+    version: Annotated[int, Count(1)]
 
 
+@dataclass(frozen=True, kw_only=True)
 class ActivityData(UnitFact):
-    activity_id = Id(required=True)
-    kind = Text(high=40, required=True)
-    held_on = Day(required=True)
-    members = Count(0, required=True)
-    guests = Count(0, required=True)
-    version = Count(1, required=True)
+    activity_id: UUID
+    kind: Annotated[str, Text(1, 40)]
+    held_on: date
+    members: int
+    guests: int
+    version: Annotated[int, Count(1)]
 
 
+@dataclass(frozen=True, kw_only=True)
 class ConferenceData(UnitFact):
-    held_on = Day(required=True)
+    held_on: date
 
 
+@dataclass(frozen=True, kw_only=True)
 class PanelData(UnitFact):
-    wave_id = Id(required=True)
-    participated = Flag(required=True)
-    rewarding = Count(1, 5, load_default=None)
-    voice_matters = Count(1, 5, required=True)
-    influence_local = Count(1, 5, required=True)
-    influence_regional = Count(1, 5, required=True)
-    influence_national = Count(1, 5, required=True)
+    wave_id: UUID
+    participated: bool
+    rewarding: Annotated[int, Count(1, 5)] | None = None
+    voice_matters: Annotated[int, Count(1, 5)]
+    influence_local: Annotated[int, Count(1, 5)]
+    influence_regional: Annotated[int, Count(1, 5)]
+    influence_national: Annotated[int, Count(1, 5)]
 
 
+@dataclass(frozen=True, kw_only=True)
 class ProspectData(UnitFact):
-    source = Text(high=40, required=True)
-    registered_on = Day(required=True)
+    source: Annotated[str, Text(1, 40)]
+    registered_on: date
 
 
+@dataclass(frozen=True, kw_only=True)
 class WithdrawnProspectData(ProspectData):
-    asked_on = Day(load_default=None)
+    asked_on: date | None = None
 
 
+@dataclass(frozen=True, kw_only=True)
 class AskData(UnitFact):
-    prospect_id = Id(required=True)
-    asked_on = Day(required=True)
+    prospect_id: UUID
+    asked_on: date
 
 
+@dataclass(frozen=True, kw_only=True)
 class MentorshipStartedData(UnitFact):
-    started_on = Day(required=True)
+    started_on: date
 
 
+@dataclass(frozen=True, kw_only=True)
 class MentorshipEndedData(UnitFact):
-    ended_on = Day(required=True)
+    ended_on: date
 
 
+@dataclass(frozen=True, kw_only=True)
 class VoidedMentorshipData(MentorshipStartedData, MentorshipEndedData):
     pass
 
 
+@dataclass(frozen=True, kw_only=True)
 class CourseData(UnitFact):
-    kind = Text(high=40, required=True)
-    completed_on = Day(required=True)
+    kind: Annotated[str, Text(1, 40)]
+    completed_on: date
 
 
+@dataclass(frozen=True, kw_only=True)
 class PolicyInputData(UnitFact):
-    origin = Text(high=40, required=True, data_key="from")
+    origin: Annotated[str, Text(1, 40, data_key="from")]
 
 
+@dataclass(frozen=True, kw_only=True)
 class PolicyAnswerData(PolicyInputData):
-    answered_on = Day(required=True)
+    answered_on: date
 
 
+@dataclass(frozen=True, kw_only=True)
 class SegmentData(UnitFact):
-    on = Day(required=True)
-    segment = Text(high=40, required=True)
-    count = Count(required=True)
+    on: date
+    segment: Annotated[str, Text(1, 40)]
+    count: int
 
 
+@dataclass(frozen=True, kw_only=True)
 class YearData(UnitFact):
-    year = Count(1900, 9998, required=True)
-    volunteers = Count(required=True)
-    workplaces = Count(required=True)
-    version = Count(1, required=True)
+    year: Annotated[int, Count(1900, 9998)]
+    volunteers: int
+    workplaces: int
+    version: Annotated[int, Count(1)]

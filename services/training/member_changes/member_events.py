@@ -10,8 +10,8 @@ from sqlalchemy.orm import Session
 
 from infra.database import insert_ignore
 from infra.events.event import Event
-from infra.organisation.departures import store_departures
-from infra.organisation.merges import store_merges
+from infra.organisation.departures import JoinedData, LeftData, store_departures
+from infra.organisation.merges import MergeData, store_merges
 from services.training.calendars.use_cases import delete_calendars
 from services.training.member_changes.enrolments import reassign_enrolments
 from services.training.member_changes.restorations import (
@@ -21,6 +21,7 @@ from services.training.member_changes.restorations import (
     return_records,
     store_records,
 )
+from services.training.member_changes.schemas import TransferredData
 from services.training.members.elected_posts import ElectedPost
 from services.training.members.locks import lock_members, store_revisions
 from services.training.members.models import Leave, MemberDeparture, MergedMember, Transfer
@@ -29,10 +30,8 @@ from services.training.obligations.recompute import recompute_members
 from services.training.obligations.use_cases import recompute_leader_education
 from services.training.records.models import Offer
 
-LEAVE_FIELDS = ("member_id", "left_on", "revision")
 
-
-def follow_memberships(session: Session, events: Sequence[Event]) -> None:
+def follow_memberships(session: Session, events: Sequence[Event[JoinedData | LeftData]]) -> None:
     """Update enrolments and calendars after members join or leave.
 
     A member who leaves loses their course seats and access to their calendars. Both are restored if
@@ -50,22 +49,22 @@ def follow_memberships(session: Session, events: Sequence[Event]) -> None:
         delete_calendars(session, changes.rejoined)
 
 
-def apply_leaves(session: Session, leaves: Sequence[Event]) -> None:
+def apply_leaves(session: Session, leaves: Sequence[Event[LeftData]]) -> None:
     """Cancel open obligations and free the course seats of members who left the party."""
-    causes = {leave.data["member_id"]: leave for leave in leaves}
+    causes = {leave.data.member_id: leave for leave in leaves}
     lock_members(session, causes)
     store_revisions(session, leaves)
     rows = [
         Leave(
-            member_id=leave.data["member_id"],
-            left_on=leave.data["left_on"],
-            revision=leave.data["revision"],
+            member_id=leave.data.member_id,
+            left_on=leave.data.left_on,
+            revision=leave.data.revision,
         )
         for leave in leaves
     ]
     insert_ignore(session, Leave, rows, "member_id")
     for leave in leaves:
-        member_id, left_on, revision = (leave.data[name] for name in LEAVE_FIELDS)
+        member_id, left_on, revision = leave.data.member_id, leave.data.left_on, leave.data.revision
         same = (Leave.member_id == member_id) & (Leave.left_on == left_on)
         if revision:
             renewed = update(Leave).where(same, Leave.revision < revision)
@@ -74,18 +73,18 @@ def apply_leaves(session: Session, leaves: Sequence[Event]) -> None:
     recompute_members(session, causes)
 
 
-def apply_transfers(session: Session, transfers: Sequence[Event]) -> None:
+def apply_transfers(session: Session, transfers: Sequence[Event[TransferredData]]) -> None:
     """Move training obligations to the member's new unit."""
-    causes = {transfer.data["member_id"]: transfer for transfer in transfers}
+    causes = {transfer.data.member_id: transfer for transfer in transfers}
     lock_members(session, causes)
     store_revisions(session, transfers)
     rows = [
         Transfer(
-            member_id=transfer.data["member_id"],
-            moved_on=transfer.data["on"],
+            member_id=transfer.data.member_id,
+            moved_on=transfer.data.on,
             event_id=transfer.id,
-            to_unit=transfer.data["to_unit"],
-            revision=transfer.data["revision"],
+            to_unit=transfer.data.to_unit,
+            revision=transfer.data.revision,
         )
         for transfer in transfers
     ]
@@ -93,14 +92,14 @@ def apply_transfers(session: Session, transfers: Sequence[Event]) -> None:
     recompute_members(session, causes)
 
 
-def apply_merges(session: Session, merges: Sequence[Event]) -> None:
+def apply_merges(session: Session, merges: Sequence[Event[MergeData]]) -> None:
     """Move training records from duplicate members to the surviving members.
 
     The records are enrolments, completions, training offers and elected posts. All of a duplicate's
     training obligations are cancelled, even those already met.
     """
-    causes = {merge.data["member_id"]: merge for merge in merges}
-    targets = {merge.data["member_id"]: merge.data["into_id"] for merge in merges}
+    causes = {merge.data.member_id: merge for merge in merges}
+    targets = {merge.data.member_id: merge.data.into_id for merge in merges}
     locked = {*targets, *targets.values()}
     lock_members(session, locked)
     store_merges(session, MergedMember, merges)
@@ -116,14 +115,14 @@ def apply_merges(session: Session, merges: Sequence[Event]) -> None:
     recompute_leader_education(session, {current_ids[merged]: causes[merged] for merged in causes})
 
 
-def void_merges(session: Session, voids: Sequence[Event]) -> None:
+def void_merges(session: Session, voids: Sequence[Event[MergeData]]) -> None:
     """Undo mistaken merges, restoring each member's own obligations and records."""
-    causes = {void.data[name]: void for void in voids for name in ("member_id", "into_id")}
+    causes = {each: void for void in voids for each in (void.data.member_id, void.data.into_id)}
     lock_members(session, causes)
     store_revisions(session, voids)
     store_merges(session, MergedMember, voids)
     for void in voids:
-        member_id, into_id = void.data["member_id"], void.data["into_id"]
+        member_id, into_id = void.data.member_id, void.data.into_id
         return_records(session, member_id, into_id)
         own_posts = (ElectedPost.holder_id == member_id) & (ElectedPost.member_id == into_id)
         session.execute(update(ElectedPost).where(own_posts).values(member_id=member_id))

@@ -11,7 +11,7 @@ from sqlalchemy.orm import Mapped, Session, mapped_column
 from infra.database import Base
 from infra.database.queries import rows_by_id
 from infra.events.event import Event
-from infra.organisation.assignments import AssignmentTerm
+from infra.organisation.assignments import AssignmentData, AssignmentTerm
 from services.training.members.locks import lock_members
 from services.training.members.queries import resolve_merged_ids
 
@@ -47,25 +47,27 @@ class ElectedOffice:
     current: bool
 
 
-def store_posts(session: Session, events: Iterable[Event]) -> dict[UUID, Event]:
+def store_posts(
+    session: Session, events: Iterable[Event[AssignmentData]]
+) -> dict[UUID, Event[AssignmentData]]:
     """Store the elected posts from these assignment events.
 
     Returns a map from member id to that member's last event about an elected post. If a member was
     merged into another, the surviving member gets the posts.
     """
-    elected = [event for event in events if event.data["role"] == ELECTED_ROLE]
-    members = {event.data["member_id"] for event in elected}
+    elected = [event for event in events if event.data.role == ELECTED_ROLE]
+    members = {event.data.member_id for event in elected}
     lock_members(session, members)
     current_ids = resolve_merged_ids(session, members)
     lock_members(session, set(current_ids.values()) - members)
-    posts = rows_by_id(session, ElectedPost, {event.data["assignment_id"] for event in elected})
+    posts = rows_by_id(session, ElectedPost, {event.data.assignment_id for event in elected})
     for event in elected:
-        post_id, member_id = event.data["assignment_id"], event.data["member_id"]
+        post_id, member_id = event.data.assignment_id, event.data.member_id
         if post_id not in posts:
             posts[post_id] = ElectedPost(
                 assignment_id=post_id,
                 member_id=current_ids[member_id],
-                unit=event.data["unit"],
+                unit=event.data.unit,
                 revision=0,
             )
             session.add(posts[post_id])
@@ -73,7 +75,7 @@ def store_posts(session: Session, events: Iterable[Event]) -> dict[UUID, Event]:
             posts[post_id].holder_id = member_id
             posts[post_id].member_id = current_ids[member_id]
     session.flush()
-    return {current_ids[event.data["member_id"]]: event for event in elected}
+    return {current_ids[event.data.member_id]: event for event in elected}
 
 
 def elected_offices(session: Session, members: Collection[UUID]) -> dict[UUID, ElectedOffice]:

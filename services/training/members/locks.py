@@ -8,6 +8,8 @@ from sqlalchemy.orm import Session
 
 from infra.database import for_update, upsert_all
 from infra.events.event import Event
+from infra.organisation.departures import MemberData
+from infra.organisation.merges import MergeData
 from services.training.members.models import KnownMember
 from services.training.members.queries import resolve_merged_ids
 
@@ -22,15 +24,15 @@ def lock_members(session: Session, members: Collection[UUID]) -> None:
     upsert_all(session, KnownMember, rows, "member_id")
 
 
-def store_revisions(session: Session, events: Iterable[Event]) -> None:
+def store_revisions(session: Session, events: Iterable[Event[MemberData | MergeData]]) -> None:
     """Store the highest event revision seen for each member.
 
     Data from lower revisions is then ignored. The members must already be locked.
     """
     for event in events:
-        revision = event.data["revision"]
+        revision = event.data.revision
         if revision:
-            known = KnownMember.member_id == event.data["member_id"]
+            known = KnownMember.member_id == event.data.member_id
             raised = update(KnownMember).where(known, KnownMember.revision < revision)
             session.execute(raised.values(revision=revision))
 

@@ -23,7 +23,7 @@ class BatchResult(NamedTuple):
     changed: int
 
 
-Causes = Mapping[UUID, Event | None]
+Causes = Mapping[UUID, Event[object] | None]
 """Maps each changed member's id to the event that caused the change, or to None."""
 
 

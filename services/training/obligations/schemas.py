@@ -3,8 +3,9 @@ from datetime import date
 from typing import Annotated
 from uuid import UUID
 
+from infra.organisation.departures import JoinedData
 from infra.organisation.tree import ROOT
-from infra.validation.fields import Count, Id, UnitCode, Word
+from infra.validation.fields import Count, Id, Text, UnitCode, Word
 from infra.validation.query_strings import Paging, UnitQuery
 from services.training.courses.models import OBLIGATION_KINDS
 from services.training.obligations.deadlines import INTRODUCTION
@@ -86,3 +87,8 @@ class OpeningRequest:
 @dataclass(frozen=True, kw_only=True)
 class OpeningResponse:
     opened: int
+
+
+@dataclass(frozen=True, kw_only=True)
+class JoinedSourceData(JoinedData):
+    source: Annotated[str, Text(1, 40)]

@@ -27,46 +27,46 @@ from services.training.obligations.events import ObligationOpened
 from services.training.obligations.member_state import member_states
 from services.training.obligations.models import LOCK_ORDER, Obligation
 from services.training.obligations.recompute import BatchResult, lock_obligations, recompute_members
-from services.training.obligations.schemas import OpeningRequest
+from services.training.obligations.schemas import JoinedSourceData, OpeningRequest
 
 ID_NAMESPACE = UUID("6f1c1f6e-3d0b-5c0e-9d55-2f5a3c1c7b10")
 """Obligation ids are derived from this namespace. Changing it would duplicate every obligation."""
 
 
-def open_obligations(session: Session, joins: Sequence[Event]) -> None:
+def open_obligations(session: Session, joins: Sequence[Event[JoinedSourceData]]) -> None:
     """Create the training obligations for each `member_joined` event, idempotently.
 
     The result does not depend on the order in which a member's events arrive.
     """
-    lock_members(session, {join.data["member_id"] for join in joins})
+    lock_members(session, {join.data.member_id for join in joins})
     store_revisions(session, joins)
     _insert(session, [(each, join) for join in joins for each in _obligations_of_join(join)])
-    if corrected := [join for join in joins if join.data["revision"]]:
+    if corrected := [join for join in joins if join.data.revision]:
         _renew_obligations(session, corrected)
 
 
-def _renew_obligations(session: Session, joins: Sequence[Event]) -> None:
+def _renew_obligations(session: Session, joins: Sequence[Event[JoinedSourceData]]) -> None:
     """Apply corrected `member_joined` events to existing training obligations.
 
     If an obligation has the same membership dates as the corrected event, it is updated to the
     event's revision. Obligations that still have an older revision afterwards are cancelled.
     """
-    causes = {join.data["member_id"]: join for join in joins}
+    causes = {join.data.member_id: join for join in joins}
     obligations = lock_obligations(session, causes)
     for join in joins:
         data = join.data
-        for each in obligations[data["member_id"]]:
+        for each in obligations[data.member_id]:
             same_join = (each.opened_on, each.previous_left_on) == (
-                data["joined_on"],
-                data["previous_left_on"],
+                data.joined_on,
+                data.previous_left_on,
             )
-            if same_join and each.kind != LEADERS and each.revision < data["revision"]:
-                each.revision, each.opened_in = data["revision"], data["unit"]
+            if same_join and each.kind != LEADERS and each.revision < data.revision:
+                each.revision, each.opened_in = data.revision, data.unit
     session.flush()
     recompute_members(session, causes)
 
 
-def recompute_leader_education(session: Session, causes: Mapping[UUID, Event]) -> None:
+def recompute_leader_education(session: Session, causes: Mapping[UUID, Event[object]]) -> None:
     """Open, cancel or reopen these members' obligations for leader education.
 
     An elected member has one such obligation, however many posts they hold. The caller must hold
@@ -134,7 +134,9 @@ def _educations_without_introduction(joined_before: date) -> Select[Obligation]:
     )
 
 
-def _insert(session: Session, obligations: Sequence[tuple[Obligation, Event | None]]) -> set[UUID]:
+def _insert(
+    session: Session, obligations: Sequence[tuple[Obligation, Event[object] | None]]
+) -> set[UUID]:
     """Insert the obligations that do not exist yet, and return the inserted ids.
 
     `obligations` holds (obligation, causing event or None) pairs. Each obligation's status is
@@ -142,7 +144,7 @@ def _insert(session: Session, obligations: Sequence[tuple[Obligation, Event | No
     """
     states = member_states(session, {obligation.member_id for obligation, _ in obligations})
     rows: list[Obligation] = []
-    facts: dict[UUID, list[tuple[Fact, Event | None]]] = {}
+    facts: dict[UUID, list[tuple[Fact, Event[object] | None]]] = {}
     for obligation, cause in obligations:
         if obligation.id in facts:
             continue
@@ -156,14 +158,14 @@ def _insert(session: Session, obligations: Sequence[tuple[Obligation, Event | No
     return new
 
 
-def _obligations_of_join(join: Event) -> Iterator[Obligation]:
-    member_id, unit, joined_on = join.data["member_id"], join.data["unit"], join.data["joined_on"]
+def _obligations_of_join(join: Event[JoinedSourceData]) -> Iterator[Obligation]:
+    member_id, unit, joined_on = join.data.member_id, join.data.unit, join.data.joined_on
     deadlines = deadlines_of_join(
         joined_on,
-        imported=join.data["source"] == "import",
+        imported=join.data.source == "import",
         known_on=clock.day_of(datetime.fromisoformat(join.time)),
     )
-    previous_left_on, revision = join.data["previous_left_on"], join.data["revision"]
+    previous_left_on, revision = join.data.previous_left_on, join.data.revision
     for kind, due_on in deadlines.items():
         yield _new_obligation(member_id, unit, kind, joined_on, previous_left_on, due_on, revision)
 

@@ -1,5 +1,6 @@
 """The sample units and members."""
 
+from dataclasses import replace
 from datetime import date
 from typing import Any
 from uuid import UUID, uuid4
@@ -9,6 +10,7 @@ from sqlalchemy.orm import Session
 from infra.database import insert_ignore
 from infra.events.event import Event
 from infra.organisation import units
+from infra.organisation.units import UnitData
 from services.campaign.members.known_members import MemberUnit
 
 ANNA = UUID("11111111-1111-4111-8111-111111111111")
@@ -35,10 +37,18 @@ def add_sample_units(session: Session) -> None:
     add_members(session, ANNA, BO, CILLA)
 
 
-def unit_registered(code: str, kind: str, parent: str | None, **changes: Any) -> Event:
+def unit_registered(code: str, kind: str, parent: str | None, **changes: Any) -> Event[UnitData]:
     """Build a `unit_registered` event for a new or changed unit."""
-    unit = {"code": code, "name": code.title(), "kind": kind, "parent": parent, "population": None}
-    data = {**unit, "open": True, "version": 1, "valid_from": date(2015, 1, 1), **changes}
+    unit = UnitData(
+        code=code,
+        name=code.title(),
+        kind=kind,
+        parent=parent,
+        open=True,
+        version=1,
+        valid_from=date(2015, 1, 1),
+    )
+    data = replace(unit, **changes)
     event_type = "membership.unit_registered.v1"
     return Event(uuid4(), "membership", event_type, "2015-01-01T00:00:00Z", data, 1, "one")
 

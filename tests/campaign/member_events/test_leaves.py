@@ -15,8 +15,10 @@ from infra import clock
 from infra.database import Database
 from infra.errors import Invalid
 from infra.events.event import Event
+from infra.organisation.departures import JoinedData, LeftData
 from services.campaign.activities.attendance import attended_ids
 from services.campaign.activities.models import Signup
+from services.campaign.member_events.schemas import JoinedProspectData
 from services.campaign.member_events.use_cases import (
     erase_members,
     follow_memberships,
@@ -32,8 +34,12 @@ DAY = date(2026, 5, 1)
 pytestmark = pytest.mark.frozen(now=NOW)
 
 
-def event(name: str, member_id: UUID = ANNA, revision: int = 0, **data: Any) -> Event:
-    data |= {"member_id": member_id, "revision": revision}
+def event(name: str, member_id: UUID = ANNA, **fields: Any) -> Event[JoinedData | LeftData]:
+    data: JoinedData | LeftData
+    if name == "member_left":
+        data = LeftData(member_id=member_id, **fields)
+    else:
+        data = JoinedProspectData(member_id=member_id, unit="1280", joined_on=DAY, **fields)
     return Event(uuid4(), "membership", f"membership.{name}.v1", "", data, 1, "one")
 
 
@@ -49,7 +55,7 @@ def three_signups(session: Session) -> list[Signup]:
     return [sign_up(session, activity, member_id=each) for each in (ANNA, BO, CILLA)]
 
 
-def deliver(session: Session, *events: Event) -> None:
+def deliver(session: Session, *events: Event[JoinedData | LeftData]) -> None:
     for each in events:
         follow_memberships(session, [each])
 
@@ -135,7 +141,7 @@ def test_signups_cancelled_in_earlier_membership_are_never_restored(
 
 @pytest.mark.parametrize("later", [REJOINED, LEAVE_VOIDED])
 def test_outdated_departure_does_not_cancel_signup(
-    session: Session, three_signups: list[Signup], later: Event
+    session: Session, three_signups: list[Signup], later: Event[JoinedData | LeftData]
 ) -> None:
     deliver(session, later, LEFT)
     assert statuses(three_signups) == ["signed_up", "waiting", "waiting"]
@@ -154,7 +160,7 @@ def test_correcting_earlier_membership_does_not_cancel_current_signup(
     list(permutations([LEFT, LEAVE_VOIDED, event("member_left", revision=1, left_on=DAY)])),
 )
 def test_corrected_departure_cancels_signup_regardless_of_delivery_order(
-    session: Session, three_signups: list[Signup], events: tuple[Event, ...]
+    session: Session, three_signups: list[Signup], events: tuple[Event[JoinedData | LeftData], ...]
 ) -> None:
     deliver(session, *events)
     assert statuses(three_signups) == ["cancelled", "signed_up", "waiting"]

@@ -10,9 +10,11 @@ from sqlalchemy.orm import Session
 from infra.errors import Invalid
 from infra.events.event import Event
 from services.campaign.activities.attendance import Attendance
+from services.campaign.member_events.handlers import MemberHandlers
+from services.campaign.member_events.schemas import JoinedProspectData
 from services.campaign.member_events.use_cases import erase_members, merge_members
 from services.campaign.members.former_members import store_merge, void_merge
-from services.campaign.members.known_members import store_units, units_of_members
+from services.campaign.members.known_members import units_of_members
 from tests.campaign.factories.activities import NOW, attend, make_activity, past_times, sign_up
 from tests.campaign.factories.organisation import ANNA, BO, CILLA
 from tests.campaign.factories.outbox import published_names
@@ -151,10 +153,11 @@ def test_voiding_second_merge_in_chain_keeps_first_merge(session: Session) -> No
 def test_unit_of_member_is_taken_from_highest_event_revision(session: Session) -> None:
     member_id = uuid4()
     for unit, since, revision in (("1281", "2026-03-01", 1), ("1280", "2026-05-01", 0)):
-        data = {"member_id": member_id, "unit": unit, "revision": revision}
-        data["joined_on"] = date.fromisoformat(since)
+        data = JoinedProspectData(
+            member_id=member_id, unit=unit, revision=revision, joined_on=date.fromisoformat(since)
+        )
         event = Event(uuid4(), "membership", "membership.member_joined.v1", "", data, 1, "one")
-        store_units(session, [event], "joined_on", "unit")
+        MemberHandlers().store_joins(session, [event])
 
     assert units_of_members(session, [member_id]) == {member_id: "1281"}
 

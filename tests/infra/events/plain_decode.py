@@ -9,7 +9,7 @@ from infra.errors import DecodeError
 from infra.events.event import Event
 
 
-def plain_decode(body: bytes) -> Event:
+def plain_decode(body: bytes) -> Event[Any]:
     """Decode an event without optimisations, as a reference for testing `decode`."""
     try:
         envelope = orjson.loads(body)

@@ -276,4 +276,4 @@ def _another_error(_session: object, _events: object) -> None:
 
 def _handler(takes: Takes, handle: Any) -> Handler:
     given = takes.subscription.handlers[TYPE]
-    return Handler(given.type, given.fields, handle)
+    return Handler(given.type, given.data_class, handle)

@@ -3,11 +3,13 @@
 from typing import Any
 
 import orjson
+import pytest
 from hypothesis import example, given
 from hypothesis import strategies as st
 
 from infra.errors import DecodeError
-from infra.events.event import decode
+from infra.events.event import Event, data_class_of, decode
+from infra.organisation.assignments import EndedData, StartedData
 from tests.example_counts import tried
 from tests.infra.events.plain_decode import plain_decode
 from tests.infra.values import VALUES
@@ -60,3 +62,22 @@ def test_decoder_agrees_with_reference_decoder_on_altered_envelopes(
 @given(st.binary())
 def test_decoder_agrees_with_reference_decoder_on_arbitrary_bytes(body: bytes) -> None:
     assert decoded(decode, body) == decoded(plain_decode, body)
+
+
+def read_one(_session: object, events: list[Event[StartedData]]) -> None:
+    """A handler of one class."""
+
+
+def read_two(_session: object, events: list[Event[StartedData | EndedData]]) -> None:
+    """A handler of two classes."""
+
+
+def test_data_class_comes_from_hint_or_declaration() -> None:
+    assert data_class_of(read_one) is StartedData
+    assert data_class_of(read_two, EndedData) is EndedData
+
+
+@pytest.mark.parametrize(("handler", "declared"), [(read_one, EndedData), (read_two, None)])
+def test_data_class_must_fit_the_hint(handler: Any, declared: type[Any] | None) -> None:
+    with pytest.raises(TypeError, match="needs a dataclass that fits its type hint"):
+        data_class_of(handler, declared)

@@ -1,47 +1,52 @@
-"""Tests that FastSchema gives the same results and errors as marshmallow."""
+"""Tests that `loader_of` gives the same results and errors as marshmallow."""
 
+import dataclasses
+from dataclasses import dataclass
 from datetime import date
-from typing import Any
+from typing import Annotated, Any, Literal
+from uuid import UUID
 
 import pytest
 from hypothesis import given
 from hypothesis import strategies as st
-from marshmallow import Schema, ValidationError, fields, post_load, validates
+from marshmallow import Schema, ValidationError, fields
 
-from infra.events.fast_validation import FastSchema, make_fast
-from infra.validation.fields import Code, Count, Data, Day, Flag, Id, Text, UnitData, Word
+from infra.events.fast_validation import loader_of
+from infra.organisation.departures import JoinedData, LeftData
+from infra.organisation.merges import MergeData
+from infra.organisation.units import UnitData
+from infra.validation.fields import Code, Count, Day, Flag, Id, Text, UnitCode, Word
+from infra.validation.schema import schema_of
 from services.metrics.counting import schemas as counting_schemas
 from services.metrics.counting.schemas import ConversationData, ObligationData, TransferredData
-from services.training.member_changes.schemas import JoinedData, LeftData, MergedData
 from tests.example_counts import tried
 from tests.infra.values import UUIDS, VALUES
 
 
-class Inner(Data):
-    """The nested schema used by the `Everything` test schema."""
+@dataclass(frozen=True, kw_only=True)
+class Inner:
+    on: date
+    open: bool | None = None
 
-    on = Day(required=True)
-    open = Flag(load_default=None)
 
+@dataclass(frozen=True, kw_only=True)
+class Everything:
+    """Covers every field type and option."""
 
-class Everything(Data):
-    """A schema that covers every field type and option."""
-
-    id = Id(required=True)
-    unit = Code(required=True)
-    on = Day(date(2015, 1, 1), required=True)
-    count = Count(1, 500, required=True)
-    open = Flag(required=True)
-    source = Text(2, 5, required=True)
-    kind = Word("a", "b", required=True)
-    listed = fields.List(Day(), load_default=list)
-    sent = Text(data_key="from", load_default=None)
-    none_too = Code(allow_none=True)
-    never_none = Flag(load_default=False)
-    maybe = Id()
-    inner = fields.Nested(Inner, load_default=None)
-    inners = fields.List(fields.Nested(Inner), load_default=list)
-    none_in_list = fields.List(Word("x", allow_none=True), load_default=None)
+    id: UUID
+    unit: UnitCode
+    on: Annotated[date, Day(date(2015, 1, 1))]
+    count: Annotated[int, Count(1, 500)]
+    open: bool
+    source: Annotated[str, Text(2, 5)]
+    kind: Literal["a", "b"]
+    listed: list[date] = dataclasses.field(default_factory=list)
+    sent: Annotated[str | None, Text(data_key="from")] = None
+    none_too: UnitCode | None
+    never_none: bool = False
+    inner: Inner | None = None
+    inners: list[Inner] = dataclasses.field(default_factory=list)
+    none_in_list: list[Literal["x"] | None] | None = None
 
 
 SCHEMAS = (
@@ -55,7 +60,7 @@ SCHEMAS = (
     ObligationData,
     JoinedData,
     LeftData,
-    MergedData,
+    MergeData,
 )
 GOOD: dict[type, st.SearchStrategy[Any]] = {
     Code: st.sampled_from(["SE", "1280", "1280-rosengard", "a" * 64]),
@@ -75,13 +80,13 @@ def good(field: Any) -> st.SearchStrategy[Any]:
     if isinstance(field, fields.List):
         return st.lists(good(field.inner), max_size=3)
     if isinstance(field, fields.Nested):
-        return data_for(type(field.schema)) | VALUES
+        return data_for(field.schema) | VALUES
     return GOOD[type(field)]
 
 
-def data_for(schema: type[Schema]) -> st.SearchStrategy[Any]:
+def data_for(schema: Schema) -> st.SearchStrategy[Any]:
     """Return a Hypothesis strategy for valid, incomplete and invalid input to the schema."""
-    known = {f.data_key or name: f for name, f in schema().load_fields.items()}
+    known = {f.data_key or name: f for name, f in schema.load_fields.items()}
     right = st.fixed_dictionaries(
         {key: good(field) for key, field in known.items() if field.required},
         optional={key: good(field) for key, field in known.items() if not field.required},
@@ -100,50 +105,30 @@ def outcome(load: Any, data: Any) -> Any:
         loaded = load(data)
     except ValidationError as error:
         return error.normalized_messages()
-    return {name: (value, type(value)) for name, value in loaded.items()}
+    return {name: (value, type(value)) for name, value in vars(loaded).items()}
 
 
-@pytest.mark.parametrize("schema", SCHEMAS, ids=lambda each: f"{each.__module__}.{each.__name__}")
+@pytest.mark.parametrize("cls", SCHEMAS, ids=lambda each: f"{each.__module__}.{each.__name__}")
 @tried(100)
 @given(source=st.data())
 def test_fast_schema_behaves_like_plain_marshmallow_schema(
-    schema: type[Schema], source: st.DataObject
+    cls: type[Any], source: st.DataObject
 ) -> None:
+    schema = schema_of(cls, ignore_unknown=True)
     data = source.draw(data_for(schema))
-    plain, fast = schema(), make_fast(schema())
-    assert isinstance(fast, FastSchema)
-    assert outcome(fast.load, data) == outcome(plain.load, data)
+    assert outcome(loader_of(cls), data) == outcome(schema.load, data)
 
 
 def test_validation_cache_does_not_confuse_true_with_1() -> None:
-    schema = make_fast(Data.from_dict({"count": Count(), "open": Flag()})())
-    assert schema.load({"count": 1, "open": True}) == {"count": 1, "open": True}
+    load = loader_of(dataclasses.make_dataclass("Both", [("count", int, 0), ("open", bool, False)]))
+    assert vars(load({"count": 1, "open": True})) == {"count": 1, "open": True}
     for data in ({"count": True}, {"count": 1.0}, {"open": 1}):
         with pytest.raises(ValidationError):
-            schema.load(data)
+            load(data)
 
 
-class Hooked(Data):
-    """A schema with a `post_load` hook."""
-
-    count = Count()
-
-    @post_load
-    def doubled(self, data: dict[str, Any], **_: Any) -> dict[str, Any]:
-        return {"count": data["count"] * 2}
-
-
-class Checked(Data):
-    """A schema with a custom validator method."""
-
-    count = Count()
-
-    @validates("count")
-    def not_seven(self, value: int, **_: Any) -> None:
-        if value == 7:
-            raise ValidationError("Seven.")
-
-
-@pytest.mark.parametrize("schema", [Hooked(), Checked()])
-def test_schema_with_hooks_is_not_optimised(schema: Schema) -> None:
-    assert make_fast(schema) is schema
+def test_unknown_fields_are_ignored_at_every_depth() -> None:
+    unknown = {f"field_{number}": number for number in range(20)}
+    load = loader_of(dataclasses.make_dataclass("Outer", [("inners", list[Inner])]))
+    outer = load({"inners": [{"on": "2026-05-01", **unknown}], **unknown})
+    assert outer.inners == [Inner(on=date(2026, 5, 1))]

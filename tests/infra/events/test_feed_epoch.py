@@ -59,7 +59,7 @@ def test_only_new_events_are_handled_after_a_restore(
 ) -> None:
     takes = Takes(database)
     subscription = Subscription("sub", database)
-    subscription.add(Handler(TYPE, ThingData(), takes.handle))
+    subscription.add(Handler(TYPE, ThingData, takes.handle))
     feeds = {"sample": LocalFeed(database)}
     pump, freshness = FeedReader(subscription, feeds), LagReport(subscription, feeds)
     kept = [event.body for event in published(database, 1, 2)]

@@ -38,7 +38,7 @@ def others(database: Database, *numbers: int) -> None:
 
 
 def wants(takes: Takes, fact: type[SampleFact]) -> None:
-    takes.subscription.add(Handler(fact.type(), ThingData(), takes.handle))
+    takes.subscription.add(Handler(fact.type(), ThingData, takes.handle))
 
 
 def pump_of(takes: Takes, database: Database) -> FeedReader:
@@ -52,7 +52,7 @@ def read_all(pump: FeedReader) -> None:
 
 def test_reader_yields_to_other_threads_between_batches(database: Database) -> None:
     takes, steps = Takes(database), list[str]()
-    takes.subscription.add(Handler(TYPE, ThingData(), lambda *_: steps.append("batch")))
+    takes.subscription.add(Handler(TYPE, ThingData, lambda *_: steps.append("batch")))
     published(database, 1, 2, 3)
     with patch("infra.events.feed_reader.time", sleep=lambda _: steps.append("requests")):
         read_all(FeedReader(takes.subscription, {"sample": LocalFeed(database)}, batch_size=2))
@@ -62,7 +62,7 @@ def test_reader_yields_to_other_threads_between_batches(database: Database) -> N
 def test_reader_respects_subscription_batch_size(database: Database) -> None:
     takes, sizes = Takes(database), list[int]()
     takes.subscription.batch_size = 2
-    takes.subscription.add(Handler(TYPE, ThingData(), lambda _, some: sizes.append(len(some))))
+    takes.subscription.add(Handler(TYPE, ThingData, lambda _, some: sizes.append(len(some))))
     published(database, 1, 2, 3, 4, 5)
     read_all(pump_of(takes, database))
     assert sizes == [2, 2, 1]

@@ -3,7 +3,6 @@
 from dataclasses import replace
 from datetime import date
 from itertools import permutations
-from typing import Any
 from uuid import uuid4
 
 import pytest
@@ -18,9 +17,11 @@ from services.membership.commitments.handlers import CommitmentHandlers
 from services.membership.commitments.publication import publish_commitments
 from services.membership.commitments.schemas import CommitmentsQuery
 from services.membership.commitments.use_cases import fulfil_commitment, list_commitments
+from services.membership.facts.schemas import ActivityData, GoalStatusData, HeldData
 from services.membership.follow_ups.schemas import FollowUpRequest
 from services.membership.follow_ups.use_cases import create_follow_up
 from services.membership.journeys.handlers import JourneyHandlers
+from services.membership.journeys.schemas import CompletedData
 from services.membership.personal_data.vault import Vault
 from tests.conftest import System
 from tests.membership.factories.assignments import STARTED, assignment_request, create_assignment
@@ -39,35 +40,41 @@ HANDLERS = {
 }
 
 
-def fact_event(event_type: str, unit: str, day: date = DAY, **data: Any) -> Event:
-    """Build an event for the given day, with only the fields that this service reads."""
-    data |= {"unit": unit, "completed_on" if "course" in event_type else "held_on": day}
+def fact_event(event_type: str, data: object, day: date = DAY) -> Event[object]:
+    """Build an event that was published on the given day."""
     source, time = event_type.split(".", maxsplit=1)[0], f"{day}T10:00:00Z"
     return Event(uuid4(), source, event_type, time, data, 1, "epoch")
 
 
-def conversation_logged(unit: str = "0001", day: date = DAY) -> Event:
-    return fact_event("campaign.conversation_logged.v1", unit, day)
+def conversation_logged(unit: str = "0001", day: date = DAY) -> Event[object]:
+    return fact_event("campaign.conversation_logged.v1", HeldData(unit=unit, held_on=day), day)
 
 
-def conversation_voided(unit: str = "0001", day: date = DAY) -> Event:
-    return fact_event("campaign.conversation_voided.v1", unit, day)
+def conversation_voided(unit: str = "0001", day: date = DAY) -> Event[object]:
+    return fact_event("campaign.conversation_voided.v1", HeldData(unit=unit, held_on=day), day)
 
 
-def activity_held(unit: str, kind: str, *, is_open: bool = True) -> Event:
-    return fact_event("campaign.activity_held.v1", unit, kind=kind, open=is_open)
+def activity_held(unit: str, kind: str, *, is_open: bool = True) -> Event[object]:
+    return fact_event(
+        "campaign.activity_held.v1", ActivityData(unit=unit, held_on=DAY, kind=kind, open=is_open)
+    )
 
 
-def course_completed_in(unit: str, kind: str) -> Event:
-    return fact_event("training.course_completed.v1", unit, kind=kind, member_id=uuid4())
+def course_completed_in(unit: str, kind: str) -> Event[object]:
+    return fact_event(
+        "training.course_completed.v1",
+        CompletedData(unit=unit, completed_on=DAY, kind=kind, member_id=uuid4()),
+    )
 
 
-def status_changed(unit: str, state: str, goal: str = "conversations", year: int = 2025) -> Event:
+def status_changed(
+    unit: str, state: str, goal: str = "conversations", year: int = 2025
+) -> Event[object]:
     event_type = "metrics.goal_status_changed.v1"
-    return fact_event(event_type, unit, goal=goal, year=year, status=state)
+    return fact_event(event_type, GoalStatusData(unit=unit, goal=goal, year=year, status=state))
 
 
-def handle(database: Database, *events: Event) -> None:
+def handle(database: Database, *events: Event[object]) -> None:
     for each in events:
         with database.transaction() as session:
             HANDLERS[each.type](None, session, [each])
@@ -91,7 +98,7 @@ def fulfilled_on(database: Database, unit: str, key: str, year: int = 2025) -> d
         (
             "0001",
             "planning.attend_conference",
-            fact_event("campaign.conference_attended.v1", "0001"),
+            fact_event("campaign.conference_attended.v1", HeldData(unit="0001", held_on=DAY)),
         ),
         ("SE", "planning.conference", activity_held("SE", "conference")),
         ("0001", "union.activity", activity_held("0001", "union_meeting", is_open=False)),
@@ -105,7 +112,7 @@ def fulfilled_on(database: Database, unit: str, key: str, year: int = 2025) -> d
     ],
 )
 def test_event_fulfils_matching_commitment(
-    small_database: Database, unit: str, key: str, fact: Event
+    small_database: Database, unit: str, key: str, fact: Event[object]
 ) -> None:
     assert fulfilled_on(small_database, unit, key) is None
 
@@ -134,7 +141,7 @@ def test_event_fulfils_matching_commitment(
     ],
 )
 def test_non_matching_event_does_not_fulfil_commitment(
-    small_database: Database, unit: str, key: str, fact: Event
+    small_database: Database, unit: str, key: str, fact: Event[object]
 ) -> None:
     handle(small_database, fact)
 
@@ -170,9 +177,9 @@ def test_commitment_is_reopened_when_all_conversations_are_voided(small_database
 
 
 def test_voided_course_completion_does_not_fulfil_commitment(small_database: Database) -> None:
-    data = {"kind": "academy", "member_id": uuid4()}
-    handle(small_database, fact_event("training.course_completed.v1", "SE", **data))
-    handle(small_database, fact_event("training.course_completion_voided.v1", "SE", **data))
+    data = course_completed_in("SE", "academy").data
+    handle(small_database, fact_event("training.course_completed.v1", data))
+    handle(small_database, fact_event("training.course_completion_voided.v1", data))
     assert fulfilled_on(small_database, "SE", "campaign.academy") is None
 
 
@@ -264,7 +271,7 @@ def test_conversation_fulfils_commitment_until_voided(system: System) -> None:
 def test_second_conversation_on_same_day_publishes_nothing(
     small_database: Database,
 ) -> None:
-    def wakes(each: Event) -> bool:
+    def wakes(each: Event[object]) -> bool:
         handle(small_database, each)
         with small_database.transaction() as session:
             return publish_commitments(session)

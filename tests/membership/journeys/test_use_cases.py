@@ -11,6 +11,7 @@ from infra.database import Database
 from infra.database.queries import get_row
 from services.membership.journeys.models import Journey, OwedTraining
 from services.membership.journeys.queries import describe_journey, journey_steps
+from services.membership.journeys.schemas import AttendedData
 from services.membership.journeys.use_cases import (
     apply_attendance,
     erase_journey,
@@ -136,7 +137,9 @@ def test_training_unrelated_to_onboarding_creates_no_journey(database: Database)
 
 def test_attendance_by_unknown_member_creates_no_journey(database: Database) -> None:
     with database.transaction() as session:
-        attended = training_event("campaign.activity_attended.v1", member_id=uuid4(), held_on=DONE)
+        attended = training_event(
+            "campaign.activity_attended.v1", AttendedData(member_id=uuid4(), held_on=DONE)
+        )
         apply_attendance(session, [attended])
 
     assert rows(database) == 0
@@ -149,7 +152,9 @@ def test_journey_keeps_earliest_course_and_activity_dates(database: Database, va
             database, course_completed(new, day), course_completed(new, day, "member_education")
         )
         with database.transaction() as session:
-            attended = training_event("campaign.activity_attended.v1", member_id=new, held_on=day)
+            attended = training_event(
+                "campaign.activity_attended.v1", AttendedData(member_id=new, held_on=day)
+            )
             apply_attendance(session, [attended, attended])
 
     result = steps(database, new)

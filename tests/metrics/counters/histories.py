@@ -9,25 +9,33 @@ from sqlalchemy.orm import Session
 
 from infra.events.event import Event
 from infra.organisation import units
+from infra.organisation.units import UnitData
 from services.metrics.counters.models import Increment
 from services.metrics.counters.use_cases import (
     load_history,
     move_units,
     store_unit_versions,
 )
-from tests.metrics.factories import unit_data
 
 UNITS = ("SE", "north", "south", "1001", "1002", "1002-a")
 DAYS = [date(2024, 12, 28) + timedelta(days=n) for n in range(0, 420, 7)]
 
 
-def unit_event(code: str, version: int, parent: str | None, valid_from: date) -> Event:
-    data = unit_data(code, parent, version) | {"valid_from": valid_from}
+def unit_event(code: str, version: int, parent: str | None, valid_from: date) -> Event[UnitData]:
+    data = UnitData(
+        code=code,
+        name=code,
+        kind="branch",
+        parent=parent,
+        open=True,
+        version=version,
+        valid_from=valid_from,
+    )
     kind = "unit_registered" if version == 1 else "unit_changed"
     return Event(uuid4(), "membership", f"membership.{kind}.v1", "", data, version, "e")
 
 
-def apply_unit_events(session: Session, events: list[Event]) -> None:
+def apply_unit_events(session: Session, events: list[Event[UnitData]]) -> None:
     units.copy(session, events)
     before = load_history(session)
     moved = store_unit_versions(session, events)
@@ -62,20 +70,20 @@ def histories(draw: st.DrawFn) -> tuple[list[Any], list[Any]]:
     return facts, draw(st.permutations([*places, *facts]))
 
 
-def model_path(history: list[Event], unit: str, day: date) -> list[str]:
+def model_path(history: list[Event[UnitData]], unit: str, day: date) -> list[str]:
     """Return the unit and its ancestors on `day`, according to the events in `history`."""
     path: list[str] = []
     at: str | None = unit
     while at is not None:
         path.append(at)
         versions = sorted(
-            (e.data for e in history if e.data["code"] == at), key=lambda data: data["version"]
+            (e.data for e in history if e.data.code == at), key=lambda data: data.version
         )
         parent, previous = None, ""
         for data in versions:
-            moved = data["parent"] != previous
-            if moved and (data["version"] == 1 or data["valid_from"] <= day):
-                parent = data["parent"]
-            previous = data["parent"]
+            moved = data.parent != previous
+            if moved and (data.version == 1 or data.valid_from <= day):
+                parent = data.parent
+            previous = data.parent
         at = parent
     return path

@@ -12,7 +12,7 @@ from sqlalchemy.orm import Session
 
 from infra.database import Database
 from infra.events.event import Event
-from infra.organisation.units import VersionCache
+from infra.organisation.units import UnitData, VersionCache
 from services.metrics.counters.models import Increment
 from services.metrics.counters.queries import values_in_year
 from services.metrics.counters.use_cases import (
@@ -34,7 +34,9 @@ from tests.metrics.counters.histories import (
 YEARS = (2024, 2025, 2026)
 
 
-def recount(facts: list[Increment], history: list[Event]) -> dict[tuple[str, str, int], int]:
+def recount(
+    facts: list[Increment], history: list[Event[UnitData]]
+) -> dict[tuple[str, str, int], int]:
     totals: dict[tuple[str, str, int], int] = defaultdict(int)
     for unit, measure, day, amount in facts:
         if measure == "members":

@@ -16,6 +16,7 @@ from infra import clock
 from infra.database import Database
 from infra.events.event import Event
 from infra.organisation import units
+from infra.organisation.units import UnitData
 from services.metrics.counters.models import Increment
 from services.metrics.counters.use_cases import add_increments, load_history
 from services.metrics.goals.reader import GoalReader
@@ -39,13 +40,15 @@ CONVERSATIONS = GOALS["conversations"]
 SPLIT = "conversations.door"
 
 
-def fill(session: Session, facts: list[Increment], places: list[Event]) -> None:
+def fill(session: Session, facts: list[Increment], places: list[Event[UnitData]]) -> None:
     """Store the unit events and increments in an empty database."""
     apply_unit_events(session, places)
     add_increments(session, load_history(session), facts)
 
 
-def recount(facts: list[Increment], history: list[Event], unit: str, day: date) -> tuple[int, int]:
+def recount(
+    facts: list[Increment], history: list[Event[UnitData]], unit: str, day: date
+) -> tuple[int, int]:
     """Return the expected year-to-date conversations and the member count on `day`."""
     conversations = members = 0
     for at, measure, on, amount in facts:

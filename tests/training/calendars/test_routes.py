@@ -19,7 +19,7 @@ from services.training.calendars.use_cases import create_calendar
 from services.training.service import TrainingService
 from tests.process import Running
 from tests.training import factories
-from tests.training.factories import deliver, membership_event, merged, people
+from tests.training.factories import deliver, erased, merged, people
 
 ANNA, BO, DOUBLE = people(3)
 SOON = clock.now().replace(microsecond=0) + timedelta(days=10)
@@ -113,9 +113,7 @@ def test_creating_calendar_for_unknown_member_returns_404(training: Running) -> 
 def test_erasing_member_deletes_their_calendar(session: Session) -> None:
     factories.join(session, ANNA)
     calendar, _ = create_calendar(session, units.load_tree(session), "SE", ANNA, uuid4())
-    TrainingService().erase_members(
-        session, [membership_event("member_erased", {"member_id": ANNA})]
-    )
+    TrainingService().erase_members(session, [erased(ANNA)])
 
     with pytest.raises(NotFound):
         get_row(session, ParticipantCalendar, calendar.id)

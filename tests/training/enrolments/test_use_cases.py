@@ -28,10 +28,10 @@ from tests.training.factories import (
     deliver,
     enrol,
     enrolment_states,
+    erased,
     join,
     joined,
     left,
-    membership_event,
     merged,
     people,
     plan,
@@ -250,7 +250,7 @@ def test_erasure_removes_member_id_from_enrolments(
     enrol(session, past, ANNA)
     enrol(session, two_seat_session, ANNA, BO, CIA)
     for _ in range(2):
-        event = membership_event("member_erased", {"member_id": ANNA})
+        event = erased(ANNA)
         TrainingService().erase_members(session, [event])
     assert enrolment_states(session, past) == {None: "enrolled"}
     assert enrolment_states(session, two_seat_session) == {

@@ -9,7 +9,10 @@ from sqlalchemy.orm import Session
 
 from infra import clock
 from infra.events.event import Event
+from infra.organisation.assignments import AssignmentData
+from infra.organisation.merges import MergeData
 from infra.organisation.tree import Tree
+from infra.validation.schema import from_attributes
 from services.training.enrolments.models import Enrolment
 from services.training.obligations.models import Obligation
 from tests.training import factories
@@ -36,8 +39,8 @@ POST = UUID("33333333-3333-4333-8333-333333333333")
 OPEN = {INTRODUCTION: "open", EDUCATION: "open"}
 
 
-def unmerged(member_id: UUID = MEMBER, into_id: UUID = OTHER) -> Event:
-    both = {"member_id": member_id, "into_id": into_id, "revision": 1}
+def unmerged(member_id: UUID = MEMBER, into_id: UUID = OTHER) -> Event[MergeData]:
+    both = MergeData(member_id=member_id, into_id=into_id, revision=1)
     return membership_event("merge_voided", both)
 
 
@@ -134,8 +137,7 @@ def test_obligations_are_restored_when_merge_is_voided(session: Session, tree: T
 def test_voiding_elected_role_cancels_leader_education(session: Session) -> None:
     post = elected(JOINED, POST)
     deliver(session, [post, resigned(LEFT, POST)])
-    void = {**post.data, "revision": 1}
-    del void["started_on"]
+    void = from_attributes(AssignmentData, post.data, revision=1)
 
     deliver(session, [membership_event("assignment_voided", void)])
     assert obligation_statuses(session) == {"leader_education": "cancelled"}

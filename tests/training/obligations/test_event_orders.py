@@ -35,12 +35,14 @@ LEADERS = "leader_education"
 
 
 @st.composite
-def histories(draw: st.DrawFn) -> tuple[list[Event], dict[tuple[UUID, date, date | None], str]]:
+def histories(
+    draw: st.DrawFn,
+) -> tuple[list[Event[object]], dict[tuple[UUID, date, date | None], str]]:
     """Generate events in which two members join and leave repeatedly.
 
     Returns the events and the expected status of each membership period's training obligation.
     """
-    events: list[Event] = []
+    events: list[Event[object]] = []
     expected: dict[tuple[UUID, date, date | None], str] = {}
     for member in (MEMBER, OTHER):
         day, previous = FIRST, None
@@ -75,7 +77,7 @@ def statuses_by_join(session: Session) -> dict[tuple[UUID, date, date | None], s
 @given(histories(), st.data())
 def test_reordering_or_repeating_events_does_not_affect_obligations(
     module_database: Database,
-    history: tuple[list[Event], dict[tuple[UUID, date, date | None], str]],
+    history: tuple[list[Event[object]], dict[tuple[UUID, date, date | None], str]],
     data: st.DataObject,
 ) -> None:
     events, expected = history
@@ -106,9 +108,9 @@ def check_events(session: Session) -> None:
 
 
 @st.composite
-def member_histories(draw: st.DrawFn) -> list[Event]:
+def member_histories(draw: st.DrawFn) -> list[Event[object]]:
     """Generate membership events for two members, possibly ending in a merge."""
-    events: list[Event] = []
+    events: list[Event[object]] = []
     for member in (MEMBER, OTHER):
         day, previous = FIRST, None
         for place in range(draw(st.integers(0, 2))):
@@ -156,7 +158,7 @@ def offer_rows(draw: st.DrawFn) -> list[dict[str, object]]:
 
 
 def final_state(
-    database: Database, offers: list[dict[str, object]], batches: list[list[Event]]
+    database: Database, offers: list[dict[str, object]], batches: list[list[Event[object]]]
 ) -> dict[UUID, tuple[object, ...]]:
     """Deliver the event batches, and return the resulting obligations.
 
@@ -204,7 +206,7 @@ def final_state(
 @given(member_histories(), offer_rows(), st.data())
 def test_obligations_are_independent_of_membership_event_order(
     module_database: Database,
-    life: list[Event],
+    life: list[Event[object]],
     offers: list[dict[str, object]],
     data: st.DataObject,
 ) -> None:

@@ -39,7 +39,7 @@ def is_waiting(server: PostgresServer, database: Database) -> bool:
     return server.execute(WAITING, database=str(database.engine.url.database)) == "1"
 
 
-def handle(database: Database, events: list[Event]) -> None:
+def handle(database: Database, events: list[Event[object]]) -> None:
     """Handle a batch of events in a separate transaction."""
     with database.transaction() as session:
         deliver(session, events)

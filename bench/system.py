@@ -79,8 +79,11 @@ class System:
             time.sleep(interval_seconds)
 
     def post_batch(self, service: str, path: str, items: Sequence[object]) -> None:
-        """Post the items as one batch. Fails unless every item is created."""
-        response = self.services[service].call("POST", service, path, {"items": items})
+        """Post the items as one batch, waiting for a busy service. Fails unless all are created."""
+        post = partial(self.services[service].call, "POST", service, path, {"items": items})
+        deadline = time.monotonic() + 300
+        while (response := post()).status_code == 503 and time.monotonic() < deadline:
+            time.sleep(int(response.headers["Retry-After"]))
         if not response.ok or response.json()["created"] != len(items):
             raise AssertionError(f"{path}: {response.text[:500]}")
 

@@ -2,6 +2,7 @@
 
 import threading
 import time
+from collections import Counter
 from collections.abc import Iterator, Mapping, Sequence
 from typing import Any
 
@@ -14,10 +15,10 @@ from infra.organisation.tree import ROOT
 from infra.security.auth import SCOPES, Tokens
 
 RETRY_DELAYS_SECONDS = (0.1, 0.2, 0.5, 1.0, 2.0, 4.0)
-"""The delays between retries. The total is longer than a service restart takes."""
+"""The delays between retries without progress. The total is longer than a service restart takes."""
 
 FIRST_CONTACT_RETRIES = 2
-"""The retry limit for a service that has not yet responded to this client.
+"""The retry limit for a service that has not yet served this client.
 
 The limit is low because such a service is probably not running.
 """
@@ -35,10 +36,13 @@ Json = dict[str, Any]
 
 
 class Unreachable(click.ClickException):
-    def __init__(self, service: str, address: str) -> None:
-        super().__init__(
-            f"{service} does not answer at {address}. Start it with: samtal run {service}"
-        )
+    """A service is not running, or does not answer in time."""
+
+    def __init__(self, service: str, address: str, error: requests.RequestException) -> None:
+        remedy = f"Start it with: samtal run {service}"
+        if isinstance(error, requests.ReadTimeout):
+            remedy = "The request timed out, but may still take effect"
+        super().__init__(f"{service} does not answer at {address}. {remedy}")
 
 
 class Refused(click.ClickException):
@@ -68,7 +72,8 @@ class Client:
         self._settings = settings
         self._scopes = " ".join(scopes)
         self._local = threading.local()
-        self._contacted: set[str] = set()
+        self._served: Counter[str] = Counter()
+        """The number of completed requests by service, from all threads."""
         self._token = ""
         self._renew_at = 0.0
 
@@ -104,31 +109,34 @@ class Client:
 
         Raises Unreachable if the service does not respond, and Refused if it returns an error.
 
-        The request is retried if the service is unreachable or busy. Include an id in create
-        requests, so that a retry cannot create a duplicate.
+        A request that finds the service busy or down is retried, never before `Retry-After`. The
+        retries go on for as long as the service completes other requests of this client. Include an
+        id in create requests, so that a retry cannot create a duplicate.
+
+        A request that times out is not retried, because the service may still be working on it.
         """
         data = None if body is None else orjson.dumps(body)
-        for retries, delay in enumerate((*RETRY_DELAYS_SECONDS, None)):
+        retries, served = 0, self._served[service]
+        while True:
             try:
                 response = self._send(
-                    service,
-                    method,
-                    path,
-                    CONNECT_READ_TIMEOUTS,
-                    headers,
-                    data=data,
-                    params=params,
+                    service, method, path, CONNECT_READ_TIMEOUTS, headers, data=data, params=params
                 )
-            except (requests.ConnectionError, requests.Timeout) as error:
-                is_new = service not in self._contacted
-                if delay is None or (is_new and retries == FIRST_CONTACT_RETRIES):
-                    raise Unreachable(service, self.address(service)) from error
+            except requests.RequestException as error:
+                limit = len(RETRY_DELAYS_SECONDS) if served else FIRST_CONTACT_RETRIES
+                if retries >= limit or not isinstance(error, requests.ConnectionError):
+                    raise Unreachable(service, self.address(service), error) from error
+                retry_after = 0
             else:
-                self._contacted.add(service)
-                if response.status_code not in RETRIED_STATUSES or delay is None:
+                if served != self._served[service]:
+                    retries, served = 0, self._served[service]
+                is_busy = response.status_code in RETRIED_STATUSES
+                if not is_busy or retries == len(RETRY_DELAYS_SECONDS):
+                    self._served[service] += not is_busy
                     return _content(service, f"{method} {path}", response)
-            time.sleep(delay)
-        raise AssertionError("the last try returns or raises")
+                retry_after = _retry_after_seconds(response)
+            time.sleep(max(retry_after, RETRY_DELAYS_SECONDS[retries]))
+            retries += 1
 
     def get_once(self, service: str, path: str) -> Json:
         return _content(service, f"GET {path}", self._send_once(service, path))
@@ -152,7 +160,7 @@ class Client:
         try:
             return self._send(service, "GET", path, SINGLE_TRY_TIMEOUTS)
         except requests.RequestException as error:
-            raise Unreachable(service, self.address(service)) from error
+            raise Unreachable(service, self.address(service), error) from error
 
     def _send(
         self,
@@ -196,6 +204,11 @@ def describe_errors(detail: str, errors: Mapping[str, Sequence[str]]) -> str:
     if not errors:
         return detail
     return "; ".join(f"{field}: {' '.join(messages)}" for field, messages in errors.items())
+
+
+def _retry_after_seconds(response: requests.Response) -> int:
+    seconds = response.headers.get("Retry-After", "")
+    return int(seconds) if seconds.isdecimal() else 0
 
 
 def _content(service: str, request: str, response: requests.Response) -> Json:

@@ -2,9 +2,8 @@
 
 import time
 from collections.abc import Iterator
-from concurrent.futures import ThreadPoolExecutor
 from functools import partial
-from itertools import product
+from itertools import chain, product
 from typing import NamedTuple
 
 from rich.progress import Progress
@@ -12,10 +11,8 @@ from rich.progress import Progress
 from infra.organisation.tree import ROOT
 from samtal.client import Client
 from samtal.demo.expected import GOALS, Expected
+from samtal.demo.pacing import run_all, wait_for_events
 from samtal.demo.plan import Plan
-
-STALLED_SECONDS = 20.0
-"""The demo stops waiting for lagging services after this long without progress."""
 
 SETTLED_SECONDS = 4.0
 """How long the demo waits for wrong totals after all services report zero lag.
@@ -31,7 +28,6 @@ A tolerance is needed because an interrupted demo run can lose some answers.
 
 SUBSCRIBERS = ("training", "membership", "metrics")
 POLL_SECONDS = 0.2
-PARALLEL_REQUESTS = 4
 
 
 class Difference(NamedTuple):
@@ -48,21 +44,17 @@ class Difference(NamedTuple):
 def wait_until_counted(client: Client, expected: Expected, bars: Progress) -> list[Difference]:
     """Wait until every event is handled and the party's numbers are correct.
 
-    If progress stalls, return the numbers that are still wrong.
+    Returns the numbers that are still wrong once the board has stopped changing.
     """
     task = bars.add_task("Waiting for the board", total=None)
-    last_state: object = None
-    changed_at = time.monotonic()
+    last_wrong, changed_at = None, time.monotonic()
     while True:
-        reports = [client.get(service, "/freshness") for service in SUBSCRIBERS]
+        for service in SUBSCRIBERS:
+            wait_for_events(client, service)
         wrong = [each for year in expected.years for each in _board(client, expected, ROOT, year)]
-        current = all(report["current"] for report in reports)
-        if current and not wrong:
-            break
-        positions = [source["position"] for report in reports for source in report["sources"]]
-        if (positions, wrong) != last_state:
-            last_state, changed_at = (positions, wrong), time.monotonic()
-        if time.monotonic() - changed_at > (SETTLED_SECONDS if current else STALLED_SECONDS):
+        if wrong != last_wrong:
+            last_wrong, changed_at = wrong, time.monotonic()
+        if not wrong or time.monotonic() - changed_at > SETTLED_SECONDS:
             break
         time.sleep(POLL_SECONDS)
     bars.update(task, total=1, completed=1)
@@ -81,16 +73,8 @@ def find_differences(
         *(partial(_board, client, expected, unit, year) for unit, year in units),
         *(partial(_branches, client, expected, *each) for each in product(GOALS, expected.years)),
     ]
-    task = bars.add_task("Comparing the board", total=len(comparisons))
-    differences: list[Difference] = []
-    pool = ThreadPoolExecutor(PARALLEL_REQUESTS)
-    try:
-        for wrong in pool.map(lambda compare: list(compare()), comparisons):
-            differences += wrong
-            bars.advance(task)
-    finally:
-        pool.shutdown(cancel_futures=True)
-    return differences
+    differences = run_all(bars, "Comparing the board", comparisons, lambda compare: list(compare()))
+    return list(chain.from_iterable(differences))
 
 
 def _board(client: Client, expected: Expected, unit: str, year: int) -> Iterator[Difference]:

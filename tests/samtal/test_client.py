@@ -1,7 +1,8 @@
-"""Tests how the CLI's HTTP client retries an unreachable service."""
+"""Tests how the CLI's HTTP client retries an unreachable or overloaded service."""
 
+import socket
 import time
-from collections.abc import Iterator
+from collections.abc import Callable, Iterator
 from contextlib import ExitStack, contextmanager
 from http.server import BaseHTTPRequestHandler, HTTPServer
 from threading import Thread
@@ -11,16 +12,25 @@ import pytest
 
 from infra import config
 from samtal import client as module
-from samtal.client import RETRY_DELAYS_SECONDS, Client, Unreachable
+from samtal.client import RETRY_DELAYS_SECONDS, Client, Refused, Unreachable
 from tests.process import TOKEN_KEY
 from tests.servers import free_ports
 
+RETRY_AFTER_SECONDS = 3
+
 
 class Answering(BaseHTTPRequestHandler):
-    """Responds to every GET request with an empty JSON object."""
+    """Refuses `/heavy` as an overloaded service does, and answers other paths with `{}`."""
+
+    busy_responses = 0
 
     def do_GET(self) -> None:
-        self.send_response(200)
+        if self.path == "/heavy" and Answering.busy_responses:
+            Answering.busy_responses -= 1
+            self.send_response(503)
+            self.send_header("Retry-After", str(RETRY_AFTER_SECONDS))
+        else:
+            self.send_response(200)
         self.end_headers()
         self.wfile.write(b"{}")
 
@@ -32,10 +42,12 @@ class Metrics:
     """A fake metrics service that records the client's retry delays.
 
     The `back_after` attribute is the number of delays after which the service starts responding.
+    `meanwhile` runs during each delay, in place of the client's other threads.
     """
 
     def __init__(self, port: int) -> None:
         self.port, self.slept, self.back_after = port, list[float](), 0
+        self.meanwhile: Callable[[], object] = lambda: None
         self.stack = ExitStack()
 
     @contextmanager
@@ -49,6 +61,7 @@ class Metrics:
 
     def sleep(self, seconds: float) -> None:
         self.slept.append(seconds)
+        self.meanwhile()
         if len(self.slept) == self.back_after:
             self.stack.enter_context(self.up())
 
@@ -89,3 +102,32 @@ def test_client_raises_unreachable_after_last_retry(client: Client, metrics: Met
     with pytest.raises(Unreachable):
         client.get("metrics", "/goals")
     assert metrics.slept == list(RETRY_DELAYS_SECONDS)
+
+
+def test_client_retries_after_retry_after_while_other_requests_complete(
+    client: Client, metrics: Metrics
+) -> None:
+    Answering.busy_responses = 20
+    metrics.meanwhile = lambda: client.get("metrics", "/goals")
+    with metrics.up():
+        assert client.get("metrics", "/heavy") == {}
+    assert metrics.slept == [RETRY_AFTER_SECONDS] * 20
+
+
+def test_client_gives_up_on_503_without_progress(client: Client, metrics: Metrics) -> None:
+    Answering.busy_responses = 20
+    with metrics.up(), pytest.raises(Refused, match="503"):
+        client.get("metrics", "/heavy")
+    assert metrics.slept == [3, 3, 3, 3, 3, 4]
+
+
+def test_client_does_not_repeat_request_that_timed_out(
+    client: Client, metrics: Metrics, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    with metrics.up():
+        client.get("metrics", "/goals")
+    monkeypatch.setattr(module, "CONNECT_READ_TIMEOUTS", (3.0, 0.05))
+    silent = socket.create_server(("127.0.0.1", metrics.port))
+    with silent, pytest.raises(Unreachable, match="timed out"):
+        client.post("metrics", "/heavy", {})
+    assert metrics.slept == []
